@@ -137,6 +137,17 @@ tests:
 
   - interval: 1m
     input_series:
+      - series: 'folkmoot_clock_jumps_total{job="folkmoot-bad"}'
+        values: 0x15 1x15
+      - series: 'folkmoot_clock_jumps_total{job="folkmoot-good"}'
+        values: 1x30
+    promql_expr_test:
+      - expr: count by (job) (ALERTS{alertname="FolkmootClockJumped",alertstate="firing"})
+        eval_time: 20m
+        exp_samples: [{ labels: '{job="folkmoot-bad"}', value: 1 }]
+
+  - interval: 1m
+    input_series:
       - series: 'folkmoot_access_file_usable{job="folkmoot-bad"}'
         values: 0x30
       - series: 'folkmoot_access_file_usable{job="folkmoot-good"}'

@@ -3595,7 +3595,7 @@ components:
       type: object
       required: [group, role, term, leader, stages, terms, peers, refusesWrites]
       properties:
-        refusesWrites: { type: boolean, description: Its disk is full or its clock is far ahead. }
+        refusesWrites: { type: boolean, description: "Its disk is full, or its clock is far ahead or has jumped." }
         group: { type: string }
         role: { enum: [leader, follower, candidate, peer, learner, recovering] }
         term: { type: integer, format: int64, description: "The view in a PBFT group." }

@@ -91,6 +91,13 @@ groups:
           summary: '{{ $labels.instance }} has refused the new files in TLS_DIR.'
           runbook: docs/security.md
 
+      - alert: FolkmootClockJumped
+        expr: increase(folkmoot_clock_jumps_total[10m]) > 0
+        labels: { severity: warning }
+        annotations:
+          summary: 'The clock of {{ $labels.instance }} has jumped.'
+          runbook: docs/operations.md
+
       - alert: FolkmootAccessFileRefused
         expr: folkmoot_access_file_usable == 0
         for: 1m

@@ -129,6 +129,7 @@ final class Node {
         peers::notMember,
         actors.entities().table()::all,
         actors.node::formatHolds,
+        environment.clock()::wallMillis,
         environment.heap(),
         environment.meters());
   }

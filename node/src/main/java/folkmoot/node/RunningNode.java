@@ -22,6 +22,7 @@ import folkmoot.node.settings.Resources;
 import folkmoot.node.settings.TlsSettings;
 import folkmoot.node.time.Clock;
 import folkmoot.node.time.PreciseTimer;
+import folkmoot.node.time.SteadyClock;
 import folkmoot.node.tls.NodeTls;
 import folkmoot.protocol.raft.RaftRules;
 import java.io.IOException;
@@ -175,7 +176,7 @@ public final class RunningNode {
               meters,
               new CountedHeap(resources.heap()),
               plugins,
-              Clock.system(),
+              new SteadyClock(Clock.system(), meters),
               new SecureRandom(),
               new FaultyMember(new PreciseTimer("late-messages")));
       progress.step("starts its actor system");

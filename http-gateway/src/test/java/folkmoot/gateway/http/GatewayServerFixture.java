@@ -164,6 +164,7 @@ final class GatewayServerFixture implements AutoCloseable {
                     Optional::empty,
                     TreeMap::new,
                     () -> FormatHolds.NONE,
+                    System::currentTimeMillis,
                     heap,
                     meters))
             .toCompletableFuture()

@@ -188,6 +188,7 @@ class NodeTest {
                               Optional::empty,
                               TreeMap::new,
                               () -> FormatHolds.NONE,
+                              System::currentTimeMillis,
                               CountedHeap.smallest(),
                               door.meters))
                       .toCompletableFuture()

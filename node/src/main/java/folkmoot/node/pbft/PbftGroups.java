@@ -258,7 +258,8 @@ final class PbftGroups {
             keys(epoch.name()),
             loopback(epoch),
             dependencies.adversary(),
-            engine.clock(),
+            // Members check each other's times, and one that lags after a step would be faulty.
+            engine.clock().raw(),
             dependencies.crypto(),
             dependencies.disk(),
             () -> dependencies.keptBytes() / Math.max(1, groupCount.get()),

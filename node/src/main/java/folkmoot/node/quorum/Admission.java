@@ -34,17 +34,24 @@ final class Admission {
   private final Members members;
   private final Answers answers;
   private final QuorumRules rules;
+  private final ReplicaClock clock;
 
   /** By how much the clock of this node is ahead of those of the others, in microseconds. */
   private final SortedMap<String, Long> ahead = new TreeMap<>();
 
   private OptionalLong refusedNanos = OptionalLong.empty();
 
-  Admission(Partition partition, Members members, Answers answers, QuorumRules rules) {
+  Admission(
+      Partition partition,
+      Members members,
+      Answers answers,
+      QuorumRules rules,
+      ReplicaClock clock) {
     this.partition = partition;
     this.members = members;
     this.answers = answers;
     this.rules = rules;
+    this.clock = clock;
   }
 
   /** Another member has told what its clock shows. */
@@ -67,7 +74,16 @@ final class Admission {
 
   /** Tells whether the disk or the clock of this node keeps it from taking any write. */
   boolean refusesWrites(long nowNanos) {
-    return isDiskPaused(nowNanos) || !rules.skew().mayTime(ahead.values());
+    return isDiskPaused(nowNanos) || clockTrouble().isPresent();
+  }
+
+  private Optional<String> clockTrouble() {
+    if (clock.isInDoubt())
+      return Optional.of(
+          "The clock of this node has jumped, and the others have not confirmed its new time");
+    return rules.skew().mayTime(ahead.values())
+        ? Optional.empty()
+        : Optional.of("The clock of this node is far ahead of the others");
   }
 
   /** The answer to a request that is refused. */
@@ -78,7 +94,8 @@ final class Admission {
     if (!writes) return Optional.empty();
     if (isDiskPaused(nowNanos))
       return Optional.of(new ClientReply.DiskFull(asked.id(), answers.served()));
-    if (!rules.skew().mayTime(ahead.values())) return Optional.of(answers.skewed(asked));
+    Optional<ClientReply> skewed = clockTrouble().map(error -> answers.skewed(asked, error));
+    if (skewed.isPresent()) return skewed;
     return asked.context().isPresent()
             && partition.told(asked.key()).at(answers.wallMicros()) instanceof Siblings siblings
             && isTooMuch(siblings, asked)

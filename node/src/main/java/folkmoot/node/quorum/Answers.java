@@ -59,13 +59,12 @@ final class Answers {
   /**
    * The state of a key.
    *
-   * @param timeMicros the latest that the coordinator has seen
+   * @param timeMicros of the partition at the coordinator
    */
   ClientReply read(KeyRequest asked, KeyState stored, long timeMicros) {
     KeyState state = stored.at(wallMicros());
     SortedMap<Dot, Version> versions = state.values();
-    long latest =
-        versions.values().stream().mapToLong(Version::timeMicros).reduce(timeMicros, Math::max);
+    long latest = Math.max(timeMicros, stored.timeMicros());
     Optional<ReadContext> context = Optional.of(context(state, latest));
     if (versions.isEmpty())
       return json(
@@ -223,10 +222,10 @@ final class Answers {
         asked.requestId(), 200, new TreeMap<>(), body.toBytes(), served);
   }
 
-  ClientReply skewed(KeyRequest asked) {
+  ClientReply skewed(KeyRequest asked, String error) {
     JsonWriter body =
         new JsonWriter(160)
-            .field("error", "The clock of this node is far ahead of the others")
+            .field("error", error)
             .field("code", "clock_skew")
             .field("outcome", "not_applied");
     return json(asked, 503, body, Optional.empty());

@@ -194,7 +194,7 @@ final class ClientCalls {
   }
 
   private void write(KeyRequest asked) throws KeyRequest.Refused {
-    long wallMicros = dependencies.clock().wallMicros();
+    long wallMicros = answers.wallMicros();
     if (asked.isNestedPatch()) patchNested(asked, wallMicros);
     else apply(asked, wallMicros);
   }
@@ -237,12 +237,6 @@ final class ClientCalls {
     int needed =
         Math.max(levels.read().least(members.count()), levels.write().least(members.count()));
     return ReplicaStatus.of(
-        requestId,
-        partition,
-        members,
-        coordinates(),
-        needed,
-        keys,
-        dependencies.clock().wallMicros());
+        requestId, partition, members, coordinates(), needed, keys, answers.wallMicros());
   }
 }

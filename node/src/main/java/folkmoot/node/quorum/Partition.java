@@ -15,6 +15,7 @@ import folkmoot.protocol.quorum.Report;
 import folkmoot.protocol.quorum.Reports;
 import folkmoot.protocol.quorum.Roster;
 import folkmoot.protocol.quorum.SeenWrites;
+import folkmoot.protocol.quorum.SkewRule;
 import folkmoot.protocol.quorum.Version;
 import folkmoot.protocol.quorum.Write;
 import folkmoot.protocol.quorum.Writer;
@@ -28,6 +29,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
 
 /**
  * Changes the data of a partition at this node. Changes are written in batches, and later ones
@@ -43,6 +45,9 @@ final class Partition {
 
   /** It also ends when so many bytes of their living siblings wait for the disk. */
   private static final int MOST_KEPT_BYTES = 8 << 20;
+
+  /** Most keys in {@link #givenAhead}. */
+  private static final int MOST_GIVEN_AHEAD = 64;
 
   /**
    * Changes that are written at once.
@@ -76,6 +81,7 @@ final class Partition {
   private final PartitionReader reader;
   private final ConflictPolicy policy;
   private final QuorumRules rules;
+  private final LongSupplier horizonMicros;
   private Progress durable;
 
   /** The latest that was given to the disk; null before the first. */
@@ -85,18 +91,31 @@ final class Partition {
   private Unsynced underWay = new Unsynced();
   private Unsynced next = new Unsynced();
 
+  /**
+   * The times of recent writes of this node that were beyond the horizon, by key. A deletion of
+   * siblings keeps no time, so the next write would repeat its version.
+   */
+  private final SortedMap<String, Long> givenAhead = new TreeMap<>();
+
   /** Where the next look at deleted keys begins. */
   private String nextDeleted = "";
 
   /**
    * @param begin where the replica is if there is nothing on the disk
+   * @param horizonMicros see {@link folkmoot.protocol.quorum.HorizonRule}
    */
   Partition(
-      String group, RowStore store, ConflictPolicy policy, QuorumRules rules, Progress begin) {
+      String group,
+      RowStore store,
+      ConflictPolicy policy,
+      QuorumRules rules,
+      Progress begin,
+      LongSupplier horizonMicros) {
     this.rows = new Rows(group);
     this.reader = new PartitionReader(store, rows);
     this.policy = policy;
     this.rules = rules;
+    this.horizonMicros = horizonMicros;
     Optional<Progress> known = reader.progress();
     this.durable = known.orElse(begin);
     this.taken = known.orElse(null);
@@ -153,18 +172,18 @@ final class Partition {
   /** Returns what a write that this node coordinates would do. It changes nothing. */
   Coordinated prepare(KeyRequest asked, long wallMicros) {
     long read = asked.context().map(ReadContext::timeMicros).orElse(0L);
+    Optional<KeyState> before = state(asked.key());
+    long highest = Math.max(now.timeMicros(), before.map(KeyState::timeMicros).orElse(0L));
+    highest = Math.max(highest, givenAhead.getOrDefault(asked.key(), 0L));
     return prepare(
-        asked.key(),
-        asked.toWrite(
-            nextDot(), rules.time().next(wallMicros, now.timeMicros(), read), wallMicros));
+        before, asked.toWrite(nextDot(), rules.time().next(wallMicros, highest, read), wallMicros));
   }
 
   private Dot nextDot() {
     return new Dot(now.writer(), now.count() + 1);
   }
 
-  private Coordinated prepare(String key, Write write) {
-    Optional<KeyState> before = state(key);
+  private Coordinated prepare(Optional<KeyState> before, Write write) {
     KeyState after =
         policy == ConflictPolicy.MERGE
             ? rules.fields().apply(before, now.seen(), write)
@@ -179,7 +198,12 @@ final class Partition {
   /** Makes the write that was prepared last. */
   void write(String key, Coordinated write) {
     Dot dot = write.dot();
-    now = now.withCount(dot.count(), write.timeMicros());
+    now = now.withCount(dot.count(), now.timeMicros());
+    passUnlessFarAhead(write.timeMicros());
+    if (write.timeMicros() > now.timeMicros()) {
+      if (givenAhead.size() >= MOST_GIVEN_AHEAD) givenAhead.clear();
+      givenAhead.put(key, write.timeMicros());
+    }
     set(key, write.changed().before(), write.changed().after());
     next.writes.put(dot, key);
     see(List.of(dot));
@@ -221,21 +245,10 @@ final class Partition {
     Optional<KeyState> after = rules.merge().merge(before, other, now.seen());
     if (!after.equals(before)) set(key, before, after);
     List<Dot> dots = new ArrayList<>(change.dots());
-    if (other instanceof Siblings siblings) {
-      dots.addAll(siblings.versions().keySet());
-      for (Version version : siblings.versions().values()) pass(version.timeMicros());
-    } else if (other instanceof Latest latest) {
-      dots.add(latest.dot());
-      pass(latest.timeMicros());
-    } else if (other instanceof KeyState.Fields fields) {
-      fields
-          .writes()
-          .forEach(
-              (dot, version) -> {
-                dots.add(dot);
-                pass(version.timeMicros());
-              });
-    }
+    if (other instanceof Siblings siblings) dots.addAll(siblings.versions().keySet());
+    else if (other instanceof Latest latest) dots.add(latest.dot());
+    else if (other instanceof KeyState.Fields fields) dots.addAll(fields.writes().keySet());
+    passUnlessFarAhead(other.timeMicros());
     List<Dot> unseen = dots.stream().filter(dot -> !now.seen().has(dot)).distinct().toList();
     unseen.forEach(dot -> next.writes.put(dot, key));
     news.addAll(unseen);
@@ -302,6 +315,12 @@ final class Partition {
   /** All later writes have later times than this one. */
   void pass(long time) {
     if (time > now.timeMicros()) now = now.withCount(now.count(), time);
+  }
+
+  /** A write that is far ahead of the partition and of the clocks dates only its own key. */
+  private void passUnlessFarAhead(long time) {
+    if (time <= now.timeMicros() + SkewRule.MOST_MICROS || time <= horizonMicros.getAsLong())
+      pass(time);
   }
 
   void learn(Roster roster) {
@@ -404,7 +423,7 @@ final class Partition {
       if (policy == ConflictPolicy.MERGE) {
         Coordinated deletion =
             prepare(
-                key,
+                state,
                 new Write(nextDot(), now.timeMicros() + 1, Optional.empty(), Optional.empty()));
         write(key, deletion);
         observer.orElseThrow().coordinated(deletion.dot(), key, deletion.timeMicros());

@@ -17,7 +17,7 @@ import java.util.TreeSet;
  *
  * @param writer the name under which the store counts its writes
  * @param count of these writes
- * @param timeMicros the latest time that the replica has given or seen
+ * @param timeMicros all later writes of the replica have later times
  * @param seen the writes that it has seen
  * @param roster the latest that it knows
  * @param isComplete false while the replica is being filled: it has joined, or its disk was lost

@@ -119,6 +119,7 @@ final class QuorumReplica {
   private final ActorRef<QuorumDisk.Event> diskEvents;
 
   private final Admission admission;
+  private final ReplicaClock clock;
   private final ClockOffsets clocks = new ClockOffsets();
 
   /** The latest that each other member has reported of its clock. */
@@ -157,7 +158,8 @@ final class QuorumReplica {
             dependencies.store(),
             dependencies.policy(),
             rules,
-            dependencies.begin());
+            dependencies.begin(),
+            this::horizonMicros);
     this.self = partition.now().writer();
     Supplier<Roster> roster = () -> partition.durable().roster();
     this.peers =
@@ -165,8 +167,10 @@ final class QuorumReplica {
             dependencies.group(), self, roster, dependencies.transport(), dependencies.observer());
     this.members =
         new Members(self.nodeId(), roster, rules, dependencies.datacenters(), dependencies.heard());
-    Answers answers = new Answers(self.nodeId(), dependencies.contexts(), this::wallMicros);
-    this.admission = new Admission(partition, members, answers, rules);
+    this.clock =
+        new ReplicaClock(dependencies.clock(), rules, peers, members, () -> next.add(this::report));
+    Answers answers = new Answers(self.nodeId(), dependencies.contexts(), clock::wallMicros);
+    this.admission = new Admission(partition, members, answers, rules, clock);
     this.writes = new WriteCoordinator(peers, members, answers, () -> ++numbers);
     this.reads =
         new ReadCoordinator(
@@ -202,7 +206,7 @@ final class QuorumReplica {
         new ScanQueue(
             dependencies,
             partition.reader(),
-            answers.served(),
+            answers,
             () -> context.getSelf().tell(new ResumeScans()));
     this.clients =
         new ClientCalls(
@@ -414,10 +418,8 @@ final class QuorumReplica {
   }
 
   private void onHave(Writer sender, Have have, Optional<Long> leadMicros) {
-    long ageMicros = wallMicros() - have.wallMicros();
-    boolean wasFarAhead = clocks.isFarAhead(sender.nodeId());
-    admission.heard(sender, clocks.heard(sender.nodeId(), ageMicros, leadMicros));
-    if (!wasFarAhead && clocks.isFarAhead(sender.nodeId())) next.add(this::report);
+    clock.heard(sender.nodeId(), have.wallMicros());
+    if (!clock.isInDoubt()) compareClocks(sender, have, leadMicros);
     if (have.report().seen().minus(partition.now().seen()).writers().contains(self))
       throw new LostDataException(
           "others have writes of this disk that it does not know: it is an older copy");
@@ -426,6 +428,22 @@ final class QuorumReplica {
     catchUp.heard(have);
     moves.heard(have);
     if (members.counts(sender, have.isComplete())) writes.reported(sender, have.report().seen());
+  }
+
+  private void compareClocks(Writer sender, Have have, Optional<Long> leadMicros) {
+    String member = sender.nodeId();
+    long ageMicros = clock.wallMicros() - have.wallMicros();
+    boolean wasFarAhead = clocks.isFarAhead(member);
+    admission.heard(sender, clocks.heard(member, ageMicros, leadMicros));
+    if (wasFarAhead || !clocks.isFarAhead(member)) return;
+    next.add(this::report);
+    context
+        .getLog()
+        .warn(
+            "{}: the clock of {} is {} s ahead of this node's clock",
+            dependencies.group(),
+            member,
+            clocks.leadOf(member) / 1_000_000);
   }
 
   // ---- who is a member
@@ -498,8 +516,10 @@ final class QuorumReplica {
             && reports.areEqual();
     if (!isQuiet || ++looks % QUIET_LOOKS == 0) {
       // A deletion by time is forgotten once all members have passed that time.
-      if (partition.now().deleted() > 0 && dependencies.policy() == ConflictPolicy.LWW)
-        partition.pass(rules.time().next(wallMicros(), partition.now().timeMicros(), 0));
+      if (partition.now().deleted() > 0 && dependencies.policy() == ConflictPolicy.LWW) {
+        long wallMicros = Math.min(clock.wallMicros(), horizonMicros());
+        partition.pass(rules.time().next(wallMicros, partition.now().timeMicros(), 0));
+      }
       next.add(this::report);
     }
     flush();
@@ -508,7 +528,7 @@ final class QuorumReplica {
 
   /** Returns true while expired versions are left. */
   private boolean removeExpired() {
-    walls.put(self.nodeId(), wallMicros());
+    walls.put(self.nodeId(), clock.wallMicros());
     Roster roster = partition.durable().roster();
     if (members.areOutdated() || !walls.keySet().containsAll(roster.members().keySet()))
       return false;
@@ -524,8 +544,8 @@ final class QuorumReplica {
     return true;
   }
 
-  private long wallMicros() {
-    return dependencies.clock().wallMicros();
+  private long horizonMicros() {
+    return clock.horizonMicros();
   }
 
   /** Tells the others where this member is. */
@@ -536,7 +556,7 @@ final class QuorumReplica {
         new Report(
             self, durable.count(), durable.timeMicros(), durable.seen(), durable.roster().epoch());
     reports = reports.with(report);
-    Have have = new Have(report, durable.roster(), durable.isComplete(), wallMicros());
+    Have have = new Have(report, durable.roster(), durable.isComplete(), clock.shownMicros());
     peers.report(have, clocks);
     moves.heard(have);
   }

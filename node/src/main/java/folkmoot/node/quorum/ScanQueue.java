@@ -17,7 +17,7 @@ final class ScanQueue {
 
   private final ReplicaDependencies dependencies;
   private final PartitionReader reader;
-  private final ClientReply.Served served;
+  private final Answers answers;
   private final Runnable resumeLater;
   private final Deque<Pending> waiting = new ArrayDeque<>();
   private boolean isPaused;
@@ -30,11 +30,11 @@ final class ScanQueue {
   ScanQueue(
       ReplicaDependencies dependencies,
       PartitionReader reader,
-      ClientReply.Served served,
+      Answers answers,
       Runnable resumeLater) {
     this.dependencies = dependencies;
     this.reader = reader;
-    this.served = served;
+    this.answers = answers;
     this.resumeLater = resumeLater;
   }
 
@@ -55,7 +55,7 @@ final class ScanQueue {
 
   /** Returns true if it has read much. */
   private boolean read(Pending scan) {
-    PartitionReader.Found found = reader.scan(scan.rest(), dependencies.clock().wallMicros());
+    PartitionReader.Found found = reader.scan(scan.rest(), answers.wallMicros());
     ClientRequest request = scan.request();
     if (found.rest().isPresent())
       waiting.add(new Pending(request, found.rest().get(), scan.deadlineNanos()));
@@ -70,7 +70,7 @@ final class ScanQueue {
                   found.hasMore(),
                   0,
                   ReadLevel.EVENTUAL,
-                  served));
+                  answers.served()));
     return found.hasReadMuch();
   }
 

@@ -16,6 +16,11 @@ public interface Clock {
     return wallMillis() * 1000;
   }
 
+  /** Returns the clocks with all their jumps, if this one hides some. */
+  default Clock raw() {
+    return this;
+  }
+
   static Clock system() {
     return new Clock() {
       @Override

@@ -71,7 +71,8 @@ class PartitionCostTest {
           store,
           ConflictPolicy.LWW,
           rules,
-          Progress.begin(SELF, roster, true, rules.fill()).withKeys(KEYS, 0));
+          Progress.begin(SELF, roster, true, rules.fill()).withKeys(KEYS, 0),
+          () -> 0);
 
   private void fill(String prefix, int keys, Optional<Version> version) {
     byte[] state =

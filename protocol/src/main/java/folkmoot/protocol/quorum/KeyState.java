@@ -35,6 +35,11 @@ public sealed interface KeyState {
     return values;
   }
 
+  /** Returns the time of the latest write that this state has; 0 if it has none. */
+  default long timeMicros() {
+    return 0;
+  }
+
   /** Returns the earliest time at which {@link #at} differs from this state. */
   default long expiresMicros() {
     return Version.NEVER;
@@ -76,6 +81,13 @@ public sealed interface KeyState {
     @Override
     public boolean isDeleted() {
       return versions.isEmpty();
+    }
+
+    @Override
+    public long timeMicros() {
+      long latest = 0;
+      for (Version version : versions.values()) latest = Math.max(latest, version.timeMicros());
+      return latest;
     }
 
     /** Returns the latest version; equal times are decided the same way everywhere. */
@@ -155,6 +167,11 @@ public sealed interface KeyState {
               field.latest().ifPresent(latest -> shown.put(name, latest.getValue().value())));
       shown.remove(WHOLE);
       return shown;
+    }
+
+    @Override
+    public long timeMicros() {
+      return fields.values().stream().mapToLong(Siblings::timeMicros).max().orElse(0);
     }
 
     @Override

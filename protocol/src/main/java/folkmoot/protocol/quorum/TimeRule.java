@@ -5,7 +5,7 @@ package folkmoot.protocol.quorum;
 public interface TimeRule {
   /**
    * @param wallMicros the clock of the coordinator
-   * @param highest time that the coordinator has seen or given
+   * @param highest time of the partition and of the key at the coordinator
    * @param context latest time that the client has read
    */
   long next(long wallMicros, long highest, long context);

@@ -71,7 +71,7 @@ public record ImportRoute(PartitionRequest request) {
       throws BadRequest {
     requireLog();
     List<BackupRecord> records = records(body);
-    long now = System.currentTimeMillis();
+    long now = request.shared().wallMillis();
     records.removeIf(record -> record.isExpiredAt(now));
     return gate.require(
         records.stream().filter(record -> !record.isMarker()).mapToInt(this::level).max().orElse(0),
@@ -111,7 +111,7 @@ public record ImportRoute(PartitionRequest request) {
   CompletionStage<HttpResponse> renewVersions(StepGate gate) throws BadRequest {
     requireLog();
     Operation rebase =
-        new Operation.Rebase(VersionRule.baseAt(System.currentTimeMillis()), MAJORITY);
+        new Operation.Rebase(VersionRule.baseAt(request.shared().wallMillis()), MAJORITY);
     return gate.passAt(
         Format.BASE_OF_VERSIONS.level(),
         request.info(),

@@ -36,7 +36,11 @@ final class BundleRun {
     this.bundle = bundle;
     this.calls =
         request.route() == Route.COMMAND_BUNDLE
-            ? new CommandCalls(shared.settings().limits(), request.keyspace().orElseThrow(), bundle)
+            ? new CommandCalls(
+                shared.settings().limits(),
+                request.keyspace().orElseThrow(),
+                bundle,
+                shared::wallMillis)
             : new DataCalls(shared, request, bundle);
   }
 

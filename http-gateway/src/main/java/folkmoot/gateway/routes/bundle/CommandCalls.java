@@ -18,18 +18,25 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 
 /** Holds the commands of a bundle to entities. */
 final class CommandCalls implements BundleCalls {
   private final GatewaySettings.Limits limits;
   private final Keyspace keyspace;
   private final BundleRequest bundle;
+  private final LongSupplier wallMillis;
   private final CommandSplit split = new CommandSplit();
 
-  CommandCalls(GatewaySettings.Limits limits, Keyspace keyspace, BundleRequest bundle) {
+  CommandCalls(
+      GatewaySettings.Limits limits,
+      Keyspace keyspace,
+      BundleRequest bundle,
+      LongSupplier wallMillis) {
     this.limits = limits;
     this.keyspace = keyspace;
     this.bundle = bundle;
+    this.wallMillis = wallMillis;
   }
 
   @Override
@@ -54,7 +61,7 @@ final class CommandCalls implements BundleCalls {
 
   @Override
   public List<BundlePart> parts() {
-    return split.parts(bundle.key().orElseThrow(), System.currentTimeMillis() - bundle.ageMillis());
+    return split.parts(bundle.key().orElseThrow(), wallMillis.getAsLong() - bundle.ageMillis());
   }
 
   @Override

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 
@@ -28,6 +29,7 @@ import org.apache.pekko.actor.typed.ActorRef;
  * @param notMember says how to add this node while it is no member of its cluster
  * @param entityTypes gives the code at the nodes that answer, by type and then by node
  * @param formatHolds gives the members that hold the format, as far as this node has heard
+ * @param wallMillis the time of the node, which ignores short jumps of the machine's clock
  * @param meters where the parts of the node report
  */
 public record Backends(
@@ -40,6 +42,7 @@ public record Backends(
     Supplier<Optional<String>> notMember,
     Supplier<SortedMap<String, SortedMap<String, OfferedCode>>> entityTypes,
     Supplier<FormatHolds> formatHolds,
+    LongSupplier wallMillis,
     Heap heap,
     PrometheusMeters meters) {
   public KeyspaceCache keyspaces() {

@@ -39,4 +39,9 @@ public record RouteDependencies(
         new DataAnswers(responses, tokens, backends.keyspaces()),
         new RequestLog(settings.slowRequest()));
   }
+
+  /** Returns the time of the node, in milliseconds since 1970. */
+  public long wallMillis() {
+    return behind.wallMillis().getAsLong();
+  }
 }

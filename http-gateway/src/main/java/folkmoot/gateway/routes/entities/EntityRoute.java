@@ -201,7 +201,7 @@ public final class EntityRoute {
                     new IdempotencyKey(
                         new Digest(idPrefix, ids.incrementAndGet()), Asked.NO_REQUEST)),
             given.isPresent() ? remember : EntityLimits.LEAST_REMEMBER_MILLIS,
-            System.currentTimeMillis() - Idempotency.attemptAge(request).orElse(0L));
+            shared.wallMillis() - Idempotency.attemptAge(request).orElse(0L));
     return shared
         .submitter()
         .submit(

@@ -85,8 +85,7 @@ record SagaChange(
             id,
             Idempotency.of(request.info(), "resolve", id, text),
             Saga.State.STUCK,
-            stored ->
-                SagaRule.STANDARD.resolve(stored.saga(), isDone, note, System.currentTimeMillis()))
+            stored -> SagaRule.STANDARD.resolve(stored.saga(), isDone, note, request.wallMillis()))
         .run();
   }
 

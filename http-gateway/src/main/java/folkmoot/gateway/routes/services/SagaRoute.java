@@ -80,7 +80,7 @@ final class SagaRoute {
             .orElseGet(UUID::randomUUID)
             .toString()
             .replace("-", "");
-    long now = System.currentTimeMillis();
+    long now = request.wallMillis();
     Saga.Header header =
         new Saga.Header(
             id,

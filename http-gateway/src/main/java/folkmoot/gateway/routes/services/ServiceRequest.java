@@ -66,6 +66,10 @@ final class ServiceRequest {
     this.served = List.of(Responses.header("X-Served-By", shared.responses().self()));
   }
 
+  long wallMillis() {
+    return shared.wallMillis();
+  }
+
   RequestInfo info() {
     return info;
   }

@@ -6,9 +6,11 @@ import folkmoot.node.engine.Engine;
 import folkmoot.node.quorum.PartitionContent;
 import folkmoot.node.quorum.QuorumObserver;
 import folkmoot.node.time.Clock;
+import folkmoot.node.time.SteadyClock;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceSettings;
 import folkmoot.protocol.engine.quorum.QuorumStrategy;
+import folkmoot.protocol.metrics.Meters;
 import folkmoot.protocol.quorum.ConflictPolicy;
 import folkmoot.protocol.quorum.KeyState;
 import folkmoot.protocol.quorum.QuorumRules;
@@ -39,6 +41,23 @@ final class QuorumCluster extends KeyspaceCluster {
       int partBytes,
       QuorumObserver observer,
       boolean hasRealCatalog) {}
+
+  private record CoarseClock(Clock exact, int stepMillis) implements Clock {
+    @Override
+    public long nanos() {
+      return exact.nanos();
+    }
+
+    @Override
+    public long wallMillis() {
+      return exact.wallMillis() / stepMillis * stepMillis;
+    }
+
+    @Override
+    public Clock raw() {
+      return new CoarseClock(exact.raw(), stepMillis);
+    }
+  }
 
   private final Parts parts;
 
@@ -109,6 +128,9 @@ final class QuorumCluster extends KeyspaceCluster {
   SimulatedEnvironment environment(SimulatedMachine running) {
     return new SimulatedEnvironment(
         running, world, NodeRules.STANDARD.with(parts.rules()), parts.hasRealCatalog()) {
+      private final Clock clock =
+          new CoarseClock(new SteadyClock(running, Meters.NONE), parts.clockMillis());
+
       @Override
       List<Engine> engines(Engines factory) {
         return withCatalog(factory, factory.quorum());
@@ -116,17 +138,7 @@ final class QuorumCluster extends KeyspaceCluster {
 
       @Override
       public Clock clock() {
-        return new Clock() {
-          @Override
-          public long nanos() {
-            return machine.nanos();
-          }
-
-          @Override
-          public long wallMillis() {
-            return machine.wallMillis() / parts.clockMillis() * parts.clockMillis();
-          }
-        };
+        return clock;
       }
 
       @Override

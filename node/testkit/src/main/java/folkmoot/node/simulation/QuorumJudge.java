@@ -16,6 +16,7 @@ import java.util.TreeSet;
 /** Checks that no name stands for two writes that others have heard of. */
 final class QuorumJudge implements QuorumObserver {
   private final ViolationLog log;
+  private final QuorumObserver next;
 
   /** The latest write of each name that a replica has made. */
   private final SortedMap<Dot, String> made = new TreeMap<>();
@@ -26,7 +27,8 @@ final class QuorumJudge implements QuorumObserver {
   /** The name of each write, by its node, key and time. */
   private final SortedMap<String, Dot> names = new TreeMap<>();
 
-  QuorumJudge(ViolationLog log) {
+  QuorumJudge(ViolationLog log, QuorumObserver next) {
+    this.next = next;
     this.log = log;
   }
 
@@ -34,6 +36,7 @@ final class QuorumJudge implements QuorumObserver {
   public void coordinated(Dot dot, String key, long timeMicros) {
     made.put(dot, key + " at " + timeMicros);
     names.put(dot.writer().nodeId() + " " + key + " " + timeMicros, dot);
+    next.coordinated(dot, key, timeMicros);
   }
 
   Dot nameOf(String nodeId, String key, long timeMicros) {

@@ -1,5 +1,6 @@
 package folkmoot.node.simulation;
 
+import folkmoot.node.quorum.QuorumObserver;
 import folkmoot.protocol.data.JsonValue;
 import folkmoot.protocol.quorum.ConflictPolicy;
 import folkmoot.protocol.quorum.Dot;
@@ -108,6 +109,8 @@ public final class QuorumSimulation extends SimulationDriver {
   private final Optional<QuorumOperator> operator;
   private final QuorumUser.World users;
   private final FieldHistory fields = new FieldHistory(log);
+  private final ClockJumps jumps;
+  private final boolean hasJumps;
   private final boolean merges;
   private final int contextFreePause;
 
@@ -133,7 +136,10 @@ public final class QuorumSimulation extends SimulationDriver {
     boolean hasRealCatalog = !moves && !losesDisks && lots.of("real catalog", 0).nextBoolean();
     Machines.Settings machines =
         Machines.Settings.draw(moves ? nodes + SPARE : nodes, 5000, random);
-    QuorumJudge names = new QuorumJudge(log);
+    jumps = new ClockJumps(world);
+    hasJumps = hasClockJumps(seed) && !plan.hasObjects();
+    // A move may leave an only copy, whose clock nobody checks.
+    QuorumJudge names = new QuorumJudge(log, hasJumps && !moves ? jumps : QuorumObserver.NONE);
     writes = new KnownWrites(policy);
     cluster =
         new QuorumCluster(
@@ -187,6 +193,11 @@ public final class QuorumSimulation extends SimulationDriver {
     return seed % 4 == 2;
   }
 
+  /** Tells whether the wall clock of one machine jumps now and then. */
+  static boolean hasClockJumps(long seed) {
+    return seed % 5 == 0;
+  }
+
   /** Runs one seed to its end, or to the first violation. */
   public static Simulation.Report run(long seed, Plan plan) {
     return new QuorumSimulation(seed, plan, Optional.empty()).runSeed();
@@ -211,12 +222,14 @@ public final class QuorumSimulation extends SimulationDriver {
               : new QuorumUser(cluster, user, users));
     if (merges) start(new ContextFreeUser(cluster, fields, contextFreePause));
     faults.begin();
+    if (hasJumps) jumps.begin(faults);
     operator.ifPresent(QuorumOperator::begin);
     go(plan.faulty());
   }
 
   @Override
   void settle() {
+    if (hasJumps) jumps.end();
     go(HEALED.minus(AFTER_LATE_FRAMES));
     // These bring values whose deletion all members have forgotten by now.
     world.network().stragglers().releaseLast();

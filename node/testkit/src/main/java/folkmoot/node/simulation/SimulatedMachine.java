@@ -141,7 +141,7 @@ final class SimulatedMachine implements Clock {
     lost = true;
   }
 
-  /** Its wall clock jumps forward. Its timers do not. */
+  /** Its wall clock jumps ahead, or back. Its timers do not. */
   void skip(long millis) {
     wallAheadMillis += millis;
   }

@@ -7,6 +7,8 @@ import folkmoot.protocol.quorum.CountRule;
 import folkmoot.protocol.quorum.Dot;
 import folkmoot.protocol.quorum.DurabilityRule;
 import folkmoot.protocol.quorum.DurabilityRule.Revealed;
+import folkmoot.protocol.quorum.HorizonRule;
+import folkmoot.protocol.quorum.JumpRule;
 import folkmoot.protocol.quorum.KeyState;
 import folkmoot.protocol.quorum.KeyState.Latest;
 import folkmoot.protocol.quorum.KeyState.Siblings;
@@ -85,6 +87,18 @@ final class QuorumMutants {
             (ClaimRule) (told, ofSender, isLast) -> told.with(ofSender)),
         of("of equal times the first that comes wins", (MergeRule) QuorumMutants::firstCome),
         of("a merge takes no more than two siblings", (MergeRule) QuorumMutants::atMostTwo));
+  }
+
+  /** Only a clock that jumps shows these. */
+  static List<QuorumMutant> ofClocks() {
+    return List.of(
+        of("a clock that has jumped is believed", (JumpRule) ahead -> true),
+        of(
+            "a write that is far ahead raises the time of its partition",
+            (HorizonRule) (clocks, members) -> Long.MAX_VALUE),
+        of(
+            "a node that starts trusts its own clock",
+            (HorizonRule) (clocks, members) -> HorizonRule.byMostClocks().horizon(clocks, 1)));
   }
 
   private static WriteRule wholeVectors() {

@@ -6,6 +6,7 @@ import folkmoot.node.simulation.QuorumMutants.QuorumMutant;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -54,7 +55,7 @@ class QuorumSimulationTest {
       report.faults().forEach((kind, count) -> faults.merge(kind, count, Integer::sum));
     assertThat(faults)
         .containsKeys("crash", "crash_of_all", "process_kill", "pause", "lost_disk", "late_frame")
-        .containsKeys("slow_disk", "hanging_disk", "full_disk", "graceful_stop")
+        .containsKeys("slow_disk", "hanging_disk", "full_disk", "graceful_stop", "clock_jump")
         .containsKeys("copy_added", "copy_removed", "copy_exchanged", "lost_node")
         .containsKeys("move_ended", "move_undone", "move_redirected")
         .containsKeys("partition", "loss", "duplication", "reordering");
@@ -67,6 +68,12 @@ class QuorumSimulationTest {
           .isEqualTo(reports.get(seed));
   }
 
+  /** On this seed a node deletes siblings that are dated a day ahead, and writes the key again. */
+  @Test
+  void aKeyThatIsDatedAheadRepeatsNoVersion() {
+    assertThat(QuorumSimulation.run(160, QuorumSimulation.Plan.usual()).violations()).isEmpty();
+  }
+
   /** On this seed a write with a lifetime arrives five seconds before the usual end. */
   @Test
   void aLateWriteWithALifetimeGetsItsTimeToBeCollected() {
@@ -75,14 +82,19 @@ class QuorumSimulationTest {
   }
 
   static Stream<MutantHunt> hunts() {
-    return Stream.concat(hunts(QuorumMutants.all(), false), hunts(QuorumMoveMutants.all(), true));
+    return Stream.of(
+            hunts(QuorumMutants.all(), false, seed -> true),
+            hunts(QuorumMutants.ofClocks(), false, QuorumSimulation::hasClockJumps),
+            hunts(QuorumMoveMutants.all(), true, seed -> true))
+        .flatMap(all -> all);
   }
 
-  private static Stream<MutantHunt> hunts(List<QuorumMutant> mutants, boolean moves) {
+  private static Stream<MutantHunt> hunts(
+      List<QuorumMutant> mutants, boolean moves, LongPredicate seeds) {
     QuorumSimulation.Plan sound = QuorumSimulation.Plan.usual().withMoves(moves);
     MutationTarget<QuorumSimulation.Plan> target =
         new MutationTarget<>(sound, (seed, plan) -> QuorumSimulation.run(seed, plan).violations());
-    return mutants.stream().map(mutant -> target.hunt(mutant.toString(), mutant.rules()));
+    return mutants.stream().map(mutant -> target.on(seeds).hunt(mutant.toString(), mutant.rules()));
   }
 
   @ParameterizedTest(name = "{0}")
