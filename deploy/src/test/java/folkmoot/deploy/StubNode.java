@@ -30,6 +30,7 @@ public final class StubNode implements AutoCloseable {
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final List<Asked> asked = new CopyOnWriteArrayList<>();
   private final List<String> keys = new CopyOnWriteArrayList<>();
+  private final List<Long> stamps = new CopyOnWriteArrayList<>();
   private volatile Script script;
 
   public StubNode(Script script) throws IOException {
@@ -57,6 +58,11 @@ public final class StubNode implements AutoCloseable {
     return List.copyOf(keys);
   }
 
+  /** Returns the stamps that it has seen, in their order. */
+  public List<Long> stamps() {
+    return List.copyOf(stamps);
+  }
+
   /** It as a node of a cluster. */
   public ClusterNode as(String id, Path home) {
     return new ClusterNode(id, port(), port(), home.resolve(id), "region", "dc1");
@@ -70,6 +76,8 @@ public final class StubNode implements AutoCloseable {
       asked.add(request);
       String key = exchange.getRequestHeaders().getFirst("Idempotency-Key");
       if (key != null) keys.add(key);
+      String stamp = exchange.getRequestHeaders().getFirst("X-Call-Stamp");
+      if (stamp != null && key != null) stamps.add(Long.parseLong(stamp));
       Answer answer = script.answer(request);
       if (answer.status() == 0) return;
       byte[] bytes = answer.body().getBytes(StandardCharsets.UTF_8);

@@ -28,7 +28,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -418,9 +418,11 @@ class ClientRulesIT {
     ClusterNode node = ClusterNode.remote("first", Endpoint.local(nodes.ports().get(0)));
     try (RetryingClient client =
         new RetryingClient(List.of(node), 0, Poll.PATIENCE, "test", perhapsApplied -> {})) {
-      OptionalLong began = OptionalLong.of(System.nanoTime());
+      var lost = new RetryingClient.LostAttempt(System.nanoTime(), client.nextStamp());
       client.once("POST", "/v1/multi", new byte[0]);
-      client.insist("POST", "/v1/keyspaces/default/batch", new byte[0], Map.of(), began);
+      client.insist(
+          "POST", "/v1/keyspaces/default/batch", new byte[0], Map.of(), Optional.of(lost));
+      assertThat(nodes.headers("X-Call-Stamp")).last().isEqualTo("" + lost.stamp().value());
     }
     assertThat(Long.parseLong(nodes.headers("X-Attempt-Age").get(1))).isGreaterThan(1000);
   }
