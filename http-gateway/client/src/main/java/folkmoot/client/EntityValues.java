@@ -22,10 +22,7 @@ final class EntityValues {
     try {
       mappers
           .requireFaithful(command, json.getBytes(StandardCharsets.UTF_8), command.getClass())
-          .ifPresent(
-              loss ->
-                  System.getLogger(EntityValues.class.getName())
-                      .log(System.Logger.Level.WARNING, "In a command of " + type + ", " + loss));
+          .ifPresent(loss -> Log.warn("In a command of " + type + ", " + loss));
       return json;
     } catch (IOException unfit) {
       throw invalid("The command of " + type + " does not survive JSON", unfit);

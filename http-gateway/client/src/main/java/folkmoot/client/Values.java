@@ -41,7 +41,9 @@ record Values(ObjectMapper mapper, ObjectReader exact) {
   /** As bytes, Jackson escapes what UTF-8 does not have. */
   byte[] bytes(Object value) {
     try {
-      return mapper.writeValueAsBytes(value);
+      byte[] json = mapper.writeValueAsBytes(value);
+      if (isDefault()) ValueJson.LOSSES.check(value, json, loss -> Log.warn("In a value, " + loss));
+      return json;
     } catch (JsonProcessingException unmapped) {
       throw FolkmootException.refused(
           "invalid_value",
@@ -62,6 +64,9 @@ record Values(ObjectMapper mapper, ObjectReader exact) {
           "invalid_value",
           "Jackson cannot read a " + as.type().getTypeName() + ": " + EntityJson.describe(unmapped),
           unmapped);
+    } catch (StackOverflowError tooDeep) {
+      throw FolkmootException.refused(
+          "invalid_value", "A " + as.type().getTypeName() + " " + EntityJson.TOO_DEEP, null);
     }
   }
 

@@ -6,9 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonValue;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
+import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import com.fasterxml.jackson.databind.module.SimpleModule;
@@ -22,6 +27,7 @@ import folkmoot.entity.json.ValueJson;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
+import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -45,6 +51,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -211,6 +218,61 @@ class FaithfulValuesTest {
 
   record Chain(Chain next) {}
 
+  record Row(long number) {}
+
+  record Guid(UUID id) {}
+
+  record Rank(@JsonValue int number) {}
+
+  record Keys(Map<Row, Integer> rows, Map<Guid, Integer> ids, Map<Rank, Integer> ranks) {}
+
+  public static final class PlainDigits extends JsonSerializer<BigDecimal> {
+    @Override
+    public void serialize(BigDecimal value, JsonGenerator json, SerializerProvider provider)
+        throws IOException {
+      json.writeString(value.toPlainString());
+    }
+  }
+
+  @JsonFormat(shape = JsonFormat.Shape.NUMBER)
+  enum Size {
+    SMALL,
+    LARGE
+  }
+
+  record Coded(
+      @JsonSerialize(using = PlainDigits.class) BigDecimal price,
+      @JsonFormat(shape = JsonFormat.Shape.NUMBER) boolean paid,
+      @JsonFormat(shape = JsonFormat.Shape.NUMBER) DayOfWeek day,
+      Size size) {}
+
+  public static class Prefixed {
+    private boolean isOpen = true;
+    private int mCount = 3;
+
+    public boolean isOpen() {
+      return isOpen;
+    }
+
+    public void setOpen(boolean open) {
+      isOpen = open;
+    }
+
+    public int getCount() {
+      return mCount;
+    }
+
+    public void setCount(int count) {
+      mCount = count;
+    }
+
+    public boolean isEmpty() {
+      return mCount == 0;
+    }
+  }
+
+  record Scalars(Date date, double ratio, boolean paid, DayOfWeek day, Coded coded, Times times) {}
+
   private static <T> T throughAnEntity(T value) throws IOException {
     byte[] json = TypeJson.DEFAULT.stored().writeValueAsBytes(value);
     TypeJson.DEFAULT.requireFaithful(value, json, value.getClass());
@@ -234,6 +296,10 @@ class FaithfulValuesTest {
             Map.of(new Code("Code[text=c]"), 3)),
         new Ids(Long.MAX_VALUE, new BigDecimal("1.50"), List.of(1L, 2L), Double.NaN, 1),
         new Built(3),
+        new Keys(
+            Map.of(new Row(-5), 1), Map.of(new Guid(new UUID(1, 2)), 1), Map.of(new Rank(7), 1)),
+        new Coded(new BigDecimal("1.50"), true, DayOfWeek.FRIDAY, Size.LARGE),
+        new Prefixed(),
         new Tree(JsonNodeFactory.instance.objectNode().put("a", new BigDecimal("1.50"))),
         twice,
         cart,
@@ -270,6 +336,9 @@ class FaithfulValuesTest {
         Arguments.of(new Sorted(reversed), "Sorted.ranks comes back without its comparator"),
         Arguments.of(new Zoo(List.of(new Animal(), new Dog()), null), "Zoo.animals[1] is a "),
         Arguments.of(new Jobs(new PriorityQueue<>(List.of(1, 5, 2))), "Jobs.waiting is a "),
+        Arguments.of(
+            new Tree(JsonNodeFactory.instance.numberNode(Double.NaN)),
+            "Tree.value is a com.fasterxml.jackson.databind.node.DoubleNode and comes back as a "),
         Arguments.of(new Bag(Set.of("a")), "Bag.items is a "),
         Arguments.of(
             new Any(Map.of("n", 5L)), "Any.value[n] is a java.lang.Long and comes back as"),
@@ -335,6 +404,52 @@ class FaithfulValuesTest {
     assertThatThrownBy(() -> TypeJson.DEFAULT.readerOfClients().readValue(json, Times.class))
         .hasMessageContainingAll("9999", "seconds");
     assertThat(TypeJson.DEFAULT.stored().readValue(json, Times.class)).isNotNull();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "{\"date\":1798437600000000} | counts milliseconds",
+        "{\"date\":\"2026-02-30T00:00:00Z\"} | 2026-02-30",
+        "{\"ratio\":1e999} | 1e999",
+        "{\"paid\":1} | paid",
+        "{\"day\":1} | day",
+        "{\"coded\":{\"paid\":2}} | paid",
+        "{\"coded\":{\"size\":2}} | size",
+        "{\"times\":{\"at\":1e70}} | 1e70",
+        "{\"times\":{\"span\":1e30}} | 1e30",
+        "{\"times\":{\"day\":\"2026-01-02T23:00:00.000Z\"}} | time of day"
+      })
+  void whatACommandWouldReadAsAnotherValueIsRefused(String json, String words) {
+    ObjectReader reader =
+        TypeJson.DEFAULT
+            .readerOfClients()
+            .without(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES);
+
+    assertThatThrownBy(() -> reader.readValue(json, Scalars.class)).hasMessageContaining(words);
+  }
+
+  @Test
+  void millisecondsAreRefusedInAnAnswerAndInTheStateOfAnOlderVersion() {
+    byte[] json = "{\"at\":1798437600000}".getBytes(StandardCharsets.UTF_8);
+    Times empty = new Times(null, null, null, null, null);
+    EntityType<Any, Times, Any> second =
+        EntityType.of("t", Any.class, Times.class, Any.class, empty, (c, s, m) -> null).version(2);
+
+    assertThatThrownBy(() -> TypeJson.DEFAULT.growing().readValue(json, Times.class))
+        .hasMessageContaining("9999");
+    assertThatThrownBy(() -> TypeJson.state(second, 1, json)).hasMessageContaining("9999");
+    assertThatThrownBy(() -> TypeJson.state(second.migrateTo(2, (from, old) -> old), 1, json))
+        .hasMessageContaining("9999");
+  }
+
+  @Test
+  void aDayMayComeWithMidnight() throws IOException {
+    String json = "{\"day\":\"2026-01-02T00:00:00.000Z\"}";
+
+    assertThat(TypeJson.DEFAULT.readerOfClients().readValue(json, Times.class).day())
+        .isEqualTo(LocalDate.of(2026, 1, 2));
   }
 
   @Test

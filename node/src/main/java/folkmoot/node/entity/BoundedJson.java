@@ -35,6 +35,18 @@ final class BoundedJson extends OutputStream {
     return write(TypeJson.of(type).plain().writer(), value, EntityLimits.MESSAGE_BYTES, what, type);
   }
 
+  /** Returns the JSON of a reply, and logs what that loses. */
+  static byte[] writeReply(Object reply, EntityType<?, ?, ?> type) {
+    byte[] json = write(reply, "The reply", type);
+    TypeJson.of(type)
+        .losses()
+        .check(
+            reply,
+            json,
+            loss -> LOG.warn("in a reply of the entity type {}, {}", type.name(), loss));
+    return json;
+  }
+
   private static byte[] write(
       ObjectWriter writer, Object value, int mostBytes, String what, EntityType<?, ?, ?> type) {
     BoundedJson json = new BoundedJson(mostBytes);

@@ -221,12 +221,16 @@ public final class EntityCode<C, S, R> {
                         "its commands are " + String.join(", ", type.commands().keySet())));
     TypeJson mappers = TypeJson.of(type);
     // A stored command may lack the fields that were added since.
-    C command =
-        message.version() == Message.FROM_CLIENT
-            ? mappers.readerOfClients().readValue(message.body(), record)
-            : mappers.stored().readValue(message.body(), record);
-    LimitExceeded.check(command != null, "a command is a JSON object");
-    return command;
+    try {
+      C command =
+          message.version() == Message.FROM_CLIENT
+              ? mappers.readerOfClients().readValue(message.body(), record)
+              : mappers.stored().readValue(message.body(), record);
+      LimitExceeded.check(command != null, "a command is a JSON object");
+      return command;
+    } catch (StackOverflowError tooDeep) {
+      throw new LimitExceeded("it " + EntityJson.TOO_DEEP);
+    }
   }
 
   private Effects handle(Invocation invocation, CommandContext<C> context, C command)
@@ -275,7 +279,7 @@ public final class EntityCode<C, S, R> {
   }
 
   private Effects replied(Invocation invocation, Object reply, Function<byte[], Effects> effects) {
-    byte[] json = BoundedJson.write(reply, "The reply", type);
+    byte[] json = BoundedJson.writeReply(reply, type);
     JsonWriter answer = new JsonWriter(json.length + 16).raw("reply", json);
     Optional<String> replyType = SealedTypes.nameOf(type.replyClass(), reply);
     replyType.ifPresent(name -> answer.field("replyType", name));

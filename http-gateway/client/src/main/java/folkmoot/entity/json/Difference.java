@@ -1,7 +1,9 @@
 package folkmoot.entity.json;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.exc.InvalidDefinitionException;
 import com.fasterxml.jackson.databind.node.NullNode;
 import java.lang.reflect.Field;
 import java.math.BigDecimal;
@@ -31,8 +33,9 @@ import java.util.function.UnaryOperator;
  *
  * @param path of the field, such as {@code .lines[2].price}; empty for the value itself
  * @param what ends a sentence about that field
+ * @param withoutData the path and the sentence for a log, without keys, positions and values
  */
-record Difference(String path, String what) {
+record Difference(String path, String what, String withoutData) {
   private static final int SHOWN_CHARS = 40;
   private static final String NO_COMPARATOR = "comes back without its comparator";
 
@@ -45,8 +48,39 @@ record Difference(String path, String what) {
     return Optional.ofNullable(new Search(true).compare(given, read));
   }
 
-  private static Difference here(String what) {
-    return new Difference("", what);
+  /** Tells what a map or a collection loses if only its elements are written. */
+  static Optional<Difference> ofContainer(Object given) {
+    return Optional.ofNullable(new Search(true).lostByContainer(given, List.of()));
+  }
+
+  static Difference unreadable(JsonMappingException failure) {
+    StringBuilder fields = new StringBuilder();
+    for (JsonMappingException.Reference step : failure.getPath())
+      fields.append(
+          step.getFieldName() == null || step.getFrom() instanceof Map
+              ? "[]"
+              : "." + step.getFieldName());
+    String what = "cannot be read again: " + failure.getOriginalMessage();
+    return new Difference(
+        EntityJson.pathOf(failure),
+        what,
+        fields
+            + (failure instanceof InvalidDefinitionException
+                ? " " + what
+                : " cannot be read again"));
+  }
+
+  static Difference notWritten(Field field) {
+    return here("is not written: give it a getter, or make it transient")
+        .below("." + field.getName());
+  }
+
+  static Difference here(String what) {
+    return new Difference("", what, " " + what);
+  }
+
+  private static Difference showingData(String what) {
+    return new Difference("", what, " does not come back as it is");
   }
 
   private static Difference ofClasses(Object given, Object read) {
@@ -55,15 +89,19 @@ record Difference(String path, String what) {
   }
 
   private static Difference ofValues(Object given, Object read) {
-    return here("is " + shown(given) + " and comes back as " + shown(read));
+    if (given != null
+        && read != null
+        && given.getClass() != read.getClass()
+        && shown(given).equals(shown(read))) return ofClasses(given, read);
+    return showingData("is " + shown(given) + " and comes back as " + shown(read));
   }
 
   private static Difference ofSizes(int given, int read) {
-    return here("has " + given + " elements and comes back with " + read);
+    return showingData("has " + given + " elements and comes back with " + read);
   }
 
   private Difference below(String step) {
-    return new Difference(step + path, what);
+    return new Difference(step + path, what, (step.startsWith("[") ? "[]" : step) + withoutData);
   }
 
   private static String shown(Object value) {
@@ -120,7 +158,7 @@ record Difference(String path, String what) {
       if (!Shape.extendsAContainerOfTheJdk(given.getClass())) return null;
       for (Field field : Shape.of(given.getClass()).fields())
         if (given.getClass() != read.getClass()
-            || compare(valueOf(field, given), valueOf(field, read)) != null)
+            || compare(Shape.valueOf(field, given), Shape.valueOf(field, read)) != null)
           return here("comes back without its field " + field.getName());
       return null;
     }
@@ -165,29 +203,19 @@ record Difference(String path, String what) {
       if (shape.fields().isEmpty())
         return json(given).equals(json(read)) ? null : ofValues(given, read);
       for (Field field : shape.fields()) {
-        Difference found = compare(valueOf(field, given), valueOf(field, read));
+        Difference found = compare(Shape.valueOf(field, given), Shape.valueOf(field, read));
         if (found == null) continue;
         // A class may round a number that it writes, and its equals then says that this is the
         // same.
         if (found.path().isEmpty()
-            && valueOf(field, given) instanceof Comparable
+            && Shape.valueOf(field, given) instanceof Comparable
             && !(given instanceof Record)
             && given.equals(read)) continue;
         if (shape.isWritten(field)) return found.below("." + field.getName());
         // The class itself may say that the field does not count, as with a cached hash code.
-        if (!given.equals(read))
-          return new Difference(
-              "." + field.getName(), "is not written: give it a getter, or make it transient");
+        if (!given.equals(read)) return notWritten(field);
       }
       return null;
-    }
-
-    private static Object valueOf(Field field, Object owner) {
-      try {
-        return field.get(owner);
-      } catch (IllegalAccessException impossible) {
-        throw new IllegalStateException(impossible);
-      }
     }
 
     private Difference collections(Collection<?> given, Collection<?> read) {
@@ -224,7 +252,7 @@ record Difference(String path, String what) {
         Object key = entry.getKey();
         Object readKey = others.next();
         Difference found = compare(key, readKey);
-        if (found != null) return here("has a key that " + found.what());
+        if (found != null) return showingData("has a key that " + found.what());
         found = compare(entry.getValue(), read.get(readKey));
         if (found != null) return found.below("[" + shown(key) + "]");
       }

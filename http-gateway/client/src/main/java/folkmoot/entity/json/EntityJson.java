@@ -1,5 +1,6 @@
 package folkmoot.entity.json;
 
+import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadFeature;
@@ -20,6 +21,7 @@ import com.fasterxml.jackson.databind.type.LogicalType;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import java.io.IOException;
+import java.util.Date;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -29,6 +31,9 @@ import java.util.stream.Collectors;
  */
 public final class EntityJson {
   public static final ObjectMapper MAPPER = strict().build();
+
+  /** Ends a sentence about a value whose reading has overflowed the stack. */
+  public static final String TOO_DEEP = "is nested too deeply for the stack of a thread";
 
   /** Keeps requests from naming classes. */
   private static final class NoClasses extends JsonDeserializer<Class<?>> {
@@ -45,7 +50,7 @@ public final class EntityJson {
     return withoutCoercions(faithful())
         .addModule(new SimpleModule().addDeserializer(Class.class, new NoClasses()))
         .addModule(new SimpleModule().setDeserializerModifier(new NumbersAsText()))
-        .addModule(new SimpleModule().setDeserializerModifier(new PlausibleTimes()))
+        .addModule(new SimpleModule().setDeserializerModifier(new Ordinals()))
         .polymorphicTypeValidator(BasicPolymorphicTypeValidator.builder().build())
         .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
         .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
@@ -56,15 +61,20 @@ public final class EntityJson {
 
   /** Begins a mapper that keeps times, digits and the order of sets. */
   static JsonMapper.Builder faithful() {
+    SimpleModule keys = new SimpleModule();
+    keys.setKeyDeserializers(new RecordKeys());
     return JsonMapper.builder()
         .addModules(
             new Jdk8Module(),
             new JavaTimeModule(),
             new ExactNumbers(),
+            keys,
+            new SimpleModule().setDeserializerModifier(new PlausibleTimes()),
             new SimpleModule().setDeserializerModifier(new NoGuesses(false)),
             new SimpleModule()
                 .addAbstractTypeMapping(Set.class, LinkedHashSet.class)
                 .setDeserializerModifier(new OwnOutput()))
+        .withConfigOverride(Date.class, as -> as.setFormat(JsonFormat.Value.forLeniency(false)))
         .disable(DeserializationFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
         .enable(SerializationFeature.WRITE_DATES_WITH_ZONE_ID)
         .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES);

@@ -17,7 +17,7 @@ import java.util.Set;
 final class NoGuesses extends BeanDeserializerModifier {
   private static final long serialVersionUID = 1;
   private static final Set<Class<?>> NARROW =
-      Set.of(byte.class, Byte.class, float.class, Float.class);
+      Set.of(byte.class, Byte.class, float.class, Float.class, double.class, Double.class);
 
   private final boolean isOfTimes;
 
@@ -50,15 +50,15 @@ final class NoGuesses extends BeanDeserializerModifier {
     public Object deserialize(JsonParser parser, DeserializationContext context)
         throws IOException {
       if (!parser.currentToken().isNumeric()) return super.deserialize(parser, context);
-      String number = parser.getText();
       Object value = super.deserialize(parser, context);
       boolean fits =
           value instanceof Byte small
               ? small == parser.getIntValue()
-              : value instanceof Float fraction && !fraction.isInfinite();
+              : value instanceof Number fraction && !Double.isInfinite(fraction.doubleValue());
       return fits
           ? value
-          : context.reportInputMismatch(this, "%s is no %s", number, handledType().getSimpleName());
+          : context.reportInputMismatch(
+              this, "%s is no %s", parser.getText(), handledType().getSimpleName());
     }
   }
 }

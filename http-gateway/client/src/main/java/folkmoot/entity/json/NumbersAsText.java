@@ -10,13 +10,13 @@ import com.fasterxml.jackson.databind.DeserializationConfig;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import com.fasterxml.jackson.databind.cfg.CoercionAction;
 import com.fasterxml.jackson.databind.cfg.CoercionInputShape;
 import com.fasterxml.jackson.databind.deser.BeanDeserializerModifier;
 import com.fasterxml.jackson.databind.deser.std.DelegatingDeserializer;
-import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import com.fasterxml.jackson.databind.util.ClassUtil;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -52,13 +52,14 @@ final class NumbersAsText extends BeanDeserializerModifier {
     return isScalar && Shape.isOfTheJdk(type) ? new FromText(plain, false) : plain;
   }
 
-  private static boolean isWrittenAsText(BeanProperty property) {
+  /** A serializer of the user may write either form. */
+  private static boolean mayBeText(BeanProperty property) {
     JsonFormat format = property.getAnnotation(JsonFormat.class);
     JsonSerialize writer = property.getAnnotation(JsonSerialize.class);
     return (format != null && format.shape() == JsonFormat.Shape.STRING)
         || (writer != null
-            && (writer.using() == ToStringSerializer.class
-                || writer.contentUsing() == ToStringSerializer.class));
+            && (writer.using() != JsonSerializer.None.class
+                || writer.contentUsing() != JsonSerializer.None.class));
   }
 
   private static final class FromText extends DelegatingDeserializer {
@@ -82,7 +83,7 @@ final class NumbersAsText extends BeanDeserializerModifier {
       JsonDeserializer<?> plain =
           context.handleSecondaryContextualization(
               _delegatee, property, context.constructType(handledType()));
-      return property != null && isWrittenAsText(property) ? new FromText(plain, true) : plain;
+      return property != null && mayBeText(property) ? new FromText(plain, true) : plain;
     }
 
     @Override

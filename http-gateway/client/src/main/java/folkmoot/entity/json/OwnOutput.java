@@ -11,11 +11,9 @@ import com.fasterxml.jackson.databind.deser.SettableBeanProperty;
 import com.fasterxml.jackson.databind.deser.impl.SetterlessProperty;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import java.io.IOException;
-import java.lang.reflect.Field;
 import java.lang.reflect.RecordComponent;
 import java.util.HashSet;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * Lets Jackson read two things that it writes by default, but would read wrongly or not at all.
@@ -45,14 +43,14 @@ final class OwnOutput extends BeanDeserializerModifier {
   /** Jackson describes the user's builder here, but the class that it builds has the getters. */
   private static BeanDeserializerBuilder ofBuiltClass(BeanDeserializerBuilder builder) {
     Shape shape = Shape.of(builder.getBuildMethod().getRawReturnType());
-    Set<String> fields = shape.fields().stream().map(Field::getName).collect(Collectors.toSet());
+    Set<String> set = new HashSet<>();
     Set<String> helpers = new HashSet<>();
     for (BeanPropertyDefinition written : shape.description().findProperties()) {
-      if (builder.findProperty(written.getFullName()) != null)
-        fields.remove(written.getInternalName());
+      if (builder.findProperty(written.getFullName()) != null) set.add(written.getInternalName());
       else helpers.add(written.getName());
     }
-    if (fields.isEmpty()) helpers.forEach(builder::addIgnorable);
+    if (shape.fields().stream().allMatch(field -> shape.isAmong(field, set)))
+      helpers.forEach(builder::addIgnorable);
     return builder;
   }
 

@@ -13,9 +13,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** Tells which fields make up a value of a class, and which of them Jackson writes. */
 final class Shape {
+  private static final Pattern PREFIX = Pattern.compile("^((is|m)(?=\\p{Lu})|m?_)");
   private static final ObjectMapper DEFAULTS = new ObjectMapper();
   private static final ClassValue<Shape> ALL =
       new ClassValue<>() {
@@ -83,8 +85,30 @@ final class Shape {
     return fields;
   }
 
+  static Object valueOf(Field field, Object owner) {
+    try {
+      return field.get(owner);
+    } catch (IllegalAccessException impossible) {
+      throw new IllegalStateException(impossible);
+    }
+  }
+
   boolean isWritten(Field field) {
-    return written.contains(field.getName());
+    return isAmong(field, written);
+  }
+
+  /** Returns false if a method may write fields that are no properties. */
+  boolean writesOnlyProperties() {
+    return description.findJsonValueAccessor() == null && description.findAnyGetter() == null;
+  }
+
+  /** The fields {@code isOpen}, {@code mOpen} and {@code _open} belong to the property open. */
+  boolean isAmong(Field field, Set<String> properties) {
+    if (properties.contains(field.getName())) return true;
+    String bare = PREFIX.matcher(field.getName()).replaceFirst("");
+    return properties.stream().anyMatch(bare::equalsIgnoreCase)
+        && fields.stream()
+            .noneMatch(other -> !other.equals(field) && other.getName().equalsIgnoreCase(bare));
   }
 
   /**
@@ -99,6 +123,6 @@ final class Shape {
     return reader.getType().isRecordType()
         || (!fields.isEmpty()
             && !hasHiddenContainer
-            && fields.stream().allMatch(field -> set.contains(field.getName())));
+            && fields.stream().allMatch(field -> isAmong(field, set)));
   }
 }

@@ -13,14 +13,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.WeakHashMap;
-import java.util.concurrent.ConcurrentHashMap;
 
 /** Holds the mappers of one type of entities. Types without modules and aliases share them. */
 public final class TypeJson {
-  private static final int MAX_WARNINGS = 1000;
-  private static final String TOO_DEEP = "is nested too deeply for the stack of a thread";
 
   public static final TypeJson DEFAULT = new TypeJson(List.of(), Map.of());
 
@@ -30,14 +26,20 @@ public final class TypeJson {
   private final ObjectMapper stored;
   private final ObjectMapper plain;
   private final ObjectMapper growing;
-  private final Set<String> warnings = ConcurrentHashMap.newKeySet();
+  private final Losses losses;
 
   private TypeJson(List<Module> modules, Map<String, Class<?>> aliases) {
     stored =
         NumbersAsText.alsoOfModules(
             EntityJson.strict().addModule(new SealedNames(aliases)).addModules(modules).build());
-    plain = NumbersAsText.alsoOfModules(EntityJson.strict().addModules(modules).build());
+    plain =
+        NumbersAsText.alsoOfModules(
+            EntityJson.strict()
+                .defaultAttributes(PlausibleTimes.OF_OTHERS)
+                .addModules(modules)
+                .build());
     growing = plain.copy().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+    losses = new Losses(plain);
   }
 
   public static TypeJson of(EntityType<?, ?, ?> type) {
@@ -55,7 +57,7 @@ public final class TypeJson {
   public ObjectReader readerOfClients() {
     return stored
         .reader(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
-        .withAttribute(PlausibleTimes.class, true);
+        .with(PlausibleTimes.OF_COMMANDS);
   }
 
   /** Returns the mapper of replies and of the bodies of calls, which other programs read. */
@@ -66,6 +68,11 @@ public final class TypeJson {
   /** Returns a mapper like {@link #plain} that skips unknown fields. */
   public ObjectMapper growing() {
     return growing;
+  }
+
+  /** Returns the check of what {@link #plain} writes. */
+  public Losses losses() {
+    return losses;
   }
 
   /** Returns the writer of a state or a command that will be read as this class. */
@@ -88,17 +95,11 @@ public final class TypeJson {
       if (any.isEmpty()) return Optional.empty();
       Optional<Difference> refused = Difference.between(value, read);
       if (refused.isPresent()) throw new UnfaithfulValue(type, refused.get());
-      String field = type.getSimpleName() + any.get().path().replaceAll("\\[[^]]*]", "[]");
-      return Optional.of(field + " " + any.get().what())
-          .filter(warning -> warnings.size() < MAX_WARNINGS && warnings.add(warning));
+      return losses.once(type, any.get());
     } catch (JsonMappingException unreadable) {
-      throw new UnfaithfulValue(
-          type,
-          new Difference(
-              EntityJson.pathOf(unreadable),
-              "cannot be read again: " + unreadable.getOriginalMessage()));
+      throw new UnfaithfulValue(type, Difference.unreadable(unreadable));
     } catch (StackOverflowError tooDeep) {
-      throw new UnfaithfulValue(type, new Difference("", TOO_DEEP));
+      throw new UnfaithfulValue(type, Difference.here(EntityJson.TOO_DEEP));
     }
   }
 
@@ -108,15 +109,18 @@ public final class TypeJson {
     try {
       return migrated(type, storedVersion, json);
     } catch (StackOverflowError tooDeep) {
-      throw new UnfaithfulValue(type.stateClass(), new Difference("", TOO_DEEP));
+      throw new UnfaithfulValue(type.stateClass(), Difference.here(EntityJson.TOO_DEEP));
     }
   }
 
   private static <S> S migrated(EntityType<?, S, ?> type, int storedVersion, byte[] json)
       throws IOException {
     ObjectMapper mapper = of(type).stored;
-    if (storedVersion >= type.lastMigratedVersion())
+    boolean isMigrated = storedVersion >= type.lastMigratedVersion();
+    if (isMigrated && storedVersion >= type.version())
       return mapper.readValue(json, type.stateClass());
+    ObjectReader ofOlder = mapper.readerFor(type.stateClass()).with(PlausibleTimes.OF_OTHERS);
+    if (isMigrated) return ofOlder.readValue(json);
     JsonNode old = mapper.readValue(json, JsonNode.class);
     JsonNode migrated;
     try {
@@ -127,6 +131,6 @@ public final class TypeJson {
     if (migrated == null || migrated.isNull() || migrated.isMissingNode())
       throw new JsonMappingException(null, "the migration has returned no state");
     // Read from a tree, each fraction in an Object would become a BigDecimal.
-    return mapper.readValue(mapper.writeValueAsBytes(migrated), type.stateClass());
+    return ofOlder.readValue(mapper.writeValueAsBytes(migrated));
   }
 }

@@ -26,6 +26,8 @@ import java.util.List;
 public final class ValueJson {
   public static final ObjectMapper MAPPER = builder().build();
 
+  public static final Losses LOSSES = new Losses(MAPPER);
+
   /** Refuses a scalar of another kind, also where a class writes itself that way. */
   public static final ObjectReader STRICT =
       EntityJson.withoutCoercions(builder())
@@ -37,7 +39,10 @@ public final class ValueJson {
   private ValueJson() {}
 
   private static JsonMapper.Builder builder() {
-    JsonMapper.Builder builder = EntityJson.faithful();
+    JsonMapper.Builder builder =
+        EntityJson.faithful()
+            .addModule(new SimpleModule().setDeserializerModifier(new YearPatterns()))
+            .defaultAttributes(PlausibleTimes.OF_OTHERS);
     for (Class<?> time :
         List.of(
             Instant.class,
