@@ -236,16 +236,6 @@ paths:
         schema: { type: string, default: "" }
       - { name: from, in: query, schema: { type: string }, description: "The least key." }
       - { name: to, in: query, schema: { type: string }, description: "The least key that is left out. A deletion refuses an empty one." }
-      - { name: reverse, in: query, schema: { type: boolean, default: false }, description: "Of a scan: descending order." }
-      - { name: values, in: query, schema: { type: boolean, default: true }, description: "Of a scan: false leaves the values out." }
-      - name: limit
-        in: query
-        description: Most keys of the page; at most 1000, unless set otherwise.
-        schema: { type: integer, format: int32, minimum: 1, default: 100 }
-      - name: cursor
-        in: query
-        description: What the page before told, to go on behind it with the same prefix.
-        schema: { type: string }
       - $ref: "#/components/parameters/consistency"
       - $ref: "#/components/parameters/maxStaleness"
       - $ref: "#/components/parameters/maxLag"
@@ -266,6 +256,17 @@ paths:
         other, while it is read), and each item is as in a read of the key. There `consistency` is local, the order that of the characters in UTF-16,
         as JavaScript compares strings, and `index` null; a region or a bound of staleness is a 400.
       operationId: scan
+      parameters:
+        - { name: reverse, in: query, schema: { type: boolean, default: false }, description: "Descending order." }
+        - { name: values, in: query, schema: { type: boolean, default: true }, description: "False leaves the values out." }
+        - name: limit
+          in: query
+          description: Most keys of the page; at most 1000, unless set otherwise.
+          schema: { type: integer, format: int32, minimum: 1, default: 100 }
+        - name: cursor
+          in: query
+          description: What the page before told, to go on behind it with the same prefix.
+          schema: { type: string }
       responses:
         "200":
           description: A page.
@@ -523,7 +524,7 @@ paths:
                         extend:
                           type: object
                           required: [key, found]
-                          properties: { key: { type: string }, found: { type: boolean } }
+                          properties: { key: { type: string }, found: { type: boolean }, version: { type: integer, format: int64 } }
                         increment:
                           type: object
                           required: [key, value, version]
@@ -1998,7 +1999,7 @@ paths:
       - { name: prefix, in: query, schema: { type: string }, description: "Of the ids. It does not go with an index." }
       - { name: index, in: query, schema: { type: string }, description: "The name of an index of the type." }
       - { name: value, in: query, schema: { type: string }, description: "Of that index; at most 128 bytes." }
-      - { name: consistency, in: query, schema: { enum: [strong, eventual], default: strong }, description: "It does not go with an index." }
+      - { name: consistency, in: query, schema: { enum: [strong, eventual] }, description: "Without it, strong. It does not go with an index." }
       - { name: limit, in: query, schema: { type: integer, format: int32, minimum: 1 }, description: "As of a scan." }
       - { name: cursor, in: query, schema: { type: string }, description: "From the page before." }
       - { $ref: "#/components/parameters/timeout" }
@@ -2278,7 +2279,7 @@ components:
         A node with ACCESS_FILE needs it, and other nodes ignore it. `moot token` makes one. A token has the role read, write or admin
         in some keyspaces. A stream whose token loses its right ends with the event `end` and `{"reason":"access_changed"}`.
   parameters:
-    firstEvent: { name: from, in: query, schema: { type: integer, format: int64, minimum: 0, default: 1 }, description: "The number of the first event." }
+    firstEvent: { name: from, in: query, schema: { type: integer, format: int64, minimum: 0 }, description: "The number of the first event. Without it, the oldest; with reverse the newest; with a consumer the one after its position." }
     consumer: { name: consumer, in: query, schema: { $ref: "#/components/schemas/Name" }, description: "Begins after its position; not with from." }
     eventTypes: { name: types, in: query, schema: { type: string }, description: "Only events of these types, with commas between." }
     lastEvent: { name: Last-Event-ID, in: header, schema: { type: integer, format: int64 }, description: "Begins after this number, in spite of from and consumer." }

@@ -27,7 +27,8 @@ class OkHttpClientTest {
       node.ready().join();
       String url = "http://127.0.0.1:" + node.httpPort();
       ApiClient client = new ApiClient();
-      client.setBasePath(url);client.setReadTimeout(2 * TIMEOUT);
+      client.setBasePath(url);
+      client.setReadTimeout(2 * TIMEOUT);
       DefaultApi api = new DefaultApi(client);
       ServicesApi services = new ServicesApi(client);
 
