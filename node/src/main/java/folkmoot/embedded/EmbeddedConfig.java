@@ -21,15 +21,18 @@ final class EmbeddedConfig {
 
   private EmbeddedConfig() {}
 
-  static Config of(Config given) {
+  /** Lets the values of the builder win over its further settings. */
+  static Config of(Config built, Config settings) {
     Config references =
         ConfigFactory.parseResources(EmbeddedConfig.class.getClassLoader(), "reference.conf");
     requireMerged(references);
     Config config =
-        given
+        built
+            .withFallback(settings)
             .withFallback(DEFAULTS)
             .withFallback(references)
             .resolve(ConfigResolveOptions.noSystem());
+    UnusedSettings.warn(built, settings, references);
     boolean isAlone =
         Stream.of("peers", "join", "http-port")
             .allMatch(key -> config.getString("folkmoot." + key).isBlank());

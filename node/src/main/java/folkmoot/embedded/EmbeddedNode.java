@@ -50,7 +50,7 @@ public final class EmbeddedNode implements AutoCloseable {
 
   /** Begins to describe a node that keeps its data in this folder, which is created if need be. */
   public static Builder builder(Path dataDir) {
-    Clients.requireJackson();
+    Clients.requireJackson(Libraries.LEAST_JACKSON_MINOR);
     return new Builder(dataDir);
   }
 
@@ -165,19 +165,35 @@ public final class EmbeddedNode implements AutoCloseable {
      * may have this node, too. Without a remote port it is the HTTP port plus 10 000.
      */
     public Builder peers(String... addresses) {
-      given.put("folkmoot.peers", String.join(",", addresses));
-      return this;
+      return nodes("peers", addresses);
     }
 
     /**
      * Names members of a running cluster, as in {@link #peers}. The node waits until it is added.
      */
     public Builder join(String... addresses) {
-      given.put("folkmoot.join", String.join(",", addresses));
+      return nodes("join", addresses);
+    }
+
+    private Builder nodes(String key, String... addresses) {
+      String list = String.join(",", addresses);
+      Object earlier = given.getOrDefault("folkmoot." + key, "");
+      if (!earlier.equals("") && !earlier.equals(list))
+        throw new IllegalArgumentException(
+            key
+                + " has "
+                + earlier
+                + " already, and cannot also have "
+                + list
+                + ": name all nodes in one call");
+      given.put("folkmoot." + key, list);
       return this;
     }
 
-    /** Adds settings with the keys of {@code reference.conf}, such as {@code folkmoot.host}. */
+    /**
+     * Adds settings with the keys of {@code reference.conf}, such as {@code folkmoot.host}. The log
+     * names those that the node does not use.
+     */
     public Builder settings(Config more) {
       settings = more.withFallback(settings);
       return this;
@@ -219,7 +235,7 @@ public final class EmbeddedNode implements AutoCloseable {
       requireNativeLibrary();
       EmbeddedNode node =
           new EmbeddedNode(
-              EmbeddedConfig.of(ConfigFactory.parseMap(given).withFallback(settings)),
+              EmbeddedConfig.of(ConfigFactory.parseMap(given), settings),
               List.copyOf(entities.values()),
               timeout,
               mapper.orElseGet(() -> ValueJson.MAPPER));
@@ -230,8 +246,7 @@ public final class EmbeddedNode implements AutoCloseable {
       } catch (CompletionException failed) {
         node.close();
         if (failed.getCause() instanceof RuntimeException refused) throw refused;
-        throw new IllegalStateException(
-            "the node cannot run here: " + failed.getCause(), failed.getCause());
+        throw Libraries.cannotRun(failed.getCause());
       }
     }
 

@@ -133,6 +133,34 @@ abstract class ClientContract {
   }
 
   @Test
+  void aValueThatACallCannotUseIsRefused() {
+    within(keys.put("stays", 1));
+    EventStream stream = create("unused", Map.of("content", "streams")).stream("a");
+
+    assertThat(failure(keys.delete("stays", WriteOptions.ttl(HOUR)))).hasMessageContaining("ttl");
+    assertThat(failure(stream.delete("a", WriteOptions.ttl(HOUR)))).hasMessageContaining("ttl");
+    assertThat(within(keys.get("stays", Integer.class))).isPresent();
+    assertThat(failure(client.createKeyspace("one", Map.of("name", "other"))))
+        .hasMessageContainingAll("one", "other");
+  }
+
+  @Test
+  void anExtendTellsTheVersionThatItsKeyKeeps() {
+    for (KeyspaceClient any : List.of(keys, create("extended", Map.of("partitions", 2)))) {
+      long old = within(any.put("old", 1));
+      Txn txn = Txn.when().then(Txn.extend("old", HOUR), Txn.extend("missing", HOUR));
+      for (String key : List.of("new-1", "new-2", "new-3", "new-4"))
+        txn = txn.then(Txn.put(key, 1), Txn.extend(key, HOUR));
+
+      TxnResult result = within(any.transact(txn));
+
+      assertThat(List.of(result.version(0), result.version(1))).containsExactly(old, 0L);
+      for (int put = 2; put < result.steps(); put += 2)
+        assertThat(result.version(put + 1)).isEqualTo(result.version(put));
+    }
+  }
+
+  @Test
   void conditionsAndKeysOfWritesHold() {
     long first = within(keys.put("once", 1, WriteOptions.ifAbsent().and(WriteOptions.ttl(HOUR))));
     assertThat(failure(keys.put("once", 2, WriteOptions.ifAbsent())))
@@ -232,6 +260,8 @@ abstract class ClientContract {
             .thenCompose(done -> map.remove("b")));
     assertThat(within(map.get())).isEqualTo(Map.of("a\"", 1));
     assertThat(within(values.register("one", String.class).get())).isEmpty();
+    assertThat(within(values.register("one", JsonNode.class).get())).isEmpty();
+    assertThat(within(values.register("one", long.class).get())).isEmpty();
     within(values.register("one", String.class).set("x"));
     assertThat(within(values.register("one", String.class).get())).contains("x");
     within(values.multiRegister("many", String.class).set("y"));

@@ -79,7 +79,9 @@ class ServiceRoutesTest {
             "POST " + TXN,
             "{'then':[{'put':{'key':'brief','value':1,'ttl':1}},{'put':{'key':'kept','value':5,'ttl':1}},"
                 + "{'extend':{'key':'kept','ttl':600000}},{'increment':{'key':'kept','by':-7}}]}");
-    assertThat(ran.at("/results/2")).isEqualTo(json("{'extend':{'key':'kept','found':true}}"));
+    assertThat(ran.at("/results/2"))
+        .isEqualTo(
+            json("{'extend':{'key':'kept','found':true,'version':" + ran.get("version") + "}}"));
     assertThat(ran.at("/results/3/increment/value").asInt()).isEqualTo(-2);
     refused(
         409,

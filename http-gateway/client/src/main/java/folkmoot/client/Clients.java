@@ -22,9 +22,14 @@ public final class Clients {
     return DefaultClient.of(transport, new Threads(Optional.empty()), timeout, mapper);
   }
 
-  /** Throws an {@link IllegalStateException} if the class path has a Jackson that is too old. */
+  /** Throws an {@link IllegalStateException} if Jackson is too old for the client. */
   public static void requireJackson() {
-    JacksonVersion.require();
+    requireJackson(JacksonVersion.LEAST_MINOR);
+  }
+
+  /** Throws an {@link IllegalStateException} if the class path has an older Jackson 2. */
+  public static void requireJackson(int leastMinor) {
+    JacksonVersion.require(leastMinor);
   }
 
   /** Returns the exception of a call that has ended with this answer. */

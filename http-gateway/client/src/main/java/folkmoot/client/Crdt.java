@@ -126,7 +126,12 @@ public final class Crdt {
     }
 
     public CompletableFuture<Optional<T>> get() {
-      return key.read("null", json -> Optional.ofNullable(key.calls().values().read(json, type)));
+      return key.read(
+          "",
+          json ->
+              Optional.of(json)
+                  .filter(any -> !any.isEmpty())
+                  .map(value -> key.calls().values().read(value, type)));
     }
 
     public CompletableFuture<Void> set(T value) {

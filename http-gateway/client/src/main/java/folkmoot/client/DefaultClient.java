@@ -36,9 +36,16 @@ final class DefaultClient implements FolkmootClient {
   @Override
   public CompletableFuture<Void> createKeyspace(String name, Map<String, ?> settings) {
     Map<String, Object> body = new LinkedHashMap<>(settings);
-    body.put("name", name);
+    Object other = body.put("name", name);
     return calls.ask(
-        () -> Call.admin("POST", "/v1/keyspaces", Values.plain(body)),
+        () -> {
+          if (other != null && !other.equals(name))
+            throw FolkmootException.refused(
+                "invalid_call",
+                "The keyspace " + name + " has the name " + other + " in its settings",
+                null);
+          return Call.admin("POST", "/v1/keyspaces", Values.plain(body));
+        },
         response -> {
           calls.cluster().partitions().forget(name);
           return null;

@@ -5,7 +5,8 @@ import java.util.TreeMap;
 
 /**
  * Says which events of a keyspace of streams a subscriber wants. All of them must be in one
- * partition.
+ * partition. A method throws an {@link IllegalArgumentException} if the filter has another value of
+ * its kind already.
  */
 public final class EventFilter {
   /** All events of a keyspace with one partition. */
@@ -19,7 +20,10 @@ public final class EventFilter {
 
   private EventFilter with(String name, String value) {
     Map<String, String> more = new TreeMap<>(parameters);
-    more.put(name, value);
+    String earlier = more.put(name, value);
+    if (earlier != null && !earlier.equals(value))
+      throw new IllegalArgumentException(
+          "The filter has the " + name + " " + earlier + " already, and cannot also have " + value);
     return new EventFilter(more);
   }
 

@@ -7,6 +7,7 @@ import folkmoot.entity.json.ValueJson;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -80,7 +81,9 @@ public interface FolkmootClient extends AutoCloseable {
   /** Describes a client of remote nodes. */
   final class Builder {
     private final List<URI> urls;
+    private final boolean hasUserInUrl;
     private Supplier<String> token = () -> "";
+    private final List<String> tokenSources = new ArrayList<>();
     private Optional<Path> ca = Optional.empty();
     private Duration timeout = Duration.ofSeconds(5);
     private Optional<Executor> executor = Optional.empty();
@@ -89,12 +92,14 @@ public interface FolkmootClient extends AutoCloseable {
     private Builder(String... urls) {
       if (urls.length == 0) throw new IllegalArgumentException("a client needs the URL of a node");
       this.urls = Stream.of(urls).map(HttpNodes::parseUrl).toList();
+      this.hasUserInUrl = Stream.of(urls).anyMatch(url -> url.matches("[^/]*//[^/]*@.*"));
     }
 
     /** Sets the text of an access token. */
     public Builder token(String token) {
       String checked = Credentials.checkedToken(token);
       this.token = () -> checked;
+      if (!checked.isEmpty() || !tokenSources.isEmpty()) tokenSources.add("token");
       return this;
     }
 
@@ -105,6 +110,7 @@ public interface FolkmootClient extends AutoCloseable {
      */
     public Builder tokenFile(Path file) {
       this.token = Credentials.token(file);
+      tokenSources.add("tokenFile");
       return this;
     }
 
@@ -145,8 +151,21 @@ public interface FolkmootClient extends AutoCloseable {
      *     be used
      */
     public FolkmootClient build() {
-      JacksonVersion.require();
+      Clients.requireJackson();
+      warnOfUnusedValues();
       return build(new Threads(executor));
+    }
+
+    /** Released programs work with these, for example with one configuration for all stages. */
+    private void warnOfUnusedValues() {
+      if (tokenSources.contains("token") && tokenSources.contains("tokenFile"))
+        Log.warn(
+            "The client has token and tokenFile, and uses only "
+                + tokenSources.get(tokenSources.size() - 1));
+      if (ca.isPresent() && urls.stream().noneMatch(url -> url.getScheme().equals("https")))
+        Log.warn("The client does not use its ca, since no URL begins with https://");
+      if (hasUserInUrl)
+        Log.warn("The client does not send the user name and password of a URL: give it a token");
     }
 
     FolkmootClient build(Threads threads) {

@@ -31,7 +31,7 @@ public final class WriteOptions {
     return header("If-None-Match", "*");
   }
 
-  /** Lets the key expire. */
+  /** Lets the key of a put expire. A delete refuses it. */
   public static WriteOptions ttl(Duration lifetime) {
     return new WriteOptions(Map.of(), Map.of("ttl", Long.toString(lifetime.toMillis())));
   }
@@ -100,6 +100,9 @@ public final class WriteOptions {
   }
 
   Call addTo(Call write) {
+    if (write.method().equals("DELETE") && parameters.containsKey("ttl"))
+      throw FolkmootException.refused(
+          "invalid_call", "A delete takes no ttl. To let a key expire, use Txn.extend", null);
     Call call = write;
     for (Map.Entry<String, String> header : headers.entrySet())
       call = call.withHeader(header.getKey(), header.getValue());

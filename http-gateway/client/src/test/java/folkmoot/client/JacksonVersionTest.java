@@ -10,7 +10,7 @@ class JacksonVersionTest {
   void anOldJacksonIsNamedWithTheLeastVersion() {
     Version old = new Version(2, 15, 4, null, "com.fasterxml.jackson.core", "jackson-core");
 
-    assertThatThrownBy(() -> JacksonVersion.require(old))
+    assertThatThrownBy(() -> JacksonVersion.require(old, JacksonVersion.LEAST_MINOR))
         .hasMessageContainingAll("2.17", "jackson-core 2.15.4");
   }
 }

@@ -46,6 +46,7 @@ public final class EntityCluster implements AutoCloseable {
   public static Builder of(int nodes) {
     if (nodes < 1 || nodes > 9)
       throw new IllegalArgumentException("a cluster has 1 to 9 nodes, not " + nodes);
+    Clients.requireJackson();
     return new Builder(nodes);
   }
 
@@ -96,7 +97,7 @@ public final class EntityCluster implements AutoCloseable {
     }
 
     /**
-     * Adds a participant that handlers may call.
+     * Adds a participant that handlers may call. It replaces an earlier one of this name.
      *
      * @param succeeds gets the path and the JSON of each attempt. False is a rejection; after an
      *     exception the call is repeated.
@@ -108,7 +109,7 @@ public final class EntityCluster implements AutoCloseable {
 
     /**
      * Adds a participant that answers the path and the JSON of each attempt as a server does. After
-     * an exception the call is repeated.
+     * an exception the call is repeated. It replaces an earlier participant of this name.
      */
     public Builder httpParticipant(String name, BiFunction<String, String, HttpAnswer> server) {
       participants.put(

@@ -56,8 +56,11 @@ final class TransactionResults {
 
   private static JsonWriter result(Step step, StepResult result) {
     JsonWriter writer = new JsonWriter(80 + result.value().length);
-    if (step instanceof Step.Extend)
-      return writer.begin("extend").field("key", step.key()).field("found", result.found()).end();
+    if (step instanceof Step.Extend) {
+      writer.begin("extend").field("key", step.key()).field("found", result.found());
+      if (result.found()) writer.field("version", result.version());
+      return writer.end();
+    }
     if (step instanceof Step.Increment)
       return writer
           .begin("increment")
