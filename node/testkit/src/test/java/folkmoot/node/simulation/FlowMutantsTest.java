@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Named.named;
 
 import folkmoot.gateway.client.RequestOptions;
+import folkmoot.node.quorum.QuorumObserver;
 import folkmoot.node.transport.FlowRule;
 import folkmoot.protocol.Format;
 import folkmoot.protocol.Release;
@@ -153,7 +154,12 @@ class FlowMutantsTest {
     world.network().smallLinks(Optional.of(new SmallLinks()));
     QuorumCluster.Parts parts =
         new QuorumCluster.Parts(
-            ConflictPolicy.LWW, rules, 1, 1 << 20, new QuorumJudge(world.findings()), false);
+            ConflictPolicy.LWW,
+            rules,
+            1,
+            1 << 20,
+            new QuorumJudge(world.findings(), QuorumObserver.NONE),
+            false);
     Machines.Settings machines = new Machines.Settings(3, 0, 0, SimulatedConnections.Kind.PROMPT);
     try (QuorumCluster cluster = new QuorumCluster(world, machines, 3, parts)) {
       cluster.startAll();
