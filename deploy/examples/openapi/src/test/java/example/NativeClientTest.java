@@ -32,8 +32,8 @@ class NativeClientTest {
       ServicesApi services = new ServicesApi(client);
 
       api.createKeyspace(new CreateKeyspaceRequest().name("users"), TIMEOUT);
-      api.putKeyOfKeyspace("users", "ann", Map.of("city", "Oslo"), null, null, null, null, null, null, null, null, null, TIMEOUT, null, null, null, null, null, null);
-      var ann = api.readKeyOfKeyspace("users", "ann", null, null, null, null, null, null, null, TIMEOUT, null, null, null, null, null, null);
+      api.putKeyOfKeyspace("users", "ann", Map.of("city", "Oslo"), null, null, null, null, null, null, null, null, TIMEOUT, null, null, null, null, null, null, null);
+      var ann = api.readKeyOfKeyspace("users", "ann", null, null, null, null, null, null, null, TIMEOUT, null, null, null, null, null, null, null);
       assertTrue(ann.toString().contains("Oslo"), ann::toString);
 
       api.createKeyspace(new CreateKeyspaceRequest().name("tags").strategy("crdt"), TIMEOUT);
