@@ -6,7 +6,7 @@ import folkmoot.protocol.quorum.SkewRule;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.SortedMap;
+import java.util.NavigableMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 
@@ -25,7 +25,7 @@ final class ReplicaClock {
   private final Runnable onJump;
 
   /** The offset of each other member by its latest report. */
-  private final SortedMap<String, Long> offsets = new TreeMap<>();
+  private final NavigableMap<String, Long> offsets = new TreeMap<>();
 
   private long believedOffset;
   private long latestOffset;

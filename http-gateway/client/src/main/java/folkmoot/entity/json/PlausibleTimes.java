@@ -65,6 +65,7 @@ final class PlausibleTimes extends BeanDeserializerModifier {
   }
 
   /** Returns the end of a sentence about a number, or null if it gives a plausible time. */
+  @SuppressWarnings("JavaUtilDate") // The classes of users have dates.
   private static String faultOf(String number, Object value) {
     if (OWN_SECONDS.matcher(number).matches()) return null;
     // Jackson cuts such a number to 64 bits.

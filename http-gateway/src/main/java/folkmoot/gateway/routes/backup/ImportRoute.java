@@ -186,7 +186,7 @@ public record ImportRoute(PartitionRequest request) {
     } else if (KeyspaceContent.of(request.keyspace().settings()) == KeyspaceContent.ENTITIES) {
       if (Stored.read(() -> EntityKeys.check(key, record.value())).isEmpty())
         throw invalid("a record is none of a keyspace of entities");
-    } else if (request.keyspace().groupOf(key) != request.group()) {
+    } else if (!request.keyspace().groupOf(key).id().equals(request.group().id())) {
       throw invalid("a key belongs to another partition");
     } else {
       JsonReader.requireValue(record.value(), request.shared().settings().limits().maxJsonDepth());
@@ -203,8 +203,9 @@ public record ImportRoute(PartitionRequest request) {
     String stream =
         StreamKeys.ownerOf(named).orElseThrow(() -> invalid("a key belongs to no stream"));
     List<Keyspace.Group> groups = request.keyspace().groups();
-    if (groups.get(Slices.partitionOf(Slices.of(StreamKeys.idOf(stream)), groups.size()))
-        != request.group()) throw invalid("a stream belongs to another partition");
+    int partition = Slices.partitionOf(Slices.of(StreamKeys.idOf(stream)), groups.size());
+    if (!groups.get(partition).id().equals(request.group().id()))
+      throw invalid("a stream belongs to another partition");
     if (key.equals(StreamKeys.version(stream)) || key.startsWith(StreamKeys.keysAt(stream))) {
       JsonReader.requireValue(record.value(), maxDepth);
     } else if (!StreamKeys.isEvent(named, stream) || (isPosition && !key.matches("p/0[0-9]{18}"))) {
