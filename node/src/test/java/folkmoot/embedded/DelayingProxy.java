@@ -68,7 +68,9 @@ final class DelayingProxy implements AutoCloseable {
         if (exchange.getRequestHeaders().containsKey(name))
           copy.header(name, exchange.getRequestHeaders().getFirst(name));
       // An empty bundle only asks whether the node takes bundles.
-      if (body.length > 1 && keptPaths.add(exchange.getRequestURI().getPath())) {
+      if (body.length != 1
+          && exchange.getRequestHeaders().containsKey("X-Call-Stamp")
+          && keptPaths.add(exchange.getRequestURI().getPath())) {
         kept.add(copy.build());
         return;
       }

@@ -4,8 +4,11 @@ import static folkmoot.embedded.Nodes.within;
 import static folkmoot.node.Poll.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import folkmoot.client.EventStream;
 import folkmoot.client.FolkmootClient;
 import folkmoot.client.KeyspaceClient;
+import folkmoot.client.NewEvent;
+import folkmoot.client.WriteOptions;
 import folkmoot.node.Poll;
 import folkmoot.protocol.Format;
 import java.io.IOException;
@@ -125,6 +128,37 @@ class StampsTest {
           .isNotEmpty()
           .allMatch(key -> key.value() == 1);
     }
+  }
+
+  @Test
+  void aLateTrimSparesNewerEvents() throws IOException {
+    EventStream local = node.client().keyspace("events").stream("trimmed");
+    List<NewEvent> one = List.of(new NewEvent("added", 1));
+    within(local.append(0, one));
+    try (DelayingProxy proxy = new DelayingProxy(node.httpPort());
+        FolkmootClient client = FolkmootClient.builder(proxy.url()).timeout(PATIENCE).build()) {
+      within(client.keyspace("events").stream("trimmed").trim(100));
+      within(local.append(1, one));
+      assertThat(proxy.deliver()).hasSize(1);
+    }
+    assertThat(send("GET /v1/keyspaces/events/streams/trimmed/events", ""))
+        .contains("'events':[{'stream':'trimmed','version':2,");
+  }
+
+  @Test
+  void aCallThatHasGotTheStoredAnswerIsNotAppliedLater() throws IOException {
+    KeyspaceClient local = create("again");
+    WriteOptions key = WriteOptions.idempotencyKey("order-1");
+    within(local.put("x", 10, key));
+    try (DelayingProxy proxy = new DelayingProxy(node.httpPort());
+        FolkmootClient client = FolkmootClient.builder(proxy.url()).timeout(PATIENCE).build()) {
+      within(client.keyspace("again").put("x", 10, key));
+      // Only the first key is dropped. The stamps of the others would keep the attempt out.
+      within(local.put("x", 20));
+      for (int other = 0; other < 2; other++) within(local.put("other", other));
+      assertThat(proxy.deliver()).singleElement().asString().contains("stamp_too_old");
+    }
+    assertThat(count(local, "x")).isEqualTo(20);
   }
 
   @Test

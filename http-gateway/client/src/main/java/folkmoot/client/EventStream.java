@@ -41,6 +41,13 @@ public final class EventStream {
     this.path = path;
   }
 
+  private String pathInKeyspace(String feature) {
+    if (place.equals(Call.SERVICES))
+      throw FolkmootException.refused(
+          "not_offered", feature + " needs a keyspace of streams, and default is none", null);
+    return path.get();
+  }
+
   private Call events(String method, String body) {
     return Call.of(method, path.get() + "/events", body, place);
   }
@@ -227,7 +234,9 @@ public final class EventStream {
   public CompletableFuture<Void> erase() {
     CompletableFuture<Long> deletion =
         calls.deleteAll(
-            () -> Call.of("DELETE", path.get(), "", place).repeated(Call.Repeat.FREELY));
+            () ->
+                Call.of("DELETE", pathInKeyspace("An erasure"), "", place)
+                    .repeated(Call.Repeat.FREELY));
     return Calls.cancelling(deletion, deletion.thenApply(deleted -> null));
   }
 
@@ -239,7 +248,8 @@ public final class EventStream {
   }
 
   private Call ofKey(String method, String key, String body) {
-    return Call.of(method, path.get() + "/keys/" + Text.escaped(key), body, place);
+    return Call.of(
+        method, pathInKeyspace("A key at a stream") + "/keys/" + Text.escaped(key), body, place);
   }
 
   /** Reads a key that is kept at this stream. Only keyspaces of streams have such keys. */

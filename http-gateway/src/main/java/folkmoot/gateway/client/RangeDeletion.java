@@ -119,18 +119,12 @@ public final class RangeDeletion {
       end(group, page.more() || (ran.firstLeader().isPresent() && !page.items().isEmpty()));
       return;
     }
-    String conflict =
-        answer.clientReply().orElse(null) instanceof ClientReply.Conflict told ? told.code() : "";
     // The times of two partitions may be so far apart that no stamp fits both.
-    if (page.items().isEmpty() && conflict.equals(Stamps.TOO_OLD)) {
+    if (page.items().isEmpty() && hasCode(answer, Stamps.TOO_OLD)) {
       end(group, false);
       return;
     }
-    boolean isUnknown =
-        conflict.equals(Keyed.FORGOTTEN)
-            || answer instanceof Answer.Timeout
-            || answer.clientReply().filter(reply -> !reply.nothingApplied()).isPresent();
-    if (isUnknown || failure.isEmpty()) failure = Optional.of(answer);
+    if (isUnknown(answer) || failure.isEmpty()) failure = Optional.of(answer);
     end(group, true);
   }
 
@@ -138,6 +132,34 @@ public final class RangeDeletion {
     store.fanOut().leave();
     more |= hasMore;
     open.remove(group.id());
-    if (open.isEmpty()) caller.accept(new Result(deleted, more, seen, failure));
+    if (!open.isEmpty()) return;
+    caller.accept(
+        deleted > 0 && mustBeRepeated()
+            ? new Result(0, true, seen, Optional.of(new Answer.Timeout()))
+            : new Result(deleted, more, seen, failure));
+  }
+
+  /**
+   * A success ends a call with a stamp. So it must not hide a partition that has not stored the key
+   * while an attempt may still be on its way there.
+   */
+  private boolean mustBeRepeated() {
+    return failure.isPresent()
+        && options
+            .key()
+            .filter(key -> key.stamp().isPresent())
+            .filter(key -> key.ageMillis().isPresent() || isUnknown(failure.get()))
+            .isPresent();
+  }
+
+  private static boolean isUnknown(Answer answer) {
+    return answer instanceof Answer.Timeout
+        || hasCode(answer, Keyed.FORGOTTEN)
+        || answer.clientReply().filter(reply -> !reply.nothingApplied()).isPresent();
+  }
+
+  private static boolean hasCode(Answer answer, String code) {
+    return answer.clientReply().orElse(null) instanceof ClientReply.Conflict told
+        && told.code().equals(code);
   }
 }

@@ -11,14 +11,17 @@ import folkmoot.gateway.hold.Coordinator;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceSettings;
 import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.client.IdempotencyKey;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.client.Role;
 import folkmoot.protocol.client.WriteConcern;
 import folkmoot.protocol.data.ScanRange;
+import folkmoot.protocol.data.StepResult;
 import folkmoot.protocol.heap.Heap;
 import folkmoot.protocol.heap.Share;
 import folkmoot.protocol.hold.HoldRules;
+import folkmoot.protocol.once.Digest;
 import folkmoot.protocol.raft.Voter;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -141,9 +144,30 @@ class FanOutTest {
     return answer;
   }
 
+  /** The first attempt may yet reach the partitions that have not stored its key. */
+  @Test
+  void aRepeatedDeletionWithAStampDoesNotHideAFailedPartition() {
+    Digest name = new Digest(1, 1);
+    IdempotencyKey key = new IdempotencyKey(name, name, Optional.of(100L), Optional.of(1L));
+    CompletableFuture<RangeDeletion.Result> result = deleteAll(OPTIONS.withKey(Optional.of(key)));
+    List<Gateway.Submit> scans = asked();
+    answer(scans.get(0), List.of(item("k", 0)));
+    scans.subList(1, PARTITIONS).forEach(scan -> scan.answer().accept(new Answer.NoLeader(SERVED)));
+    ClientReply deleted =
+        new ClientReply.Ran(
+            0, true, List.of(StepResult.of(true, 0)), 1, 1, SERVED, Optional.empty());
+    asked().get(0).answer().accept(new Answer.Replied(deleted));
+    assertThat(result.getNow(null).deleted()).isZero();
+    assertThat(result.getNow(null).failure()).contains(new Answer.Timeout());
+  }
+
   private CompletableFuture<RangeDeletion.Result> deleteAll() {
+    return deleteAll(OPTIONS);
+  }
+
+  private CompletableFuture<RangeDeletion.Result> deleteAll(RequestOptions options) {
     CompletableFuture<RangeDeletion.Result> result = new CompletableFuture<>();
-    new RangeDeletion(store, new WriteConcern.Majority(), OPTIONS, result::complete)
+    new RangeDeletion(store, new WriteConcern.Majority(), options, result::complete)
         .start(KEYSPACE, "k", ScanRange.Bounds.NONE);
     return result;
   }

@@ -388,13 +388,16 @@ final class ActiveEntity {
       return Optional.of(
           value.version() == 0 ? new Verdict.Gone() : new Verdict.Held("The command was replaced"));
     }
+    if (refusedAt.isPresent()) {
+      Optional<Verdict.OutsideWindow> outside =
+          Verdict.OutsideWindow.of(
+              node.setup().rules().turn().window((Asked) input), refusedAt.get());
+      // The refused turn has extended no receipt, so one counts only if its window is over.
+      if (value.version() == 0 || outside.filter(found -> !found.isTooNew()).isEmpty())
+        return outside.map(Verdict.class::cast);
+    }
     if (value.version() == 0)
-      return take.task() == Task.LOOK_UP
-          ? Optional.of(new Verdict.Forgotten())
-          : refusedAt.flatMap(
-              logTime ->
-                  Verdict.OutsideWindow.of(
-                      node.setup().rules().turn().window((Asked) input), logTime));
+      return take.task() == Task.LOOK_UP ? Optional.of(new Verdict.Forgotten()) : Optional.empty();
     return Optional.of(
         Stored.read(() -> Receipt.decode(value.bytes()))
             .<Verdict>map(receipt -> new Verdict.Decided(receipt, true, value.at()))

@@ -31,7 +31,7 @@ sealed interface Verdict {
   /** It has no receipt, and is too old to run. */
   record Forgotten() implements Verdict {}
 
-  /** It has no receipt, and its stamp does not allow a commit at this log time. */
+  /** Its stamp does not allow a commit at this log time. */
   record OutsideWindow(boolean isTooNew, long logTime) implements Verdict {
     static Optional<OutsideWindow> of(Optional<TimeWindow> window, long logTime) {
       return window

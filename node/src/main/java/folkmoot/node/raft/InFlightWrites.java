@@ -40,11 +40,16 @@ final class InFlightWrites {
     return mark.turn().map(turn -> places.get(rule.place(turn)));
   }
 
-  /** Another request with the same idempotency key, which asks the same. */
+  /** Another request with the same idempotency key and stamp, which asks the same. */
   Optional<Waiters> sameRequest(Mark mark) {
     return mark.key()
         .map(key -> keys.get(key.name()))
+        .filter(waiters -> stampOf(waiters.mark()).equals(stampOf(mark)))
         .filter(waiters -> rule.isSame(requestOf(waiters), mark.key().orElseThrow().request()));
+  }
+
+  private static Optional<Long> stampOf(Mark mark) {
+    return mark.key().flatMap(IdempotencyKey::stamp);
   }
 
   private static Digest requestOf(Waiters waiters) {

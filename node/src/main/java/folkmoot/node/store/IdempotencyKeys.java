@@ -58,6 +58,9 @@ final class IdempotencyKeys {
   private long highestDropped;
   private long savedHighestDropped;
 
+  /** Keys up to this index may have a higher stamp in their record than in the heap. */
+  private long restampedIndex;
+
   IdempotencyKeys(IdempotencyRule rule, HoldRule holdRule, RecordStateStore store) {
     this.holdRule = holdRule;
     this.rule = rule;
@@ -144,15 +147,25 @@ final class IdempotencyKeys {
     while (size() > 0 && !rule.isRemembered(oldest(records).untilMillis(), logTime))
       forgetOldest(records);
     byte[] key = RecordLayout.idempotencyKey(keyed.name());
+    long stamp = keyed.stamp().orElse(0L);
     Optional<Answered> known =
         records.value(key).map(RecordLayout::versioned).map(IdempotencyKeys::decode);
     if (known.isPresent() && rule.isRemembered(known.get().untilMillis(), logTime)) {
       Answered first = known.get();
+      if (stamp > first.stamp()) {
+        // Another call gets the stored answer, so its late attempts must be kept out, too.
+        if (rule.isTooNew(stamp, logTime)) return Stamps.refused(true, index, logTime);
+        records.set(
+            key,
+            encode(
+                new Answered(
+                    first.request(), first.untilMillis(), stamp, first.outcome(), first.first())));
+        restampedIndex = Math.max(restampedIndex, first.outcome().version());
+      }
       return rule.repeated(first.outcome(), first.first(), first.request(), keyed.request(), index);
     }
     // A key that is over may still wait behind others that were to be kept longer.
     known.ifPresent(over -> highestDropped = rule.highestDropped(highestDropped, over.stamp()));
-    long stamp = keyed.stamp().orElse(0L);
     if (checksStamp && keyed.stamp().isPresent()) {
       boolean isTooNew = rule.isTooNew(stamp, logTime);
       if (isTooNew || rule.isTooOld(stamp, highestDropped))
@@ -160,7 +173,10 @@ final class IdempotencyKeys {
     }
     if (keyed.ageMillis().isPresent()
         && rule.mayBeForgotten(keyed.ageMillis().get(), span(keyed, logTime, records)))
-      return Outcome.refused(Outcome.Kind.KEY_FORGOTTEN, index);
+      // A client that sends stamps knows whether this is its first attempt, and can then go on.
+      return keyed.stamp().isPresent()
+          ? Stamps.refused(false, index, logTime)
+          : Outcome.refused(Outcome.Kind.KEY_FORGOTTEN, index);
     Outcome outcome = change.get();
     if (!holdRule.answersRequest(outcome.kind())) return outcome;
     if (known.isPresent()) {
@@ -209,8 +225,11 @@ final class IdempotencyKeys {
   }
 
   private void forgetOldest(StateBatch records) {
-    records.remove(RecordLayout.idempotencyKey(oldest(records).name()));
+    byte[] key = RecordLayout.idempotencyKey(oldest(records).name());
     Kept dropped = oldestFirst.remove();
+    if (dropped.index() <= restampedIndex)
+      dropped = kept(key, RecordLayout.versioned(records.value(key).orElseThrow()));
+    records.remove(key);
     highestDropped = rule.highestDropped(highestDropped, dropped.stamp());
     while (largeAnswers.takeOldest(dropped.index(), records).isPresent()) {
       // The list has nothing of keys that are forgotten.

@@ -34,6 +34,7 @@ public final class TurnBuilder {
   private final Function<EntityId, String> streamTo;
   private final List<Comparison> comparisons = new ArrayList<>();
   private final List<Step> steps = new ArrayList<>();
+  private final List<Step> otherwise = new ArrayList<>();
   private final SortedMap<String, List<byte[]>> appends = new TreeMap<>();
   private final List<Turn.Taken> taken = new ArrayList<>();
   private final Set<String> changedTimers = new TreeSet<>();
@@ -78,15 +79,18 @@ public final class TurnBuilder {
 
   /** Adds a command. Returns false, and changes nothing, if there is no room for it. */
   public boolean add(Input input, Effects effects) {
+    List<Step> onConflict = input instanceof Asked asked ? rule.onConflict(asked) : List.of();
+    int conditionBytes = size(input.key()) + size(onConflict);
     boolean fits =
         add(
             input,
             effects,
             consumption(input, effects),
-            EntityLimits.TURN_BYTES - SPARE_BYTES - size(input.key()),
+            EntityLimits.TURN_BYTES - SPARE_BYTES - conditionBytes,
             EntityLimits.APPENDS);
     if (!fits) return false;
-    bytes += size(input.key());
+    bytes += conditionBytes;
+    otherwise.addAll(onConflict);
     comparisons.addAll(rule.requires(input));
     if (input instanceof Asked asked) window = TimeWindow.both(window, rule.window(asked));
     return true;
@@ -218,7 +222,7 @@ public final class TurnBuilder {
         before,
         present,
         List.copyOf(taken),
-        new Transaction(comparisons, all, List.of(), 0, window),
+        new Transaction(comparisons, all, otherwise, 0, window),
         !all.stream().allMatch(Step.PutFor.class::isInstance));
   }
 }

@@ -2,6 +2,7 @@ package folkmoot.protocol.entity;
 
 import folkmoot.protocol.data.Comparison;
 import folkmoot.protocol.data.TimeWindow;
+import folkmoot.protocol.data.Transaction.Step;
 import folkmoot.protocol.once.Stamps;
 import java.util.List;
 import java.util.Optional;
@@ -46,6 +47,16 @@ public interface TurnRule {
   /** Returns when a command may be committed: while no receipt of another attempt can be gone. */
   default Optional<TimeWindow> window(Asked command) {
     return command.stamp().map(stamp -> Stamps.window(stamp, command.rememberMillis()));
+  }
+
+  /**
+   * Returns the steps of a turn that fails. It may have met the receipt of another call with the
+   * same key, which must outlast the window of this call, too.
+   */
+  default List<Step> onConflict(Asked command) {
+    return command.stamp().isEmpty()
+        ? List.of()
+        : List.of(new Step.Extend(command.key(), command.rememberMillis()));
   }
 
   /** Tells whether a host passes on the refusal of a stamp, which says that nothing happened. */

@@ -24,12 +24,18 @@ import java.io.IOException;
 import java.util.Date;
 import java.util.LinkedHashSet;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
  * Reads strictly: an unknown field or a value of another type is an error, and is never dropped.
  */
 public final class EntityJson {
+  /** Jackson ends some errors with settings that a user of entities cannot change. */
+  private static final Pattern ADVICE_ON_MAPPERS =
+      Pattern.compile(
+          " \\(but (could|might) if coercion .*|: disable Deserialization.*| \\(set `?Deserialization.*");
+
   public static final ObjectMapper MAPPER = strict().build();
 
   /** Ends a sentence about a value whose reading has overflowed the stack. */
@@ -97,7 +103,7 @@ public final class EntityJson {
   public static String describe(JsonProcessingException failure) {
     String path = failure instanceof JsonMappingException mapping ? pathOf(mapping) : "";
     return (path.isEmpty() ? "" : "at " + path.replaceFirst("^\\.", "") + ": ")
-        + failure.getOriginalMessage();
+        + ADVICE_ON_MAPPERS.matcher(String.valueOf(failure.getOriginalMessage())).replaceAll("");
   }
 
   static String pathOf(JsonMappingException failure) {

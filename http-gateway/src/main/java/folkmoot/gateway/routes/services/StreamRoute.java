@@ -7,6 +7,7 @@ import folkmoot.gateway.routes.common.Body;
 import folkmoot.gateway.routes.common.Idempotency;
 import folkmoot.gateway.routes.common.ServiceQuery;
 import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.client.IdempotencyKey;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.data.Counters;
@@ -141,14 +142,21 @@ final class StreamRoute {
         found -> {
           List<StreamEvent> old =
               events(found).stream().filter(event -> event.version() < before).toList();
-          if (old.isEmpty()) return trimmed(request, deleted, false);
-          long last = old.get(old.size() - 1).version();
+          // Also an empty page stores the key, or a late attempt would delete newer events.
+          Optional<IdempotencyKey> key =
+              after == 0 && Idempotency.stamp(request.info()).isPresent()
+                  ? Idempotency.of(request.info(), "trim", stream, Counters.encode(before))
+                  : Optional.empty();
+          if (old.isEmpty() && key.isEmpty()) return trimmed(request, deleted, false);
+          long last = old.isEmpty() ? after : old.get(old.size() - 1).version();
           long sum = deleted + old.size();
-          boolean hasMore = found.orElseThrow().more() && last + 1 < before;
+          boolean hasMore = !old.isEmpty() && found.orElseThrow().more() && last + 1 < before;
           return request.write(
               StreamRule.STANDARD.delete(old),
-              Optional.empty(),
+              key,
               ran -> {
+                // A repetition has not deleted this page.
+                if (ran.firstLeader().isPresent()) return trimmed(request, 0, !old.isEmpty());
                 if (!hasMore || request.isOverdue()) return trimmed(request, sum, hasMore);
                 // The error of a later page would say that nothing was applied.
                 return trim(request, stream, before, last, sum)

@@ -169,7 +169,7 @@ final class Applications {
     if (outcome.kind() == Outcome.Kind.STAMP_TOO_OLD
         || outcome.kind() == Outcome.Kind.STAMP_TOO_NEW) {
       log.check(
-          !mustBeRemembered(keyed, known) && mayBeRefused(keyed.stamp().orElseThrow(), outcome),
+          !mustBeRemembered(keyed, known) && mayBeRefused(keyed, known, outcome),
           "stamp: %s comes to %s without a cause",
           entry,
           outcome);
@@ -239,10 +239,11 @@ final class Applications {
             keyed.request(), entry.index(), nowMillis + keyed.keeping().millis(), outcome, keyed));
   }
 
-  private boolean mayBeRefused(long stamp, Outcome refusal) {
+  private boolean mayBeRefused(Keyed keyed, Answered known, Outcome refusal) {
+    long stamp = keyed.stamp().orElseThrow();
     return refusal.kind() == Outcome.Kind.STAMP_TOO_NEW
         ? Stamps.millis(stamp) > nowMillis
-        : stamp <= highestStamp;
+        : stamp <= highestStamp || mayBeForgotten(keyed, known);
   }
 
   private int keysSince(Answered known) {

@@ -97,7 +97,8 @@ final class EntityJudge {
           proposed.add(new Proposed(turn, machine.wallMillis(), nowNanos.getAsLong()));
         }
         beforeCommit.run();
-        return new Transaction(transaction.compare(), steps, List.of(), 0, transaction.window());
+        return new Transaction(
+            transaction.compare(), steps, transaction.otherwise(), 0, transaction.window());
       }
     };
   }

@@ -41,6 +41,7 @@ public final class LateCommands implements AutoCloseable {
     LATE_BUNDLE,
     STAMP_FROM_THE_FUTURE,
     LATE_COMMIT,
+    SECOND_CALL_WITH_THE_KEY,
     ANSWER_LOST_ON_THE_WAY_TO_THE_GATEWAY,
     COMMIT_WITHOUT_ANSWER;
 
@@ -51,6 +52,7 @@ public final class LateCommands implements AutoCloseable {
           case LATE_ATTEMPT -> script.repeatLate(script.command(0));
           case LATE_BUNDLE -> script.repeatLate(script.bundle());
           case STAMP_FROM_THE_FUTURE -> script.repeatLate(script.command(JUMP_MILLIS));
+          case SECOND_CALL_WITH_THE_KEY -> script.callAgain();
           case LATE_COMMIT -> script.commitLate();
           case ANSWER_LOST_ON_THE_WAY_TO_THE_GATEWAY -> script.loseAnswerToGateway();
           case COMMIT_WITHOUT_ANSWER -> script.loseAnswerToHost();
@@ -143,6 +145,18 @@ public final class LateCommands implements AutoCloseable {
     write(host);
     pass(500);
     send(host, call);
+  }
+
+  /** The second call gets the receipt of the first, which would expire within its window. */
+  private void callAgain() {
+    send(host, command(0));
+    pass(500);
+    nodes.members().forEach(machine -> machine.skip(JUMP_MILLIS / 2));
+    LongFunction<Operation> second = command(0);
+    send(host, second);
+    pass(500);
+    nodes.members().forEach(machine -> machine.skip(JUMP_MILLIS / 2));
+    send(host, second);
   }
 
   /** The clock of the host does not jump, so it finds nothing wrong when it goes on. */

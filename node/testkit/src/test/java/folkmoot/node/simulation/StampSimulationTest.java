@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.node.simulation.LateCommands.Story;
 import folkmoot.protocol.data.TimeWindow;
+import folkmoot.protocol.data.Transaction.Step;
 import folkmoot.protocol.entity.Asked;
 import folkmoot.protocol.entity.JointTurnRule;
 import folkmoot.protocol.entity.TurnRule;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -97,6 +99,15 @@ class StampSimulationTest {
             Story.STAMP_FROM_THE_FUTURE,
             "a command may be committed before its stamp",
             window(1 << 30, 0)),
+        scripted(
+            Story.SECOND_CALL_WITH_THE_KEY,
+            "a second call does not extend the receipt",
+            new TurnRule() {
+              @Override
+              public List<Step> onConflict(Asked command) {
+                return List.of();
+              }
+            }),
         scripted(
             Story.LATE_BUNDLE,
             "a joint turn has no window",
