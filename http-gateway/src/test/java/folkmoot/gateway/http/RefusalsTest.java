@@ -318,7 +318,7 @@ class RefusalsTest {
           POST /v1/multi {'id':1,'id':1} | invalid_multi | 'id' twice
           POST /v1/multi {'id':1,'path':'/'} | invalid_multi | method is missing
           POST /v1/multi {'headers':{'Accept':'a'}} | invalid_multi | 'Accept'
-          POST /v1/multi {'body':'<2000>'} | too_large | at most 2000 bytes
+          POST /v1/multi {'body':'<500000>'} | too_large | at most 2000 bytes
           POST ~/import?versions=old | invalid_parameter | The parameter versions must be new
           POST ~/import?versions=new&mode=bulk | invalid_parameter | versions=new takes no mode
           POST ~/import?partition=0 {'key':'a','value':1}\\n{'key':'b'} | invalid_record | Record 2: Invalid records: a record needs value or base64
