@@ -21,6 +21,7 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -198,13 +199,20 @@ class LimitsIT {
     try {
       for (int client = 0; client < 60; client++) sockets.add(sent(request));
       boolean isOneEnded = false;
-      for (Socket socket : sockets)
-        isOneEnded |=
-            new String(socket.getInputStream().readAllBytes(), UTF_8)
-                .contains("{\"reason\":\"busy\"}");
+      for (Socket socket : sockets) isOneEnded |= endsAsBusy(socket);
       return isOneEnded;
     } finally {
       for (Socket socket : sockets) socket.close();
+    }
+  }
+
+  /** The node disconnects a client that has read nothing for 3 s while others need the memory. */
+  private static boolean endsAsBusy(Socket socket) throws IOException {
+    try {
+      return new String(socket.getInputStream().readAllBytes(), UTF_8)
+          .contains("{\"reason\":\"busy\"}");
+    } catch (SocketException reset) {
+      return false;
     }
   }
 

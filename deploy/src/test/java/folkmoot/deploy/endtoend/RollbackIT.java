@@ -125,10 +125,11 @@ class RollbackIT {
 
     restartFirst(NODES - 1, PRESENT, NO_HOLD);
     assertNothingCrossesPartitions("a newer release on node-4");
-    restart(PRESENT, NODES, NO_HOLD);
+    // The writers of this release have stamps, which would raise the format past the next test.
+    restart(PRESENT, NODES, Map.of("MAX_FORMAT", "" + previousFormat));
     assertAllRun(PRESENT);
     JoinedCalls.assertEachCountsOnce(ports, old);
-    awaitFormat("{\"inUse\":12,\"heldAt\":null,");
+    awaitFormat("{\"inUse\":12,\"heldAt\":" + previousFormat + ",");
     assertNothingLost();
   }
 
