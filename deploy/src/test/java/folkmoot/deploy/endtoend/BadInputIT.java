@@ -137,7 +137,7 @@ class BadInputIT {
         "GET | streams/a/subscribe?from=-1 | `` | 400 | from",
         "PUT | consumers/a | {'position':-1} | 400 | position",
         "POST | sagas | {'name':'a','steps':[]} | 400 | steps",
-        "POST | sagas | {'name':'a','steps':[{'name':'b','action':{'call':{'url':'c'}}}]} | 400 | only these fields",
+        "POST | sagas | {'name':'a','steps':[{'name':'b','action':{'call':{'url':'c'}}}]} | 400 | allowed: participant, method",
         "POST | sagas | {'name':'a','steps':[{'name':'b','action':{'call':{'participant':'c','path':'/'}}}]} | 400 | folkmoot.participants",
         "GET | sagas?state=lost | `` | 400 | stuck",
         "POST | sagas/none/cancel | `` | 404 | saga",
