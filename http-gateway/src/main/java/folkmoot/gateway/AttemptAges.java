@@ -4,8 +4,8 @@ import folkmoot.protocol.Format;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.IdempotencyKey;
 import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.client.StampRefusals;
 import folkmoot.protocol.once.IdempotencyRule;
-import folkmoot.protocol.once.Stamps;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -72,7 +72,7 @@ public record AttemptAges(IdempotencyRule rule, LongSupplier heldNanos, IntSuppl
     return reply instanceof ClientReply.Conflict conflict
             && conflict.logTime().isPresent()
             && !rule.passesOnRefusal(state.uncertain() && state.place().isEmpty())
-        ? Stamps.afterUnknownTry(conflict)
+        ? StampRefusals.afterUnknownTry(conflict)
         : reply;
   }
 }

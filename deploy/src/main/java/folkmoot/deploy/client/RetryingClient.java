@@ -8,8 +8,8 @@ import folkmoot.deploy.cluster.ClusterNode;
 import folkmoot.deploy.cluster.NodeProcess;
 import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Failure;
+import folkmoot.protocol.client.StampRefusals;
 import folkmoot.protocol.once.Keyed;
-import folkmoot.protocol.once.Stamps;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -119,7 +119,7 @@ public final class RetryingClient implements Closeable {
     }
 
     boolean refusesStamp() {
-      return hasCode(Stamps.TOO_OLD) || hasCode(Stamps.TOO_NEW);
+      return hasCode(StampRefusals.TOO_OLD) || hasCode(StampRefusals.TOO_NEW);
     }
 
     Duration retryAfter(int urls) {

@@ -6,12 +6,12 @@ import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.client.Role;
+import folkmoot.protocol.client.StampRefusals;
 import folkmoot.protocol.client.WriteConcern;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.data.StepResult;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.once.Keyed;
-import folkmoot.protocol.once.Stamps;
 import folkmoot.protocol.token.SessionToken;
 import java.util.List;
 import java.util.Optional;
@@ -120,7 +120,7 @@ public final class RangeDeletion {
       return;
     }
     // The times of two partitions may be so far apart that no stamp fits both.
-    if (page.items().isEmpty() && hasCode(answer, Stamps.TOO_OLD)) {
+    if (page.items().isEmpty() && hasCode(answer, StampRefusals.TOO_OLD)) {
       end(group, false);
       return;
     }

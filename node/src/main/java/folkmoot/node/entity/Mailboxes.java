@@ -3,13 +3,13 @@ package folkmoot.node.entity;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.client.StampRefusals;
 import folkmoot.protocol.entity.Asked;
 import folkmoot.protocol.entity.Due;
 import folkmoot.protocol.entity.EntityRefusals;
 import folkmoot.protocol.entity.Receipt;
 import folkmoot.protocol.once.Digest;
 import folkmoot.protocol.once.Keyed;
-import folkmoot.protocol.once.Stamps;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -187,7 +187,7 @@ final class Mailboxes {
       pending.answer(
           id -> {
             ClientReply.Conflict refusal = outside.refusal(id, served(mailbox));
-            return passesOn ? refusal : Stamps.afterUnknownTry(refusal);
+            return passesOn ? refusal : StampRefusals.afterUnknownTry(refusal);
           });
     } else if (!(verdict instanceof Verdict.Invalid invalid)) {
       pending.answer(id -> forgotten(id, served(mailbox)));

@@ -1,9 +1,9 @@
 package folkmoot.node.entity;
 
 import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.client.StampRefusals;
 import folkmoot.protocol.data.TimeWindow;
 import folkmoot.protocol.entity.Receipt;
-import folkmoot.protocol.once.Stamps;
 import folkmoot.protocol.token.Point;
 import java.util.Optional;
 
@@ -40,7 +40,7 @@ sealed interface Verdict {
     }
 
     ClientReply.Conflict refusal(long requestId, ClientReply.Served served) {
-      return Stamps.refusal(requestId, isTooNew, logTime, served);
+      return StampRefusals.of(requestId, isTooNew, logTime, served);
     }
   }
 

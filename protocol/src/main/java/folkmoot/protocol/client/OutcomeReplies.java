@@ -5,7 +5,6 @@ import folkmoot.protocol.data.Told;
 import folkmoot.protocol.hold.HoldReplies;
 import folkmoot.protocol.once.Keyed;
 import folkmoot.protocol.once.Outcome;
-import folkmoot.protocol.once.Stamps;
 import folkmoot.protocol.token.Point;
 import java.util.Optional;
 
@@ -74,7 +73,7 @@ public record OutcomeReplies(
       case STAMP_TOO_OLD, STAMP_TOO_NEW ->
           otherRequest
               ? notAppliedForOther()
-              : Stamps.refusal(
+              : StampRefusals.of(
                   requestId,
                   outcome.kind() == Outcome.Kind.STAMP_TOO_NEW,
                   told(outcome).number(),
