@@ -40,7 +40,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("slow")
 @Tag("long")
 class EntitySimulationTest {
-  private static final int SEEDS = 6;
+  private static final int SEEDS = 10;
   private static final EntitySimulation.Plan WITH_CUTS =
       EntitySimulation.Plan.withCuts(Selection.ALL);
   private static final MutationTarget<EntitySimulation.Plan> SIMULATION =
