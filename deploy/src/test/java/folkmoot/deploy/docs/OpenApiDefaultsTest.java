@@ -179,7 +179,7 @@ class OpenApiDefaultsTest {
     }
   }
 
-  /** Whatever else an operation needs, the timeout must not be the reason for a refusal. */
+  /** An operation may refuse this request for other reasons, but not for its timeout. */
   private void compareTheOtherTimeouts() throws IOException, InterruptedException {
     for (String unsent : defaults.unsent()) {
       if (!unsent.endsWith(" ?timeout")) continue;

@@ -23,7 +23,7 @@ final class StampGate {
 
   private final StepGate gate;
 
-  /** Writes wait for it. */
+  /** Writes wait for this answer of the catalog. If it is late, they go on without stamps. */
   private CompletableFuture<?> answer = CompletableFuture.completedFuture(null);
 
   private long dueNanos = System.nanoTime();

@@ -407,7 +407,7 @@ public sealed interface ClientReply
   }
 
   /**
-   * What it asks contradicts what the keyspace remembers; nothing applied.
+   * The request conflicts with the state of the keyspace, and was not applied.
    *
    * @param logTime of the partition, if the stamp of the call is refused
    */

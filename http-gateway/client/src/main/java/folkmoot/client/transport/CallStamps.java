@@ -31,7 +31,7 @@ public final class CallStamps {
   private final LongSupplier wallMicros;
   private final LongSupplier nanos;
 
-  /** What is added to the monotonic clock for each partition that has refused a stamp. */
+  /** Maps each partition that has refused a stamp to its time minus the monotonic clock. */
   private final Map<String, Long> offsets = new ConcurrentHashMap<>();
 
   /** The latest of these serves all other partitions. It is null before the first refusal. */

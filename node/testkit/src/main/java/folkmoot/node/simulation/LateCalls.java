@@ -93,7 +93,7 @@ final class LateCalls {
     return true;
   }
 
-  /** What is still under way when the faults end comes soon, so that the judges see it. */
+  /** Delivers an attempt early if the faults end first, so that the judges see its effect. */
   private void deliver(Runnable attempt, int leftMillis) {
     int step = Math.min(leftMillis, 200);
     world.after(
