@@ -7,9 +7,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Ignores short jumps of the wall clock, which it finds by the monotonic one. What expires or fires
- * by a wrong time cannot be brought back. A jump that lasts is followed, since the clock may have
- * been set right, or the machine suspended. Any thread may read it.
+ * Compares the wall clock with the monotonic one, and ignores its short jumps. A wrong time would
+ * expire keys and fire timers for good. It follows a jump that lasts, since the clock may have been
+ * set right, or the machine suspended. Any thread may read it.
  */
 public final class SteadyClock implements Clock {
   private static final Logger LOG = LoggerFactory.getLogger(SteadyClock.class);
