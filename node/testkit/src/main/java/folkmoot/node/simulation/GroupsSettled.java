@@ -124,6 +124,17 @@ final class GroupsSettled {
     return open;
   }
 
+  /** Returns the copies that have lost data, and have not caught up yet. */
+  List<String> recovering() {
+    List<String> open = new ArrayList<>();
+    for (String group : groups().keySet()) {
+      RaftInvariants of = invariants.find(group).orElseThrow();
+      for (SimulatedMachine machine : cluster.members())
+        if (is(Role.RECOVERING, of, machine)) open.add(machine + " still recovers " + group);
+    }
+    return open;
+  }
+
   /** Returns the nodes that still have to hand leaderships over. */
   List<String> unbalanced() {
     List<String> open = new ArrayList<>();
@@ -188,10 +199,12 @@ final class GroupsSettled {
   }
 
   private static boolean leads(RaftInvariants of, SimulatedMachine machine) {
+    return is(Role.LEADER, of, machine);
+  }
+
+  private static boolean is(Role role, RaftInvariants of, SimulatedMachine machine) {
     return machine.isAlive()
-        && of.roleOf(of.replicaOn(machine.voter))
-            .filter(view -> view.role() == Role.LEADER)
-            .isPresent();
+        && of.roleOf(of.replicaOn(machine.voter)).filter(view -> view.role() == role).isPresent();
   }
 
   private void judge(

@@ -307,6 +307,9 @@ public final class GroupsSimulation extends SimulationDriver {
     transactions.ifPresent(judge -> await(judge::unfinished));
     // The first election of a keyspace that is still to be created is none without a cause.
     if (!catalogUsers().isEmpty()) await(this::catalogUsers);
+    // After a back-off a damaged copy may be repaired only now, and its term deposes a leader.
+    if (RaftCluster.mostFactor(lots) > 1 && !settled.recovering().isEmpty())
+      await(settled::recovering);
     settled.beginQuiet();
     go(QUIET);
     if (log.none()) settled.inspect(cluster.system());
