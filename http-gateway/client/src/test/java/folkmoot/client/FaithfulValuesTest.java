@@ -560,6 +560,9 @@ class FaithfulValuesTest {
         "\"2026-01-02T23:00:00Z\" | java.time.LocalDate",
         "200 | java.lang.Byte",
         "1e300 | java.lang.Float",
+        "[1, 1e300] | float[]",
+        "[1e400] | double[]",
+        "{\"200\":1} | folkmoot.client.FaithfulValuesTest$ByByte",
         "{\"count\":\"1\",\"added\":null} | folkmoot.client.FaithfulValuesTest$Counted",
         "{\"count\":\"1\",\"name\":true} | folkmoot.client.FaithfulValuesTest$Counted"
       })
@@ -567,6 +570,10 @@ class FaithfulValuesTest {
     assertThatThrownBy(() -> KEYS.read(json, type))
         .isInstanceOfSatisfying(
             FolkmootException.class, unfit -> assertThat(unfit.code()).isEqualTo("invalid_value"));
+  }
+
+  static final class ByByte extends TreeMap<Byte, Integer> {
+    private static final long serialVersionUID = 1;
   }
 
   @Test

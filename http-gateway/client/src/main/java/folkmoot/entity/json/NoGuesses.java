@@ -1,12 +1,17 @@
 package folkmoot.entity.json;
 
 import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.util.JsonParserDelegate;
 import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.DeserializationConfig;
 import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.KeyDeserializer;
 import com.fasterxml.jackson.databind.deser.BeanDeserializerModifier;
 import com.fasterxml.jackson.databind.deser.std.DelegatingDeserializer;
+import com.fasterxml.jackson.databind.type.ArrayType;
 import java.io.IOException;
 import java.util.Set;
 
@@ -32,6 +37,68 @@ final class NoGuesses extends BeanDeserializerModifier {
     return (isOfTimes ? type.getPackageName().equals("java.time") : NARROW.contains(type))
         ? new Checked(plain)
         : plain;
+  }
+
+  @Override
+  public JsonDeserializer<?> modifyArrayDeserializer(
+      DeserializationConfig config,
+      ArrayType type,
+      BeanDescription bean,
+      JsonDeserializer<?> plain) {
+    boolean hasFractions = type.hasRawClass(float[].class) || type.hasRawClass(double[].class);
+    return hasFractions && !isOfTimes ? new FiniteArrays(plain) : plain;
+  }
+
+  @Override
+  public KeyDeserializer modifyKeyDeserializer(
+      DeserializationConfig config, JavaType type, KeyDeserializer plain) {
+    if (!type.hasRawClass(Byte.class)) return plain;
+    return new KeyDeserializer() {
+      @Override
+      public Object deserializeKey(String key, DeserializationContext context) throws IOException {
+        Object value = plain.deserializeKey(key, context);
+        return value instanceof Byte small && small < 0 && !key.startsWith("-")
+            ? context.handleWeirdKey(Byte.class, key, "it is above 127")
+            : value;
+      }
+    };
+  }
+
+  /** Jackson reads the elements of these arrays straight from the parser. */
+  private static final class FiniteArrays extends DelegatingDeserializer {
+    private static final long serialVersionUID = 1;
+
+    FiniteArrays(JsonDeserializer<?> plain) {
+      super(plain);
+    }
+
+    @Override
+    protected JsonDeserializer<?> newDelegatingInstance(JsonDeserializer<?> plain) {
+      return new FiniteArrays(plain);
+    }
+
+    @Override
+    public Object deserialize(JsonParser parser, DeserializationContext context)
+        throws IOException {
+      return super.deserialize(
+          new JsonParserDelegate(parser) {
+            @Override
+            public float getFloatValue() throws IOException {
+              return (float) finite(super.getFloatValue());
+            }
+
+            @Override
+            public double getDoubleValue() throws IOException {
+              return finite(super.getDoubleValue());
+            }
+
+            private double finite(double value) throws IOException {
+              if (Double.isFinite(value)) return value;
+              throw JsonMappingException.from(this, getText() + " is too large for this array");
+            }
+          },
+          context);
+    }
   }
 
   private static final class Checked extends DelegatingDeserializer {
