@@ -3256,9 +3256,9 @@ components:
         name: { $ref: "#/components/schemas/Name" }
         action: { $ref: "#/components/schemas/SagaTask" }
         compensation: { $ref: "#/components/schemas/SagaTask" }
-        timeoutMs: { type: integer, minimum: 1, maximum: 30000, default: 5000 }
+        timeoutMs: { type: integer, minimum: 1, maximum: 86400000, default: 5000 }
         retries: { type: integer, minimum: 0, maximum: 100, default: 3 }
-        keepResult: { type: boolean, default: false, description: "Of a call: stores its JSON answer of at most 8 KiB." }
+        keepResult: { type: boolean, default: false, description: "Of a call: stores its JSON answer of at most 32 KiB." }
     Comparisons:
       type: array
       items:

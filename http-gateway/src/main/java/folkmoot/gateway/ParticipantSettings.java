@@ -8,6 +8,7 @@ import folkmoot.client.transport.Urls;
 import folkmoot.protocol.TextRule;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -18,19 +19,24 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Describes one service that sagas may call. No error repeats a URL or a header, since either may
- * contain a secret.
+ * Describes one service that sagas and entities may call. No error repeats a URL or a header, since
+ * either may contain a secret.
  *
  * @param url has no slash at its end
+ * @param timeout of one attempt
  */
 public record ParticipantSettings(
-    String name, URI url, int maxInFlight, SortedMap<String, String> headers) {
+    String name,
+    URI url,
+    int maxInFlight,
+    SortedMap<String, String> headers,
+    Optional<Duration> timeout) {
   private static final String PATH = "folkmoot.participants";
   private static final TextRule NAME = new TextRule("[A-Za-z0-9_-]", "[A-Za-z0-9_-]", 64);
   private static final TextRule HEADER = new TextRule("[ -~]", "[ -~]", 8192);
   private static final String NAMES =
       "a block whose names have 1 to 64 letters, digits, '_' and '-'";
-  private static final List<String> KEYS = List.of("url", "max-in-flight", "headers");
+  private static final List<String> KEYS = List.of("url", "max-in-flight", "headers", "timeout");
   private static final int DEFAULT_IN_FLIGHT = 32;
 
   /** These describe the call or its connection. */
@@ -46,6 +52,11 @@ public record ParticipantSettings(
           "transfer-encoding",
           "upgrade",
           "user-agent");
+
+  public ParticipantSettings(
+      String name, URI url, int maxInFlight, SortedMap<String, String> headers) {
+    this(name, url, maxInFlight, headers, Optional.empty());
+  }
 
   @Override
   public String toString() {
@@ -73,7 +84,12 @@ public record ParticipantSettings(
         block.containsKey("max-in-flight")
             ? new SettingsReader(root, path).integer("max-in-flight", 1, 256)
             : DEFAULT_IN_FLIGHT,
-        headers(root, path + ".headers"));
+        headers(root, path + ".headers"),
+        block.containsKey("timeout")
+            ? Optional.of(
+                new SettingsReader(root, path)
+                    .duration("timeout", Duration.ofMillis(1), Duration.ofDays(1)))
+            : Optional.empty());
   }
 
   private static URI url(String text, String path) {

@@ -5,12 +5,14 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import folkmoot.client.Clients;
 import folkmoot.client.FolkmootClient;
+import folkmoot.entity.ActivityWorker;
 import folkmoot.entity.EntityType;
 import folkmoot.entity.json.ValueJson;
 import folkmoot.node.ExitReason;
 import folkmoot.node.NodeSupervisor;
 import folkmoot.node.RunningNode;
 import folkmoot.node.entity.EntityCode;
+import folkmoot.node.plugin.Plugins;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -21,6 +23,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.UnaryOperator;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.rocksdb.RocksDB;
 
@@ -41,9 +44,9 @@ public final class EmbeddedNode implements AutoCloseable {
   private final Thread thread = new Thread(this::run, "folkmoot-supervisor");
 
   private EmbeddedNode(
-      Config config, List<EntityCode<?, ?, ?>> entities, Duration timeout, ObjectMapper mapper) {
+      Config config, UnaryOperator<Plugins> addOwn, Duration timeout, ObjectMapper mapper) {
     this.client = Clients.over(transport, timeout, mapper);
-    this.supervisor = new NodeSupervisor(config, entities, this::onStart);
+    this.supervisor = new NodeSupervisor(config, addOwn, this::onStart);
     thread.setDaemon(false);
     thread.setContextClassLoader(EmbeddedNode.class.getClassLoader());
   }
@@ -136,6 +139,7 @@ public final class EmbeddedNode implements AutoCloseable {
   public static final class Builder {
     private final TreeMap<String, Object> given = new TreeMap<>();
     private final TreeMap<String, EntityCode<?, ?, ?>> entities = new TreeMap<>();
+    private final TreeMap<String, ActivityWorker<?, ?>> activities = new TreeMap<>();
     private Config settings = ConfigFactory.empty();
     private Duration timeout = Duration.ofSeconds(5);
     private Optional<ObjectMapper> mapper = Optional.empty();
@@ -212,6 +216,18 @@ public final class EmbeddedNode implements AutoCloseable {
       return this;
     }
 
+    /**
+     * Adds workers for the activities that the types of this node run.
+     *
+     * @throws IllegalArgumentException if two are for one activity
+     */
+    public Builder activities(ActivityWorker<?, ?>... workers) {
+      for (ActivityWorker<?, ?> worker : workers)
+        if (activities.putIfAbsent(worker.activity().name(), worker) != null)
+          throw new IllegalArgumentException("the " + worker.activity() + " has two workers");
+      return this;
+    }
+
     /** Limits a call of {@link EmbeddedNode#client} with all its attempts. The default is 5 s. */
     public Builder timeout(Duration timeout) {
       this.timeout = timeout;
@@ -233,10 +249,12 @@ public final class EmbeddedNode implements AutoCloseable {
      */
     public EmbeddedNode start() {
       requireNativeLibrary();
+      List<EntityCode<?, ?, ?>> types = List.copyOf(entities.values());
+      List<ActivityWorker<?, ?>> workers = List.copyOf(activities.values());
       EmbeddedNode node =
           new EmbeddedNode(
               EmbeddedConfig.of(ConfigFactory.parseMap(given), settings),
-              List.copyOf(entities.values()),
+              found -> found.with(types).withActivities(workers),
               timeout,
               mapper.orElseGet(() -> ValueJson.MAPPER));
       node.thread.start();

@@ -9,7 +9,6 @@ import folkmoot.node.settings.NodeSettings;
 import folkmoot.node.settings.TlsSettings;
 import java.io.IOException;
 import java.security.Security;
-import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -63,7 +62,7 @@ public final class Main {
       HangUpSignal hangUp = new HangUpSignal();
       if (TlsSettings.read(config).isPresent()
           || !config.getString("folkmoot.gateway.access.file").isBlank()) hangUp.listen();
-      NodeSupervisor supervisor = new NodeSupervisor(config, List.of(), hangUp::tell);
+      NodeSupervisor supervisor = new NodeSupervisor(config, found -> found, hangUp::tell);
       signal.came().thenRun(supervisor::stop);
       return code(supervisor.run());
     } catch (IOException | RuntimeException refused) {

@@ -1,18 +1,17 @@
 package folkmoot.node;
 
 import com.typesafe.config.Config;
-import folkmoot.node.entity.EntityCode;
 import folkmoot.node.plugin.Plugins;
 import folkmoot.node.settings.NodeSettings;
 import folkmoot.protocol.raft.RaftRules;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,22 +33,21 @@ public final class NodeSupervisor {
   /**
    * Creates a supervisor that has not started its node yet.
    *
-   * @param entities the types that it runs beside those of plug-ins
+   * @param addOwn adds the types and activities that it runs beside those of plug-ins
    * @param onStart is told of each start, when the HTTP server listens
    */
   public NodeSupervisor(
-      Config config, List<EntityCode<?, ?, ?>> entities, Consumer<RunningNode> onStart) {
-    this(config, withPlugins(config, List.copyOf(entities)), onStart);
+      Config config, UnaryOperator<Plugins> addOwn, Consumer<RunningNode> onStart) {
+    this(
+        config,
+        () -> RunningNode.start(config, RaftRules.paper(), addOwn.apply(Plugins.find(config))),
+        onStart);
   }
 
   NodeSupervisor(Config config, Starter starter, Consumer<RunningNode> onStart) {
     this.config = config;
     this.starter = starter;
     this.onStart = onStart;
-  }
-
-  private static Starter withPlugins(Config config, List<EntityCode<?, ?, ?>> entities) {
-    return () -> RunningNode.start(config, RaftRules.paper(), Plugins.find(config).with(entities));
   }
 
   /** Makes {@link #run} stop the node in good order. Any thread may call it. */

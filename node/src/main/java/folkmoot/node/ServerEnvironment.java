@@ -5,6 +5,7 @@ import folkmoot.gateway.metrics.PrometheusMeters;
 import folkmoot.gateway.outgoing.ParticipantClient;
 import folkmoot.node.crypto.Signatures;
 import folkmoot.node.engine.GroupStorage;
+import folkmoot.node.entity.ActivityPool;
 import folkmoot.node.entity.Entities;
 import folkmoot.node.entity.EntityObserver;
 import folkmoot.node.entity.HandlerPool;
@@ -165,6 +166,8 @@ record ServerEnvironment(
         new Entities.Setup(
             plugins.entities(),
             code -> new HandlerPool(code, node.entities().handlerTimeout()),
+            plugins.activities(),
+            worker -> new ActivityPool(worker, clock()),
             gateway.participants().keySet(),
             node.entities().maxBacklog(),
             EntityRules.STANDARD,

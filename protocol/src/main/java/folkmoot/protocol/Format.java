@@ -78,7 +78,9 @@ public enum Format {
   /** A PBFT request ends the watch history of its group. Older members refuse such a request. */
   PBFT_WITHOUT_HISTORY(18),
   /** Writes carry the stamps of their calls, and transactions have time windows. */
-  STAMPS(18);
+  STAMPS(18),
+  /** The activities of entities, and their asks with a deadline. */
+  ACTIVITIES(18);
 
   private final int level;
 

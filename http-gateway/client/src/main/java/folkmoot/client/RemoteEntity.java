@@ -8,7 +8,9 @@ import folkmoot.entity.EntityType;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /** Asks an entity through the HTTP API. */
 record RemoteEntity<C, S, R>(Calls calls, String keyspace, EntityType<C, S, R> type, String id)
@@ -40,11 +42,22 @@ record RemoteEntity<C, S, R>(Calls calls, String keyspace, EntityType<C, S, R> t
 
   @Override
   public CompletableFuture<R> ask(C command, String idempotencyKey) {
+    return ask(command, call -> call.withHeader(Call.KEY_HEADER, idempotencyKey));
+  }
+
+  @Override
+  public CompletableFuture<R> ask(C command, String idempotencyKey, Duration remember) {
+    return ask(
+        command,
+        call ->
+            call.withHeader(Call.KEY_HEADER, idempotencyKey)
+                .withParameter("remember", TimeUnit.MILLISECONDS.convert(remember)));
+  }
+
+  private CompletableFuture<R> ask(C command, UnaryOperator<Call> options) {
     String name = command.getClass().getSimpleName();
     return calls.ask(
-        () ->
-            command(name, EntityValues.command(type, command))
-                .withHeader(Call.KEY_HEADER, idempotencyKey),
+        () -> options.apply(command(name, EntityValues.command(type, command))),
         response -> reply(response.body()));
   }
 

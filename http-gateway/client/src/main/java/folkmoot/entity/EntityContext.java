@@ -28,6 +28,11 @@ public interface EntityContext<C> {
   /** Gives this entity a command after a delay. It replaces an earlier timer of this name. */
   void schedule(String name, Duration delay, C command);
 
+  /** Does the same for a time. One that has passed stands for now. */
+  default void scheduleAt(String name, Instant time, C command) {
+    schedule(name, Duration.between(now(), time), command);
+  }
+
   /** Cancels a timer, if it is there. It does not fire afterwards, even if it is due. */
   void cancel(String name);
 
@@ -39,7 +44,7 @@ public interface EntityContext<C> {
   void call(String participant, String path, Object body, C onSuccess, C onFailure);
 
   /**
-   * Calls a participant, and gives up after a time: then {@code onFailure} comes with {@link
+   * Calls a participant, and tries again until a deadline: then {@code onFailure} comes with {@link
    * Answer.Kind#UNKNOWN}, also if nothing could be sent.
    */
   default void call(
@@ -56,11 +61,35 @@ public interface EntityContext<C> {
   }
 
   /**
-   * Returns how the call or the ask has ended that this command is the result of.
+   * Asks an entity, and gives up after a time: then {@code onFailure} comes with {@link
+   * Answer.Kind#UNKNOWN}, and a later answer is dropped. The command is still delivered.
+   */
+  default <T> void ask(
+      EntityType<T, ?, ?> type, String id, T command, Duration deadline, C onReply, C onFailure) {
+    throw new UnsupportedOperationException("this context has no asks with a deadline");
+  }
+
+  /**
+   * Runs an activity after this command is committed: at least once, unless the deadline passes
+   * first. Then this entity gets one of the two commands, once. The command fails if this node has
+   * no worker for the activity.
+   */
+  default <I> void run(
+      Activity<I, ?> activity, I input, Duration deadline, C onSuccess, C onFailure) {
+    throw new UnsupportedOperationException("this context has no activities");
+  }
+
+  /** Runs an activity whose result is not needed. It is parked if it does not succeed. */
+  default <I> void run(Activity<I, ?> activity, I input, Duration deadline) {
+    throw new UnsupportedOperationException("this context has no activities");
+  }
+
+  /**
+   * Returns how the call, the activity or the ask has ended that this command is the result of.
    *
    * @throws IllegalStateException if the command is no such result
    */
   default Answer answer() {
-    throw new IllegalStateException("this command is no answer to a call or an ask");
+    throw new IllegalStateException("this command is no answer to a call, an activity or an ask");
   }
 }

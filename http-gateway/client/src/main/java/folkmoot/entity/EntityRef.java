@@ -22,6 +22,16 @@ public interface EntityRef<C, S, R> {
   /** Runs a command, or returns its first answer if this key was used in the last ten minutes. */
   CompletableFuture<R> ask(C command, String idempotencyKey);
 
+  /**
+   * Does the same, and remembers the key for another time. Give each call with this key the same.
+   *
+   * @param remember one minute to one day
+   */
+  default CompletableFuture<R> ask(C command, String idempotencyKey, Duration remember) {
+    return CompletableFuture.failedFuture(
+        new UnsupportedOperationException("this entity remembers keys only for ten minutes"));
+  }
+
   /** Reads the state linearizably. It is empty if the entity has persisted none. */
   default CompletableFuture<Optional<S>> state() {
     return state(Consistency.STRONG);

@@ -42,9 +42,21 @@ final class AnswerReader {
    */
   record Answer(int status, Map<String, String> headers, String body) {}
 
+  /** The whole text of a body, or a clause that says why it is not kept. */
+  record Body(Optional<String> text, String whyNotKept) {
+    static Body lost(String why) {
+      return new Body(Optional.empty(), why);
+    }
+
+    static Body tooLarge(String bytes) {
+      return lost("it has " + bytes + " bytes, and the limit is " + CallResult.MAX_ANSWER_BYTES);
+    }
+  }
+
   private final Map<String, String> headers = new ConcurrentHashMap<>();
   private final ByteArrayOutputStream body = new ByteArrayOutputStream();
   private volatile int status;
+  private volatile int bodyBytes;
   private volatile boolean isWhole;
   private InputStream in = InputStream.nullInputStream();
   private int bytesLeft = MAX_HEAD_BYTES;
@@ -77,17 +89,24 @@ final class AnswerReader {
 
   private void readToEnd() throws IOException {
     try {
-      readBody(MAX_BODY_BYTES);
+      readBody(MAX_BODY_BYTES + 1);
     } catch (EOFException end) {
       // Without a length, the connection ends the body.
     }
   }
 
   /** Returns the body if all of it has come, and it is short UTF-8 text. */
-  Optional<String> wholeBody() {
-    if (!isWhole || body.size() > CallResult.MAX_ANSWER_BYTES) return Optional.empty();
-    return Optional.of(body.toString(UTF_8))
-        .filter(text -> Arrays.equals(text.getBytes(UTF_8), body.toByteArray()));
+  Body wholeBody() {
+    String length = headers.getOrDefault("content-length", "");
+    if (bodyBytes > CallResult.MAX_ANSWER_BYTES) {
+      boolean isAnnounced = length.matches("\\d{1,18}") && Long.parseLong(length) >= bodyBytes;
+      return Body.tooLarge(isAnnounced ? length : (isWhole ? "" : "at least ") + bodyBytes);
+    }
+    if (!isWhole) return Body.lost("it was cut off");
+    String text = body.toString(UTF_8);
+    return Arrays.equals(text.getBytes(UTF_8), body.toByteArray())
+        ? new Body(Optional.of(text), "")
+        : Body.lost("it is no UTF-8 text");
   }
 
   private void readHead() throws IOException {
@@ -119,7 +138,9 @@ final class AnswerReader {
   private void readBody(int bytes) throws IOException {
     for (int left = bytes; left > 0; left--) {
       int next = next();
-      if (body.size() <= CallResult.MAX_ANSWER_BYTES) body.write(next);
+      int before = bodyBytes;
+      bodyBytes = before + 1;
+      if (before < CallResult.MAX_ANSWER_BYTES) body.write(next);
     }
   }
 

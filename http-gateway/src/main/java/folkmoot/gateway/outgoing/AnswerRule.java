@@ -56,25 +56,32 @@ public final class AnswerRule {
   }
 
   /** Adds the whole body. That of a rejection may repeat the request, and so a secret. */
-  static CallResult withBody(CallResult result, Optional<String> body, Collection<String> secrets) {
+  static CallResult withBody(
+      CallResult result, AnswerReader.Body body, Collection<String> secrets) {
     if (result instanceof CallResult.Succeeded succeeded)
-      return new CallResult.Succeeded(succeeded.status(), body);
-    if (!(result instanceof CallResult.Rejected rejected)
-        || rejected.status() == 401
-        || rejected.status() == 403) return result;
+      return new CallResult.Succeeded(succeeded.status(), body.text(), body.whyNotKept());
+    if (!(result instanceof CallResult.Rejected rejected)) return result;
+    boolean mayReveal =
+        rejected.status() == 401
+            || rejected.status() == 403
+            || secrets.stream().anyMatch(secret -> reveals(body.text().orElse(""), secret));
+    AnswerReader.Body kept = mayReveal ? AnswerReader.Body.lost("it may contain a secret") : body;
     return new CallResult.Rejected(
         rejected.detail(),
         rejected.isConflict(),
         rejected.status(),
-        body.filter(text -> secrets.stream().noneMatch(secret -> reveals(text, secret))));
+        kept.text(),
+        kept.whyNotKept());
   }
 
   /** Interprets the answer of a simulated participant. */
   public static CallResult result(int status, String body) {
+    int bytes = body.getBytes(UTF_8).length;
     return withBody(
         result(new AnswerReader.Answer(status, Map.of(), body), List.of(), Instant.EPOCH),
-        Optional.of(body)
-            .filter(text -> text.getBytes(UTF_8).length <= CallResult.MAX_ANSWER_BYTES),
+        bytes <= CallResult.MAX_ANSWER_BYTES
+            ? new AnswerReader.Body(Optional.of(body), "")
+            : AnswerReader.Body.tooLarge(Integer.toString(bytes)),
         List.of());
   }
 

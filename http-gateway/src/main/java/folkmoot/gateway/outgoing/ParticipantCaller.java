@@ -1,6 +1,5 @@
 package folkmoot.gateway.outgoing;
 
-import folkmoot.gateway.ParticipantSettings;
 import folkmoot.protocol.call.CallRequest;
 import folkmoot.protocol.call.CallResult;
 import folkmoot.protocol.call.CircuitBreaker;
@@ -20,8 +19,9 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
- * Admits the calls to one participant. Repetitions of failed calls wait for the circuit breaker and
- * get half of the connections, so that they cannot keep first attempts out.
+ * Admits the calls to one participant, or the attempts at one activity. Repetitions of failed calls
+ * wait for the circuit breaker and get half of the connections, so that they cannot keep first
+ * attempts out.
  */
 final class ParticipantCaller {
   sealed interface Command {}
@@ -38,13 +38,19 @@ final class ParticipantCaller {
   static final int MAX_QUEUED = 256;
   private static final long QUEUE_MILLIS = 500;
   private static final String OPEN = "its circuit breaker is open";
-  private static final String BUSY = "it has max-in-flight open calls";
+
+  record Target(String name, int maxInFlight, boolean hasBreaker) {
+    @Override
+    public String toString() {
+      return "participant " + name;
+    }
+  }
 
   record Dependencies(Participants network, LongSupplier nanos, ParticipantMeters meters) {}
 
   private final ActorContext<Command> context;
   private final TimerScheduler<Command> timers;
-  private final ParticipantSettings participant;
+  private final Target participant;
   private final Dependencies dependencies;
   private final Deque<Queued> firstAttempts = new ArrayDeque<>();
   private final Deque<Queued> repetitions = new ArrayDeque<>();
@@ -55,7 +61,7 @@ final class ParticipantCaller {
   private ParticipantCaller(
       ActorContext<Command> context,
       TimerScheduler<Command> timers,
-      ParticipantSettings participant,
+      Target participant,
       Dependencies dependencies) {
     this.context = context;
     this.timers = timers;
@@ -63,7 +69,7 @@ final class ParticipantCaller {
     this.dependencies = dependencies;
   }
 
-  static Behavior<Command> create(ParticipantSettings participant, Dependencies dependencies) {
+  static Behavior<Command> create(Target participant, Dependencies dependencies) {
     return Behaviors.setup(
         context ->
             Behaviors.withTimers(
@@ -82,7 +88,7 @@ final class ParticipantCaller {
   private Behavior<Command> onCall(Call call) {
     Deque<Queued> queue = call.request().isRepetition() ? repetitions : firstAttempts;
     if (queue.size() < MAX_QUEUED) queue.add(new Queued(call, millis() + QUEUE_MILLIS));
-    else postpone(call, BUSY);
+    else postpone(call, CallResult.Waits.BUSY);
     return serveQueues();
   }
 
@@ -105,7 +111,7 @@ final class ParticipantCaller {
   /** Postpones the calls that have queued long enough, and returns when the next one has. */
   private long expire(Deque<Queued> queue, long now) {
     while (!queue.isEmpty() && queue.element().untilMillis() <= now)
-      postpone(queue.remove().call(), BUSY);
+      postpone(queue.remove().call(), CallResult.Waits.BUSY);
     return queue.isEmpty() ? Long.MAX_VALUE : queue.element().untilMillis();
   }
 
@@ -138,17 +144,18 @@ final class ParticipantCaller {
     CallResult result = ended.result();
     boolean isRepetition = ended.call().request().isRepetition();
     if (isRepetition) repetitionsInFlight--;
-    breaker =
-        isRepetition || ended.atBegin().isClosed()
-            ? breaker.end(ended.atBegin().epoch(), result, millis())
-            : breaker.endBesideProbes(result, millis());
+    if (participant.hasBreaker())
+      breaker =
+          isRepetition || ended.atBegin().isClosed()
+              ? breaker.end(ended.atBegin().epoch(), result, millis())
+              : breaker.endBesideProbes(result, millis());
     if (wasClosed && !breaker.isClosed())
       context.getLog().warn("the circuit breaker of {} has opened: repetitions wait", participant);
     if (!wasClosed && breaker.isClosed())
       context.getLog().info("the circuit breaker of {} has closed", participant);
     ParticipantMeters meters = dependencies.meters();
     meters.inFlight.set(--inFlight);
-    meters.breakerOpen.set(breaker.isClosed() ? 0 : 1);
+    meters.breakerOpen.ifPresent(gauge -> gauge.set(breaker.isClosed() ? 0 : 1));
     meters.ended(result, dependencies.nanos().getAsLong() - ended.begunNanos());
     // A saga loses no retry while its participant is known to be down.
     if (!ended.atBegin().isClosed()

@@ -1,5 +1,6 @@
 package folkmoot.gateway.outgoing;
 
+import folkmoot.crdt.update.Limits;
 import folkmoot.gateway.ParticipantSettings;
 import folkmoot.protocol.call.CallRequest;
 import folkmoot.protocol.call.CallResult;
@@ -9,6 +10,7 @@ import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -28,7 +30,8 @@ public final class ParticipantClient implements Participants {
   /** Only another coordinator or a restart can help, so there is no hurry. */
   private static final Duration UNKNOWN_PAUSE = Duration.ofSeconds(5);
 
-  private final Map<String, ActorRef<ParticipantCaller.Command>> callers = new TreeMap<>();
+  private final Map<String, Participants> callers = new TreeMap<>();
+  private final Map<String, Limits> limits = new TreeMap<>();
 
   /** Starts one actor for each participant, which calls it over HTTP. */
   public ParticipantClient(
@@ -56,22 +59,53 @@ public final class ParticipantClient implements Participants {
       Spawner spawner,
       Meters meters) {
     for (ParticipantSettings each : participants) {
-      ParticipantCaller.Dependencies dependencies =
-          new ParticipantCaller.Dependencies(
-              network.apply(each), nanos, new ParticipantMeters(meters, each.name()));
+      ParticipantCaller.Target target =
+          new ParticipantCaller.Target(each.name(), each.maxInFlight(), true);
       callers.put(
           each.name(),
-          spawner.spawn(
-              ParticipantCaller.create(each, dependencies),
-              "participant-" + each.name(),
-              Props.empty()));
+          admitting(
+              target, "participant-" + each.name(), network.apply(each), nanos, spawner, meters));
+      limits.put(each.name(), new Limits(each.maxInFlight(), each.timeout()));
     }
+  }
+
+  /** Starts an actor that limits the attempts at an activity. It has no circuit breaker. */
+  public static Participants ofActivity(
+      String name,
+      int concurrency,
+      Participants threads,
+      LongSupplier nanos,
+      Spawner spawner,
+      Meters meters) {
+    ParticipantCaller.Target target = new ParticipantCaller.Target(name, concurrency, false);
+    return admitting(target, "activity-" + name, threads, nanos, spawner, meters);
+  }
+
+  private static Participants admitting(
+      ParticipantCaller.Target target,
+      String actorName,
+      Participants network,
+      LongSupplier nanos,
+      Spawner spawner,
+      Meters meters) {
+    ParticipantCaller.Dependencies dependencies =
+        new ParticipantCaller.Dependencies(network, nanos, new ParticipantMeters(meters, target));
+    ActorRef<ParticipantCaller.Command> caller =
+        spawner.spawn(ParticipantCaller.create(target, dependencies), actorName, Props.empty());
+    return (request, result) -> caller.tell(new ParticipantCaller.Call(request, result));
+  }
+
+  @Override
+  public Optional<Limits> limits(String participant) {
+    return Optional.ofNullable(limits.get(participant));
   }
 
   @Override
   public void call(CallRequest request, Consumer<CallResult> result) {
-    ActorRef<ParticipantCaller.Command> caller = callers.get(request.participant());
-    if (caller != null) caller.tell(new ParticipantCaller.Call(request, result));
+    Participants caller = callers.get(request.participant());
+    if (caller != null)
+      caller.call(
+          limits.get(request.participant()).timeout().map(request::within).orElse(request), result);
     else
       result.accept(
           new CallResult.Waits(

@@ -6,22 +6,27 @@ import folkmoot.protocol.metrics.Distribution;
 import folkmoot.protocol.metrics.Gauge;
 import folkmoot.protocol.metrics.MeterFamily;
 import folkmoot.protocol.metrics.Meters;
+import java.util.Optional;
 
-/** Reports the calls to one participant. */
+/** Reports the calls to one participant, or the attempts at one activity. */
 final class ParticipantMeters {
   final Gauge inFlight;
-  final Gauge breakerOpen;
+  final Optional<Gauge> breakerOpen;
   final Counter waits;
   private final Counter succeeded;
   private final Counter rejected;
   private final Counter failed;
   private final Distribution latency;
 
-  ParticipantMeters(Meters meters, String participant) {
-    MeterFamily family =
-        MeterFamily.of(meters, "folkmoot_participant_", "participant", participant);
+  ParticipantMeters(Meters meters, ParticipantCaller.Target target) {
+    String kind = target.hasBreaker() ? "participant" : "activity";
+    MeterFamily family = MeterFamily.of(meters, "folkmoot_" + kind + "_", kind, target.name());
     inFlight = family.gauge("in_flight", "Calls that wait for an answer.");
-    breakerOpen = family.gauge("breaker_open", "1 while the circuit breaker is not closed.");
+    breakerOpen =
+        target.hasBreaker()
+            ? Optional.of(
+                family.gauge("breaker_open", "1 while the circuit breaker is not closed."))
+            : Optional.empty();
     waits = family.counter("waits", "Calls that were not sent.");
     succeeded = calls(family, "succeeded");
     rejected = calls(family, "rejected");

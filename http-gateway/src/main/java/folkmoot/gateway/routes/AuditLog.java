@@ -67,7 +67,7 @@ final class AuditLog {
                 .role(request.method())
                 .filter(AccessRole.ADMIN::equals)
                 .isPresent())) {
-      // The path names the node, fault or saga. No route of administrators has a key.
+      // The path names the node, fault, saga or entity. No route of administrators has a key.
       write("admin", request, status, "path=" + word(request.target().path()));
     }
   }

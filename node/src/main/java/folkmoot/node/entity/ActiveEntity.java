@@ -16,6 +16,7 @@ import folkmoot.protocol.entity.IndexList;
 import folkmoot.protocol.entity.IndexRule;
 import folkmoot.protocol.entity.Input;
 import folkmoot.protocol.entity.Receipt;
+import folkmoot.protocol.entity.Repairs;
 import folkmoot.protocol.entity.Stored;
 import folkmoot.protocol.entity.StoredEntity;
 import folkmoot.protocol.entity.Turn;
@@ -210,6 +211,10 @@ final class ActiveEntity {
         take.inputs().stream()
             .takeWhile(input -> input.message().version() <= host.code().version())
             .toList();
+    if (stored.isEmpty() && replacesNewerState()) {
+      stored = Stored.read(() -> StoredEntity.decode(known.orElseThrow().bytes()));
+      readable = readable.subList(0, 1);
+    }
     Optional<Keyspace> keyspace = node.keyspace(group);
     if (stored.isEmpty() || readable.isEmpty() || keyspace.isEmpty()) {
       known = Optional.empty();
@@ -227,6 +232,13 @@ final class ActiveEntity {
     } else {
       node.store().read(group, List.of(attemptsKey()), reply -> self.tell(new AttemptsRead(reply)));
     }
+  }
+
+  /** After a rollback, an operator may set or delete what no node can read any more. */
+  private boolean replacesNewerState() {
+    return take.inputs().get(0) instanceof Asked asked
+        && Repairs.isChange(asked.message().command())
+        && !node.hosts().hasNewer(entity.type(), host.code().version());
   }
 
   /** The list of indexes may be old. Then the turn fails, and it is read again. */
@@ -281,8 +293,8 @@ final class ActiveEntity {
     if (result.transaction().isPresent()
         && !holdOrWait(TurnSize.afterRun(knownBytes(), result.transaction().get()))) return;
     verdicts.putAll(result.verdicts());
-    if (result.awaitsFormat()) {
-      node.format().raise(() -> self.tell(Signal.FORMAT_KNOWN));
+    if (result.awaitedFormat().isPresent()) {
+      result.awaitedFormat().get().raise(() -> self.tell(Signal.FORMAT_KNOWN));
       return;
     }
     // The command may have a receipt, or may have run on an old state.

@@ -1,5 +1,6 @@
 package folkmoot.node.entity;
 
+import folkmoot.entity.Activity;
 import folkmoot.entity.Answer;
 import folkmoot.entity.EntityContext;
 import folkmoot.entity.EntityType;
@@ -9,6 +10,7 @@ import folkmoot.protocol.entity.Attachment;
 import folkmoot.protocol.entity.Call;
 import folkmoot.protocol.entity.Effects;
 import folkmoot.protocol.entity.EntityId;
+import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.entity.EntityLimits;
 import folkmoot.protocol.entity.Message;
 import folkmoot.protocol.entity.Receipt;
@@ -71,13 +73,53 @@ final class CommandContext<C> implements EntityContext<C> {
 
   @Override
   public <T> void ask(EntityType<T, ?, ?> target, String id, T command, C onReply, C onFailure) {
+    addAsk(target, id, command, onReply, onFailure, false);
+  }
+
+  @Override
+  public <T> void ask(
+      EntityType<T, ?, ?> target, String id, T command, Duration deadline, C onReply, C onFailure) {
+    long limitMillis = limitMillis(deadline, "an ask");
+    LimitExceeded.check(
+        deadlines() < EntityLimits.OPEN_ASKS,
+        "An entity awaits at most " + EntityLimits.OPEN_ASKS + " asks with a deadline");
+    Message failure = addAsk(target, id, command, onReply, onFailure, true).onFailure();
+    String timer = EntityKeys.deadline(failure);
+    scheduled.put(
+        timer,
+        failure.with(
+            Attachment.Outcome.withoutBody(
+                Attachment.Outcome.Kind.UNKNOWN, 0, "the deadline has passed")));
+    timers.put(timer, invocation.nowMillis() + limitMillis);
+  }
+
+  private <T> Attachment.Question addAsk(
+      EntityType<T, ?, ?> target,
+      String id,
+      T command,
+      C onReply,
+      C onFailure,
+      boolean hasDeadline) {
     requireName(id, "An id");
     requireRoom();
-    sent.add(
-        message(target, id, command)
-            .with(
-                new Attachment.Question(
-                    message(type, id(), onReply), message(type, id(), onFailure))));
+    Message message = message(target, id, command);
+    Attachment.Question question =
+        new Attachment.Question(
+            message(type, id(), onReply), message(type, id(), onFailure), hasDeadline);
+    sent.add(message.with(question));
+    return question;
+  }
+
+  private long deadlines() {
+    return timers.keySet().stream().filter(EntityKeys::isDeadline).count();
+  }
+
+  private static long limitMillis(Duration deadline, String what) {
+    LimitExceeded.check(
+        deadline.compareTo(Duration.ZERO) > 0, "The deadline of " + what + " is above zero");
+    LimitExceeded.check(
+        deadline.compareTo(LONGEST_DELAY) <= 0, "The deadline of " + what + " is within 100 years");
+    return deadline.plusNanos(999_999).toMillis();
   }
 
   @Override
@@ -98,7 +140,7 @@ final class CommandContext<C> implements EntityContext<C> {
     requireName(name, "The name of a timer");
     LimitExceeded.check(delay.compareTo(LONGEST_DELAY) <= 0, "A timer is due within 100 years");
     LimitExceeded.check(
-        timers.size() < EntityLimits.TIMERS || timers.containsKey(name),
+        timers.size() - deadlines() < EntityLimits.TIMERS || timers.containsKey(name),
         "An entity has at most " + EntityLimits.TIMERS + " timers");
     scheduled.put(name, message(type, id(), command));
     parkedTimers.remove(name);
@@ -109,6 +151,7 @@ final class CommandContext<C> implements EntityContext<C> {
 
   @Override
   public void cancel(String name) {
+    if (EntityKeys.isDeadline(name)) return;
     timers.remove(name);
     scheduled.remove(name);
     parkedTimers.remove(name);
@@ -122,17 +165,13 @@ final class CommandContext<C> implements EntityContext<C> {
   @Override
   public void call(
       String participant, String path, Object body, Duration deadline, C onSuccess, C onFailure) {
-    LimitExceeded.check(
-        deadline.compareTo(Duration.ZERO) > 0, "The deadline of a call is above zero");
-    LimitExceeded.check(
-        deadline.compareTo(LONGEST_DELAY) <= 0, "The deadline of a call is within 100 years");
-    addCall(participant, path, body, deadline.plusNanos(999_999).toMillis(), onSuccess, onFailure);
+    addCall(participant, path, body, limitMillis(deadline, "a call"), onSuccess, onFailure);
   }
 
   private void addCall(
       String participant, String path, Object body, long limitMillis, C onSuccess, C onFailure) {
     LimitExceeded.check(
-        invocation.participants().contains(participant),
+        invocation.participants().contains(participant) && !participant.startsWith(Call.ACTIVITY),
         "The participant \"" + participant + "\" is missing in folkmoot.participants");
     PathRule.objection(path)
         .ifPresent(
@@ -150,10 +189,54 @@ final class CommandContext<C> implements EntityContext<C> {
             limitMillis));
   }
 
-  /** Drops all timers, also those of this command. */
+  @Override
+  public <I> void run(
+      Activity<I, ?> activity, I input, Duration deadline, C onSuccess, C onFailure) {
+    calls.add(
+        new Call(
+            target(activity),
+            "",
+            input(activity, input),
+            message(type, id(), onSuccess),
+            message(type, id(), onFailure),
+            limitMillis(deadline, "an activity")));
+  }
+
+  @Override
+  public <I> void run(Activity<I, ?> activity, I input, Duration deadline) {
+    Message origin =
+        new Message(nonces.nextLong(), invocation.message().to(), type.version(), "", new byte[0]);
+    calls.add(
+        Call.unanswered(
+            target(activity),
+            input(activity, input),
+            origin,
+            nonces.nextLong(),
+            limitMillis(deadline, "an activity")));
+  }
+
+  private String target(Activity<?, ?> activity) {
+    String target = Call.ACTIVITY + activity.name();
+    LimitExceeded.check(
+        invocation.participants().contains(target),
+        "The host of " + type.name() + " has no worker for the " + activity);
+    requireRoom();
+    return target;
+  }
+
+  private <I> byte[] input(Activity<I, ?> activity, I input) {
+    return BoundedJson.writeFaithfully(
+        input,
+        activity.inputClass(),
+        EntityLimits.MESSAGE_BYTES,
+        "The input of the " + activity + " from an entity",
+        type);
+  }
+
+  /** Drops all timers, also those of this command. Open asks keep their deadlines. */
   void cancelAll() {
-    timers.clear();
-    scheduled.clear();
+    timers.keySet().removeIf(name -> !EntityKeys.isDeadline(name));
+    scheduled.keySet().removeIf(name -> !EntityKeys.isDeadline(name));
     parkedTimers.clear();
   }
 
@@ -196,7 +279,7 @@ final class CommandContext<C> implements EntityContext<C> {
   private void requireRoom() {
     LimitExceeded.check(
         sent.size() + calls.size() < EntityLimits.MESSAGES,
-        "A command sends at most " + EntityLimits.MESSAGES + " messages and calls");
+        "A command sends at most " + EntityLimits.MESSAGES + " messages, calls and activities");
   }
 
   private static void requireName(String name, String what) {

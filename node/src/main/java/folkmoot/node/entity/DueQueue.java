@@ -14,7 +14,7 @@ import java.util.Optional;
 enum DueQueue {
   TIMERS(1),
   INBOX(1),
-  /** A call stays first for minutes while it is repeated, so other nodes are patient. */
+  /** A call stays first while it is retried, so other nodes step in only if the host is silent. */
   CALLS(60);
 
   /** Another node steps in if the first command stays for so many polls. */

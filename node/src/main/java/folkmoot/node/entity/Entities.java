@@ -1,9 +1,11 @@
 package folkmoot.node.entity;
 
+import folkmoot.entity.ActivityWorker;
 import folkmoot.gateway.client.StoreClient;
 import folkmoot.gateway.outgoing.ParticipantClient;
 import folkmoot.node.time.Clock;
 import folkmoot.node.transport.Transport;
+import folkmoot.protocol.Format;
 import folkmoot.protocol.call.Participants;
 import folkmoot.protocol.catalog.KeyspaceContent;
 import folkmoot.protocol.client.CatalogRequest;
@@ -12,10 +14,12 @@ import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.Role;
 import folkmoot.protocol.entity.CommandBundle;
+import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.entity.EntityLimits;
 import folkmoot.protocol.entity.EntityRefusals;
 import folkmoot.protocol.entity.EntityRules;
 import folkmoot.protocol.entity.HostRule;
+import folkmoot.protocol.entity.Repairs;
 import folkmoot.protocol.heap.Heap;
 import folkmoot.protocol.heap.Share;
 import folkmoot.protocol.membership.TypeDetails;
@@ -34,6 +38,7 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Props;
 
@@ -46,12 +51,15 @@ public final class Entities implements Consumer<ClientRequest> {
    * Says what a node runs, and how.
    *
    * @param workers makes those of a type
+   * @param threads makes those of an activity
    * @param participants the names of those that handlers may call
    * @param maxBacklog events in one stream, above which a partition refuses commands
    */
   public record Setup(
       List<EntityCode<?, ?, ?>> types,
       Function<EntityCode<?, ?, ?>, Workers> workers,
+      List<ActivityWorker<?, ?>> activities,
+      Function<ActivityWorker<?, ?>, ActivityThreads> threads,
       Set<String> participants,
       int maxBacklog,
       EntityRules rules,
@@ -91,13 +99,16 @@ public final class Entities implements Consumer<ClientRequest> {
             setup,
             new EntityStore(parts.client()),
             table,
-            new FormatGate(parts),
-            parts.participants(),
+            new FormatGate(Format.ASK_AND_INDEX, parts),
+            new FormatGate(Format.ACTIVITIES, parts),
+            new CallTargets(setup, parts),
+            new CallLog(parts.clock()),
             parts.clock(),
             new Random(parts.random().nextLong()),
             parts.meters(),
             new ConcurrentSkipListMap<>(),
             new ConcurrentSkipListMap<>(),
+            new ConcurrentHashMap<>(),
             new ConcurrentHashMap<>(),
             new ConcurrentHashMap<>(),
             new Semaphore(IndexBuilder.MAX_PAGES),
@@ -136,27 +147,34 @@ public final class Entities implements Consumer<ClientRequest> {
     return new NodeReport.Entities(
         node.parked(),
         List.copyOf(stuck.keySet()),
-        Optional.of(
-            node.allQueues()
-                .filter(QueueSurvey.Queue::hasWaitedLong)
-                .map(QueueSurvey.Queue::type)
-                .distinct()
-                .sorted()
-                .limit(MOST_REPORTED)
-                .toList()),
-        Optional.of(node.unindexed().values().stream().sorted().limit(MOST_REPORTED).toList()));
+        some(
+            Stream.concat(
+                node.allQueues().filter(this::hasWaitedLong).map(QueueSurvey.Queue::type),
+                node.unsent().values().stream())),
+        some(node.unindexed().values().stream()),
+        some(node.targets().checkThreads().stream()));
+  }
+
+  private static Optional<List<String>> some(Stream<String> findings) {
+    return Optional.of(findings.distinct().sorted().limit(MOST_REPORTED).toList());
+  }
+
+  /** A call may be slow for long. Its host tells if it cannot be sent, unless there is none. */
+  private boolean hasWaitedLong(QueueSurvey.Queue queue) {
+    return queue.isOld()
+        && (!queue.name().startsWith(EntityKeys.CALLS)
+            || table().nodesWith(queue.type()).isEmpty());
   }
 
   /** Takes a request with an {@link Operation.Ask}. */
   @Override
   public void accept(ClientRequest request) {
-    refusal(request, (Operation.Ask) request.operation())
-        .ifPresentOrElse(
-            request.replyTo()::tell,
-            () ->
-                hosts
-                    .get(((Operation.Ask) request.operation()).type())
-                    .tell(new EntityHost.Ask(request)));
+    Operation.Ask ask = (Operation.Ask) request.operation();
+    Optional<ClientReply> refusal = refusal(request, ask);
+    if (refusal.isPresent()) request.replyTo().tell(refusal.get());
+    else if (Repairs.isAboutCalls(ask.command()))
+      partitions.tell(new EntityPartitions.Operate(request));
+    else hosts.get(ask.type()).tell(new EntityHost.Ask(request));
   }
 
   private Optional<ClientReply> refusal(ClientRequest request, Operation.Ask ask) {
@@ -176,8 +194,10 @@ public final class Entities implements Consumer<ClientRequest> {
       return Optional.of(
           new ClientReply.Refused(
               id, EntityRefusals.INVALID_COMMAND, "The id or remember is not allowed"));
+    // One node makes the calls, also where each node hosts the commands of its clients.
+    boolean isOwnHost = mayLie && !Repairs.isAboutCalls(ask.command());
     Optional<String> host =
-        mayLie
+        isOwnHost
             ? Optional.of(node.self()).filter(self -> table().runsHere(ask.type()))
             : table().host(group, ask.type());
     if (host.filter(node.self()::equals).isPresent()) return Optional.empty();
@@ -185,10 +205,10 @@ public final class Entities implements Consumer<ClientRequest> {
       return Optional.of(
           new ClientReply.Refused(
               id, EntityRefusals.UNKNOWN_TYPE, "No node has the entity type " + ask.type()));
-    if (!mayLie && !table().candidates(group, ask.type()).isEmpty())
+    if (!isOwnHost && !table().candidates(group, ask.type()).isEmpty())
       return Optional.of(new ClientReply.NotLeader(id, served(host)));
     String cause =
-        mayLie
+        isOwnHost
             ? "the node that is asked hosts the entities of a pbft keyspace, and this one does not"
                 + " run "
             : "no node that answers runs ";

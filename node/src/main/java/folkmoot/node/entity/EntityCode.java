@@ -19,6 +19,7 @@ import folkmoot.protocol.entity.IndexKeys;
 import folkmoot.protocol.entity.Message;
 import folkmoot.protocol.entity.OfferedCode;
 import folkmoot.protocol.entity.Receipt;
+import folkmoot.protocol.entity.Repairs;
 import folkmoot.protocol.entity.StoredEntity;
 import folkmoot.protocol.membership.TypeDetails;
 import folkmoot.protocol.once.Digest;
@@ -50,7 +51,7 @@ public final class EntityCode<C, S, R> {
    * All that a command depends on.
    *
    * @param seed of its random numbers
-   * @param participants those that it may call
+   * @param participants those that it may call, and its activities as a {@link Call} names them
    * @param listed the names of the indexes; empty if the type has never had one in this partition
    */
   public record Invocation(
@@ -106,6 +107,10 @@ public final class EntityCode<C, S, R> {
 
   public int version() {
     return type.version();
+  }
+
+  EntityType<C, S, R> type() {
+    return type;
   }
 
   TypeDetails details() {
@@ -184,8 +189,16 @@ public final class EntityCode<C, S, R> {
   /** Runs a command. Whatever the user's code throws is a failure of that command. */
   public Effects run(Invocation invocation) {
     Message message = invocation.message();
+    // An activity without result commands has ended.
+    if (message.command().isEmpty())
+      return Effects.none(invocation.stored(), Receipt.REPLIED, new byte[0], "");
+    if (message.attachment().orElse(null) instanceof Attachment.FailedActivity failed)
+      return failure(invocation.stored(), failed.error());
     CommandContext<C> context = new CommandContext<>(type, invocation);
+    LogContext.enter(type.name(), message.to().id());
     try {
+      if (message.version() == Message.FROM_CLIENT && Repairs.isChange(message.command()))
+        return change(invocation, context);
       C command;
       try {
         command = command(message);
@@ -201,7 +214,10 @@ public final class EntityCode<C, S, R> {
       long second = invocation.nowMillis() / 1000;
       if (loggedSecond.getAndSet(second) != second)
         LOG.warn(
-            "the command {} of the entity {} has failed", message.command(), message.to(), failed);
+            "the command {} of the entity {} has failed",
+            Repairs.plainName(message.command()),
+            message.to(),
+            failed);
       Effects failure =
           failure(
               invocation.stored(),
@@ -209,12 +225,39 @@ public final class EntityCode<C, S, R> {
                   ? failed.getMessage()
                   : "The handler has failed: " + describe(failed));
       return context.hasReadAnswer() ? failure.needingAnswer() : failure;
+    } finally {
+      LogContext.leave();
     }
+  }
+
+  /** Sets or deletes the state for an operator. The stored state is not read. */
+  private Effects change(Invocation invocation, CommandContext<C> context) throws IOException {
+    byte[] done = new JsonWriter(20).field("success", true).toBytes();
+    if (invocation.message().command().equals(Repairs.DELETE)) {
+      context.cancelAll();
+      return context.accepted(new byte[0], new TreeMap<>(), done);
+    }
+    try {
+      byte[] json = Repairs.Change.decode(invocation.message().body()).state();
+      S state = TypeJson.of(type).readerOfClients().readValue(json, type.stateClass());
+      LimitExceeded.check(state != null, "a state is never null");
+      return context.accepted(encode(state), indexValues(state, invocation.indexes()), done);
+    } catch (JsonProcessingException | LimitExceeded | StackOverflowError unfit) {
+      String error = brief("The state does not fit " + type + ": " + describe(unfit));
+      return Effects.none(invocation.stored(), INVALID, new byte[0], error);
+    }
+  }
+
+  /** Refuses a change that names another version of the record. */
+  static Effects outdated(StoredEntity unchanged, long version) {
+    JsonWriter answer =
+        error("The entity has another version", "precondition_failed").field("version", version);
+    return Effects.none(unchanged, Receipt.OUTDATED, answer.toBytes(), "");
   }
 
   private C command(Message message) throws IOException {
     Class<? extends C> record =
-        type.command(message.command())
+        type.command(Repairs.plainName(message.command()))
             .orElseThrow(
                 () ->
                     new LimitExceeded(
@@ -352,13 +395,13 @@ public final class EntityCode<C, S, R> {
         .field("outcome", "not_applied");
   }
 
-  private static String describe(Throwable failure) {
+  static String describe(Throwable failure) {
     if (failure instanceof UncheckedIOException wrapper) return describe(wrapper.getCause());
     if (failure instanceof JsonProcessingException json) return EntityJson.describe(json);
     return failure instanceof LimitExceeded ? failure.getMessage() : failure.toString();
   }
 
-  private static String brief(String text) {
+  static String brief(String text) {
     return text.codePointCount(0, text.length()) <= ERROR_CHARS
         ? text
         : text.substring(0, text.offsetByCodePoints(0, ERROR_CHARS));

@@ -47,6 +47,7 @@ final class EntityMeters {
     byStatus.put(Receipt.REPLIED, source.with("outcome", "replied").counter("commands", help));
     byStatus.put(Receipt.REJECTED, source.with("outcome", "rejected").counter("commands", help));
     byStatus.put(Receipt.FAILED, source.with("outcome", "failed").counter("commands", help));
+    byStatus.put(Receipt.OUTDATED, byStatus.get(Receipt.REJECTED));
     return byStatus;
   }
 

@@ -1,10 +1,12 @@
 package folkmoot.node.entity;
 
 import folkmoot.node.time.Clock;
-import folkmoot.protocol.call.Participants;
+import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Role;
+import folkmoot.protocol.entity.Effects;
+import folkmoot.protocol.entity.EntityFormat;
 import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.heap.Heap;
 import folkmoot.protocol.metrics.Meters;
@@ -26,6 +28,7 @@ import org.apache.pekko.actor.typed.ChildFailed;
  * @param queues the commands that wait, by group; {@link Outboxes} writes it
  * @param indexLists as they were last read; none for one that is absent
  * @param unindexed why an index is not finished; {@link IndexBuilder} writes it
+ * @param unsent why calls cannot be sent; {@link CallSender} writes it
  * @param walks limits the pages that all builders of indexes hold
  * @param relays limits the pages that all relays hold
  */
@@ -34,7 +37,9 @@ record EntityNode(
     EntityStore store,
     HostTable hosts,
     FormatGate format,
-    Participants participants,
+    FormatGate formatOfActivities,
+    CallTargets targets,
+    CallLog callLog,
     Clock clock,
     RandomGenerator random,
     Meters meters,
@@ -42,6 +47,7 @@ record EntityNode(
     Map<String, List<QueueSurvey.Queue>> queues,
     Map<TypeInGroup, EntityStore.Value> indexLists,
     Map<TypeInGroup, String> unindexed,
+    Map<TypeInGroup, String> unsent,
     Semaphore walks,
     Heap heap,
     Room relays) {
@@ -55,6 +61,11 @@ record EntityNode(
 
   String self() {
     return store.client().self();
+  }
+
+  /** Returns the gate of the format that a command needs, if it needs one. */
+  FormatGate gateFor(Effects effects) {
+    return EntityFormat.of(effects) == Format.ACTIVITIES ? formatOfActivities : format;
   }
 
   /** Returns the keyspace of a group, unless it was dropped. */

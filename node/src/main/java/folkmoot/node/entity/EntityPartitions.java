@@ -5,11 +5,15 @@ import folkmoot.protocol.ByteReader;
 import folkmoot.protocol.ByteWriter;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceContent;
+import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.client.ClientRequest;
+import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.data.Counters;
 import folkmoot.protocol.data.StepResult;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.data.Transaction.Step;
 import folkmoot.protocol.entity.EntityKeys;
+import folkmoot.protocol.entity.Repairs;
 import folkmoot.protocol.entity.Stored;
 import folkmoot.protocol.wire.EngineMessage;
 import java.util.Collection;
@@ -20,6 +24,7 @@ import java.util.TreeMap;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.ChildFailed;
+import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.Terminated;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -53,12 +58,20 @@ final class EntityPartitions {
 
   record IndexTakenOff(String group, String type) implements Command {}
 
+  /** An operator asks about calls, whose host this node is. */
+  record Operate(ClientRequest request) implements Command {}
+
+  private record AtWork(String group, String type) implements Command {}
+
   private record UpdateMeters() implements Command {}
 
   private record Received(Transport.Received received) implements Command {}
 
   /** No plug-in can have this name. */
   private static final String ENGINE = "_entities";
+
+  /** Begins the message that tells of attempts at calls. No queue has this name. */
+  private static final String AT_WORK = "";
 
   /**
    * The actors of one partition.
@@ -104,6 +117,12 @@ final class EntityPartitions {
                 .onAnyMessage(new EntityPartitions(context, node, transport)::onMessage)
                 .onSignal(ChildFailed.class, EntityNode::escalate)
                 .onSignal(Terminated.class, stopped -> Behaviors.same())
+                .onSignal(
+                    PostStop.class,
+                    stopped -> {
+                      node.targets().close();
+                      return Behaviors.same();
+                    })
                 .build());
   }
 
@@ -115,9 +134,38 @@ final class EntityPartitions {
     else if (command instanceof Scheduled timer) onScheduled(timer);
     else if (command instanceof Received received) onReceived(received.received());
     else if (command instanceof IndexTakenOff off) onTakenOff(off);
+    else if (command instanceof Operate operate) onOperate(operate.request());
+    else if (command instanceof AtWork atWork) announce(atWork);
     else if (command instanceof QueuesChanged) onQueuesChanged();
     else updateMeters();
     return Behaviors.same();
+  }
+
+  private void onOperate(ClientRequest request) {
+    String group = request.group();
+    Operation.Ask ask = (Operation.Ask) request.operation();
+    scheduler(group, EntityKeys.calls(ask.type()))
+        .ifPresentOrElse(
+            calls -> calls.tell(new EntityScheduler.Operate(request)),
+            () ->
+                request
+                    .replyTo()
+                    .tell(
+                        new ClientReply.Unavailable(
+                            request.requestId(),
+                            ClientReply.Unavailable.UNKNOWN_GROUP,
+                            node.served(group))));
+    // A cancellation has put a command into the inbox.
+    if (ask.command().equals(Repairs.STOP_CALLS))
+      wakeHere(group, new Wake(EntityKeys.inbox(ask.type()), 0));
+  }
+
+  /** Older releases cannot read this message, and drop it. */
+  private void announce(AtWork work) {
+    byte[] body = new ByteWriter().text(AT_WORK).text(work.type()).toBytes();
+    for (String other : node.hosts().nodesWith(work.type()))
+      if (!other.equals(node.self()))
+        transport.tell(new Transport.Send(other, new EngineMessage(ENGINE, work.group(), body)));
   }
 
   private void onTakenOff(IndexTakenOff off) {
@@ -156,6 +204,7 @@ final class EntityPartitions {
   }
 
   private Partition open(String group) {
+    ActorRef<Command> self = context.getSelf();
     SortedMap<String, ActorRef<EntityScheduler.Command>> schedulers = new TreeMap<>();
     hosts.forEach(
         (type, host) -> {
@@ -164,7 +213,10 @@ final class EntityPartitions {
                 queue.nameFor(type),
                 watched(
                     EntityScheduler.create(
-                        node, new EntityScheduler.Subject(group, type, queue), host)));
+                        node,
+                        new EntityScheduler.Subject(group, type, queue),
+                        host,
+                        () -> self.tell(new AtWork(group, type)))));
         });
     SortedMap<String, ActorRef<IndexBuilder.Command>> builders = new TreeMap<>();
     for (EntityCode<?, ?, ?> code : node.setup().types())
@@ -242,25 +294,30 @@ final class EntityPartitions {
 
   private void onReceived(Transport.Received received) {
     EngineMessage message = (EngineMessage) received.message();
-    Stored.read(
-            () ->
-                ByteReader.<Runnable>readAll(
-                    message.body(),
-                    from -> {
-                      Wake wake = new Wake(from.text(), from.number());
-                      String type = from.text();
-                      String host =
-                          from.flag()
-                              ? node.hosts().host(message.group(), type).orElse(node.self())
-                              : node.self();
-                      return () -> send(host, message.group(), type, wake, false);
-                    }))
+    Stored.read(() -> ByteReader.readAll(message.body(), from -> reaction(message.group(), from)))
         .ifPresent(Runnable::run);
   }
 
+  private Runnable reaction(String group, ByteReader from) {
+    String queue = from.text();
+    if (queue.equals(AT_WORK)) {
+      String calls = EntityKeys.calls(from.text());
+      return () ->
+          scheduler(group, calls).ifPresent(it -> it.tell(EntityScheduler.Signal.HOST_AT_WORK));
+    }
+    Wake wake = new Wake(queue, from.number());
+    String type = from.text();
+    String host = from.flag() ? node.hosts().host(group, type).orElse(node.self()) : node.self();
+    return () -> send(host, group, type, wake, false);
+  }
+
+  private Optional<ActorRef<EntityScheduler.Command>> scheduler(String group, String queue) {
+    return Optional.ofNullable(partitions.get(group))
+        .map(partition -> partition.schedulers().get(queue));
+  }
+
   private void wakeHere(String group, Wake wake) {
-    Optional.ofNullable(partitions.get(group))
-        .map(partition -> partition.schedulers().get(wake.queue()))
+    scheduler(group, wake.queue())
         .ifPresent(scheduler -> scheduler.tell(new EntityScheduler.Wake(wake.dueMillis())));
   }
 }

@@ -1,13 +1,13 @@
 package folkmoot.node.entity;
 
 import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.entity.Call;
 import folkmoot.protocol.entity.Due;
 import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.heap.HeapAccount;
 import folkmoot.protocol.heap.Share;
-import folkmoot.protocol.stream.StreamEvent;
 import folkmoot.protocol.stream.StreamKeys;
 import java.time.Duration;
 import java.util.Optional;
@@ -29,7 +29,7 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  * first command, and step in if that stays. Two that are active do no harm.
  */
 final class EntityScheduler {
-  sealed interface Command {}
+  interface Command {}
 
   /** There is a new command, which is due at this time; 0 for at once. */
   record Wake(long dueMillis) implements Command {}
@@ -41,22 +41,25 @@ final class EntityScheduler {
    */
   record Done(Due due, boolean isHeld) implements Command {}
 
-  /** A call has ended, and this is the command for its entity. */
-  record Called(Due due) implements Command {}
+  /** An operator asks about calls. */
+  record Operate(ClientRequest request) implements Command {}
 
   enum Signal implements Command {
     HOST_CHANGED,
     POLL,
     /** A timer is due, or a scan is to be repeated. */
-    ALARM
+    ALARM,
+    /** An attempt at a call is due. */
+    CALL_DUE,
+    /** The host is another node, and makes attempts at the calls. */
+    HOST_AT_WORK
   }
 
   private record Scanned(Optional<ClientReply.Page> page) implements Command {}
 
-  private record GapScanned(CallLanes.Gap gap, Optional<ClientReply.Page> page)
-      implements Command {}
+  private record GapScanned(CallLane.Gap gap, Optional<ClientReply.Page> page) implements Command {}
 
-  private record GapFailed(CallLanes.Gap gap) implements Command {}
+  private record GapFailed(CallLane.Gap gap) implements Command {}
 
   private record Probed(Optional<ClientReply.Page> page) implements Command {}
 
@@ -79,7 +82,10 @@ final class EntityScheduler {
   private final Deliveries deliveries;
 
   /** They stay empty unless the queue is that of the calls. */
-  private final CallLanes lanes;
+  private final CallQueue calls;
+
+  private final CallSender sender;
+  private final Runnable announceWork;
 
   private final Set<String> inherited = new TreeSet<>();
 
@@ -91,6 +97,8 @@ final class EntityScheduler {
   private boolean wantsRestart;
   private long earliestWakeMillis = Long.MAX_VALUE;
   private long alarmMillis = Long.MAX_VALUE;
+  private long callDueMillis = CallLine.NEVER;
+  private int idlePolls;
   private int leftToInherit;
   private int heldInARow;
 
@@ -104,14 +112,16 @@ final class EntityScheduler {
       TimerScheduler<Command> timers,
       EntityNode node,
       Subject subject,
-      ActorRef<EntityHost.Command> host) {
+      ActorRef<EntityHost.Command> host,
+      Runnable announceWork) {
+    this.announceWork = announceWork;
     this.context = context;
     this.timers = timers;
     this.node = node;
     this.subject = subject;
     HeapAccount share =
         node.heap().account(isOfCalls() ? Share.ENTITY_CALLS : Share.ENTITY_MESSAGES);
-    this.lanes = new CallLanes(node.setup().participants(), share);
+    this.calls = new CallQueue(node, share);
     this.deliveries =
         new Deliveries(
             share,
@@ -121,10 +131,16 @@ final class EntityScheduler {
               for (Due due : commands) if (inherited.remove(due.key())) some.add(due.key());
               host.tell(new EntityHost.Deliver(subject.group(), commands, some, context.getSelf()));
             });
+    this.sender = new CallSender(context, node, subject, calls, deliveries);
   }
 
+  /**
+   * Creates a scheduler.
+   *
+   * @param announceWork tells the other nodes that this one makes attempts at the calls
+   */
   static Behavior<Command> create(
-      EntityNode node, Subject subject, ActorRef<EntityHost.Command> host) {
+      EntityNode node, Subject subject, ActorRef<EntityHost.Command> host, Runnable announceWork) {
     return Behaviors.setup(
         context ->
             Behaviors.withTimers(
@@ -136,7 +152,7 @@ final class EntityScheduler {
                       EntityNode.POLL);
                   context.getSelf().tell(Signal.HOST_CHANGED);
                   EntityScheduler scheduler =
-                      new EntityScheduler(context, timers, node, subject, host);
+                      new EntityScheduler(context, timers, node, subject, host, announceWork);
                   return Behaviors.receive(Command.class)
                       .onAnyMessage(scheduler::onMessage)
                       .onSignal(PostStop.class, stopped -> scheduler.onStopped())
@@ -146,20 +162,24 @@ final class EntityScheduler {
 
   private Behavior<Command> onStopped() {
     deliveries.close();
+    if (isOfCalls()) sender.close();
     return Behaviors.same();
   }
 
   private Behavior<Command> onMessage(Command command) {
     if (command instanceof Wake wake) onWake(wake.dueMillis());
     else if (command instanceof Done done) onDone(done);
-    else if (command instanceof Called called) deliveries.add(called.due());
+    else if (command instanceof CallSender.Ended ended) sender.onEnded(ended);
+    else if (command instanceof Operate operate) sender.serve(operate.request());
     else if (command instanceof Scanned scanned) onScanned(scanned.page());
     else if (command instanceof GapScanned scanned) onGap(scanned.gap(), scanned.page());
     else if (command instanceof GapFailed failed)
-      lanes.read(failed.gap(), failed.gap().first() - 1);
+      calls.read(failed.gap(), failed.gap().first() - 1);
     else if (command instanceof Probed probed) probed.page().ifPresent(this::onProbed);
     else if (command == Signal.POLL) onPoll();
     else if (command == Signal.HOST_CHANGED) setActive(isHost());
+    else if (command == Signal.CALL_DUE) callDueMillis = CallLine.NEVER;
+    else if (command == Signal.HOST_AT_WORK) firstPolls = 0;
     else {
       alarmMillis = Long.MAX_VALUE;
       isWoken = true;
@@ -170,15 +190,24 @@ final class EntityScheduler {
         && (hasMore || isWoken || wantsRestart)
         && room() > 0
         && heldInARow < MOST_HELD) scan();
-    if (isActive && heldInARow < MOST_HELD) lanes.takeGaps().forEach(this::scan);
+    if (isActive && isOfCalls()) sendCalls();
     return Behaviors.same();
+  }
+
+  private void sendCalls() {
+    calls.takeGaps().forEach(this::scan);
+    long dueMillis = sender.beginDue();
+    long waitMillis = dueMillis - calls.nowMillis();
+    if (dueMillis >= callDueMillis || waitMillis > HORIZON.toMillis()) return;
+    callDueMillis = dueMillis;
+    timers.startSingleTimer(Signal.CALL_DUE, Duration.ofMillis(Math.max(GRAIN_MILLIS, waitMillis)));
   }
 
   private boolean isOfCalls() {
     return subject.queue() == DueQueue.CALLS;
   }
 
-  /** Calls are read to the end of their stream, since their lanes limit them. */
+  /** Calls are read to the end of their stream, since little is kept of each. */
   private int room() {
     return isOfCalls() ? Deliveries.MAX_COMMANDS : deliveries.room();
   }
@@ -220,14 +249,16 @@ final class EntityScheduler {
 
   private void onDone(Done done) {
     deliveries.done(done.due(), done.isHeld());
-    if (isOfCalls()) lanes.end(done.due(), done.isHeld());
-    heldInARow = done.isHeld() ? heldInARow + 1 : 0;
+    if (isOfCalls()) sender.onDone(done);
+    else heldInARow = done.isHeld() ? heldInARow + 1 : 0;
   }
 
   private void onPoll() {
     heldInARow = 0;
     wantsRestart = true;
+    idlePolls = isActive ? 0 : idlePolls + 1;
     setActive(isHost());
+    if (isOfCalls()) reviewCalls();
     boolean isCandidate =
         node.store().isMember(subject.group())
             || node.hosts().candidates(subject.group(), subject.type()).contains(node.self());
@@ -239,6 +270,17 @@ final class EntityScheduler {
             subject.queue().range(subject.type(), Optional.empty(), 1, node.clock().wallMillis()),
             false,
             page -> self.tell(new Probed(page)));
+  }
+
+  /** A node that was the host lately keeps its counts, since an election may give it back. */
+  private void reviewCalls() {
+    if (!isActive && idlePolls > 1) {
+      calls.dropAll();
+      cursor = Optional.empty();
+    }
+    if (isActive && sender.isAtWork() && node.setup().rules().call().defersToHost())
+      announceWork.run();
+    sender.report();
   }
 
   private void onProbed(ClientReply.Page page) {
@@ -253,7 +295,7 @@ final class EntityScheduler {
   private void scan() {
     if (wantsRestart && !hasMore) {
       wantsRestart = false;
-      if (lanes.restart()) cursor = Optional.empty();
+      if (calls.isShort()) cursor = Optional.empty();
       deliveries.restart();
     }
     if (subject.queue() == DueQueue.TIMERS && earliestWakeMillis != Long.MAX_VALUE)
@@ -304,7 +346,7 @@ final class EntityScheduler {
     if (!hasMore) leftToInherit = 0;
   }
 
-  private void scan(CallLanes.Gap gap) {
+  private void scan(CallLane.Gap gap) {
     ActorRef<Command> self = context.getSelf();
     String before = StreamKeys.event(EntityKeys.calls(subject.type()), gap.first() - 1);
     node.store()
@@ -315,7 +357,7 @@ final class EntityScheduler {
             page -> self.tell(new GapScanned(gap, page)));
   }
 
-  private void onGap(CallLanes.Gap gap, Optional<ClientReply.Page> page) {
+  private void onGap(CallLane.Gap gap, Optional<ClientReply.Page> page) {
     if (page.isEmpty()) {
       context.scheduleOnce(EntityNode.PAUSE, context.getSelf(), new GapFailed(gap));
       return;
@@ -326,28 +368,29 @@ final class EntityScheduler {
       due.ifPresent(call -> beginCall(call, item, Optional.of(gap)));
       if (page.get().more() && due.isPresent()) through = StreamKeys.numberOf(item.key());
     }
-    lanes.read(gap, through);
+    calls.read(gap, through);
   }
 
   private boolean begin(Due due, ScanRange.Item item) {
     if (!deliveries.begin(due, item.value().length)) return false;
-    if (leftToInherit > 0) {
-      leftToInherit--;
-      inherited.add(due.key());
-    }
+    mayInherit(due);
     return true;
   }
 
+  private void mayInherit(Due due) {
+    if (leftToInherit == 0) return;
+    leftToInherit--;
+    inherited.add(due.key());
+  }
+
   /** A call that is read for a gap begins only if it belongs to that. */
-  private void beginCall(Due due, ScanRange.Item item, Optional<CallLanes.Gap> gap) {
-    Call call = Call.decode(StreamEvent.of(item).data());
+  private void beginCall(Due due, ScanRange.Item item, Optional<CallLane.Gap> gap) {
+    Call call = Call.of(item);
     if (gap.filter(
             read ->
-                !read.lane().equals(lanes.laneOf(call))
+                !read.lane().equals(calls.laneOf(call))
                     || StreamKeys.numberOf(due.key()) > read.last())
         .isPresent()) return;
-    if (lanes.begin(due, call, item.value().length, gap.isPresent()) && begin(due, item))
-      context.spawnAnonymous(
-          CallAttempts.create(node, subject.group(), due, call, context.getSelf()));
+    if (calls.add(due, call, item.value().length, gap.isPresent())) mayInherit(due);
   }
 }

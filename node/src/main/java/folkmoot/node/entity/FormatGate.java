@@ -39,18 +39,20 @@ final class FormatGate {
   private static final Duration ASK_AGAIN = Duration.ofSeconds(5);
 
   private final KeyspaceCache keyspaces;
+  private final int level;
   private final Clock clock;
   private final ActorRef<Command> actor;
   private volatile Optional<Obstacle> obstacle = Optional.empty();
 
-  FormatGate(Entities.Dependencies parts) {
+  FormatGate(Format format, Entities.Dependencies parts) {
+    level = format.level();
     keyspaces = parts.client().keyspaces();
     clock = parts.clock();
-    actor = parts.spawner().spawn(asking(parts.catalog()), "entity-format", Props.empty());
+    actor = parts.spawner().spawn(asking(parts.catalog()), "entity-format-" + level, Props.empty());
   }
 
   boolean isInUse() {
-    return keyspaces.level() >= Format.ASK_AND_INDEX.level();
+    return keyspaces.level() >= level;
   }
 
   Optional<Obstacle> obstacle() {
@@ -71,9 +73,7 @@ final class FormatGate {
               command -> {
                 if (command instanceof Raise raise) {
                   if (waiting.isEmpty())
-                    catalog.accept(
-                        new CatalogRequest.RaiseLevel(
-                            Format.ASK_AND_INDEX.level(), TIMEOUT, replies));
+                    catalog.accept(new CatalogRequest.RaiseLevel(level, TIMEOUT, replies));
                   waiting.add(raise.then());
                 } else {
                   obstacle = Optional.of(obstacleIn(((Replied) command).reply()));
@@ -89,9 +89,7 @@ final class FormatGate {
   private Obstacle obstacleIn(CatalogReply reply) {
     if (!(reply instanceof CatalogReply.NotAllUpdated behind))
       return new Obstacle(
-          "The command needs format "
-              + Format.ASK_AND_INDEX.level()
-              + ", and the catalog has not answered",
+          "The command needs format " + level + ", and the catalog has not answered",
           false,
           clock.nanos());
     return new Obstacle(

@@ -40,7 +40,7 @@ record HostParts(
   HandlerRun run(StoredEntity stored, Message message, long seed, Optional<Set<String>> indexes) {
     EntityCode.Invocation invocation =
         new EntityCode.Invocation(
-            stored, message, node.clock().wallMillis(), seed, node.setup().participants(), indexes);
+            stored, message, node.clock().wallMillis(), seed, node.targets().names(), indexes);
     Effects effects = code.run(invocation);
     node.setup().observer().ran(code, invocation, effects);
     return new HandlerRun(invocation, effects);

@@ -124,6 +124,11 @@ public final class HostTable {
     return versions;
   }
 
+  /** Returns the nodes that were heard lately, and have any version of a type. */
+  Set<String> nodesWith(String type) {
+    return versions(type).keySet();
+  }
+
   boolean runsHere(String type) {
     return own.getOrDefault(type, HostRule.STUCK) != HostRule.STUCK;
   }

@@ -5,6 +5,7 @@ import folkmoot.protocol.entity.EntityFormat;
 import folkmoot.protocol.entity.EntityId;
 import folkmoot.protocol.entity.JointTurnBuilder;
 import folkmoot.protocol.entity.Message;
+import folkmoot.protocol.entity.Repairs;
 import folkmoot.protocol.entity.StoredEntity;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -113,7 +114,7 @@ final class JointRun {
       if (next.isEmpty()) break;
       Message command = next.get().message();
       Optional<StoredEntity> stored =
-          host.code().isInternal(command.command())
+          host.code().isInternal(command.command()) || Repairs.isRepair(command.command())
               ? Optional.empty()
               : builder.present(command.to());
       if (stored.isEmpty()) continue;
@@ -154,7 +155,7 @@ final class JointRun {
     // Only a turn of its own can refuse a command in the right words, or raise the format.
     boolean isLeftOut =
         run.effects().status() == EntityCode.INVALID
-            || (!host.node().format().isInUse()
+            || (!host.node().gateFor(run.effects()).isInUse()
                 && EntityFormat.isNeeded(task.command().input(), run.effects()));
     if (!isLeftOut) hasRoom &= builder.add(task.bundle(), task.command(), run.effects());
     return nanos > WORTH_A_WORKER_NANOS

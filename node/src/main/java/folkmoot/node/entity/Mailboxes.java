@@ -8,6 +8,7 @@ import folkmoot.protocol.entity.Asked;
 import folkmoot.protocol.entity.Due;
 import folkmoot.protocol.entity.EntityRefusals;
 import folkmoot.protocol.entity.Receipt;
+import folkmoot.protocol.entity.Repairs;
 import folkmoot.protocol.once.Digest;
 import folkmoot.protocol.once.Keyed;
 import java.util.LinkedHashMap;
@@ -98,7 +99,8 @@ final class Mailboxes {
     boolean isBusy =
         earlier.isPresent()
             ? earlier.get().waiters() >= MAX_REPETITIONS
-            : isFull(request.group()) || mailbox.ofClients() >= Mailbox.CAPACITY;
+            : (isFull(request.group()) && !Repairs.isRepair(ask.command()))
+                || mailbox.ofClients() >= Mailbox.CAPACITY;
     if (code.isInternal(ask.command())) {
       request
           .replyTo()
@@ -201,10 +203,12 @@ final class Mailboxes {
                   EntityRefusals.noHost("this node has an older version of " + code.name()),
                   served(mailbox)));
     } else {
-      refuse(
-          mailbox,
-          pending,
-          id -> new ClientReply.Refused(id, EntityRefusals.INVALID_COMMAND, invalid.error()));
+      // By this code the gateway knows that the host has understood a repair.
+      String refusal =
+          Repairs.isRepair(pending.input.message().command())
+              ? EntityRefusals.INVALID_STATE
+              : EntityRefusals.INVALID_COMMAND;
+      refuse(mailbox, pending, id -> new ClientReply.Refused(id, refusal, invalid.error()));
     }
   }
 

@@ -47,9 +47,9 @@ final class QueueSurvey {
       return name.substring(name.indexOf('/') + 1).replace("/", "");
     }
 
-    /** A call may be repeated for minutes, which the metrics of its participant show. */
-    boolean hasWaitedLong() {
-      return ageMillis > LONG_MILLIS && kind().isPresent() && !name.startsWith(EntityKeys.CALLS);
+    /** Tells whether a command of a type has waited for long. */
+    boolean isOld() {
+      return ageMillis > LONG_MILLIS && kind().isPresent();
     }
   }
 

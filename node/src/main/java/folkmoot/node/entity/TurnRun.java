@@ -6,10 +6,15 @@ import folkmoot.protocol.entity.Attachment;
 import folkmoot.protocol.entity.Due;
 import folkmoot.protocol.entity.Effects;
 import folkmoot.protocol.entity.EntityFormat;
+import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.entity.EntityLimits;
 import folkmoot.protocol.entity.EntityRefusals;
+import folkmoot.protocol.entity.EntityRules;
 import folkmoot.protocol.entity.Input;
+import folkmoot.protocol.entity.Message;
 import folkmoot.protocol.entity.Receipt;
+import folkmoot.protocol.entity.Repairs;
+import folkmoot.protocol.entity.Stored;
 import folkmoot.protocol.entity.StoredEntity;
 import folkmoot.protocol.entity.Turn;
 import folkmoot.protocol.entity.TurnBuilder;
@@ -46,13 +51,13 @@ record TurnRun(
    * @param turn empty if there is nothing to commit
    * @param transaction of the turn
    * @param verdicts of the inputs that need no commit, by their indices
-   * @param awaitsFormat true if there is no turn, because the catalog must be asked first
+   * @param awaitedFormat is present if there is no turn, because the catalog must be asked first
    */
   record Result(
       Optional<Turn> turn,
       Optional<Transaction> transaction,
       SortedMap<Integer, Verdict> verdicts,
-      boolean awaitsFormat) {}
+      Optional<FormatGate> awaitedFormat) {}
 
   private enum Added {
     YES,
@@ -69,7 +74,7 @@ record TurnRun(
   public void run(IntPredicate mayBegin) {
     SortedMap<Integer, Verdict> verdicts = new TreeMap<>();
     SplittableRandom seeds = new SplittableRandom(seed);
-    Optional<FormatGate.Obstacle> obstacle = host.node().format().obstacle();
+    Optional<FormatGate> unasked = Optional.empty();
     Added added = Added.YES;
     for (int index = 0;
         added == Added.YES && index < inputs.size() && builder.mayTake(inputs.get(index));
@@ -82,15 +87,19 @@ record TurnRun(
         verdicts.put(index, new Verdict.Held(EntityRefusals.stuck(host.code().name())));
         break;
       }
-      Effects effects = effects(input, seeds.nextLong());
+      StoredEntity stored = withoutTimerOf(input);
+      Effects effects = effects(input, stored, seeds.nextLong());
       if (effects.status() == EntityCode.INVALID) {
         verdicts.put(index, new Verdict.Invalid(effects.error()));
         continue;
       }
-      added = add(input, effects, obstacle.isPresent());
+      input = withPlainAnswer(input);
+      FormatGate gate = host.node().gateFor(effects);
+      Optional<FormatGate.Obstacle> obstacle = gate.obstacle();
+      unasked = Optional.of(gate).filter(any -> obstacle.isEmpty());
+      added = add(input, effects, gate, obstacle.isPresent());
       if (added == Added.NO_ROOM && builder.isEmpty())
-        added =
-            add(input, EntityCode.failure(withoutTimerOf(input), TOO_LARGE), obstacle.isPresent());
+        added = add(input, EntityCode.failure(stored, TOO_LARGE), gate, obstacle.isPresent());
       Optional<Verdict> verdict = builder.isEmpty() ? verdict(added, obstacle) : Optional.empty();
       if (verdict.isPresent()) verdicts.put(index, verdict.get());
     }
@@ -106,7 +115,7 @@ record TurnRun(
                         .observer()
                         .proposed(group, List.of(built), built.transaction())),
             verdicts,
-            turn.isEmpty() && added == Added.NO_FORMAT && obstacle.isEmpty()));
+            turn.isEmpty() && added == Added.NO_FORMAT ? unasked : Optional.empty()));
   }
 
   /** Judges a command that an empty turn has not taken. */
@@ -120,24 +129,44 @@ record TurnRun(
                 : new Verdict.Held(known.reason()));
   }
 
-  private Effects effects(Input input, long ownSeed) {
-    StoredEntity stored = withoutTimerOf(input);
-    boolean isDropped =
-        input
-            .message()
-            .attached(Attachment.ParkedTimer.class)
-            .filter(
-                timer ->
-                    timer.isDeleted()
-                        || !builder.present().hasParked(timer.name(), input.message().nonce()))
-            .isPresent();
-    if (isDropped) return Effects.none(stored, Receipt.REJECTED, new byte[0], "");
+  private EntityRules rules() {
+    return host.node().setup().rules();
+  }
+
+  /** An answer that has come in time no longer depends on its deadline, also if it is parked. */
+  private static Input withPlainAnswer(Input input) {
+    return input
+        .message()
+        .attached(Attachment.Awaited.class)
+        .<Input>map(answer -> ((Due) input).with(input.message().with(answer.outcome())))
+        .orElse(input);
+  }
+
+  /** Tells whether a parked timer was cancelled or replaced, or an answer is too late. */
+  private boolean isDropped(Message message) {
+    Attachment attached = message.attachment().orElse(null);
+    if (attached instanceof Attachment.Awaited answer)
+      return !rules().call().takesAnswer(builder.present(), answer);
+    return attached instanceof Attachment.ParkedTimer timer
+        && (timer.isDeleted() || !builder.present().hasParked(timer.name(), message.nonce()));
+  }
+
+  private boolean isOutdated(Message message) {
+    return Repairs.isChange(message.command())
+        && Stored.read(() -> Repairs.Change.decode(message.body()))
+            .filter(change -> rules().turn().allows(change, builder.basis().version()))
+            .isEmpty();
+  }
+
+  private Effects effects(Input input, StoredEntity stored, long ownSeed) {
+    if (isDropped(input.message())) return Effects.none(stored, Receipt.REJECTED, new byte[0], "");
+    if (isOutdated(input.message())) return EntityCode.outdated(stored, builder.basis().version());
     if (take.failures().containsKey(input.key()))
       return EntityCode.failure(stored, take.failures().get(input.key()));
     HandlerRun earlier = take.earlierRuns().get(input.key());
     return earlier != null && earlier.beganWith(stored, indexes)
         ? earlier.effects()
-        : host.run(stored, input.message(), ownSeed, indexes).effects();
+        : host.run(stored, withPlainAnswer(input).message(), ownSeed, indexes).effects();
   }
 
   /**
@@ -145,9 +174,9 @@ record TurnRun(
    *
    * @param isFormatRefused true if the catalog was asked for the newest one lately
    */
-  private Added add(Input input, Effects effects, boolean isFormatRefused) {
+  private Added add(Input input, Effects effects, FormatGate gate, boolean isFormatRefused) {
     Turn.Taken taken = inNewFormat(input, effects);
-    if (!host.node().format().isInUse() && EntityFormat.isNeeded(taken.input(), taken.effects())) {
+    if (!gate.isInUse() && EntityFormat.isNeeded(taken.input(), taken.effects())) {
       boolean dropsAnswer =
           !effects.needsAnswer() && input.message().attached(Attachment.Outcome.class).isPresent();
       taken =
@@ -175,7 +204,7 @@ record TurnRun(
                         .attached(Attachment.ParkedTimer.class)
                         .map(Attachment.ParkedTimer::name));
     if (effects.status() != Receipt.FAILED
-        || timer.isEmpty()
+        || timer.filter(name -> !EntityKeys.isDeadline(name)).isEmpty()
         || effects.next().parkedTimers().size() >= EntityLimits.TIMERS)
       return new Turn.Taken(input, effects);
     return new Turn.Taken(
@@ -183,11 +212,15 @@ record TurnRun(
         effects.withNext(effects.next().withParked(timer.get(), due.message().nonce())));
   }
 
-  /** A timer is over when it fires or is retried, whatever its handler does. */
+  /**
+   * A timer is over when it fires, is retried, or its ask is answered, whatever the handler does.
+   */
   private StoredEntity withoutTimerOf(Input input) {
     StoredEntity stored = builder.present();
     if (input instanceof Due due && due.timer().isPresent())
       return stored.withoutTimer(due.timer().get(), due.atMillis());
+    Optional<Attachment.Awaited> answer = input.message().attached(Attachment.Awaited.class);
+    if (answer.isPresent()) return rules().call().afterAnswer(stored, answer.get());
     return input
         .message()
         .attached(Attachment.ParkedTimer.class)
@@ -203,6 +236,6 @@ record TurnRun(
             Optional.empty(),
             Optional.empty(),
             new TreeMap<>(Map.of(index, new Verdict.Failed(error))),
-            false));
+            Optional.empty()));
   }
 }

@@ -10,7 +10,7 @@
  *   <tr><td>{@code JointTurn}<td>turn of bundles<td>runs and commits commands of many entities together
  *   <tr><td>{@code EntityPartitions}<td>node<td>starts and wakes the actors below
  *   <tr><td>{@code EntityScheduler}<td>partition, type and queue<td>gives timers, messages and the results of calls to the host
- *   <tr><td>{@code CallAttempts}<td>open call<td>calls a participant
+ *   <tr><td>{@code CallAttempt}<td>attempt at a call<td>calls a participant, or runs an activity
  *   <tr><td>{@code Outboxes}<td>partition<td>starts relays and surveys
  *   <tr><td>{@code QueueSurvey}<td>poll of a partition<td>finds all that waits
  *   <tr><td>{@code IndexBuilder}<td>partition and type<td>lists indexes, and walks the records
@@ -19,7 +19,7 @@
  *   <tr><td>{@code Backlogs}<td>node<td>finds the partitions that must refuse commands
  * </table>
  *
- * <p>Beside forwarded commands, nodes send each other only {@code Wake}. If one is lost, a poll
- * finds the work.
+ * <p>Beside forwarded commands, nodes send each other only {@code Wake} and {@code AtWork}. If a
+ * wake is lost, a poll finds the work.
  */
 package folkmoot.node.entity;

@@ -1,6 +1,7 @@
 package folkmoot.node.plugin;
 
 import com.typesafe.config.Config;
+import folkmoot.entity.ActivityWorker;
 import folkmoot.entity.EntityProvider;
 import folkmoot.node.engine.Engine;
 import folkmoot.node.engine.EngineHost;
@@ -38,6 +39,7 @@ public final class Plugins {
   private final List<Plugin> found = new ArrayList<>();
 
   private final List<EntityCode<?, ?, ?>> entities = new ArrayList<>();
+  private final List<ActivityWorker<?, ?>> activities = new ArrayList<>();
 
   private Plugins(Config config, Consumer<String> problems) {
     this.config = config;
@@ -60,7 +62,8 @@ public final class Plugins {
     String folder = config.getString("folkmoot.plugins-dir").strip();
     if (!folder.isEmpty()) plugins.loadFolder(folder);
     plugins.removeClashes();
-    plugins.removeEntityClashes();
+    plugins.removeClashes(plugins.entities, EntityCode::name, "the entity type ");
+    plugins.removeClashes(plugins.activities, Plugins::nameOf, "the activity ");
     String example = config.getString("folkmoot.entities.example-jar").strip();
     if (!example.isEmpty()) plugins.loadExample(Path.of(example));
     return plugins;
@@ -82,6 +85,22 @@ public final class Plugins {
     entities.removeIf(other -> types.stream().anyMatch(type -> type.name().equals(other.name())));
     entities.addAll(types);
     return this;
+  }
+
+  /** Adds workers of activities. They take the place of found ones with their names. */
+  public Plugins withActivities(List<ActivityWorker<?, ?>> workers) {
+    List<String> names = workers.stream().map(Plugins::nameOf).toList();
+    activities.removeIf(other -> names.contains(nameOf(other)));
+    activities.addAll(workers);
+    return this;
+  }
+
+  private static String nameOf(ActivityWorker<?, ?> worker) {
+    return worker.activity().name();
+  }
+
+  public List<ActivityWorker<?, ?>> activities() {
+    return List.copyOf(activities);
   }
 
   public List<EntityCode<?, ?, ?>> entities() {
@@ -159,12 +178,13 @@ public final class Plugins {
   /** The user's types take the place of those of the example. */
   private void loadExample(Path jar) {
     List<EntityCode<?, ?, ?>> own = entities();
+    List<ActivityWorker<?, ?>> ownWorkers = activities();
     loadJar(jar, true);
-    with(own);
+    with(own).withActivities(ownWorkers);
   }
 
   private int count() {
-    return found.size() + entities.size();
+    return found.size() + entities.size() + activities.size();
   }
 
   private boolean load(String source, ClassLoader loader, boolean isExample) {
@@ -176,25 +196,28 @@ public final class Plugins {
                   .map(provider -> Plugin.of(source, provider.get(), config))
                   .toList();
           List<EntityCode<?, ?, ?>> types = new ArrayList<>();
-          for (EntityProvider provider : ServiceLoader.load(EntityProvider.class, loader))
+          List<ActivityWorker<?, ?>> workers = new ArrayList<>();
+          for (EntityProvider provider : ServiceLoader.load(EntityProvider.class, loader)) {
+            workers.addAll(List.copyOf(provider.activities()));
             provider
                 .types()
                 .forEach(
                     type ->
                         types.add(isExample ? new EntityCode<>(type) : EntityCode.checked(type)));
+          }
+          activities.addAll(workers);
           found.addAll(engines);
           entities.addAll(types);
         });
   }
 
-  /** Two jars with one type may be two versions, of which the wrong one could be chosen. */
-  private void removeEntityClashes() {
-    List<String> names = entities.stream().map(EntityCode::name).toList();
+  /** Two jars with one name may be two versions, of which the wrong one could be chosen. */
+  private <T> void removeClashes(List<T> all, Function<T, String> nameOf, String kind) {
+    List<String> names = all.stream().map(nameOf).toList();
     for (String name : new TreeSet<>(names)) {
       if (Collections.frequency(names, name) == 1) continue;
-      entities.removeIf(type -> type.name().equals(name));
-      problems.accept(
-          "the entity type " + name + " is not used: two plug-ins have it; remove one of them");
+      all.removeIf(each -> nameOf.apply(each).equals(name));
+      problems.accept(kind + name + " is not used: two plug-ins have it; remove one of them");
     }
   }
 

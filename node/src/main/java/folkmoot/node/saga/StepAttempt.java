@@ -10,16 +10,24 @@ import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.saga.Attempts;
 import folkmoot.protocol.saga.Saga;
 import folkmoot.protocol.saga.SagaStep;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Makes one attempt at the action or the compensation that a saga names. */
 record StepAttempt(
     Saga saga, List<SagaStep> steps, Attempts before, SagaCoordinator.Dependencies dependencies) {
   private static final Transaction NOTHING = new Transaction(List.of(), List.of(), List.of(), 0);
+
+  /** An attempt of this length is never cut short. A transaction is sent again after it. */
+  private static final long SHORT_MILLIS = 30_000;
+
+  /** The results of all steps are stored in one value. */
+  private static final int MAX_RESULT_BYTES = 256 << 10;
 
   private SagaStep step() {
     return steps.get(saga.step());
@@ -70,7 +78,7 @@ record StepAttempt(
                   call.body(),
                   dependencies.rules().states().idempotencyKey(saga),
                   saga.stepKey(),
-                  step().timeout(),
+                  timeoutOfCall(),
                   dependencies.rules().states().isRepetition(before),
                   keepsAnswer),
               told -> result.accept(keepsAnswer ? requireResult(told) : told));
@@ -79,14 +87,31 @@ record StepAttempt(
     }
   }
 
+  /** An action with a long timeout ends soon after the deadline of its saga. */
+  private Duration timeoutOfCall() {
+    if (saga.state() != Saga.State.RUNNING) return step().timeout();
+    long left = saga.header().deadlineMillis() - dependencies.clock().wallMillis();
+    return timeoutWithin(Math.max(left, SHORT_MILLIS));
+  }
+
+  private Duration timeoutWithin(long millis) {
+    return Duration.ofMillis(Math.min(millis, step().timeout().toMillis()));
+  }
+
   /** The body may have been cut off, so the call is repeated. */
-  private static CallResult requireResult(CallResult told) {
-    return told instanceof CallResult.Succeeded success && StepInputs.resultOf(success).isEmpty()
-        ? new CallResult.Failed(
-            CallResult.Cause.ERROR,
-            "the answer is no JSON of at most 8 KiB, so it cannot be kept",
-            Duration.ZERO)
-        : told;
+  private CallResult requireResult(CallResult told) {
+    if (!(told instanceof CallResult.Succeeded success)) return told;
+    Optional<String> result = StepInputs.resultOf(success);
+    int bytes =
+        Stream.concat(result.stream(), steps.stream().flatMap(each -> each.result().stream()))
+            .mapToInt(json -> json.getBytes(StandardCharsets.UTF_8).length)
+            .sum();
+    if (result.isPresent() && bytes <= MAX_RESULT_BYTES) return told;
+    String why = success.whyNotKept().isEmpty() ? "it is no JSON" : success.whyNotKept();
+    if (result.isPresent())
+      why = "all results would have " + bytes + " bytes, and the limit is " + MAX_RESULT_BYTES;
+    return new CallResult.Failed(
+        CallResult.Cause.ERROR, "the answer cannot be kept: " + why, Duration.ZERO);
   }
 
   private Optional<String> obstacle(SagaStep.Txn txn) {
@@ -110,7 +135,7 @@ record StepAttempt(
         .submit(
             txn.group(),
             write,
-            step().timeout(),
+            timeoutWithin(SHORT_MILLIS),
             reply -> result.accept(resultOf(txn, reply.orElse(null))));
   }
 

@@ -4,6 +4,7 @@ import folkmoot.client.Change;
 import folkmoot.client.Clients;
 import folkmoot.client.Versioned;
 import folkmoot.client.transport.Response;
+import folkmoot.entity.ActivityWorker;
 import folkmoot.entity.EntityRef;
 import folkmoot.entity.EntityType;
 import folkmoot.gateway.outgoing.AnswerRule;
@@ -59,6 +60,7 @@ public final class EntityCluster implements AutoCloseable {
     private final List<EntityType<?, ?, ?>> types = new ArrayList<>();
     private final SortedMap<String, BiFunction<String, String, CallResult>> participants =
         new TreeMap<>();
+    private final SortedMap<String, ActivityWorker<?, ?>> activities = new TreeMap<>();
     private long seed = 1;
     private String strategy = "raft";
     private int partitions = 1;
@@ -97,6 +99,19 @@ public final class EntityCluster implements AutoCloseable {
     }
 
     /**
+     * Adds workers that all nodes have. They run on the thread of the test. An attempt that
+     * succeeds runs twice with one idempotency key, and the entity gets the second result.
+     *
+     * @throws IllegalArgumentException if two are for one activity
+     */
+    public Builder activities(ActivityWorker<?, ?>... workers) {
+      for (ActivityWorker<?, ?> worker : workers)
+        if (activities.putIfAbsent(worker.activity().name(), worker) != null)
+          throw new IllegalArgumentException("the " + worker.activity() + " has two workers");
+      return this;
+    }
+
+    /**
      * Adds a participant that handlers may call. It replaces an earlier one of this name.
      *
      * @param succeeds gets the path and the JSON of each attempt. False is a rejection; after an
@@ -131,6 +146,7 @@ public final class EntityCluster implements AutoCloseable {
                   strategy,
                   partitions,
                   code(types),
+                  List.copyOf(activities.values()),
                   new TreeMap<>(participants),
                   maxBacklog));
       if (started.cluster.violations().isEmpty()) return started;
@@ -292,7 +308,7 @@ public final class EntityCluster implements AutoCloseable {
     cluster.heal();
   }
 
-  /** Describes the messages and timers whose handlers have failed. */
+  /** Describes the messages, timers and activities that have failed. */
   public List<String> parked() {
     return cluster.parked().stream()
         .map(

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -24,22 +25,29 @@ record SimulatedEntity<C, S, R>(ScriptedEntities cluster, EntityType<C, S, R> ty
     implements EntityRef<C, S, R> {
   @Override
   public CompletableFuture<R> ask(C command) {
-    return ask(command, Optional.empty());
+    return ask(command, Optional.empty(), EntityLimits.LEAST_REMEMBER_MILLIS);
   }
 
   @Override
   public CompletableFuture<R> ask(C command, String idempotencyKey) {
-    return ask(command, Optional.of(idempotencyKey));
+    return ask(command, Optional.of(idempotencyKey), EntityLimits.USUAL_REMEMBER_MILLIS);
   }
 
-  private CompletableFuture<R> ask(C command, Optional<String> idempotencyKey) {
+  @Override
+  public CompletableFuture<R> ask(C command, String idempotencyKey, Duration remember) {
+    return ask(command, Optional.of(idempotencyKey), TimeUnit.MILLISECONDS.convert(remember));
+  }
+
+  private CompletableFuture<R> ask(
+      C command, Optional<String> idempotencyKey, long rememberMillis) {
     CompletableFuture<R> reply = new CompletableFuture<>();
     try {
       byte[] body = Clients.command(type, command).getBytes(StandardCharsets.UTF_8);
       Consumer<Response> onAnswer =
           answer -> complete(reply, answer, () -> Clients.reply(type, answer));
       if (body.length <= EntityLimits.MESSAGE_BYTES)
-        cluster.ask(id, command.getClass().getSimpleName(), body, idempotencyKey, onAnswer);
+        cluster.ask(
+            id, command.getClass().getSimpleName(), body, idempotencyKey, rememberMillis, onAnswer);
       else
         onAnswer.accept(
             new Response(

@@ -1,6 +1,7 @@
 package folkmoot.protocol.call;
 
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * One attempt to call a participant. It names no host.
@@ -11,6 +12,7 @@ import java.time.Duration;
  * @param step the same for an action and its compensation
  * @param isRepetition true if it must yield to other calls, because earlier attempts have failed
  * @param keepsAnswer true if a success must tell the body of its answer
+ * @param origin says which entity calls; empty for a saga
  */
 public record CallRequest(
     String participant,
@@ -21,7 +23,39 @@ public record CallRequest(
     String step,
     Duration timeout,
     boolean isRepetition,
-    boolean keepsAnswer) {
+    boolean keepsAnswer,
+    Optional<Origin> origin) {
+  /**
+   * The entity that makes a call.
+   *
+   * @param attempt 1 for the first
+   * @param deadlineMillis of all attempts
+   */
+  public record Origin(String type, String id, int attempt, long deadlineMillis) {}
+
+  public CallRequest(
+      String participant,
+      String method,
+      String path,
+      byte[] body,
+      String idempotencyKey,
+      String step,
+      Duration timeout,
+      boolean isRepetition,
+      boolean keepsAnswer) {
+    this(
+        participant,
+        method,
+        path,
+        body,
+        idempotencyKey,
+        step,
+        timeout,
+        isRepetition,
+        keepsAnswer,
+        Optional.empty());
+  }
+
   public CallRequest(
       String participant,
       String method,
@@ -32,5 +66,21 @@ public record CallRequest(
       Duration timeout,
       boolean isRepetition) {
     this(participant, method, path, body, idempotencyKey, step, timeout, isRepetition, false);
+  }
+
+  /** Returns this attempt with at most the given time. */
+  public CallRequest within(Duration limit) {
+    Duration shorter = limit.compareTo(timeout) < 0 ? limit : timeout;
+    return new CallRequest(
+        participant,
+        method,
+        path,
+        body,
+        idempotencyKey,
+        step,
+        shorter,
+        isRepetition,
+        keepsAnswer,
+        origin);
   }
 }

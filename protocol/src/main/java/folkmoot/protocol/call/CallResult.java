@@ -6,12 +6,17 @@ import java.util.Optional;
 /** What became of one attempt of an action or a compensation. */
 public sealed interface CallResult {
   /** The most bytes of an answer that is kept. */
-  int MAX_ANSWER_BYTES = 8 << 10;
+  int MAX_ANSWER_BYTES = 32 << 10;
 
   /**
    * @param answer its whole body, if the request has asked for it and it is not too long
+   * @param whyNotKept a clause about a body that was asked for and is missing; else empty text
    */
-  record Succeeded(int status, Optional<String> answer) implements CallResult {
+  record Succeeded(int status, Optional<String> answer, String whyNotKept) implements CallResult {
+    public Succeeded(int status, Optional<String> answer) {
+      this(status, answer, "");
+    }
+
     public Succeeded(Optional<String> answer) {
       this(200, answer);
     }
@@ -28,8 +33,13 @@ public sealed interface CallResult {
    * @param status 0 if nothing was sent
    * @param answer its whole body, as that of a success, unless it may contain a secret
    */
-  record Rejected(String detail, boolean isConflict, int status, Optional<String> answer)
+  record Rejected(
+      String detail, boolean isConflict, int status, Optional<String> answer, String whyNotKept)
       implements CallResult {
+    public Rejected(String detail, boolean isConflict, int status, Optional<String> answer) {
+      this(detail, isConflict, status, answer, "");
+    }
+
     public Rejected(String detail, boolean isConflict) {
       this(detail, isConflict, isConflict ? 409 : 0, Optional.empty());
     }
@@ -65,6 +75,9 @@ public sealed interface CallResult {
    */
   record Waits(String target, String detail, Duration retryAfter, Optional<Failed> attempt)
       implements CallResult {
+    /** The detail for a target that works, and has no place for another call. */
+    public static final String BUSY = "it has max-in-flight open calls";
+
     public Waits(String target, String detail, Duration retryAfter) {
       this(target, detail, retryAfter, Optional.empty());
     }

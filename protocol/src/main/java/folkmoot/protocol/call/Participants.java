@@ -1,5 +1,7 @@
 package folkmoot.protocol.call;
 
+import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Calls the participants of sagas. Safe for use by many threads. */
@@ -7,4 +9,16 @@ import java.util.function.Consumer;
 public interface Participants {
   /** Tells the result exactly once, on any thread, soon after the timeout at the latest. */
   void call(CallRequest request, Consumer<CallResult> result);
+
+  /**
+   * What the settings allow for one participant.
+   *
+   * @param timeout of one attempt
+   */
+  record Limits(int maxInFlight, Optional<Duration> timeout) {}
+
+  /** Returns nothing for a participant that is not known. */
+  default Optional<Limits> limits(String participant) {
+    return Optional.empty();
+  }
 }

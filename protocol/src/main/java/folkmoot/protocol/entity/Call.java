@@ -2,11 +2,15 @@ package folkmoot.protocol.entity;
 
 import folkmoot.protocol.ByteReader;
 import folkmoot.protocol.ByteWriter;
+import folkmoot.protocol.data.ScanRange;
+import folkmoot.protocol.stream.StreamEvent;
 import java.util.HexFormat;
+import java.util.Optional;
 
 /**
- * A call of a participant that an entity has asked for.
+ * A call of a participant, or an activity, that an entity has asked for.
  *
+ * @param participant its name, or {@link #ACTIVITY} and the name of an activity
  * @param body JSON in UTF-8
  * @param limitMillis the time from its commit to its deadline; 0 for none
  */
@@ -18,6 +22,44 @@ public record Call(
     Message onSuccess,
     Message onFailure,
     long limitMillis) {
+  /** No name of a participant begins with it. */
+  public static final String ACTIVITY = "@";
+
+  /** Returns an activity without result commands. Its two messages give it only their nonces. */
+  public static Call unanswered(
+      String target, byte[] input, Message origin, long successNonce, long limitMillis) {
+    return new Call(
+        target, "", input, blank(origin, successNonce), blank(origin, origin.nonce()), limitMillis);
+  }
+
+  private static Message blank(Message origin, long nonce) {
+    return new Message(nonce, origin.to(), origin.version(), "", new byte[0]);
+  }
+
+  public static Call of(ScanRange.Item stored) {
+    return decode(StreamEvent.of(stored).data());
+  }
+
+  public Optional<String> activity() {
+    return participant.startsWith(ACTIVITY)
+        ? Optional.of(participant.substring(ACTIVITY.length()))
+        : Optional.empty();
+  }
+
+  /** Names its participant or its activity in a sentence. */
+  public String target() {
+    return activity().map(name -> "the activity " + name).orElse("the participant " + participant);
+  }
+
+  public boolean hasResultCommands() {
+    return !onSuccess.command().isEmpty();
+  }
+
+  /** Returns the greatest number if it has no deadline. */
+  public long deadlineMillis(long storedMillis) {
+    return hasDeadline() ? storedMillis + limitMillis : Long.MAX_VALUE;
+  }
+
   public boolean hasDeadline() {
     return limitMillis > 0;
   }

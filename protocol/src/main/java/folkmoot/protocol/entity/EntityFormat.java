@@ -3,13 +3,29 @@ package folkmoot.protocol.entity;
 import folkmoot.protocol.Format;
 
 /**
- * Tells what releases below {@link Format#ASK_AND_INDEX} cannot read. All else is stored as they
- * store it.
+ * Tells what releases below {@link Format#ASK_AND_INDEX} or {@link Format#ACTIVITIES} cannot read.
+ * All else is stored as they store it.
  */
 public final class EntityFormat {
   private EntityFormat() {}
 
-  /** Tells whether a command stores anything of that level. */
+  /** Returns the format that a command needs if it {@linkplain #isNeeded needs one}. */
+  public static Format of(Effects effects) {
+    for (Call call : effects.calls()) if (call.activity().isPresent()) return Format.ACTIVITIES;
+    for (Message message : effects.sent()) if (isOfActivities(message)) return Format.ACTIVITIES;
+    return Format.ASK_AND_INDEX;
+  }
+
+  private static boolean isOfActivities(Message message) {
+    Attachment attached = message.attachment().orElse(null);
+    return attached instanceof Attachment.Awaited
+        || attached instanceof Attachment.FailedActivity
+        || (attached instanceof Attachment.Question question && question.hasDeadline())
+        || (attached instanceof Attachment.Outcome outcome
+            && outcome.form().equals(Attachment.Outcome.AS_STORED));
+  }
+
+  /** Tells whether a command stores anything of these formats. */
   public static boolean isNeeded(Input input, Effects effects) {
     boolean ofInput =
         input instanceof Asked asked
@@ -21,9 +37,19 @@ public final class EntityFormat {
         || effects.calls().stream().anyMatch(Call::hasDeadline);
   }
 
-  /** Tells the same of a record of a backup. It must have passed {@link EntityKeys#check}. */
-  public static boolean isNeeded(String key, byte[] value) {
+  /** Returns the level that a record of a backup needs, or 0. It must be well-formed. */
+  public static int levelOf(String key, byte[] value) {
     Object content = EntityKeys.check(key, value);
+    boolean isOfActivities =
+        (content instanceof Call call && call.activity().isPresent())
+            || (content instanceof Due due && isOfActivities(due.message()))
+            || (content instanceof StoredEntity stored
+                && stored.timers().keySet().stream().anyMatch(EntityKeys::isDeadline));
+    if (isOfActivities) return Format.ACTIVITIES.level();
+    return isNeeded(key, content) ? Format.ASK_AND_INDEX.level() : 0;
+  }
+
+  private static boolean isNeeded(String key, Object content) {
     if (content instanceof StoredEntity stored) return stored.isExtended();
     if (content instanceof Receipt receipt) return receipt.sorted().isPresent();
     if (content instanceof Call call) return call.hasDeadline();

@@ -10,6 +10,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.HexFormat;
 
 /**
  * Names the keys and streams of a partition of entities. Ids and names have no control characters.
@@ -57,6 +58,15 @@ public final class EntityKeys {
 
   public static String timer(EntityId entity, String name, long dueMillis) {
     return timersFrom(entity.type(), dueMillis) + '\1' + entity.id() + '\1' + name;
+  }
+
+  /** Returns the name of the timer that ends an ask. No handler can choose such a name. */
+  public static String deadline(Message onFailure) {
+    return '\2' + HexFormat.of().toHexDigits(onFailure.nonce());
+  }
+
+  public static boolean isDeadline(String timer) {
+    return timer.startsWith("\2");
   }
 
   /** Returns the stream of the messages that wait for the entities of a type. */

@@ -12,6 +12,9 @@ public final class EntityLimits {
 
   public static final int TIMERS = 16;
 
+  /** Asks with a deadline that one entity awaits. Each takes a place in its record. */
+  public static final int OPEN_ASKS = 256;
+
   public static final int INDEX_VALUE_BYTES = 128;
 
   /** Messages and calls of one command. */

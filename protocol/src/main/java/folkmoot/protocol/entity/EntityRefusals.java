@@ -4,6 +4,7 @@ package folkmoot.protocol.entity;
 public final class EntityRefusals {
   public static final String UNKNOWN_TYPE = "entity_type_not_found";
   public static final String INVALID_COMMAND = "invalid_command";
+  public static final String INVALID_STATE = "invalid_state";
   public static final String INTERNAL_COMMAND = "internal_command";
   public static final String NOT_ALL_UPDATED = "not_all_updated";
   public static final String BUSY = "entity_busy";

@@ -6,12 +6,22 @@ package folkmoot.protocol.entity;
  * @param walkPage so many records get their entries of a new index together
  */
 public record EntityRules(
-    TurnRule turn, RelayRule relay, IndexRule index, JointTurnRule bundle, int walkPage) {
+    TurnRule turn,
+    RelayRule relay,
+    IndexRule index,
+    JointTurnRule bundle,
+    CallRule call,
+    int walkPage) {
   public static final EntityRules STANDARD =
       new EntityRules(
-          TurnRule.STANDARD, RelayRule.STANDARD, IndexRule.STANDARD, JointTurnRule.STANDARD, 64);
+          TurnRule.STANDARD,
+          RelayRule.STANDARD,
+          IndexRule.STANDARD,
+          JointTurnRule.STANDARD,
+          CallRule.STANDARD,
+          64);
 
   public EntityRules withWalkPage(int records) {
-    return new EntityRules(turn, relay, index, bundle, records);
+    return new EntityRules(turn, relay, index, bundle, call, records);
   }
 }

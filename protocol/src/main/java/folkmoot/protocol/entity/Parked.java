@@ -2,9 +2,10 @@ package folkmoot.protocol.entity;
 
 import folkmoot.protocol.ByteReader;
 import folkmoot.protocol.ByteWriter;
+import folkmoot.protocol.data.Transaction.Step;
 import java.util.Optional;
 
-/** A message or a timer whose handler has failed. It waits for an operator. */
+/** A message, a timer or an activity that has failed. It waits for an operator. */
 public record Parked(Message message, String error) {
   public byte[] encode() {
     return message.writeAttachment(message.write(new ByteWriter()).text(error)).toBytes();
@@ -18,6 +19,23 @@ public record Parked(Message message, String error) {
           String error = from.text();
           return new Parked(message.withAttachmentOf(from), error);
         });
+  }
+
+  /** Returns the step that runs it again. An activity keeps its key, and gets its time anew. */
+  public Step retry() {
+    String type = message.to().type();
+    return message
+        .attached(Attachment.FailedActivity.class)
+        .map(
+            failed ->
+                Call.unanswered(
+                    message.command(),
+                    message.body(),
+                    message,
+                    failed.successNonce(),
+                    failed.limitMillis()))
+        .map(call -> TurnBuilder.append(EntityKeys.calls(type), call.encode()))
+        .orElseGet(() -> TurnBuilder.append(EntityKeys.inbox(type), message.encode()));
   }
 
   /** Returns the message that its deletion sends: to the one who asked, or to a timer's entity. */

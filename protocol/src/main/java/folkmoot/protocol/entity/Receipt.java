@@ -16,6 +16,7 @@ import java.util.Optional;
 public record Receipt(Digest request, int status, byte[] json, Optional<Digest> sorted) {
   public static final int REPLIED = 200;
   public static final int REJECTED = 409;
+  public static final int OUTDATED = 412;
   public static final int FAILED = 422;
 
   public byte[] encode() {

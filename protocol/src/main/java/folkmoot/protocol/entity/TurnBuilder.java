@@ -71,9 +71,10 @@ public final class TurnBuilder {
 
   /**
    * Comparisons see only the state before the turn, so a timer that it has changed must wait for
-   * the next one.
+   * the next one. So must a change that names a version.
    */
   public boolean mayTake(Input input) {
+    if (Repairs.isChange(input.message().command())) return isEmpty();
     return !(input instanceof Due due && due.timer().filter(changedTimers::contains).isPresent());
   }
 
@@ -111,7 +112,7 @@ public final class TurnBuilder {
     return 2 * (OVERHEAD_BYTES + 3 * (entity.type().length() + entity.id().length() + 1));
   }
 
-  Turn.Basis basis() {
+  public Turn.Basis basis() {
     return basis;
   }
 

@@ -64,6 +64,11 @@ public interface TurnRule {
     return !earlierTurnMayBeCommitted;
   }
 
+  /** An operator must not overwrite a command that has come since the state was read. */
+  default boolean allows(Repairs.Change change, long recordVersion) {
+    return change.isFor(recordVersion);
+  }
+
   /** A commit that the partition refuses, as during a freeze, is no failure of the command. */
   default boolean failsWhenRefused() {
     return false;

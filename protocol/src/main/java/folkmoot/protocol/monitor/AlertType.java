@@ -19,6 +19,7 @@ public enum AlertType {
   ENTITY_PARKED(0, "", Runbook.ENTITIES),
   ENTITY_WAITING(0, "", Runbook.ENTITIES),
   ENTITY_INDEX_FAILED(0, "", Runbook.ENTITIES),
+  ACTIVITY_STUCK(0, "", Runbook.ENTITIES),
   REPLICATION_LAG(10, "ms", Runbook.REPLICATION_LAG),
   CONFLICTS(60, "%", Runbook.CONTENTION),
   STALE_READS(60, "%", Runbook.REPLICATION_LAG),

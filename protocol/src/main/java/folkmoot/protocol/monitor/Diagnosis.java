@@ -358,7 +358,7 @@ final class Diagnosis {
     return ofAlert(
         "waiting commands",
         AlertType.ENTITY_WAITING,
-        "See with moot entity types whether a node has the newest version of the type, and start one that has.");
+        "See with moot entity types whether a node has the newest version of the type, and start one that has. For calls, moot entity calls shows what they wait for.");
   }
 
   RunbookStep failedIndexes() {
@@ -366,6 +366,13 @@ final class Diagnosis {
         "indexes",
         AlertType.ENTITY_INDEX_FAILED,
         "Correct the function of the index, or the state of that entity. The index is then finished.");
+  }
+
+  RunbookStep stuckActivities() {
+    return ofAlert(
+        "stuck activities",
+        AlertType.ACTIVITY_STUCK,
+        "Find the wait in a thread dump, give it a timeout, and restart the node.");
   }
 
   private Alert alert(AlertType type) {

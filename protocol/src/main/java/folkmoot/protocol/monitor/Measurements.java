@@ -78,13 +78,18 @@ final class Measurements {
       case ENTITY_WAITING ->
           ofEntities(
               NodeReport.Entities::waitingTypes,
-              "No message or timer of an entity has waited for long.",
-              "Messages or timers have waited for more than 15 s for these types of entities: ");
+              "No message, timer or unsent call of an entity has waited for long.",
+              "Messages, timers or unsent calls have waited for more than 15 s for these types of entities: ");
       case ENTITY_INDEX_FAILED ->
           ofEntities(
               NodeReport.Entities::unindexed,
               "No index of entities has failed.",
               "An index cannot be finished: ");
+      case ACTIVITY_STUCK ->
+          ofEntities(
+              NodeReport.Entities::stuckActivities,
+              "No thread of an activity is stuck.",
+              "Threads of these activities were interrupted, and do not end: ");
       case HOT_KEY -> hotKey();
       case SLOW_LINK -> slowLinks();
     };
@@ -226,7 +231,7 @@ final class Measurements {
         parked,
         parked == 0
             ? "No command of an entity is parked."
-            : "Messages or timers of entities have failed, and are parked: at least "
+            : "Messages, timers or activities of entities have failed, and are parked: at least "
                 + parked
                 + ".");
   }

@@ -67,21 +67,23 @@ public record NodeReport(
    *
    * @param parked commands in the partitions that this node looks after
    * @param stuckTypes those that it no longer offers
-   * @param waitingTypes those whose messages or timers have waited for long in these partitions
+   * @param waitingTypes those whose messages, timers or unsent calls have waited for long here
    * @param unindexed says for which entities the function of an index has failed
+   * @param stuckActivities those with threads that do not end
    */
   public record Entities(
       int parked,
       List<String> stuckTypes,
       Optional<List<String>> waitingTypes,
-      Optional<List<String>> unindexed) {
+      Optional<List<String>> unindexed,
+      Optional<List<String>> stuckActivities) {
     public Entities {
       stuckTypes = List.copyOf(stuckTypes);
     }
 
     /** Creates the report of a release that knows only these two. */
     public Entities(int parked, List<String> stuckTypes) {
-      this(parked, stuckTypes, Optional.empty(), Optional.empty());
+      this(parked, stuckTypes, Optional.empty(), Optional.empty(), Optional.empty());
     }
   }
 

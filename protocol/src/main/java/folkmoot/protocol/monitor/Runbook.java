@@ -79,7 +79,8 @@ public enum Runbook {
               check.stuckEntityHosts(),
               check.parkedCommands(),
               check.waitingCommands(),
-              check.failedIndexes());
+              check.failedIndexes(),
+              check.stuckActivities());
       case CAPACITY -> List.of(check.crdtMemory(), check.diskSpace());
     };
   }

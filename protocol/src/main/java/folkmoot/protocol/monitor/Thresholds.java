@@ -24,6 +24,7 @@ public record Thresholds(
           ENTITY_PARKED,
           ENTITY_WAITING,
           ENTITY_INDEX_FAILED,
+          ACTIVITY_STUCK,
           CRDT_MEMORY,
           SLOW_LINK ->
           0;

@@ -72,12 +72,29 @@ class AlertsTest {
           cluster.node(3).entities =
               Optional.of(
                   new NodeReport.Entities(
-                      0, List.of(), Optional.of(List.of("stock")), Optional.empty()));
+                      0,
+                      List.of(),
+                      Optional.of(List.of("stock")),
+                      Optional.empty(),
+                      Optional.empty()));
       case ENTITY_INDEX_FAILED ->
           cluster.node(3).entities =
               Optional.of(
                   new NodeReport.Entities(
-                      0, List.of(), Optional.empty(), Optional.of(List.of("order|7"))));
+                      0,
+                      List.of(),
+                      Optional.empty(),
+                      Optional.of(List.of("order|7")),
+                      Optional.empty()));
+      case ACTIVITY_STUCK ->
+          cluster.node(3).entities =
+              Optional.of(
+                  new NodeReport.Entities(
+                      0,
+                      List.of(),
+                      Optional.empty(),
+                      Optional.empty(),
+                      Optional.of(List.of("pay"))));
       case CRDT_MEMORY -> cluster.node(2).crdtPercent = Optional.of(80);
       case SLOW_LINK -> cluster.node(2).slow = ObservedCluster.ids(4);
       case DISK_LOW -> cluster.node(2).room = DiskRoom.LOW;

@@ -82,8 +82,7 @@ public record ImportRoute(PartitionRequest request) {
 
   private int level(BackupRecord record) {
     return switch (KeyspaceContent.of(request.keyspace().settings())) {
-      case ENTITIES ->
-          EntityFormat.isNeeded(record.key(), record.value()) ? Format.ASK_AND_INDEX.level() : 0;
+      case ENTITIES -> EntityFormat.levelOf(record.key(), record.value());
       case STREAMS -> StreamFormat.levelOf(record.key(), record.value());
       case KEYS -> 0;
     };

@@ -36,8 +36,15 @@ public final class OriginRule {
     if (request.page().isEmpty()) return;
     Page page = request.page().get();
     boolean writes = request.writes() || RequestInfo.writes(page.requestedMethod());
+    boolean repairsEntity =
+        writes
+            && (request.route() == Route.ENTITY
+                || (request.route() == Route.ENTITY_COMMAND
+                    && request.target().parameters().containsKey("internal")));
     boolean isForSome =
-        request.route().has(Route.Trait.OPERATES_CLUSTER) || writes && !origins.write().isEmpty();
+        request.route().has(Route.Trait.OPERATES_CLUSTER)
+            || repairsEntity
+            || writes && !origins.write().isEmpty();
     if (!isForSome) return;
     Optional<WebOrigin> origin = WebOrigin.parse(page.origin());
     if (origin.isPresent()

@@ -63,7 +63,11 @@ public enum Route {
       Right.DATA),
 
   ENTITIES("/v1/keyspaces/{keyspace}/entities/{type}", Subject.ENTITIES, "GET", Right.DATA),
-  ENTITY("/v1/keyspaces/{keyspace}/entities/{type}/{id}", Subject.ENTITIES, "GET", Right.DATA),
+  ENTITY(
+      "/v1/keyspaces/{keyspace}/entities/{type}/{id}",
+      Subject.ENTITIES,
+      "GET, PUT, DELETE",
+      Right.KEYSPACE_ADMIN),
   ENTITY_COMMAND(
       "/v1/keyspaces/{keyspace}/entities/{type}/{id}/{command}",
       Subject.ENTITIES,
@@ -84,6 +88,19 @@ public enum Route {
       Right.KEYSPACE_ADMIN,
       Trait.OPERATES_CLUSTER),
 
+  CALLS("/v1/keyspaces/{keyspace}/calls", Subject.ENTITIES, "GET", Right.DATA),
+  CALL(
+      "/v1/keyspaces/{keyspace}/calls/{id}",
+      Subject.ENTITIES,
+      "DELETE",
+      Right.KEYSPACE_ADMIN,
+      Trait.OPERATES_CLUSTER),
+  CALL_RETRY(
+      "/v1/keyspaces/{keyspace}/calls/{id}/retry",
+      Subject.ENTITIES,
+      "POST",
+      Right.KEYSPACE_ADMIN,
+      Trait.OPERATES_CLUSTER),
   LOCKS("/v1/locks", Subject.SERVICES, "GET", Right.DATA),
   LOCK_WATCH("/v1/locks/{name}/watch", Subject.SERVICES, "GET", Right.DATA, Trait.FOLLOWS_DATA),
   STREAMS("/v1/streams", Subject.SERVICES, "GET", Right.DATA),

@@ -1,5 +1,6 @@
 package folkmoot.gateway.routes.entities;
 
+import folkmoot.gateway.Answer;
 import folkmoot.gateway.GatewaySettings;
 import folkmoot.gateway.client.EntityQuery;
 import folkmoot.gateway.client.RequestOptions;
@@ -20,10 +21,12 @@ import folkmoot.gateway.routes.common.ServiceQuery;
 import folkmoot.gateway.routes.common.StepGate;
 import folkmoot.gateway.routes.data.WatchRoute;
 import folkmoot.protocol.TextRule;
+import folkmoot.protocol.access.AccessRole;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.IdempotencyKey;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
+import folkmoot.protocol.data.Precondition;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.entity.Asked;
 import folkmoot.protocol.entity.EntityId;
@@ -31,6 +34,7 @@ import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.entity.EntityLimits;
 import folkmoot.protocol.entity.EntityRefusals;
 import folkmoot.protocol.entity.HostRule;
+import folkmoot.protocol.entity.Repairs;
 import folkmoot.protocol.entity.StoredEntity;
 import folkmoot.protocol.once.Digest;
 import folkmoot.protocol.watch.ChangeEvent;
@@ -47,23 +51,25 @@ import org.apache.pekko.http.javadsl.model.ContentTypes;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
-/** Gives commands to entities, reads their states, and lists their types. */
+/** Gives commands to entities, reads and repairs their states, and lists their types. */
 public final class EntityRoute {
   private static final List<String> OF_READS =
-      List.of("consistency", "timeout", "max_staleness", "max_lag", "region");
+      List.of("consistency", "timeout", "max_staleness", "max_lag", "region", "details");
   private static final TextRule TYPE = new TextRule("[a-z0-9-]", "[a-z0-9-]", 64);
   private static final byte[] NO_FIELDS = {'{', '}'};
 
+  /** The ids of the commands of this process begin with it. */
+  private static final long ID_PREFIX = new SecureRandom().nextLong();
+
+  private static final AtomicLong IDS = new AtomicLong();
+
   private final RouteDependencies shared;
   private final ParkedRoute parked;
+  private final CallsRoute calls;
+  private final EntityDetails details;
   private final EntityListRoute lists;
   private final IndexHistory history;
   private final WatchRoute watches;
-
-  /** The ids of this gateway's commands begin with it. */
-  private final long idPrefix = new SecureRandom().nextLong();
-
-  private final AtomicLong ids = new AtomicLong();
 
   public EntityRoute(RouteDependencies shared, StepGate gate, WatchRoute watches) {
     this.history = new IndexHistory(shared);
@@ -71,24 +77,33 @@ public final class EntityRoute {
     this.watches = watches;
     this.shared = shared;
     this.parked = new ParkedRoute(shared);
+    this.calls = new CallsRoute(shared, gate);
+    this.details = new EntityDetails(shared, calls, history);
   }
 
   /**
    * Serves a route of a keyspace of entities.
    *
-   * @param rest the path after {@code /entities/} or {@code /parked/}, still percent-encoded
+   * @param rest the path after {@code /entities/}, {@code /calls/} or {@code /parked/}, still
+   *     percent-encoded
    */
   public CompletionStage<HttpResponse> serve(RequestInfo request, Body body, String rest)
       throws BadRequest {
     Route route = request.route();
     route.requireMethod(request.method());
-    request.conditions().requireNone();
+    if (route != Route.ENTITY || !request.writes()) request.conditions().requireNone();
     if (!request.writes()) Idempotency.requireNone(request);
     String[] segments = rest.split("/", -1);
     return switch (route) {
       case ENTITY_COMMAND ->
           ask(request, entity(segments), PercentDecoding.decode(segments[2]), body);
-      case ENTITY -> read(request, entity(segments));
+      case ENTITY ->
+          request.writes()
+              ? change(request, entity(segments), body)
+              : read(request, entity(segments));
+      case CALLS -> calls.list(request);
+      case CALL -> calls.change(request, segments[0], false);
+      case CALL_RETRY -> calls.change(request, segments[0], true);
       case ENTITIES -> lists.serve(request.reading(), type(PercentDecoding.decode(segments[0])));
       case ENTITY_TYPES -> types(request);
       case PARKED -> parked.list(request);
@@ -144,7 +159,7 @@ public final class EntityRoute {
     return new WatchRoute.Shown(kind, data.field("type", kind));
   }
 
-  private static String type(String type) throws BadRequest {
+  static String type(String type) throws BadRequest {
     Optional<String> fault = TYPE.fault(type);
     if (fault.isPresent())
       throw new BadRequest(
@@ -171,19 +186,55 @@ public final class EntityRoute {
     Names.require(name, Names.MAX_BYTES, "The name of a command", EntityRefusals.INVALID_COMMAND);
     byte[] sent = body.bytes(EntityLimits.MESSAGE_BYTES, "Command");
     byte[] json = sent.length == 0 ? NO_FIELDS : sent;
+    requireJson(json, limits);
+    return json;
+  }
+
+  private static void requireJson(byte[] json, GatewaySettings.Limits limits) throws BadRequest {
     try {
       JsonReader.requireValue(json, limits.maxJsonDepth());
     } catch (InvalidJson invalid) {
       throw BadRequest.invalidJson(invalid);
     }
-    return json;
   }
 
   private CompletionStage<HttpResponse> ask(
       RequestInfo request, EntityId entity, String command, Body body) throws BadRequest {
     ServiceQuery query = new ServiceQuery(request.target().parameters());
-    query.allow("remember");
+    query.allow("remember", "internal");
+    boolean isInternal = query.flag("internal", false);
+    if (isInternal)
+      request.clearance().require(AccessRole.ADMIN, request.keyspace().orElseThrow().name());
     byte[] json = command(command, body, shared.settings().limits());
+    return submit(request, query, entity, isInternal ? Repairs.send(command) : command, json);
+  }
+
+  /** Sets or deletes a state, in a turn without a handler. */
+  private CompletionStage<HttpResponse> change(RequestInfo request, EntityId entity, Body body)
+      throws BadRequest {
+    ServiceQuery query = new ServiceQuery(request.target().parameters());
+    query.allow("remember");
+    boolean sets = request.method().equals("PUT");
+    byte[] state = sets ? body.bytes(EntityLimits.STATE_BYTES, "State") : new byte[0];
+    if (sets) requireJson(state, shared.settings().limits());
+    Precondition condition = request.conditions().parsed();
+    boolean isNew = condition.equals(Precondition.absent());
+    if (!isNew && (condition.ifMatch().isEmpty() || condition.ifNoneMatch().isPresent()))
+      throw new BadRequest(
+          428,
+          "A repair needs either If-Match with the version of the entity, or If-None-Match: *",
+          "precondition_required");
+    Repairs.Change change =
+        condition
+            .ifMatch()
+            .map(tags -> new Repairs.Change(List.copyOf(tags.versions()), tags.any(), state))
+            .orElse(new Repairs.Change(List.of(0L), false, state));
+    return submit(request, query, entity, sets ? Repairs.SET : Repairs.DELETE, change.encode());
+  }
+
+  private CompletionStage<HttpResponse> submit(
+      RequestInfo request, ServiceQuery query, EntityId entity, String command, byte[] json)
+      throws BadRequest {
 
     Optional<IdempotencyKey> given =
         Idempotency.withStamp(Idempotency.of(request, "entities", command, json), request);
@@ -199,10 +250,7 @@ public final class EntityRoute {
             entity.id(),
             command,
             json,
-            given.orElseGet(
-                () ->
-                    new IdempotencyKey(
-                        new Digest(idPrefix, ids.incrementAndGet()), Asked.NO_REQUEST)),
+            given.orElseGet(EntityRoute::newKey),
             given.isPresent() ? remember : EntityLimits.LEAST_REMEMBER_MILLIS,
             shared.wallMillis() - Idempotency.attemptAge(request).orElse(0L));
     return shared
@@ -222,15 +270,46 @@ public final class EntityRoute {
                             ContentTypes.APPLICATION_JSON,
                             told.json(),
                             shared.answers().headersOfSuccess(request, answer).orElseThrow())
-                    : shared.answers().failure(request, answer));
+                    : failure(request, command, answer));
   }
 
-  private static String groupOf(RequestInfo request, EntityId entity) {
+  static IdempotencyKey newKey() {
+    return new IdempotencyKey(new Digest(ID_PREFIX, IDS.incrementAndGet()), Asked.NO_REQUEST);
+  }
+
+  private HttpResponse failure(RequestInfo request, String command, Answer answer) {
+    if (Repairs.isRepair(command) && isOfOlderHost(answer))
+      return shared.responses().refusal(request, olderHost());
+    if (!Repairs.isChange(command)
+        && answer.clientReply().orElse(null) instanceof ClientReply.Refused refused
+        && refused.code().equals(EntityRefusals.INVALID_STATE))
+      return shared
+          .responses()
+          .refusal(request, BadRequest.bad(refused.reason(), EntityRefusals.INVALID_COMMAND));
+    return shared.answers().failure(request, answer);
+  }
+
+  /** Tells whether a host has taken a repair for a command that its type lacks. */
+  static boolean isOfOlderHost(Answer answer) {
+    return answer.clientReply().orElse(null) instanceof ClientReply.Refused refused
+        && refused.code().equals(EntityRefusals.INVALID_COMMAND);
+  }
+
+  static BadRequest olderHost() {
+    return new BadRequest(
+        409,
+        "The host of this entity is of an older release: update all nodes first",
+        EntityRefusals.NOT_ALL_UPDATED);
+  }
+
+  static String groupOf(RequestInfo request, EntityId entity) {
     return request.keyspace().orElseThrow().groupOf(entity.toString()).id();
   }
 
   private CompletionStage<HttpResponse> read(RequestInfo request, EntityId entity)
       throws BadRequest {
+    if (new ServiceQuery(request.target().parameters()).flag("details", false))
+      return details.serve(request, entity);
     Parameters asked = Parameters.of(request.target(), OF_READS, shared.settings().waits());
     ReadLevel level = asked.level().orElse(ReadLevel.STRONG);
     String key = EntityKeys.record(entity);

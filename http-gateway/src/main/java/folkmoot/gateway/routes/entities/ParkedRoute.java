@@ -16,6 +16,7 @@ import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.data.Transaction.Step;
 import folkmoot.protocol.entity.Attachment;
+import folkmoot.protocol.entity.Call;
 import folkmoot.protocol.entity.Due;
 import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.entity.Message;
@@ -112,22 +113,26 @@ record ParkedRoute(RouteDependencies shared) {
             });
   }
 
-  private static JsonWriter written(int partition, StreamEvent event) {
+  static JsonWriter written(int partition, StreamEvent event) {
     Parked parked = Parked.decode(event.data());
     Message message = parked.message();
-    return new JsonWriter(message.body().length + 256)
-        .field("id", new Place(partition, event.version()).toString())
-        .field("type", message.to().type())
-        .field("entity", message.to().id())
-        .field("command", message.command())
-        .raw("body", message.body())
-        .field("error", parked.error())
-        .field("at", event.atMillis());
+    JsonWriter json =
+        new JsonWriter(message.body().length + 256)
+            .field("id", new Place(partition, event.version()).toString())
+            .field("type", message.to().type())
+            .field("entity", message.to().id())
+            .field("command", message.command())
+            .raw("body", message.body())
+            .field("error", parked.error())
+            .field("at", event.atMillis());
+    return message.attached(Attachment.FailedActivity.class).isPresent()
+        ? json.field("activity", message.command().substring(Call.ACTIVITY.length()))
+        : json;
   }
 
   /**
-   * Deletes a command. A retry puts it at the end of the inbox of its type, in the same
-   * transaction.
+   * Deletes a command. A retry puts it at the end of the inbox or the calls of its type, in the
+   * same transaction.
    */
   CompletionStage<HttpResponse> remove(RequestInfo request, String id, boolean isRetry)
       throws BadRequest {
@@ -157,27 +162,34 @@ record ParkedRoute(RouteDependencies shared) {
                       new ScanRange.Item(key, found.version(), found.value()),
                       data -> parked.message());
               Removal removal = new Removal(request, place.group(request), due, options);
-              return isRetry ? retry(removal) : commit(removal, onDeletion(parked), false);
+              return isRetry
+                  ? retry(removal, parked)
+                  : commit(removal, onDeletion(removal, parked), false);
             });
   }
 
   private record Removal(RequestInfo request, String group, Due due, RequestOptions options) {}
 
   /** The notice of a timer would wait for ever if its type was retired. */
-  private Optional<Message> onDeletion(Parked parked) {
+  private Optional<Step> onDeletion(Removal removal, Parked parked) {
+    Keyspace keyspace = removal.request().keyspace().orElseThrow();
     return parked
         .onDeletion()
         .filter(
             notice ->
                 notice.attached(Attachment.ParkedTimer.class).isEmpty()
-                    || shared.behind().entityTypes().get().containsKey(notice.to().type()));
+                    || shared.behind().entityTypes().get().containsKey(notice.to().type()))
+        .map(
+            notice ->
+                TurnBuilder.append(
+                    EntityKeys.streamTo(notice.to(), keyspace, removal.group()), notice.encode()));
   }
 
   /** A timer that was cancelled or replaced is dropped. The host checks that again. */
-  private CompletionStage<HttpResponse> retry(Removal removal) {
+  private CompletionStage<HttpResponse> retry(Removal removal, Parked parked) {
     Message message = removal.due().message();
     Optional<Attachment.ParkedTimer> timer = message.attached(Attachment.ParkedTimer.class);
-    if (timer.isEmpty()) return commit(removal, Optional.of(message), false);
+    if (timer.isEmpty()) return commit(removal, Optional.of(parked.retry()), false);
     return shared
         .submitter()
         .submit(
@@ -193,21 +205,16 @@ record ParkedRoute(RouteDependencies shared) {
                   reply instanceof ClientReply.Found found
                       && StoredEntity.decode(found.value())
                           .hasParked(timer.get().name(), message.nonce());
-              return commit(removal, Optional.of(message).filter(any -> isWanted), !isWanted);
+              return commit(
+                  removal, Optional.of(parked.retry()).filter(any -> isWanted), !isWanted);
             });
   }
 
   private CompletionStage<HttpResponse> commit(
-      Removal removal, Optional<Message> sent, boolean isDropped) {
+      Removal removal, Optional<Step> sent, boolean isDropped) {
     RequestInfo request = removal.request();
     List<Step> steps = new ArrayList<>(removal.due().deletion());
-    sent.ifPresent(
-        message ->
-            steps.add(
-                TurnBuilder.append(
-                    EntityKeys.streamTo(
-                        message.to(), request.keyspace().orElseThrow(), removal.group()),
-                    message.encode())));
+    sent.ifPresent(steps::add);
     Transaction transaction =
         new Transaction(List.of(removal.due().isThere()), steps, List.of(), 0);
     return shared

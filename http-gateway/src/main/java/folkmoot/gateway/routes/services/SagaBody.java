@@ -37,7 +37,6 @@ record SagaBody(GatewaySettings settings, KeyspaceCache keyspaces, Clearance cle
   private static final long DEFAULT_DEADLINE_MILLIS = 60_000;
   private static final long MAX_DEADLINE_MILLIS = Duration.ofDays(1).toMillis();
   private static final long DEFAULT_TIMEOUT_MILLIS = 5000;
-  private static final long MAX_TIMEOUT_MILLIS = 30_000;
   private static final int DEFAULT_RETRIES = 3;
   private static final int MAX_RETRIES = 100;
 
@@ -90,7 +89,7 @@ record SagaBody(GatewaySettings settings, KeyspaceCache keyspaces, Clearance cle
         name,
         action,
         compensation,
-        Duration.ofMillis(step.number("timeoutMs", 1, MAX_TIMEOUT_MILLIS, DEFAULT_TIMEOUT_MILLIS)),
+        Duration.ofMillis(step.number("timeoutMs", 1, MAX_DEADLINE_MILLIS, DEFAULT_TIMEOUT_MILLIS)),
         (int) step.number("retries", 0, MAX_RETRIES, DEFAULT_RETRIES),
         keepsResult,
         Optional.empty());

@@ -65,6 +65,17 @@ final class EntityCalls {
       byte[] body,
       Optional<String> idempotencyKey,
       Consumer<Result> then) {
+    ask(entity, command, body, idempotencyKey, EntityLimits.USUAL_REMEMBER_MILLIS, then);
+  }
+
+  /** Does the same, and has a given key remembered for so long. */
+  void ask(
+      EntityId entity,
+      String command,
+      byte[] body,
+      Optional<String> idempotencyKey,
+      long rememberMillis,
+      Consumer<Result> then) {
     IdempotencyKey key =
         new IdempotencyKey(
             idempotencyKey
@@ -72,9 +83,7 @@ final class EntityCalls {
                 .orElse(new Digest(0, ++numbers)),
             Digest.of(command.getBytes(StandardCharsets.UTF_8), body));
     long remember =
-        idempotencyKey.isPresent()
-            ? EntityLimits.USUAL_REMEMBER_MILLIS
-            : EntityLimits.LEAST_REMEMBER_MILLIS;
+        idempotencyKey.isPresent() ? rememberMillis : EntityLimits.LEAST_REMEMBER_MILLIS;
     long invoked = nowNanos();
     new Attempts(
             entity,

@@ -4,6 +4,7 @@ import folkmoot.node.entity.EntityCode;
 import folkmoot.node.entity.EntityObserver;
 import folkmoot.protocol.ByteWriter;
 import folkmoot.protocol.backup.BackupRecord;
+import folkmoot.protocol.call.CallResult;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.data.Transaction;
@@ -63,7 +64,7 @@ final class EntityJudge {
   private final LongSupplier nowNanos;
   private final List<Proposed> proposed = new ArrayList<>();
   private final List<Told> told = new ArrayList<>();
-  private final Set<String> called = new HashSet<>();
+  private final CallJudge.Seen seen = new CallJudge.Seen();
 
   EntityJudge(ViolationLog log, LongSupplier nowNanos) {
     this.nowNanos = nowNanos;
@@ -124,8 +125,16 @@ final class EntityJudge {
     return told;
   }
 
-  void called(String idempotencyKey) {
-    called.add(idempotencyKey);
+  /** Notes an attempt at a call or an activity, and returns its result. */
+  CallResult called(String idempotencyKey, CallResult result) {
+    seen.attempted().add(idempotencyKey);
+    if (result instanceof CallResult.Succeeded) seen.succeeded().add(idempotencyKey);
+    return result;
+  }
+
+  /** Notes that an operator may have ended a call. */
+  void cancelled(String idempotencyKey) {
+    seen.cancelled().add(idempotencyKey);
   }
 
   private Proposed turnOf(ScanRange.Item witness) {
@@ -146,7 +155,7 @@ final class EntityJudge {
 
   /** Judges a cluster in which no message and no call waits, by its keys with each prefix. */
   void judge(Function<String, List<ScanRange.Item>> stored) {
-    EntityReplay replay = new EntityReplay(log, called);
+    EntityReplay replay = new EntityReplay(log, seen);
     Map<String, List<Commit>> commits = new HashMap<>();
     List<Proposed> committed =
         stored.apply(WITNESSES).stream()

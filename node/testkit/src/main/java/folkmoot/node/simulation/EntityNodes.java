@@ -1,11 +1,13 @@
 package folkmoot.node.simulation;
 
+import folkmoot.entity.ActivityWorker;
 import folkmoot.gateway.ParticipantSettings;
 import folkmoot.gateway.outgoing.ParticipantClient;
 import folkmoot.node.Engines;
 import folkmoot.node.NodeRules;
 import folkmoot.node.catalog.Keyspaces;
 import folkmoot.node.engine.Engine;
+import folkmoot.node.entity.ActivityThreads;
 import folkmoot.node.entity.Entities;
 import folkmoot.node.entity.EntityCode;
 import folkmoot.node.entity.Workers;
@@ -20,6 +22,7 @@ import folkmoot.protocol.catalog.KeyspaceSettings;
 import folkmoot.protocol.client.CatalogReply;
 import folkmoot.protocol.client.CatalogRequest;
 import folkmoot.protocol.data.ScanRange;
+import folkmoot.protocol.entity.Call;
 import folkmoot.protocol.entity.Due;
 import folkmoot.protocol.entity.EntityId;
 import folkmoot.protocol.entity.EntityKeys;
@@ -46,6 +49,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 
@@ -70,6 +74,7 @@ final class EntityNodes extends SimulatedCluster {
 
   final EntityJudge judge;
   private final Parts parts;
+  private List<ActivityWorker<?, ?>> activities = List.of();
   private boolean delaysJobs;
   private Optional<LateCalls> late = Optional.empty();
   private NodeRules rules = NodeRules.STANDARD;
@@ -80,6 +85,27 @@ final class EntityNodes extends SimulatedCluster {
     super(world, settings);
     this.parts = parts;
     this.judge = new EntityJudge(world.findings(), world.time()::nowNanos);
+  }
+
+  /** Gives all nodes these workers, from their next start on. */
+  void installActivities(List<ActivityWorker<?, ?>> workers) {
+    activities = workers;
+  }
+
+  /** Runs each attempt that succeeds twice, as after a failover. Some attempts take seconds. */
+  private ActivityThreads simulatedThreads(SimulatedMachine machine, Random chance) {
+    return (request, attempt, then) -> {
+      Optional<SimulatedNode> process = node(machine);
+      world.after(
+          1 + chance.nextInt(20),
+          () -> {
+            if (!node(machine).equals(process)) return;
+            CallResult first = judge.called(request.idempotencyKey(), attempt.get());
+            CallResult result = first instanceof CallResult.Succeeded ? attempt.get() : first;
+            int millis = delaysJobs && chance.nextInt(8) == 0 ? 3000 : 30;
+            world.after(1 + chance.nextInt(millis), () -> then.accept(result));
+          });
+    };
   }
 
   /** From now on, some jobs wait so long for a worker that joint turns go on without them. */
@@ -153,6 +179,9 @@ final class EntityNodes extends SimulatedCluster {
             new Entities.Setup(
                 installed.getOrDefault(self().nodeId(), parts.types()),
                 code -> delaysJobs ? delaying(machine.lot("workers")) : Workers.INLINE,
+                activities,
+                worker ->
+                    simulatedThreads(machine, machine.lot("activity " + worker.activity().name())),
                 parts.participants().keySet(),
                 parts.maxBacklog(),
                 parts.rules(),
@@ -166,7 +195,8 @@ final class EntityNodes extends SimulatedCluster {
         Participants network =
             (request, result) ->
                 EntityNodes.this.world.after(
-                    1 + chance.nextInt(50), () -> result.accept(answer(request)));
+                    1 + chance.nextInt(50),
+                    () -> result.accept(judge.called(request.idempotencyKey(), answer(request))));
         List<ParticipantSettings> settings =
             parts.participants().keySet().stream()
                 .map(
@@ -181,7 +211,6 @@ final class EntityNodes extends SimulatedCluster {
   }
 
   private CallResult answer(CallRequest request) {
-    judge.called(request.idempotencyKey());
     try {
       return parts
           .participants()
@@ -327,12 +356,14 @@ final class EntityNodes extends SimulatedCluster {
     return members().stream().mapToLong(SimulatedMachine::wallMillis).min().orElseThrow();
   }
 
-  /** Returns when the first timer is due that is not due yet. */
+  /** Returns the next time at which a timer is due, or a call has its deadline. */
   OptionalLong nextTimerMillis() {
     long now = wallMillis();
-    return storedInAll(EntityKeys.TIMERS).stream()
-        .mapToLong(item -> Due.ofTimer(item).atMillis())
-        .filter(due -> due >= now)
+    return LongStream.concat(
+            storedInAll(EntityKeys.TIMERS).stream().mapToLong(item -> Due.ofTimer(item).atMillis()),
+            storedInAll("e/" + EntityKeys.CALLS).stream()
+                .mapToLong(item -> Call.of(item).deadlineMillis(StreamEvent.of(item).atMillis())))
+        .filter(due -> due >= now && due < Long.MAX_VALUE)
         .min();
   }
 

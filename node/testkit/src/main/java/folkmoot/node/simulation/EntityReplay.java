@@ -2,7 +2,6 @@ package folkmoot.node.simulation;
 
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.entity.Attachment;
-import folkmoot.protocol.entity.Call;
 import folkmoot.protocol.entity.Due;
 import folkmoot.protocol.entity.Effects;
 import folkmoot.protocol.entity.EntityId;
@@ -35,24 +34,19 @@ final class EntityReplay {
   private record Sent(Message message, EntityId from, long place) {}
 
   private final ViolationLog log;
-  private final Set<String> called;
+  private final CallJudge calls;
   private final SortedMap<String, StoredEntity> records = new TreeMap<>();
 
   /** The nonces of the timers that are set, by their keys. */
   private final SortedMap<String, Long> timers = new TreeMap<>();
 
   private final Map<Long, Sent> sent = new LinkedHashMap<>();
-  private final List<Call> calls = new ArrayList<>();
   private final List<Message> received = new ArrayList<>();
 
-  /**
-   * Begins with empty entities.
-   *
-   * @param called the idempotency keys that participants have seen
-   */
-  EntityReplay(ViolationLog log, Set<String> called) {
+  /** Begins with empty entities. */
+  EntityReplay(ViolationLog log, CallJudge.Seen seen) {
     this.log = log;
-    this.called = called;
+    this.calls = new CallJudge(log, seen);
   }
 
   /** Takes the next turn of its partition, which its host has sent at this time. */
@@ -90,7 +84,7 @@ final class EntityReplay {
       effects
           .sent()
           .forEach(message -> sent.put(message.nonce(), new Sent(message, entity, sent.size())));
-      calls.addAll(effects.calls());
+      calls.add(taken, wallMillis);
       stored = effects.next();
     }
     stored = turn.after();
@@ -117,7 +111,7 @@ final class EntityReplay {
 
   private void take(Due due, long wallMillis) {
     if (due.timer().isEmpty()) {
-      received.add(due.message());
+      if (!calls.isResult(due.message())) received.add(due.message());
       return;
     }
     log.check(
@@ -155,6 +149,7 @@ final class EntityReplay {
         timers.size(),
         storedTimers.size());
     judgeMessages();
+    calls.finish(stored, timers.values());
   }
 
   private void judgeEntries(List<ScanRange.Item> entries) {
@@ -197,15 +192,6 @@ final class EntityReplay {
           each.message().command(),
           each.from(),
           each.message().to());
-    for (Call call : calls) {
-      boolean hasFailed = arrived.remove(call.onFailure().nonce());
-      boolean hasOneResult = arrived.remove(call.onSuccess().nonce()) != hasFailed;
-      log.check(
-          hasOneResult
-              && (called.contains(call.idempotencyKey()) || (hasFailed && call.hasDeadline())),
-          "call: that of %s was not sent, or has not one result",
-          call.onSuccess().to());
-    }
     log.check(
         arrived.isEmpty(),
         "stranger: %s messages have come that no committed turn has sent",

@@ -10,15 +10,19 @@ import folkmoot.node.entity.EntityCode;
 import folkmoot.protocol.Format;
 import folkmoot.protocol.call.CallResult;
 import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.data.Comparison;
 import folkmoot.protocol.data.Counters;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.data.Transaction.Step;
+import folkmoot.protocol.entity.Attachment;
 import folkmoot.protocol.entity.EntityId;
 import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.entity.EntityRules;
 import folkmoot.protocol.entity.Parked;
+import folkmoot.protocol.entity.Receipt;
+import folkmoot.protocol.entity.Repairs;
 import folkmoot.protocol.entity.StoredEntity;
 import folkmoot.protocol.hold.HoldRules;
 import folkmoot.protocol.stream.StreamKeys;
@@ -39,7 +43,7 @@ import org.apache.pekko.actor.setup.Setup;
 /**
  * Simulates a bank of entities on Raft or PBFT. Some seeds have a node without the code, a rolling
  * upgrade that adds or replaces an index, a way back from it, short backlogs, or outboxes that use
- * their numbers again.
+ * their numbers again. An operator ends and retries calls and activities, and sets states.
  */
 public final class EntitySimulation extends SimulationDriver {
   private static final Duration FAULTY = Duration.ofSeconds(12);
@@ -63,6 +67,7 @@ public final class EntitySimulation extends SimulationDriver {
   private final Random chance;
   private final EntityNodes nodes;
   private final EntityCalls calls;
+  private final EntityRepairs repairs;
   private final Faults faults;
   private final boolean isPbft;
   private final int accounts;
@@ -111,6 +116,8 @@ public final class EntitySimulation extends SimulationDriver {
             chance.nextInt(4) == 0);
     nodes = new EntityNodes(world, machines, parts);
     nodes.delaySomeJobs();
+    nodes.installActivities(List.of(SimulatedBank.printer(lots.of("printer", 0))));
+    repairs = new EntityRepairs(nodes, plan.rules().call());
     holdRules = plan.holds();
     nodes.use(NodeRules.STANDARD.with(holdRules));
     takesCuts = plan.takesCuts() && partitions > 1;
@@ -178,6 +185,9 @@ public final class EntitySimulation extends SimulationDriver {
       start(new Customer("customer-" + client, !isPbft && client > 3));
     start(new Finder());
     if (takesCuts) startCuts();
+    // A state that is set must be that of its host's version.
+    if (!upgrades) start(new Corrector());
+    faults.later(300, this::repair);
     faults.begin();
     int millis = (int) FAULTY.toMillis();
     for (SimulatedMachine machine : upgrades ? withCode() : List.<SimulatedMachine>of()) {
@@ -302,6 +312,57 @@ public final class EntitySimulation extends SimulationDriver {
                     }));
   }
 
+  private void repair() {
+    faults.later(50 + chance.nextInt(400), this::repair);
+    repairs.repairOne();
+  }
+
+  /** Reads an account, and then sets it to one more, or deletes it if it is empty. */
+  private final class Corrector extends ClientLoop {
+    Corrector() {
+      super(nodes, "corrector", 600);
+    }
+
+    @Override
+    void act() {
+      EntityId entity =
+          new EntityId(SimulatedBank.NAME, Integer.toString(random.nextInt(accounts)));
+      calls.read(
+          entity,
+          ReadLevel.STRONG,
+          result -> {
+            ClientReply reply = result.last().clientReply().orElse(null);
+            if (reply instanceof ClientReply.Found found)
+              correct(entity, found.version(), StoredEntity.decode(found.value()));
+            else if (reply instanceof ClientReply.Absent) correct(entity, 0, StoredEntity.NONE);
+            else end(false);
+          });
+    }
+
+    private void correct(EntityId entity, long version, StoredEntity stored) {
+      long balance = stored.hasState() ? SimulatedBank.field(stored.state(), "balance") : 0;
+      long more = balance == 0 && random.nextBoolean() ? 0 : 1;
+      byte[] state =
+          EntityJson.MAPPER
+              .valueToTree(new SimulatedBank.Account(balance + more, firstVersion - 1))
+              .toString()
+              .getBytes(StandardCharsets.UTF_8);
+      calls.ask(
+          entity,
+          more == 0 ? Repairs.DELETE : Repairs.SET,
+          new Repairs.Change(List.of(version), false, state).encode(),
+          Optional.empty(),
+          result -> {
+            ClientReply reply = result.last().clientReply().orElse(null);
+            int status = reply instanceof ClientReply.EntityAnswer answer ? answer.status() : 0;
+            if (status == Receipt.REPLIED) deposited += more;
+            if (status == 0 && result.isUncertain()) doubtful += more;
+            if (status != 0) faults.count(status == Receipt.REPLIED ? "state_set" : "set_outdated");
+            end(status != 0);
+          });
+    }
+  }
+
   private final class Customer extends ClientLoop {
     private final boolean sendsBundles;
     private int open;
@@ -380,7 +441,11 @@ public final class EntitySimulation extends SimulationDriver {
           item.key());
     }
     for (Parked parked : nodes.parked()) {
-      faults.count(parked.message().command().equals("Break") ? "parked" : "parked_as_suspect");
+      log.check(!parked.error().contains("another activity"), "activity: %s", parked.error());
+      if (parked.message().attached(Attachment.FailedActivity.class).isPresent())
+        faults.count("activity_parked");
+      else
+        faults.count(parked.message().command().equals("Break") ? "parked" : "parked_as_suspect");
       if (List.of("Deposit", "Lent").contains(parked.message().command()))
         money += SimulatedBank.field(parked.message().body(), "amount");
     }

@@ -1,6 +1,7 @@
 package folkmoot.node.simulation;
 
 import folkmoot.client.transport.Response;
+import folkmoot.entity.ActivityWorker;
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.client.EntityQuery;
 import folkmoot.gateway.json.JsonWriter;
@@ -42,6 +43,7 @@ public final class ScriptedEntities implements AutoCloseable {
       String strategy,
       int partitions,
       List<EntityCode<?, ?, ?>> types,
+      List<ActivityWorker<?, ?>> activities,
       SortedMap<String, BiFunction<String, String, CallResult>> participants,
       int maxBacklog) {}
 
@@ -76,6 +78,7 @@ public final class ScriptedEntities implements AutoCloseable {
                 settings.maxBacklog(),
                 EntityRules.STANDARD,
                 false));
+    nodes.installActivities(settings.activities());
     calls = new EntityCalls(nodes);
     queries = new EntityQueries(nodes, 1000, Duration.ofSeconds(20));
     livelock = new LivelockInvariant(world.time(), world.findings());
@@ -92,6 +95,7 @@ public final class ScriptedEntities implements AutoCloseable {
       String command,
       byte[] body,
       Optional<String> idempotencyKey,
+      long rememberMillis,
       Consumer<Response> then) {
     openCalls++;
     calls.ask(
@@ -99,6 +103,7 @@ public final class ScriptedEntities implements AutoCloseable {
         command,
         body,
         idempotencyKey,
+        rememberMillis,
         result -> {
           openCalls--;
           then.accept(

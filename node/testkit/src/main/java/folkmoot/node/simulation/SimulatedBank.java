@@ -1,6 +1,9 @@
 package folkmoot.node.simulation;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import folkmoot.entity.Activity;
+import folkmoot.entity.ActivityRejected;
+import folkmoot.entity.ActivityWorker;
 import folkmoot.entity.Effect;
 import folkmoot.entity.EntityContext;
 import folkmoot.entity.EntityType;
@@ -12,12 +15,15 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * The entities of the simulation: accounts that use messages, asks, timers, calls and chance, in
- * three versions. The second adds an index, and the third replaces it.
+ * The entities of the simulation: accounts that use messages, asks, timers, calls, activities and
+ * chance, in three versions. The second adds an index, and the third replaces it.
  */
 final class SimulatedBank {
   static final String NAME = "account";
   static final String PARTICIPANT = "auditor";
+
+  static final Activity<Account, Long> STATEMENT =
+      Activity.of("statement", Account.class, Long.class);
 
   sealed interface Command {}
 
@@ -37,6 +43,14 @@ final class SimulatedBank {
 
   /** Has a deadline unless that is 0. */
   record Audit(long deadlineMillis) implements Command {}
+
+  /** Runs an activity, with or without result commands. */
+  record Print(long deadlineMillis, boolean hasResult) implements Command {}
+
+  record Printed(long balance) implements Command {}
+
+  /** Asks for the balance of another account, with a deadline. */
+  record Inquire(String of, long deadlineMillis) implements Command {}
 
   /** Asks another account for money, which travels in the answer. */
   record Borrow(String from, long amount) implements Command {}
@@ -152,11 +166,42 @@ final class SimulatedBank {
           Duration.ofMillis(audit.deadlineMillis()),
           new Balance(),
           new Apply());
+    if (command instanceof Print print) print(context, state, print);
+    if (command instanceof Printed printed && context.answer().as(Long.class) != printed.balance())
+      throw new IllegalStateException("the result of another activity");
+    if (command instanceof Inquire inquiry)
+      context.ask(
+          type,
+          inquiry.of(),
+          new Apply(),
+          Duration.ofMillis(inquiry.deadlineMillis()),
+          new Balance(),
+          new CancelOrder());
     if (command instanceof Break broken) {
       if (!broken.isLater()) throw new IllegalStateException("broken");
       context.schedule("break", Duration.ofMillis(100), new Break(false));
     }
     return Effect.reply(state.balance());
+  }
+
+  private static void print(EntityContext<Command> context, Account state, Print print) {
+    Duration deadline = Duration.ofMillis(print.deadlineMillis());
+    if (print.hasResult())
+      context.run(STATEMENT, state, deadline, new Printed(state.balance()), new Balance());
+    else context.run(STATEMENT, state, deadline);
+  }
+
+  /** Returns a worker that succeeds, rejects and fails by chance. */
+  static ActivityWorker<Account, Long> printer(Random chance) {
+    return STATEMENT
+        .with(
+            (attempt, account) ->
+                switch (chance.nextInt(6)) {
+                  case 0 -> throw new ActivityRejected("no_paper", "The tray is empty");
+                  case 1, 2 -> throw new IOException("the paper is jammed");
+                  default -> account.balance();
+                })
+        .concurrency(2);
   }
 
   private static Effect<Account, Long> change(Account state, long amount) {
@@ -165,7 +210,7 @@ final class SimulatedBank {
   }
 
   static Command draw(Random chance, String other) {
-    return switch (chance.nextInt(24)) {
+    return switch (chance.nextInt(28)) {
       case 0, 1, 2 -> new Deposit(1 + chance.nextInt(10));
       case 3, 4, 5, 6, 7 -> new Transfer(other, 1 + chance.nextInt(3));
       case 8, 9 -> new Balance();
@@ -175,6 +220,8 @@ final class SimulatedBank {
       case 16, 17 -> new CancelOrder();
       case 18, 19 -> new Audit(chance.nextBoolean() ? 0 : 1 + chance.nextInt(1000));
       case 20, 21, 22 -> new Borrow(other, 1 + chance.nextInt(5));
+      case 23, 24 -> new Print(1 + chance.nextInt(4000), chance.nextBoolean());
+      case 25, 26 -> new Inquire(other, 1 + chance.nextInt(chance.nextBoolean() ? 100 : 2000));
       default -> chance.nextBoolean() ? new Close(other) : new Break(chance.nextInt(4) == 0);
     };
   }

@@ -101,7 +101,9 @@ class EntityHeapTest {
       node.askAll("down", false);
       node.askAll("up", false);
       node.runUntil(() -> node.successfulCalls >= ENTITIES);
-      assertThat(node.heap.account(Share.ENTITY_CALLS).hasRoom()).isFalse();
+      // The calls that wait keep no body.
+      node.runUntil(() -> node.heap.account(Share.ENTITY_CALLS).used() < TEXT.length());
+      assertThat(node.holdsNothing()).isFalse();
 
       Duration patience = Duration.ofSeconds(1);
       node.nodes.askCatalog(

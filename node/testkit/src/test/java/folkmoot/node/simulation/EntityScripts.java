@@ -2,6 +2,7 @@ package folkmoot.node.simulation;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import folkmoot.entity.Activity;
 import folkmoot.entity.Effect;
 import folkmoot.entity.EntityContext;
 import folkmoot.entity.EntityType;
@@ -32,6 +33,11 @@ final class EntityScripts implements AutoCloseable {
   static final MutationTarget<EntityRules> REWRITTEN_RECORD =
       target(1, EntityScripts::rewriteRecord);
 
+  /** An activity fails for longer than other nodes wait for a silent host. */
+  static final MutationTarget<EntityRules> LONG_ACTIVITY = target(3, EntityScripts::failForLong);
+
+  private static final Activity<Void, Void> FAIL = Activity.of("fail", Void.class, Void.class);
+
   record Touch(boolean persists) {}
 
   private final Machines.World world;
@@ -44,6 +50,8 @@ final class EntityScripts implements AutoCloseable {
   private Runnable interruption = () -> {};
 
   private int openCalls;
+  private boolean runsActivity;
+  private int firstAttempts;
 
   private EntityScripts(long seed, int size, EntityRules rules) {
     world = Machines.World.of(seed, Optional.empty());
@@ -53,6 +61,7 @@ final class EntityScripts implements AutoCloseable {
             new Machines.Settings(size, 0, 0, SimulatedConnections.Kind.PROMPT),
             new EntityNodes.Parts(
                 "raft", 1, List.of(new EntityCode<>(type)), new TreeMap<>(), 100, rules, false));
+    nodes.installActivities(List.of(FAIL.with(this::fail)));
     calls = new EntityCalls(nodes);
     nodes.startAll();
   }
@@ -70,6 +79,7 @@ final class EntityScripts implements AutoCloseable {
 
   private Effect<String, String> handle(EntityContext<Touch> context, String state, Touch touch) {
     interrupt();
+    if (runsActivity) context.run(FAIL, null, Duration.ofDays(1));
     return touch.persists() ? Effect.persist("touched", "") : Effect.reply("");
   }
 
@@ -77,6 +87,18 @@ final class EntityScripts implements AutoCloseable {
     Runnable once = interruption;
     interruption = () -> {};
     once.run();
+  }
+
+  private Void fail(Activity.Attempt attempt, Void input) {
+    if (attempt.number() == 1) firstAttempts++;
+    throw new IllegalStateException("not yet");
+  }
+
+  private void failForLong() {
+    runsActivity = true;
+    touchTwo(true);
+    runUntil(() -> firstAttempts > 2, Duration.ofSeconds(330));
+    world.findings().check(firstAttempts == 2, "call: %s first attempts at two", firstAttempts);
   }
 
   private void pauseHost() {

@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.protocol.data.Comparison;
 import folkmoot.protocol.data.Counters;
+import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.data.Transaction.Step;
 import folkmoot.protocol.entity.Asked;
 import folkmoot.protocol.entity.Attachment;
+import folkmoot.protocol.entity.Call;
+import folkmoot.protocol.entity.CallRule;
 import folkmoot.protocol.entity.Due;
 import folkmoot.protocol.entity.Effects;
 import folkmoot.protocol.entity.EntityId;
@@ -19,6 +22,7 @@ import folkmoot.protocol.entity.Message;
 import folkmoot.protocol.entity.OfferedCode;
 import folkmoot.protocol.entity.Receipt;
 import folkmoot.protocol.entity.RelayRule;
+import folkmoot.protocol.entity.Repairs;
 import folkmoot.protocol.entity.StoredEntity;
 import folkmoot.protocol.entity.Turn;
 import folkmoot.protocol.entity.TurnRule;
@@ -73,7 +77,13 @@ class EntitySimulationTest {
             "late_attempt",
             "late_commit",
             "clock_jump",
-            "cut_read");
+            "cut_read",
+            "activity_parked",
+            "activity_rerun",
+            "call_cancelled",
+            "call_hurried",
+            "state_set",
+            "set_outdated");
     assertThat(run(1)).as("the same seed").isEqualTo(reports.get(0));
   }
 
@@ -83,6 +93,8 @@ class EntitySimulationTest {
     jointTurns(all);
     relays(all);
     answers(all);
+    calls(all);
+    repairs(all);
     indexes(all);
     return Stream.concat(
         all.entrySet().stream()
@@ -98,6 +110,14 @@ class EntitySimulationTest {
               @Override
               public boolean isPageDone(boolean areAllWritten) {
                 return true;
+              }
+            }),
+        EntityScripts.LONG_ACTIVITY.hunt(
+            "entities: other nodes step in while the host makes attempts",
+            new CallRule() {
+              @Override
+              public boolean defersToHost() {
+                return false;
               }
             }),
         EntityScripts.PAUSED_HOST.hunt(
@@ -239,6 +259,76 @@ class EntitySimulationTest {
                 effects.sent().stream()
                     .filter(message -> message.attached(Attachment.Outcome.class).isPresent());
             return Stream.concat(effects.sent().stream(), answers).toList();
+          }
+        });
+  }
+
+  private static void calls(Map<String, Object> all) {
+    all.put(
+        "a call is given up before its deadline",
+        new CallRule() {
+          @Override
+          public boolean isRetried(Call call, int failures) {
+            return failures < 2;
+          }
+        });
+    all.put(
+        "each attempt has a key of its own",
+        new CallRule() {
+          @Override
+          public String idempotencyKey(Call call, int attempt) {
+            return call.idempotencyKey() + (attempt == 1 ? "" : attempt);
+          }
+        });
+    all.put(
+        "an activity that has failed is not parked",
+        new CallRule() {
+          @Override
+          public Message answer(Call call, Attachment.Outcome outcome) {
+            return call.hasResultCommands() ? STANDARD.answer(call, outcome) : call.onSuccess();
+          }
+        });
+    all.put(
+        "an answer runs after its deadline has fired",
+        new CallRule() {
+          @Override
+          public boolean takesAnswer(StoredEntity asker, Attachment.Awaited answer) {
+            return true;
+          }
+        });
+    all.put(
+        "a deadline fires after its answer",
+        new CallRule() {
+          @Override
+          public StoredEntity afterAnswer(StoredEntity asker, Attachment.Awaited answer) {
+            return asker;
+          }
+        });
+  }
+
+  private static void repairs(Map<String, Object> all) {
+    all.put(
+        "a call is cancelled although it has ended",
+        new CallRule() {
+          @Override
+          public Transaction cancel(Due stored, Call call) {
+            return new Transaction(List.of(), STANDARD.cancel(stored, call).then(), List.of(), 0);
+          }
+        });
+    all.put(
+        "a cancelled call has no answer",
+        new CallRule() {
+          @Override
+          public Transaction cancel(Due stored, Call call) {
+            return new Transaction(List.of(stored.isThere()), stored.deletion(), List.of(), 0);
+          }
+        });
+    all.put(
+        "a state is set whatever its version is",
+        new TurnRule() {
+          @Override
+          public boolean allows(Repairs.Change change, long recordVersion) {
+            return true;
           }
         });
   }

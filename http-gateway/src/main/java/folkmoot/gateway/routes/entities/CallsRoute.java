@@ -1,0 +1,313 @@
+package folkmoot.gateway.routes.entities;
+
+import folkmoot.gateway.Answer;
+import folkmoot.gateway.client.RequestOptions;
+import folkmoot.gateway.json.JsonWriter;
+import folkmoot.gateway.routes.common.BadRequest;
+import folkmoot.gateway.routes.common.Cursors;
+import folkmoot.gateway.routes.common.Names;
+import folkmoot.gateway.routes.common.RequestInfo;
+import folkmoot.gateway.routes.common.RouteDependencies;
+import folkmoot.gateway.routes.common.ServiceQuery;
+import folkmoot.gateway.routes.common.StepGate;
+import folkmoot.protocol.Format;
+import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.client.WriteConcern;
+import folkmoot.protocol.data.ScanRange;
+import folkmoot.protocol.entity.Call;
+import folkmoot.protocol.entity.CallRule;
+import folkmoot.protocol.entity.Due;
+import folkmoot.protocol.entity.EntityId;
+import folkmoot.protocol.entity.EntityKeys;
+import folkmoot.protocol.entity.EntityLimits;
+import folkmoot.protocol.entity.EntityRefusals;
+import folkmoot.protocol.entity.Repairs;
+import folkmoot.protocol.entity.Stored;
+import folkmoot.protocol.stream.StreamKeys;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+
+/**
+ * Lists, retries and ends the calls and activities of entities. The calls are read from their
+ * partitions, and their hosts add what they know of the attempts.
+ */
+record CallsRoute(RouteDependencies shared, StepGate gate) {
+  /** The partition, the number in the stream of the type, the type and the idempotency key. */
+  private static final Pattern ID =
+      Pattern.compile("([0-9]{1,4})-([0-9]{1,18})-([a-z0-9-]{1,64})-(entity-[0-9a-f]{32})");
+
+  private static final Pattern CURSOR = Pattern.compile("(?s)([0-9]{1,4})/(.*)");
+  private static final String ALL_CALLS = "e/" + EntityKeys.CALLS;
+
+  /** A list is still of use without the word of a host. */
+  private static final Duration PATIENCE = Duration.ofSeconds(2);
+
+  private record StoredCall(int partition, Due due, Call call) {
+    static StoredCall of(int partition, ScanRange.Item item) {
+      Call call = Call.of(item);
+      return new StoredCall(partition, Due.ofEvent(item, data -> call.onFailure()), call);
+    }
+
+    EntityId entity() {
+      return due.message().to();
+    }
+
+    long number() {
+      return StreamKeys.numberOf(due.key());
+    }
+
+    String id() {
+      return partition + "-" + number() + "-" + entity().type() + "-" + call.idempotencyKey();
+    }
+  }
+
+  /** Some calls as JSON, and the cursor of the next ones. */
+  record Listed(List<JsonWriter> calls, Optional<String> cursor) {}
+
+  CompletionStage<HttpResponse> list(RequestInfo request) throws BadRequest {
+    ServiceQuery query = new ServiceQuery(request.target().parameters());
+    query.allow("type", "entity", "cursor", "limit");
+    Optional<String> type = query.text("type");
+    Optional<String> id = query.text("entity");
+    if (type.isPresent()) EntityRoute.type(type.get());
+    if (id.isPresent()) Names.require(id.get(), EntityLimits.ID_BYTES, "An id", "invalid_id");
+    QueueReader reader = reader(request, query);
+    Optional<QueueReader.Place> from = Optional.empty();
+    if (query.text("cursor").isPresent())
+      from = Optional.of(place(query.text("cursor").get(), prefix(type), reader));
+    return reader.respond(
+        list(reader, type, id, from, query.limit(shared.settings().limits().scans()))
+            .thenApply(
+                listed ->
+                    shared
+                        .responses()
+                        .json(
+                            request,
+                            200,
+                            new JsonWriter(1024)
+                                .objects("calls", listed.calls())
+                                .field("cursor", listed.cursor().orElse(null)))));
+  }
+
+  private QueueReader reader(RequestInfo request, ServiceQuery query) throws BadRequest {
+    Duration timeout = query.timeout(shared.settings().waits());
+    return new QueueReader(shared, request, shared.submitter().options(request, timeout));
+  }
+
+  private static String prefix(Optional<String> type) {
+    return type.map(name -> StreamKeys.events(EntityKeys.calls(name))).orElse(ALL_CALLS);
+  }
+
+  private static QueueReader.Place place(String cursor, String prefix, QueueReader reader)
+      throws BadRequest {
+    Matcher parts = CURSOR.matcher(Cursors.read(cursor));
+    if (!parts.matches()
+        || Integer.parseInt(parts.group(1)) >= reader.groups().size()
+        || !(parts.group(2).isEmpty() || parts.group(2).startsWith(prefix)))
+      throw Cursors.refused();
+    return new QueueReader.Place(Integer.parseInt(parts.group(1)), parts.group(2));
+  }
+
+  /** Reads only one partition if it knows both names of an entity. */
+  CompletionStage<Listed> list(
+      QueueReader reader,
+      Optional<String> type,
+      Optional<String> id,
+      Optional<QueueReader.Place> from,
+      int limit) {
+    Optional<Integer> only =
+        type.flatMap(name -> id.map(known -> new EntityId(name, known)))
+            .map(entity -> EntityKeys.partitionOf(EntityRoute.groupOf(reader.request(), entity)));
+    QueueReader.Search search =
+        new QueueReader.Search(
+            prefix(type),
+            only.orElse(reader.groups().size() - 1),
+            limit,
+            item -> id.isEmpty() || Call.of(item).onFailure().to().id().equals(id.get()));
+    return reader
+        .search(search, from.orElse(new QueueReader.Place(only.orElse(0), "")))
+        .thenCompose(
+            page ->
+                described(page.events(), reader)
+                    .thenApply(
+                        calls ->
+                            new Listed(
+                                calls,
+                                page.next()
+                                    .map(next -> next.partition() + "/" + next.afterKey())
+                                    .map(Cursors::written))));
+  }
+
+  private CompletionStage<List<JsonWriter>> described(
+      List<QueueReader.Event> events, QueueReader reader) {
+    Map<String, List<StoredCall>> byQueue = new LinkedHashMap<>();
+    for (QueueReader.Event event : events) {
+      StoredCall call = StoredCall.of(event.partition(), event.item());
+      byQueue
+          .computeIfAbsent(call.partition() + call.entity().type(), first -> new ArrayList<>())
+          .add(call);
+    }
+    List<CompletionStage<List<JsonWriter>>> parts = new ArrayList<>();
+    for (List<StoredCall> calls : byQueue.values())
+      parts.add(
+          askHost(Repairs.SHOW_CALLS, calls, reader, RequestOptions.of(PATIENCE))
+              .thenApply(answer -> written(calls, answer)));
+    return QueueReader.all(parts).thenApply(all -> all.stream().flatMap(List::stream).toList());
+  }
+
+  /** Its result is empty if no node has the type. The calls must be of one queue. */
+  private CompletionStage<Optional<Answer>> askHost(
+      String command, List<StoredCall> calls, QueueReader reader, RequestOptions options) {
+    String type = calls.get(0).entity().type();
+    if (!shared.behind().entityTypes().get().containsKey(type))
+      return CompletableFuture.completedFuture(Optional.empty());
+    Operation.Ask ask =
+        Repairs.aboutCalls(
+            command,
+            type,
+            calls.stream().map(StoredCall::number).toList(),
+            EntityRoute.newKey(),
+            shared.wallMillis());
+    return shared
+        .submitter()
+        .submit(reader.groups().get(calls.get(0).partition()).id(), ask, options)
+        .thenApply(Optional::of);
+  }
+
+  private static List<JsonWriter> written(List<StoredCall> calls, Optional<Answer> ofHost) {
+    List<Repairs.Status> known = List.of();
+    if (ofHost.flatMap(Answer::clientReply).orElse(null) instanceof ClientReply.EntityAnswer told)
+      known = Stored.read(() -> Repairs.Status.decode(told.json())).orElse(known);
+    String silence =
+        ofHost.isEmpty()
+            ? "a node that has its type"
+            : EntityRoute.isOfOlderHost(ofHost.get())
+                ? "its host, which is of an older release"
+                : "its host, which does not answer";
+    List<JsonWriter> written = new ArrayList<>();
+    for (int index = 0; index < calls.size(); index++)
+      written.add(
+          written(
+              calls.get(index),
+              index < known.size() ? known.get(index) : new Repairs.Status(0, "", silence, false)));
+    return written;
+  }
+
+  private static JsonWriter written(StoredCall stored, Repairs.Status status) {
+    Call call = stored.call();
+    JsonWriter json =
+        new JsonWriter(400)
+            .field("id", stored.id())
+            .field("type", stored.entity().type())
+            .field("entity", stored.entity().id());
+    if (call.activity().isPresent()) json.field("activity", call.activity().get());
+    else json.field("participant", call.participant()).field("path", call.path());
+    json.field("since", stored.due().atMillis());
+    if (call.hasDeadline()) json.field("deadline", call.deadlineMillis(stored.due().atMillis()));
+    json.field("attempts", status.attempts());
+    if (!status.lastError().isEmpty()) json.field("lastError", status.lastError());
+    return json.field("waitsFor", status.waitsFor());
+  }
+
+  /** Begins the next attempt of a call at once, or ends its attempts. */
+  CompletionStage<HttpResponse> change(RequestInfo request, String id, boolean isRetry)
+      throws BadRequest {
+    ServiceQuery query = new ServiceQuery(request.target().parameters());
+    query.allow();
+    if (request.idempotencyKey().isPresent())
+      throw BadRequest.bad(
+              "Idempotency-Key is not offered here: the id of a call is never used again",
+              "not_offered")
+          .ofIdempotencyKey();
+    QueueReader reader = reader(request, query);
+    Matcher parts = ID.matcher(id);
+    if (!parts.matches() || Integer.parseInt(parts.group(1)) >= reader.groups().size())
+      throw notFound();
+    int partition = Integer.parseInt(parts.group(1));
+    String key = StreamKeys.event(EntityKeys.calls(parts.group(3)), Long.parseLong(parts.group(2)));
+    return gate.require(
+        isRetry ? 0 : Format.ASK_AND_INDEX.level(),
+        request,
+        reader.options().timeout(),
+        passed ->
+            reader.respond(
+                reader
+                    .read(partition, key)
+                    .thenCompose(
+                        item ->
+                            item.map(found -> StoredCall.of(partition, found))
+                                .filter(call -> call.call().idempotencyKey().equals(parts.group(4)))
+                                .map(call -> isRetry ? retry(call, reader) : cancel(call, reader))
+                                .orElseGet(() -> refusal(request, notFound())))));
+  }
+
+  private CompletionStage<HttpResponse> retry(StoredCall call, QueueReader reader) {
+    RequestInfo request = reader.request();
+    return askHost(Repairs.RETRY_CALLS, List.of(call), reader, reader.options())
+        .thenCompose(
+            answer -> {
+              if (answer.isEmpty())
+                return refusal(
+                    request,
+                    new BadRequest(
+                        503,
+                        EntityRefusals.noHost("no node that answers runs " + call.entity().type()),
+                        "no_entity_host"));
+              if (EntityRoute.isOfOlderHost(answer.get()))
+                return refusal(request, EntityRoute.olderHost());
+              byte[] told = QueueReader.reply(answer.get(), ClientReply.EntityAnswer.class).json();
+              Repairs.Status before = Repairs.Status.decode(told).get(0);
+              JsonWriter body = new JsonWriter(80).field("success", true);
+              if (!before.isWaiting()) body.field("waitsFor", before.waitsFor());
+              return CompletableFuture.completedFuture(shared.responses().json(request, 200, body));
+            });
+  }
+
+  /**
+   * A host that misses the news finds the call gone at its next attempt. An older one would not.
+   */
+  private CompletionStage<HttpResponse> cancel(StoredCall call, QueueReader reader) {
+    RequestOptions briefly = RequestOptions.of(PATIENCE);
+    return askHost(Repairs.SHOW_CALLS, List.of(call), reader, briefly)
+        .thenCompose(
+            answer ->
+                answer.filter(EntityRoute::isOfOlderHost).isPresent()
+                    ? refusal(reader.request(), EntityRoute.olderHost())
+                    : commit(call, reader));
+  }
+
+  private CompletionStage<HttpResponse> commit(StoredCall call, QueueReader reader) {
+    RequestInfo request = reader.request();
+    Operation cancellation =
+        new Operation.Transact(
+            CallRule.STANDARD.cancel(call.due(), call.call()), new WriteConcern.Majority());
+    JsonWriter done = new JsonWriter(20).field("success", true);
+    return reader
+        .submit(call.partition(), cancellation, ClientReply.Ran.class)
+        .thenCompose(
+            ran ->
+                ran.succeeded()
+                    ? askHost(
+                            Repairs.STOP_CALLS, List.of(call), reader, RequestOptions.of(PATIENCE))
+                        .thenApply(any -> shared.responses().json(request, 200, done))
+                    : refusal(request, notFound()));
+  }
+
+  private CompletionStage<HttpResponse> refusal(RequestInfo request, BadRequest refusal) {
+    return CompletableFuture.completedFuture(shared.responses().refusal(request, refusal));
+  }
+
+  private static BadRequest notFound() {
+    return new BadRequest(404, "No open call has this id", "call_not_found");
+  }
+}

@@ -1,0 +1,155 @@
+package folkmoot.gateway.routes.entities;
+
+import folkmoot.gateway.client.RequestOptions;
+import folkmoot.gateway.json.JsonWriter;
+import folkmoot.gateway.routes.common.BadRequest;
+import folkmoot.gateway.routes.common.RequestInfo;
+import folkmoot.gateway.routes.common.Responses;
+import folkmoot.gateway.routes.common.RouteDependencies;
+import folkmoot.gateway.routes.common.ServiceQuery;
+import folkmoot.protocol.client.ReadLevel;
+import folkmoot.protocol.data.ScanRange;
+import folkmoot.protocol.entity.Due;
+import folkmoot.protocol.entity.EntityId;
+import folkmoot.protocol.entity.EntityKeys;
+import folkmoot.protocol.entity.Parked;
+import folkmoot.protocol.entity.StoredEntity;
+import folkmoot.protocol.stream.StreamEvent;
+import folkmoot.protocol.stream.StreamKeys;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+
+/** Shows an entity with all that it waits for. The parts are read one after the other. */
+record EntityDetails(RouteDependencies shared, CallsRoute calls, IndexHistory history) {
+  private static final int MAX_LISTED = 100;
+
+  /** What an entity has beside its record. */
+  private record Waiting(
+      List<JsonWriter> timers, CallsRoute.Listed calls, QueueReader.Page parked) {}
+
+  CompletionStage<HttpResponse> serve(RequestInfo request, EntityId entity) throws BadRequest {
+    ServiceQuery query = new ServiceQuery(request.target().parameters());
+    query.allow("details");
+    RequestOptions options =
+        shared.submitter().options(request, query.timeout(shared.settings().waits()));
+    QueueReader reader = new QueueReader(shared, request, options);
+    String group = EntityRoute.groupOf(request, entity);
+    int partition = EntityKeys.partitionOf(group);
+    return reader.respond(
+        reader
+            .read(partition, EntityKeys.record(entity))
+            .thenCompose(
+                record ->
+                    waiting(reader, partition, entity, stored(record))
+                        .thenCompose(
+                            waiting ->
+                                history.respond(
+                                    request,
+                                    group,
+                                    entity.type(),
+                                    ReadLevel.STRONG,
+                                    options,
+                                    hadIndex ->
+                                        response(request, entity, record, hadIndex, waiting)))));
+  }
+
+  private static StoredEntity stored(Optional<ScanRange.Item> record) {
+    return record.map(item -> StoredEntity.decode(item.value())).orElse(StoredEntity.NONE);
+  }
+
+  private CompletionStage<Waiting> waiting(
+      QueueReader reader, int partition, EntityId entity, StoredEntity stored) {
+    QueueReader.Search ofParked =
+        new QueueReader.Search(
+            StreamKeys.events(EntityKeys.PARKED),
+            partition,
+            MAX_LISTED,
+            item -> Parked.decode(StreamEvent.of(item).data()).message().to().equals(entity));
+    return timers(reader, partition, entity, stored)
+        .thenCompose(
+            timers ->
+                calls
+                    .list(
+                        reader,
+                        Optional.of(entity.type()),
+                        Optional.of(entity.id()),
+                        Optional.empty(),
+                        MAX_LISTED)
+                    .thenCombine(
+                        reader.search(ofParked, new QueueReader.Place(partition, "")),
+                        (open, parked) -> new Waiting(timers, open, parked)));
+  }
+
+  /** A timer that has fired since the record was read is left out. */
+  private static CompletionStage<List<JsonWriter>> timers(
+      QueueReader reader, int partition, EntityId entity, StoredEntity stored) {
+    List<CompletionStage<Optional<ScanRange.Item>>> reads = new ArrayList<>();
+    stored
+        .timers()
+        .forEach(
+            (name, dueMillis) -> {
+              if (!EntityKeys.isDeadline(name))
+                reads.add(reader.read(partition, EntityKeys.timer(entity, name, dueMillis)));
+            });
+    return QueueReader.all(reads)
+        .thenApply(
+            items ->
+                items.stream()
+                    .flatMap(Optional::stream)
+                    .map(item -> written(Due.ofTimer(item)))
+                    .toList());
+  }
+
+  private static JsonWriter written(Due timer) {
+    return new JsonWriter(timer.message().body().length + 200)
+        .field("name", timer.timer().orElseThrow())
+        .field("time", timer.atMillis())
+        .field("command", timer.message().command())
+        .raw("body", timer.message().body());
+  }
+
+  private CompletionStage<HttpResponse> response(
+      RequestInfo request,
+      EntityId entity,
+      Optional<ScanRange.Item> record,
+      boolean hadIndex,
+      Waiting waiting) {
+    StoredEntity stored = stored(record);
+    boolean isCutOff = waiting.calls().cursor().isPresent() || waiting.parked().next().isPresent();
+    if (record.isEmpty()
+        && waiting.calls().calls().isEmpty()
+        && waiting.parked().events().isEmpty()
+        && !isCutOff)
+      return CompletableFuture.completedFuture(
+          shared
+              .responses()
+              .json(request, 404, Responses.error("Entity not found", "entity_not_found")));
+    JsonWriter body =
+        stored.hasState()
+            ? StateAnswer.of(entity.type(), stored, hadIndex, shared.behind().entityTypes())
+            : new JsonWriter(1024);
+    body.field("version", record.map(ScanRange.Item::version).orElse(0L).longValue())
+        .objects("timers", waiting.timers())
+        .objects(
+            "asks",
+            stored.timers().entrySet().stream()
+                .filter(timer -> EntityKeys.isDeadline(timer.getKey()))
+                .map(Map.Entry::getValue)
+                .sorted()
+                .map(time -> new JsonWriter(32).field("deadline", time.longValue()))
+                .toList())
+        .objects("calls", waiting.calls().calls())
+        .objects(
+            "parked",
+            waiting.parked().events().stream()
+                .map(event -> ParkedRoute.written(event.partition(), StreamEvent.of(event.item())))
+                .toList());
+    if (isCutOff) body.field("more", true);
+    return CompletableFuture.completedFuture(shared.responses().json(request, 200, body));
+  }
+}

@@ -1,0 +1,95 @@
+package folkmoot.node.entity;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import folkmoot.entity.Activity;
+import folkmoot.entity.ActivityRejected;
+import folkmoot.entity.ActivityWorker;
+import folkmoot.entity.EntityType;
+import folkmoot.entity.json.EntityJson;
+import folkmoot.entity.json.TypeJson;
+import folkmoot.node.time.Clock;
+import folkmoot.protocol.call.CallRequest;
+import folkmoot.protocol.call.CallResult;
+import folkmoot.protocol.entity.EntityLimits;
+import folkmoot.protocol.entity.Receipt;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs the user's code of one activity on stored bytes. Any thread may use it. */
+final class ActivityCode<I, R> {
+  private static final Logger LOG = LoggerFactory.getLogger(ActivityCode.class);
+  private static final long BETWEEN_STACK_TRACES_NANOS = Duration.ofSeconds(10).toNanos();
+
+  private record Attempt(String idempotencyKey, String entityId, int number, Instant deadline)
+      implements Activity.Attempt {}
+
+  private final ActivityWorker<I, R> worker;
+  private final Clock clock;
+  private final AtomicLong loggedPeriod = new AtomicLong(Long.MIN_VALUE);
+
+  ActivityCode(ActivityWorker<I, R> worker, Clock clock) {
+    this.worker = worker;
+    this.clock = clock;
+  }
+
+  /**
+   * Makes one attempt. Whatever the code throws is its result.
+   *
+   * @param type of the entity that has asked, whose mappers are used
+   */
+  CallResult run(EntityType<?, ?, ?> type, CallRequest request) {
+    CallRequest.Origin origin = request.origin().orElseThrow();
+    LogContext.enter(origin.type(), origin.id());
+    try {
+      Attempt attempt =
+          new Attempt(
+              request.idempotencyKey(),
+              origin.id(),
+              origin.attempt(),
+              Instant.ofEpochMilli(origin.deadlineMillis()));
+      R result = worker.code().run(attempt, input(type, request.body()));
+      byte[] json =
+          BoundedJson.writeFaithfully(
+              result,
+              worker.activity().resultClass(),
+              EntityLimits.MESSAGE_BYTES,
+              "The result of the " + worker.activity() + " for an entity",
+              type);
+      return new CallResult.Succeeded(Optional.of(new String(json, StandardCharsets.UTF_8)));
+    } catch (ActivityRejected rejected) {
+      return new CallResult.Rejected(
+          EntityCode.brief(rejected.reason()),
+          false,
+          Receipt.REJECTED,
+          Optional.of(withinLimit(rejected.getMessage())));
+    } catch (Throwable failed) {
+      long period = Math.floorDiv(clock.nanos(), BETWEEN_STACK_TRACES_NANOS);
+      if (loggedPeriod.getAndSet(period) != period)
+        LOG.warn("the {} has thrown an exception", worker.activity(), failed);
+      return new CallResult.Failed(
+          CallResult.Cause.ERROR, EntityCode.brief(EntityCode.describe(failed)), Duration.ZERO);
+    } finally {
+      LogContext.leave();
+    }
+  }
+
+  private I input(EntityType<?, ?, ?> type, byte[] json) throws IOException {
+    try {
+      return TypeJson.of(type).stored().readValue(json, worker.activity().inputClass());
+    } catch (JsonProcessingException unfit) {
+      throw new LimitExceeded(
+          "The input does not fit the " + worker.activity() + ": " + EntityJson.describe(unfit));
+    }
+  }
+
+  /** A character has at most three bytes. */
+  private static String withinLimit(String text) {
+    return text.substring(0, Math.min(text.length(), EntityLimits.MESSAGE_BYTES / 3));
+  }
+}

@@ -1,0 +1,129 @@
+package folkmoot.node.entity;
+
+import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.client.ClientRequest;
+import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.entity.EntityKeys;
+import folkmoot.protocol.entity.Receipt;
+import folkmoot.protocol.entity.Repairs;
+import folkmoot.protocol.entity.Stored;
+import folkmoot.protocol.saga.Attempts;
+import folkmoot.protocol.stream.StreamKeys;
+import folkmoot.protocol.token.Point;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+
+/**
+ * Starts the attempts that a {@link CallQueue} chooses, and answers operators. It is a part of the
+ * scheduler of the calls, and only that may use it.
+ */
+final class CallSender {
+  record Ended(OpenCall call, CallAttempt.Result result) implements EntityScheduler.Command {}
+
+  private final ActorContext<EntityScheduler.Command> context;
+  private final EntityNode node;
+  private final EntityScheduler.Subject subject;
+  private final CallQueue queue;
+  private final Deliveries deliveries;
+  private final Map<OpenCall, ActorRef<CallAttempt.Command>> attempts = new HashMap<>();
+  private boolean isCutOff;
+
+  CallSender(
+      ActorContext<EntityScheduler.Command> context,
+      EntityNode node,
+      EntityScheduler.Subject subject,
+      CallQueue queue,
+      Deliveries deliveries) {
+    this.context = context;
+    this.node = node;
+    this.subject = subject;
+    this.queue = queue;
+    this.deliveries = deliveries;
+  }
+
+  /** Returns when it should be called again, by the clock of the queue. */
+  long beginDue() {
+    return deliveries.fitsHeap() ? queue.beginDue(this::begin) : CallLine.NEVER;
+  }
+
+  private void begin(OpenCall call) {
+    ActorRef<EntityScheduler.Command> scheduler = context.getSelf();
+    CallAttempt.Task task =
+        new CallAttempt.Task(
+            subject,
+            StreamKeys.event(EntityKeys.calls(subject.type()), call.number),
+            new Attempts(call.failures, call.lastError, false),
+            call.line == call.line.lane.retries);
+    attempts.put(
+        call,
+        context.spawnAnonymous(
+            CallAttempt.create(node, task, result -> scheduler.tell(new Ended(call, result)))));
+  }
+
+  void onEnded(Ended ended) {
+    attempts.remove(ended.call());
+    isCutOff =
+        ended.result() instanceof CallAttempt.Result.NotSent notSent
+            && notSent.waitsFor().equals(CallAttempt.PARTITION);
+    queue.onEnded(ended.call(), ended.result());
+    if (ended.result() instanceof CallAttempt.Result.Answered answered
+        && deliveries.begin(answered.answer(), answered.answer().message().encode().length))
+      deliveries.add(answered.answer());
+  }
+
+  void onDone(EntityScheduler.Done done) {
+    queue.onDone(queue.find(StreamKeys.numberOf(done.due().key())).orElseThrow(), done.isHeld());
+  }
+
+  /** Tells whether this node has calls, and can attempt them. */
+  boolean isAtWork() {
+    return !queue.isEmpty() && !isCutOff;
+  }
+
+  /** Tells the monitor and the log why calls cannot be sent. */
+  void report() {
+    EntityNode.TypeInGroup key = new EntityNode.TypeInGroup(subject.group(), subject.type());
+    Optional<String> why = queue.whyUnsent();
+    if (why.isEmpty()) node.unsent().remove(key);
+    else if (node.unsent().put(key, subject.type() + " (" + why.get() + ")") == null)
+      context
+          .getLog()
+          .warn("calls of {} in {} wait for {}", subject.type(), subject.group(), why.get());
+  }
+
+  /** Serves a request that {@link Repairs#aboutCalls} has made. */
+  void serve(ClientRequest request) {
+    Operation.Ask ask = (Operation.Ask) request.operation();
+    List<Repairs.Status> before = new ArrayList<>();
+    for (long number : Stored.read(() -> Repairs.numbers(ask)).orElse(List.of())) {
+      before.add(queue.status(number));
+      if (ask.command().equals(Repairs.RETRY_CALLS)) queue.find(number).ifPresent(queue::hurry);
+      if (ask.command().equals(Repairs.STOP_CALLS)) queue.find(number).ifPresent(this::stop);
+    }
+    request
+        .replyTo()
+        .tell(
+            new ClientReply.EntityAnswer(
+                request.requestId(),
+                Receipt.REPLIED,
+                Repairs.Status.encode(before),
+                false,
+                Point.NONE,
+                node.served(subject.group())));
+  }
+
+  private void stop(OpenCall call) {
+    if (attempts.containsKey(call)) attempts.get(call).tell(new CallAttempt.Stop());
+    else queue.drop(call);
+  }
+
+  void close() {
+    queue.close();
+    node.unsent().remove(new EntityNode.TypeInGroup(subject.group(), subject.type()));
+  }
+}

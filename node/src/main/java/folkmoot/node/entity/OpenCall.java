@@ -1,0 +1,37 @@
+package folkmoot.node.entity;
+
+/** What a host keeps of a stored call. It has no body, since many calls may wait for long. */
+final class OpenCall {
+  enum Stage {
+    WAITING,
+    SENDING,
+    /** Its entity is about to get the answer. */
+    ANSWERED
+  }
+
+  /** What it takes in the heap, with its places in a queue and in a tree. */
+  static final int HEAP_BYTES = 104;
+
+  /** Its number in the stream of the calls. */
+  final long number;
+
+  final int storedBytes;
+  final long deadlineMillis;
+
+  /** The line in which it waits, or from which it was taken. */
+  CallLine line;
+
+  Stage stage = Stage.WAITING;
+
+  /** When its next attempt may begin, by the monotonic clock of its queue. */
+  long dueMillis;
+
+  int failures;
+  String lastError = "";
+
+  OpenCall(long number, int storedBytes, long deadlineMillis) {
+    this.number = number;
+    this.storedBytes = storedBytes;
+    this.deadlineMillis = deadlineMillis;
+  }
+}

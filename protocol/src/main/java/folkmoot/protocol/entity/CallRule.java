@@ -1,0 +1,82 @@
+package folkmoot.protocol.entity;
+
+import folkmoot.protocol.data.Transaction;
+import folkmoot.protocol.data.Transaction.Step;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Decides what gives each call, activity and ask exactly one answer. The simulation breaks each of
+ * these decisions.
+ */
+public interface CallRule {
+  CallRule STANDARD = new CallRule() {};
+
+  /** Of a call without a deadline. */
+  int RETRIES = 10;
+
+  Duration SHORTEST_TIMEOUT = Duration.ofSeconds(10);
+  Duration LONGEST_TIMEOUT = Duration.ofMinutes(5);
+
+  /**
+   * Returns how long one attempt at a call may take. A connection that hangs must leave time for a
+   * retry.
+   *
+   * @param left until the deadline
+   * @param configured for the participant
+   */
+  static Duration timeout(Call call, Duration left, Optional<Duration> configured) {
+    long half = call.hasDeadline() ? left.toMillis() / 2 : 0;
+    long usual = Math.max(SHORTEST_TIMEOUT.toMillis(), Math.min(half, LONGEST_TIMEOUT.toMillis()));
+    return Duration.ofMillis(
+        Math.min(left.toMillis(), configured.map(Duration::toMillis).orElse(usual)));
+  }
+
+  /** A call with a deadline is tried until then. */
+  default boolean isRetried(Call call, int failures) {
+    return call.hasDeadline() || failures <= RETRIES;
+  }
+
+  /** Returns the key of an attempt. It is the same for all of them. */
+  default String idempotencyKey(Call call, int attempt) {
+    return call.idempotencyKey();
+  }
+
+  /** Returns the command that ends a call. An activity without result commands may be parked. */
+  default Message answer(Call call, Attachment.Outcome outcome) {
+    boolean hasSucceeded = outcome.kind() == Attachment.Outcome.Kind.SUCCEEDED;
+    if (call.hasResultCommands())
+      return (hasSucceeded ? call.onSuccess() : call.onFailure()).with(outcome);
+    return hasSucceeded ? call.onSuccess() : Attachment.FailedActivity.of(call, outcome);
+  }
+
+  /** Ends a call for an operator, unless its entity has got an answer meanwhile. */
+  default Transaction cancel(Due stored, Call call) {
+    Message failure =
+        answer(
+            call,
+            Attachment.Outcome.withoutBody(
+                Attachment.Outcome.Kind.UNKNOWN, 0, "an operator has ended the attempts"));
+    List<Step> steps = new ArrayList<>(stored.deletion());
+    steps.add(TurnBuilder.append(EntityKeys.inbox(failure.to().type()), failure.encode()));
+    return new Transaction(List.of(stored.isThere()), steps, List.of(), 0);
+  }
+
+  /** Other nodes leave the calls to a host that says that it makes attempts. */
+  default boolean defersToHost() {
+    return true;
+  }
+
+  /** The answer to an ask is dropped if its deadline has fired. */
+  default boolean takesAnswer(StoredEntity asker, Attachment.Awaited answer) {
+    return asker.timers().containsKey(answer.deadline());
+  }
+
+  /** An answer ends the deadline of its ask, whatever its handler does. */
+  default StoredEntity afterAnswer(StoredEntity asker, Attachment.Awaited answer) {
+    Long dueMillis = asker.timers().get(answer.deadline());
+    return dueMillis == null ? asker : asker.withoutTimer(answer.deadline(), dueMillis);
+  }
+}
