@@ -249,14 +249,15 @@ class ParticipantClientTest {
 
   /** Replaces HTTP and the clock. */
   private void fake(AtomicLong seconds, Supplier<CompletionStage<CallResult>> answers) {
+    var target = new ParticipantCaller.Target(settings.name(), settings.maxInFlight(), true);
     ActorRef<ParticipantCaller.Command> caller =
         KIT.spawn(
             ParticipantCaller.create(
-                settings,
+                target,
                 new ParticipantCaller.Dependencies(
                     (request, result) -> answers.get().thenAccept(result),
                     () -> TimeUnit.SECONDS.toNanos(seconds.get()),
-                    new ParticipantMeters(meters, "fake"))));
+                    new ParticipantMeters(meters, new ParticipantCaller.Target("fake", 1, true)))));
     client = (request, result) -> caller.tell(new ParticipantCaller.Call(request, result));
   }
 
