@@ -17,7 +17,7 @@ from load import of_rate
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 SOURCES = os.path.join(HERE, "counters")
-PROVIDERS = ["FolkmootCounters", "IndexedCounters"]
+PROVIDERS = ["FolkmootCounters", "IndexedCounters", "SideEffects"]
 
 
 class Programs:

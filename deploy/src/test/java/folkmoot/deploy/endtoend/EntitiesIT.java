@@ -9,6 +9,7 @@ import folkmoot.deploy.endtoend.LocalClusterExtension.Said;
 import folkmoot.node.Poll;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -215,7 +216,8 @@ class EntitiesIT {
   @ParameterizedTest
   @ValueSource(strings = {"bank", "ledger"})
   @Order(4)
-  void asksAndIndexesWorkAndSurviveARestore(String keyspace) {
+  void asksActivitiesAndIndexesWorkAndSurviveARestore(String keyspace) throws IOException {
+    Path status = ground.file(keyspace + "-status");
     try (FolkmootClient client =
         FolkmootClient.builder(GrowingData.url(ground.port(2))).timeout(Poll.PATIENCE).build()) {
       KeyspaceClient desk = client.keyspace(keyspace);
@@ -225,10 +227,12 @@ class EntitiesIT {
         desk.entity(Tickets.TYPE, id).ask(new Tickets.Mark("open")).join();
       desk.entity(Tickets.TYPE, "b").ask(new Tickets.Absorb("a")).join();
       assertThat(absorbed.join()).isEqualTo("open");
+      desk.entity(Tickets.TYPE, "d").ask(new Tickets.Import(status.toString())).join();
     }
     String file = ground.file(keyspace + "-tickets.backup").toString();
     moot("backup " + file + " --keyspace " + keyspace);
     moot("restore " + file + " --keyspace " + keyspace + "=restored-" + keyspace);
+    Files.move(Files.writeString(ground.file("status"), "imported"), status);
 
     for (String each : List.of(keyspace, "restored-" + keyspace)) {
       String list = "entity list " + each + " ticket";
@@ -237,6 +241,7 @@ class EntitiesIT {
           () -> ground.moot((list + " --index status --value open").split(" ")).code() == 0);
       assertThat(moot(list + " --index status --value open").out().lines())
           .containsExactly("b\t\"open\"", "c\t\"open\"");
+      Poll.untilAsserted(() -> assertThat(moot(list + " --prefix d").out()).contains("imported"));
       assertThat(moot(list + " --prefix a").out().lines()).containsExactly("a\t\"closed\"");
       assertThat(moot(list + " --limit 2 --json").json().get("more").asBoolean()).isTrue();
     }

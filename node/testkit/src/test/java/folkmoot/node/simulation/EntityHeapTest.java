@@ -54,6 +54,10 @@ class EntityHeapTest {
       }
       case "remind" -> context.schedule("timer", Duration.ofSeconds(1), new Act(TEXT));
       case "up", "down" -> context.call(act.what(), "/", TEXT, new Act("done"), new Act("failed"));
+      case "many" -> {
+        for (int each = 0; each < 20; each++)
+          context.call("down", "/", 1, Duration.ofSeconds(5), new Act("done"), new Act("failed"));
+      }
       default -> {}
     }
     return Effect.reply("");
@@ -113,6 +117,18 @@ class EntityHeapTest {
           reply -> {});
 
       node.runUntil(node::holdsNothing);
+    }
+  }
+
+  @Test
+  void callsThatFindNoRoomStayOnDiskAndStillGetTheirAnswers() {
+    try (Node node = new Node(Share.ENTITY_CALLS)) {
+      node.heap.account(Share.ENTITY_CALLS).limitTo(LIMIT);
+      for (int round = 0; round < 3; round++) node.askAll("many", false);
+      node.askAll("up", false);
+      node.runUntil(() -> node.successfulCalls >= ENTITIES);
+      assertThat(node.heap.account(Share.ENTITY_CALLS).used()).isLessThan(3L * ENTITIES * 20 * 100);
+      node.finish();
     }
   }
 
