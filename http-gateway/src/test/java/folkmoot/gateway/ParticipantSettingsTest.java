@@ -45,6 +45,7 @@ class ParticipantSettingsTest {
         "pay.url = `http://a/b/..` | .pay.url",
         "pay.url = `http://a:70000` | .pay.url",
         "pay { url = `http://a`, max-in-flight = 0 } | .pay.max-in-flight = 0",
+        "pay { url = `http://a`, timeout = 2d } | .pay.timeout = PT48H",
         "pay { url = `http://a`, headers = hidden } | .pay.headers",
         "pay { url = `http://a`, headers.Host = hidden } | .pay.headers.Host",
         "pay { url = `http://a`, headers.Key = [hidden] } | .pay.headers.Key",

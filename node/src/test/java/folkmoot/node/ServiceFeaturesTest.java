@@ -275,6 +275,16 @@ class ServiceFeaturesTest {
   }
 
   @Test
+  void aStepMayBeSlowAndItsResultAsLargeAsAMessage() {
+    String patient = "'keepResult':true,'timeoutMs':600000";
+    String large = order("{'ids':[7],'text':'" + "x".repeat(30_000) + "'}", "/labels/{id}");
+    assertThat(run(large.replace("'keepResult':true", patient)).get("state").asText())
+        .isEqualTo("completed");
+    assertThat(run(order("['" + "x".repeat(39_996) + "']", "/labels/{id}")).get("cause").asText())
+        .contains("it has 40000 bytes, and the limit is 32768");
+  }
+
+  @Test
   void inputsThatCanHaveNoValueAreRefused() {
     String order = order("1", "/labels/{id}");
     for (String wrong :
