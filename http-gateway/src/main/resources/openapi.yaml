@@ -1699,6 +1699,7 @@ paths:
       tags: [services]
       parameters:
         - { $ref: "#/components/parameters/idempotencyKey" }
+        - { $ref: "#/components/parameters/callStamp" }
       requestBody: { required: true, content: { application/json: { schema: { $ref: "#/components/schemas/LockRequest" } } } }
       responses:
         "200":
@@ -1728,6 +1729,7 @@ paths:
         - { name: fencingToken, in: query, schema: { type: integer, format: int64, minimum: 1 }, description: "The token of the holder." }
         - { name: force, in: query, schema: { type: boolean }, description: "Instead of a token: frees the lock whoever holds it. It needs the role admin." }
         - { $ref: "#/components/parameters/idempotencyKey" }
+        - { $ref: "#/components/parameters/callStamp" }
       responses:
         "200":
           description: "The lock is free."
@@ -1746,6 +1748,7 @@ paths:
       tags: [services]
       parameters:
         - { $ref: "#/components/parameters/idempotencyKey" }
+        - { $ref: "#/components/parameters/callStamp" }
       requestBody: { required: true, content: { application/json: { schema: { $ref: "#/components/schemas/LockRenewal" } } } }
       responses:
         "200":
@@ -1765,6 +1768,7 @@ paths:
       tags: [services]
       parameters:
         - { $ref: "#/components/parameters/idempotencyKey" }
+        - { $ref: "#/components/parameters/callStamp" }
       requestBody: { required: true, content: { application/json: { schema: { $ref: "#/components/schemas/NewEvents" } } } }
       responses:
         "200":
@@ -1797,6 +1801,8 @@ paths:
       tags: [services]
       parameters:
         - { name: before, in: query, required: true, schema: { type: integer, format: int64, minimum: 1 }, description: "The first version that stays." }
+        - { $ref: "#/components/parameters/idempotencyKey" }
+        - { $ref: "#/components/parameters/callStamp" }
       responses:
         "200":
           description: "Repeat the request while more is true."
@@ -1868,6 +1874,8 @@ paths:
       summary: Erase a stream with its events and keys. It takes no write until ten minutes after the end.
       operationId: eraseStream
       tags: [services]
+      parameters:
+        - { $ref: "#/components/parameters/callStamp" }
       responses:
         "200":
           description: "Repeat the request while more is true."
@@ -1884,6 +1892,7 @@ paths:
       tags: [services]
       parameters:
         - { $ref: "#/components/parameters/idempotencyKey" }
+        - { $ref: "#/components/parameters/callStamp" }
       requestBody: { required: true, content: { application/json: { schema: { $ref: "#/components/schemas/NewEvents" } } } }
       responses:
         "200":
@@ -1916,6 +1925,8 @@ paths:
       tags: [services]
       parameters:
         - { name: before, in: query, required: true, schema: { type: integer, format: int64, minimum: 1 }, description: "The first version that stays." }
+        - { $ref: "#/components/parameters/idempotencyKey" }
+        - { $ref: "#/components/parameters/callStamp" }
       responses:
         "200":
           description: "Repeat the request while more is true."
@@ -2029,23 +2040,80 @@ paths:
       - { $ref: "#/components/parameters/keyspace" }
       - { name: type, in: path, required: true, schema: { type: string, pattern: "^[a-z0-9-]{1,64}$" } }
       - { name: id, in: path, required: true, schema: { type: string, minLength: 1 }, description: "At most 128 bytes, without control characters." }
-      - { $ref: "#/components/parameters/consistency" }
-      - { $ref: "#/components/parameters/maxStaleness" }
-      - { $ref: "#/components/parameters/maxLag" }
-      - { $ref: "#/components/parameters/region" }
-      - { $ref: "#/components/parameters/sessionToken" }
-      - { $ref: "#/components/parameters/timeout" }
-      - { $ref: "#/components/parameters/forward" }
     get:
       summary: Read the state of an entity, by default at `strong`.
       operationId: readEntity
       tags: [entities]
+      parameters:
+        - { $ref: "#/components/parameters/consistency" }
+        - { $ref: "#/components/parameters/maxStaleness" }
+        - { $ref: "#/components/parameters/maxLag" }
+        - { $ref: "#/components/parameters/region" }
+        - { $ref: "#/components/parameters/sessionToken" }
+        - { $ref: "#/components/parameters/timeout" }
+        - { $ref: "#/components/parameters/forward" }
+        - { name: details, in: query, schema: { type: boolean }, description: "Adds what the entity waits for, also if it has no state. It reads at strong, and goes with no other query parameter than timeout." }
       responses:
         "200":
           description: "The state."
+          headers:
+            ETag: { $ref: "#/components/headers/ETag" }
           content: { application/json: { schema: { $ref: "#/components/schemas/EntityState" } } }
         "404":
           description: "entity_not_found"
+          content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
+        default: { $ref: "#/components/responses/ServiceFailure" }
+    put:
+      summary: Replace the state of an entity, without its handler.
+      description: It needs the role admin. A state that does not fit its class gives 400 `invalid_state`.
+      operationId: setEntity
+      tags: [entities]
+      parameters:
+        - { name: If-Match, in: header, schema: { type: string }, description: "The ETag of the entity, or * for any. Either this or If-None-Match is needed." }
+        - { name: If-None-Match, in: header, schema: { type: string }, description: "Only *, which holds if the entity has neither a state nor timers." }
+        - { name: remember, in: query, schema: { type: integer, minimum: 60000, maximum: 86400000 }, description: "As for a command." }
+        - { $ref: "#/components/parameters/idempotencyKey" }
+        - { $ref: "#/components/parameters/attemptAge" }
+        - { $ref: "#/components/parameters/callStamp" }
+        - { $ref: "#/components/parameters/sessionToken" }
+        - { $ref: "#/components/parameters/timeout" }
+        - { $ref: "#/components/parameters/forward" }
+      requestBody: { required: true, description: "The state, at most 128 KiB.", content: { application/json: { schema: {} } } }
+      responses:
+        "200":
+          description: "The state and its indexes are written."
+          content: { application/json: { schema: { $ref: "#/components/schemas/Success" } } }
+        "412":
+          description: "precondition_failed, with the present version."
+          content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
+        "428":
+          description: "precondition_required"
+          content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
+        default: { $ref: "#/components/responses/ServiceFailure" }
+    delete:
+      summary: Delete the state and the timers of an entity, without its handler.
+      description: It needs the role admin.
+      operationId: deleteEntity
+      tags: [entities]
+      parameters:
+        - { name: If-Match, in: header, schema: { type: string }, description: "The ETag of the entity, or * for any. Either this or If-None-Match is needed." }
+        - { name: If-None-Match, in: header, schema: { type: string }, description: "Only *, which holds if the entity has neither a state nor timers." }
+        - { name: remember, in: query, schema: { type: integer, minimum: 60000, maximum: 86400000 }, description: "As for a command." }
+        - { $ref: "#/components/parameters/idempotencyKey" }
+        - { $ref: "#/components/parameters/attemptAge" }
+        - { $ref: "#/components/parameters/callStamp" }
+        - { $ref: "#/components/parameters/sessionToken" }
+        - { $ref: "#/components/parameters/timeout" }
+        - { $ref: "#/components/parameters/forward" }
+      responses:
+        "200":
+          description: "They are deleted."
+          content: { application/json: { schema: { $ref: "#/components/schemas/Success" } } }
+        "412":
+          description: "precondition_failed, with the present version."
+          content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
+        "428":
+          description: "precondition_required"
           content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
         default: { $ref: "#/components/responses/ServiceFailure" }
   /v1/keyspaces/{keyspace}/entities/{type}/{id}/{command}:
@@ -2065,6 +2133,8 @@ paths:
       summary: Give a command to an entity.
       operationId: askEntity
       tags: [entities]
+      parameters:
+        - { name: internal, in: query, schema: { type: boolean }, description: "Allows a command that the type has declared internal. It needs the role admin." }
       requestBody: { description: "The fields of the command, at most 32 KiB.", content: { application/json: { schema: { type: object, additionalProperties: true } } } }
       responses:
         "200":
@@ -2093,6 +2163,57 @@ paths:
           description: "The types."
           content: { application/json: { schema: { $ref: "#/components/schemas/EntityTypes" } } }
         default: { $ref: "#/components/responses/ServiceFailure" }
+  /v1/keyspaces/{keyspace}/calls:
+    parameters:
+      - { $ref: "#/components/parameters/keyspace" }
+      - { name: type, in: query, schema: { type: string, pattern: "^[a-z0-9-]{1,64}$" }, description: "Only those of this type of entities." }
+      - { name: entity, in: query, schema: { type: string, minLength: 1 }, description: "Only those of entities with this id." }
+      - { name: limit, in: query, schema: { type: integer, format: int32, minimum: 1 }, description: "As of a scan." }
+      - { name: cursor, in: query, schema: { type: string }, description: "From the page before." }
+      - { $ref: "#/components/parameters/timeout" }
+    get:
+      summary: List the open calls and activities of entities.
+      operationId: listEntityCalls
+      tags: [entities]
+      responses:
+        "200":
+          description: "A page. It may be empty although it has a cursor."
+          content: { application/json: { schema: { $ref: "#/components/schemas/EntityCallPage" } } }
+        default: { $ref: "#/components/responses/ServiceFailure" }
+  /v1/keyspaces/{keyspace}/calls/{id}:
+    parameters:
+      - { $ref: "#/components/parameters/keyspace" }
+      - { name: id, in: path, required: true, schema: { type: string }, description: "As the list of calls has it." }
+      - { $ref: "#/components/parameters/timeout" }
+    delete:
+      summary: End the attempts at a call. Its entity gets the command for a failure, with UNKNOWN.
+      operationId: deleteEntityCall
+      tags: [entities]
+      responses:
+        "200":
+          description: "It is no longer open."
+          content: { application/json: { schema: { $ref: "#/components/schemas/Success" } } }
+        "404":
+          description: "call_not_found"
+          content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
+        default: { $ref: "#/components/responses/ServiceFailure" }
+  /v1/keyspaces/{keyspace}/calls/{id}/retry:
+    parameters:
+      - { $ref: "#/components/parameters/keyspace" }
+      - { name: id, in: path, required: true, schema: { type: string }, description: "As the list of calls has it." }
+      - { $ref: "#/components/parameters/timeout" }
+    post:
+      summary: Begin the next attempt at a call at once.
+      operationId: retryEntityCall
+      tags: [entities]
+      responses:
+        "200":
+          description: "Its host has taken the request."
+          content: { application/json: { schema: { $ref: "#/components/schemas/EntityCallRetried" } } }
+        "404":
+          description: "call_not_found"
+          content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
+        default: { $ref: "#/components/responses/ServiceFailure" }
   /v1/keyspaces/{keyspace}/parked:
     parameters:
       - { $ref: "#/components/parameters/keyspace" }
@@ -2100,7 +2221,7 @@ paths:
       - { name: limit, in: query, schema: { type: integer, format: int32, minimum: 1 }, description: "As of a scan." }
       - { name: cursor, in: query, schema: { type: string }, description: "From the page before." }
     get:
-      summary: List the messages and timers whose handlers have failed.
+      summary: List the messages, timers and activities that have failed.
       operationId: listParked
       tags: [entities]
       responses:
@@ -2131,7 +2252,7 @@ paths:
       - { name: id, in: path, required: true, schema: { type: string }, description: "As the list of parked commands has it." }
       - { $ref: "#/components/parameters/timeout" }
     post:
-      summary: Give a parked command to its entity again.
+      summary: Give a parked command to its entity again, or run a parked activity again.
       operationId: retryParked
       tags: [entities]
       responses:
@@ -2152,6 +2273,7 @@ paths:
       tags: [services]
       parameters:
         - { $ref: "#/components/parameters/idempotencyKey" }
+        - { $ref: "#/components/parameters/callStamp" }
       requestBody: { required: true, content: { application/json: { schema: { $ref: "#/components/schemas/ConsumerPosition" } } } }
       responses:
         "200":
@@ -2176,6 +2298,7 @@ paths:
       tags: [services]
       parameters:
         - { $ref: "#/components/parameters/idempotencyKey" }
+        - { $ref: "#/components/parameters/callStamp" }
       responses:
         "200":
           description: "It is forgotten."
@@ -2195,6 +2318,7 @@ paths:
       tags: [services]
       parameters:
         - { $ref: "#/components/parameters/idempotencyKey" }
+        - { $ref: "#/components/parameters/callStamp" }
       requestBody: { required: true, content: { application/json: { schema: { $ref: "#/components/schemas/SagaDefinition" } } } }
       responses:
         "202":
@@ -2249,6 +2373,7 @@ paths:
       tags: [services]
       parameters:
         - { $ref: "#/components/parameters/idempotencyKey" }
+        - { $ref: "#/components/parameters/callStamp" }
       responses:
         "200":
           description: "The saga afterwards."
@@ -2270,6 +2395,7 @@ paths:
       tags: [services]
       parameters:
         - { $ref: "#/components/parameters/idempotencyKey" }
+        - { $ref: "#/components/parameters/callStamp" }
       requestBody: { required: true, content: { application/json: { schema: { $ref: "#/components/schemas/SagaResolution" } } } }
       responses:
         "200":
@@ -2402,7 +2528,8 @@ components:
       description: >-
         For a write with an `Idempotency-Key`: one time that all attempts of the call carry, in microseconds since 1970.
         An attempt that could be applied a second time gets 409 `stamp_too_old`, and a time from the future
-        `stamp_too_new`. Both have the time of the partition in `logTime`, in milliseconds.
+        `stamp_too_new`. Both have the time of the partition in `logTime`, in milliseconds. Without a key, it counts only for an
+        append with an expected version, and for an erasure.
       schema: { type: integer, format: int64, minimum: 1 }
     prefer:
       name: Prefer
@@ -2425,6 +2552,9 @@ components:
       schema: { type: string }
   headers:
     ETag: { description: The version in quotes., schema: { type: string } }
+    Warning:
+      description: 'Names the parameters that had no effect on a Raft or PBFT key, as in `299 - "No effect on DELETE: ttl"`.'
+      schema: { type: string }
     X-Served-By: { description: The node that served., schema: { type: string } }
     X-Leader-Id: { description: The leader as that node knows it., schema: { type: string } }
     X-Effective-Consistency:
@@ -2453,6 +2583,7 @@ components:
         X-Staleness-Ms: { $ref: "#/components/headers/X-Staleness-Ms" }
         X-Served-Region: { $ref: "#/components/headers/X-Served-Region" }
         X-Session-Token: { $ref: "#/components/headers/X-Session-Token" }
+        Warning: { $ref: "#/components/headers/Warning" }
       content:
         application/json:
           schema: { $ref: "#/components/schemas/Found" }
@@ -2464,6 +2595,7 @@ components:
         X-Causal-Context: { $ref: "#/components/headers/X-Causal-Context" }
         X-Served-By: { $ref: "#/components/headers/X-Served-By" }
         X-Effective-Consistency: { $ref: "#/components/headers/X-Effective-Consistency" }
+        Warning: { $ref: "#/components/headers/Warning" }
       content:
         application/json:
           schema:
@@ -2502,6 +2634,7 @@ components:
         ETag: { $ref: "#/components/headers/ETag" }
         X-Effective-Consistency: { $ref: "#/components/headers/X-Effective-Consistency" }
         X-Session-Token: { $ref: "#/components/headers/X-Session-Token" }
+        Warning: { $ref: "#/components/headers/Warning" }
       content:
         application/json:
           schema: { $ref: "#/components/schemas/WriteResult" }
@@ -2512,12 +2645,15 @@ components:
         X-Effective-Consistency: { $ref: "#/components/headers/X-Effective-Consistency" }
         X-Session-Token: { $ref: "#/components/headers/X-Session-Token" }
         X-Causal-Context: { $ref: "#/components/headers/X-Causal-Context" }
+        Warning: { $ref: "#/components/headers/Warning" }
       content:
         application/json:
           schema:
             anyOf: [{ $ref: "#/components/schemas/WriteResult" }, { $ref: "#/components/schemas/Copied" }]
     Deleted:
       description: There was one, and it is gone.
+      headers:
+        Warning: { $ref: "#/components/headers/Warning" }
       content:
         application/json:
           schema: { $ref: "#/components/schemas/DeleteResult" }
@@ -2526,6 +2662,7 @@ components:
         There was one, and it is gone; or, in a quorum keyspace, the deletion is on the disk of as many copies as were asked for.
       headers:
         X-Causal-Context: { $ref: "#/components/headers/X-Causal-Context" }
+        Warning: { $ref: "#/components/headers/Warning" }
       content:
         application/json:
           schema:
@@ -3061,13 +3198,59 @@ components:
         outcome: { const: not_applied }
     EntityState:
       type: object
-      required: [state, stateVersion, version]
+      required: [version]
       properties:
-        state: { description: "Any JSON value." }
+        state: { description: "Any JSON value. It and stateVersion are absent only in the details of an entity without a state." }
         stateVersion: { type: integer, format: int32, description: "Of the code that has written it." }
         migratedVersion: { type: integer, format: int32, description: "Code below this version would misread the state. It is absent for version 1, and while no node with such code answers." }
         hadIndex: { type: boolean, description: "The type has or had an index in this keyspace, which decides the meaning of a single migrate. It is absent for version 1." }
-        version: { type: integer, format: int64 }
+        version: { type: integer, format: int64, description: "Of its last write; 0 if it has neither a state nor timers." }
+        timers:
+          type: array
+          description: "This and the following fields come only with details."
+          items: { $ref: "#/components/schemas/EntityTimer" }
+        asks:
+          type: array
+          description: "The open asks that have a deadline."
+          items: { type: object, required: [deadline], properties: { deadline: { type: integer, format: int64 } } }
+        calls: { type: array, items: { $ref: "#/components/schemas/EntityCall" } }
+        parked: { type: array, items: { $ref: "#/components/schemas/ParkedCommand" } }
+        more: { type: boolean, description: "There may be more calls or parked commands than these." }
+    EntityTimer:
+      type: object
+      required: [name, time, command, body]
+      properties:
+        name: { type: string }
+        time: { type: integer, format: int64, description: "When it is due, in milliseconds since 1970." }
+        command: { type: string }
+        body: { description: "The fields of the command." }
+    EntityCall:
+      type: object
+      required: [id, type, entity, since, attempts, waitsFor]
+      properties:
+        id: { type: string, description: "It ends in the idempotency key of the attempts." }
+        type: { type: string }
+        entity: { type: string }
+        participant: { type: string, description: "A call has this and path." }
+        path: { type: string }
+        activity: { type: string, description: "An activity has this instead." }
+        since: { type: integer, format: int64, description: "Milliseconds since 1970." }
+        deadline: { type: integer, format: int64, description: "Milliseconds since 1970." }
+        attempts: { type: integer, format: int32, description: "Those that the present host has begun." }
+        lastError: { type: string }
+        waitsFor: { type: string, description: "A phrase for people." }
+    EntityCallPage:
+      type: object
+      required: [calls, cursor]
+      properties:
+        calls: { type: array, items: { $ref: "#/components/schemas/EntityCall" } }
+        cursor: { type: [string, "null"] }
+    EntityCallRetried:
+      type: object
+      required: [success]
+      properties:
+        success: { const: true }
+        waitsFor: { type: string, description: "Is present if no attempt could begin, as while one is under way." }
     EntityPage:
       type: object
       required: [entities, cursor]
@@ -3106,20 +3289,20 @@ components:
       type: object
       required: [parked, cursor]
       properties:
-        parked:
-          type: array
-          items:
-            type: object
-            required: [id, type, entity, command, body, error, at]
-            properties:
-              id: { type: string }
-              type: { type: string }
-              entity: { type: string }
-              command: { type: string }
-              body: { description: "The fields of the command." }
-              error: { type: string }
-              at: { type: integer, format: int64 }
+        parked: { type: array, items: { $ref: "#/components/schemas/ParkedCommand" } }
         cursor: { type: [string, "null"] }
+    ParkedCommand:
+      type: object
+      required: [id, type, entity, command, body, error, at]
+      properties:
+        id: { type: string }
+        type: { type: string }
+        entity: { type: string }
+        command: { type: string, description: "Of an activity, its name after an @." }
+        activity: { type: string }
+        body: { description: "The fields of the command, or the input of the activity." }
+        error: { type: string }
+        at: { type: integer, format: int64 }
     ParkedRemoved:
       type: object
       required: [success]
@@ -3131,6 +3314,7 @@ components:
       required: [error, code]
       properties:
         index: { type: integer, format: int64, description: "With entity_not_found: the entity had no state at this version." }
+        version: { type: integer, format: int64, description: "With precondition_failed: the present version of the entity." }
         error: { type: string }
         code: { type: string }
         detail: { type: string }
@@ -3588,7 +3772,8 @@ components:
               properties:
                 parked: { type: integer, format: int32, description: "In the partitions that this node leads, up to 100 in each." }
                 stuckTypes: { type: array, items: { type: string } }
-                waitingTypes: { type: [array, "null"], items: { type: string }, description: "Some whose messages or timers have waited for more than 15 s." }
+                waitingTypes: { type: [array, "null"], items: { type: string }, description: "Some whose messages, timers or unsent calls have waited for more than 15 s." }
+                stuckActivities: { type: [array, "null"], items: { type: string }, description: "Some with a thread that was interrupted, and does not end." }
                 unindexed: { type: [array, "null"], items: { type: string }, description: "Some entities for which the function of an index has failed." }
     LinksReport:
       type: object

@@ -4,7 +4,11 @@
   <appender name="console" class="ch.qos.logback.core.ConsoleAppender">
     <target>${moot.log.target:-System.out}</target>
     <encoder>
-      <pattern>%date{ISO8601} %-5level %property{nodeId} %logger{24} %msg%replace( trace=%X{traceId}){' trace=$', ''}%replace( request=%X{requestId}){' request=$', ''}%n</pattern>
+      <!--
+        Messages and exceptions may quote a user. So that none forges a line, the inner replacement
+        turns control characters into question marks, and the outer one indents all further lines.
+      -->
+      <pattern>%date{ISO8601} %-5level %property{nodeId} %logger{24} %replace(%replace(%msg%replace( entity=%X{entityType}/%X{entityId}){'^ entity=/$', ''}%replace( trace=%X{traceId}){' trace=$', ''}%replace( request=%X{requestId}){' request=$', ''}%n%ex){'(?!\r?\n|\t)[\p{Cc}\p{Zl}\p{Zp}]', '?'}){'\n(?=[^\t])', '$0&#9;'}%nopex</pattern>
     </encoder>
   </appender>
   <logger name="org.apache.pekko" level="WARN"/>

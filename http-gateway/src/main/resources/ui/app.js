@@ -75,7 +75,7 @@ function page() {
     targets,
     target: observerOf(now.nodes).id,
   };
-  const [shown, , panel] = PANELS.find(([hash]) => hash === location.hash) ?? PANELS[0];
+  const [shown, , panel] = PANELS.find(([hash]) => hash === location.hash.split('/')[0]) ?? PANELS[0];
   return html`${header(scene)}
     <main class="stack ${observer.direct ? '' : 'old'}">
       ${banner(scene, frame)}

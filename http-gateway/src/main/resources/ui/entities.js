@@ -1,5 +1,6 @@
-// Lists the types, the entities and the parked commands of a keyspace.
+// Lists the types, the entities, the calls and the parked commands of a keyspace.
 import { html } from './lit-html.js';
+import { commandOf, entityLink, entityPage, targetOf } from './entity.js';
 import { loadPage, shownPage } from './listing.js';
 import { update } from './redraw.js';
 import { into, prose, select, submitting } from './widgets.js';
@@ -17,12 +18,34 @@ const LISTS = {
   },
   entities: {
     headings: ['id', 'state', 'version of the code'],
-    row: (entity) => [prose(entity.id), prose(JSON.stringify(entity.state)), entity.stateVersion],
+    row: (entity, keyspace, type) => [
+      entityLink(keyspace, type, entity.id),
+      prose(JSON.stringify(entity.state)),
+      entity.stateVersion,
+    ],
+  },
+  calls: {
+    path: 'calls',
+    headings: ['entity', 'type', 'target', 'waits for', 'attempts', 'last error'],
+    row: (call, keyspace) => [
+      entityLink(keyspace, call.type, call.entity),
+      call.type,
+      prose(targetOf(call)),
+      prose(call.waitsFor),
+      call.attempts,
+      prose(call.lastError ?? '–'),
+    ],
   },
   parked: {
     path: 'parked',
     headings: ['id', 'type', 'entity', 'command', 'error'],
-    row: (parked) => [parked.id, ...['type', 'entity', 'command', 'error'].map((field) => prose(parked[field]))],
+    row: (parked, keyspace) => [
+      parked.id,
+      prose(parked.type),
+      entityLink(keyspace, parked.type, parked.entity),
+      prose(commandOf(parked)),
+      prose(parked.error),
+    ],
   },
 };
 
@@ -33,7 +56,8 @@ function load(node, keyspace) {
   const [type, index, text] = [state.type, state.index, state.text].map(encodeURIComponent);
   const selection = index ? `index=${index}&value=${text}` : `prefix=${text}`;
   const route = list.path ? `${list.path}?` : `entities/${type}?${selection}&`;
-  loadPage(state, node, { ...list, path: `/v1/keyspaces/${keyspace}/${route}timeout=5000`, field: state.kind });
+  const row = (item) => list.row(item, keyspace, decodeURIComponent(type));
+  loadPage(state, node, { ...list, row, path: `/v1/keyspaces/${keyspace}/${route}timeout=5000`, field: state.kind });
 }
 
 function input(label, name) {
@@ -45,6 +69,7 @@ function input(label, name) {
 
 /** @param {import('./app.js').Scene} scene */
 export function entitiesPanel({ view, target }) {
+  if (location.hash.includes('/')) return entityPage(target);
   const offered = view.keyspaces.filter(({ content }) => content === 'entities').map(({ keyspace }) => keyspace);
   const chosen = offered.includes(state.keyspace) ? state.keyspace : offered[0];
   return html`<section id="entity-lists">

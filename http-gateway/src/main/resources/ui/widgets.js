@@ -30,6 +30,7 @@ const WHOLE = new Intl.NumberFormat('en', { maximumFractionDigits: 0 });
 const SMALL = new Intl.NumberFormat('en', { maximumFractionDigits: 1 });
 const LIST = new Intl.ListFormat('en-GB');
 const CLOCK = new Intl.DateTimeFormat('en-GB', { timeStyle: 'medium' });
+const MOMENT = new Intl.DateTimeFormat('en-GB', { dateStyle: 'medium', timeStyle: 'medium' });
 
 export function number(value, unit = '') {
   return Number.isFinite(value) ? `${(value < 10 ? SMALL : WHOLE).format(value)}\u00a0${unit}`.trim() : '–';
@@ -38,6 +39,7 @@ export function number(value, unit = '') {
 export const seconds = (millis) => number(millis / 1000, 's');
 export const list = (names) => LIST.format(names);
 export const clock = (timeMs) => CLOCK.format(timeMs);
+export const moment = (timeMs) => (timeMs < 8.64e15 ? MOMENT.format(timeMs) : '–');
 export const sum = (items, valueOf) => items.reduce((total, item) => total + valueOf(item), 0);
 export const shortened = (text, limit) => (text.length > limit ? `${text.slice(0, limit)}…` : text);
 

@@ -242,7 +242,7 @@ class EntitiesTest {
       POST ~/entities/account/x%01/Deposit | {'amount':5} | 400 | invalid_id
       POST ~/entities/account/x/Deposit?remember=1 | {'amount':5} | 400 | 60000 to 86400000
       POST ~/entities/account/x/Deposit?w=1 | {'amount':5} | 400 | unknown_parameter
-      PUT ~/entities/account/x | {} | 405 | method_not_allowed
+      PATCH ~/entities/account/x | {} | 405 | method_not_allowed
       GET ~/entities/account/x/Deposit | | 405 | method_not_allowed
       GET ~/entities/account/x | | 404 | entity_not_found
       GET ~/parked?cursor=9-0 | | 400 | invalid_cursor

@@ -88,6 +88,8 @@ class MetricsTest {
     promised.removeIf(each -> each.startsWith("folkmoot_participant_"));
     // They have no type of entities either; EntitiesTest has some.
     promised.removeIf(each -> each.startsWith("folkmoot_entities_") && !each.contains("parked"));
+    // Nor do they have activities; EntityRepairsTest has one.
+    promised.removeIf(each -> each.startsWith("folkmoot_activity_"));
     SortedSet<String> there =
         new TreeSet<>(nodes.metrics(nodes.withRole(true)).families().keySet());
     there.removeIf(each -> !each.startsWith("folkmoot_"));

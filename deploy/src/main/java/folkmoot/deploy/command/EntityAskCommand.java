@@ -1,11 +1,9 @@
 package folkmoot.deploy.command;
 
-import folkmoot.deploy.client.RetryingClient;
 import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Terminal;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.time.Duration;
+import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -17,16 +15,7 @@ import picocli.CommandLine.Parameters;
       "",
       "It is sent again while no node takes it, and takes effect once. Exit code 4: the entity has rejected it."
     })
-final class EntityAskCommand extends EntitySubcommand {
-  /** A command must not run after half of the ten minutes for which its receipt lives. */
-  private static final int MOST_PATIENCE_SECONDS = 240;
-
-  @Parameters(index = "1", paramLabel = "TYPE", description = "The type of the entity.")
-  String type;
-
-  @Parameters(index = "2", paramLabel = "ID", description = "Its id.")
-  String id;
-
+final class EntityAskCommand extends EntityWriteCommand {
   @Parameters(
       index = "3",
       paramLabel = "COMMAND",
@@ -41,10 +30,10 @@ final class EntityAskCommand extends EntitySubcommand {
   String fields = "{}";
 
   @Option(
-      names = "--retry-for",
-      paramLabel = "SECONDS",
-      description = "How long to try while no node takes it (10); 0 is one attempt.")
-  int patienceSeconds = 10;
+      names = "--internal",
+      description =
+          "Allows a command that the type has declared internal. It needs the role admin.")
+  boolean isInternal;
 
   EntityAskCommand(Dependencies dependencies) {
     super(dependencies);
@@ -52,19 +41,7 @@ final class EntityAskCommand extends EntitySubcommand {
 
   @Override
   ExitCode run(Terminal terminal) throws IOException {
-    requireBetween("--retry-for", patienceSeconds, 0, MOST_PATIENCE_SECONDS);
-    byte[] body =
-        fields.equals("-")
-            ? PutCommand.utf8(surroundings.in().readAllBytes())
-            : fields.getBytes(StandardCharsets.UTF_8);
-    PutCommand.requireJson(body);
-    try (RetryingClient client =
-        new RetryingClient(
-            candidates(), 0, Duration.ofSeconds(patienceSeconds), "moot", perhapsApplied -> {})) {
-      RetryingClient.Delivery delivery =
-          client.deliver("POST", path("entities", type, id, command), body);
-      if (!delivery.settled()) throw WriteCommand.unanswered(delivery);
-      return tellField(delivery.last().orElseThrow(), true, "reply", terminal);
-    }
+    String target = path("entities", type, id, command) + (isInternal ? "?internal=true" : "");
+    return tellField(deliver("POST", target, jsonOf(fields), Map.of()), true, "reply", terminal);
   }
 }

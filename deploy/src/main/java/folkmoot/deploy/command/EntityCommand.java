@@ -20,13 +20,18 @@ final class EntityCommand extends MootCommand {
     return List.of(
         new EntityAskCommand(dependencies),
         new EntityGetCommand(dependencies),
+        new EntityShowCommand(dependencies),
         new EntityListCommand(dependencies),
         new EntityTypesCommand(dependencies),
-        new EntityParkedCommand(dependencies));
+        new EntityCallsCommand(dependencies),
+        new EntityParkedCommand(dependencies),
+        new EntitySetCommand(dependencies),
+        new EntityDeleteCommand(dependencies));
   }
 
   @Override
   ExitCode run(Terminal terminal) {
-    throw Failure.usage("entity: ask, get, list, types or parked (see `moot entity --help`)");
+    throw Failure.usage(
+        "entity: ask, get, show, list, types, calls, parked, set or delete (see `moot entity --help`)");
   }
 }

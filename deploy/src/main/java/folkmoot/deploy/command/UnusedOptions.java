@@ -37,9 +37,9 @@ final class UnusedOptions {
       case "restore" -> with("--check", "--dry-run", "--above-token", "--url", "--retry-for");
       case "recover" -> with("--preview", "--no-wait", "--timeout");
       case "check" -> findInCheck();
-      case "parked" -> {
-        with("--retry", "--limit");
-        with("--delete", "--limit");
+      case "parked", "calls" -> {
+        with("--retry", "--limit", "--type", "--entity");
+        with("--delete", "--limit", "--type", "--entity");
       }
       case "runbook" -> {
         if (parsed.matchedPositionals().isEmpty())

@@ -54,6 +54,7 @@ class WrongArgumentsTest extends TwoStubs {
           keyspace alter a --w 1 --no-wait --timeout 5     | --timeout has no effect with --no-wait
           recover --preview --no-wait                      | --no-wait has no effect with --preview
           entity parked a --delete 0-1 --limit 5           | --limit has no effect with --delete
+          entity calls a --retry 0-1 --type b              | --type has no effect with --retry
           runbook --deep                                   | --deep has no effect without the name of a runbook
           byzantine n1 --mode none --for 5s                | --for has no effect with --mode none
           put a 1 --patience 1 --retry-for 2               | --patience and --retry-for are one option

@@ -246,8 +246,26 @@ class RollbackIT {
     assertThat(nodesOf(version)).isEqualTo(2);
     Poll.untilAsserted(() -> transfers.assertCompleteAt(ground.port(other)));
     JoinedCalls.assertEachCountsOnce(ports);
-    for (int node = 3; node <= NODES; node++) restart(version, node, settings);
+    restart(version, NODES, settings);
+    // The third node still has this release, but only the others have the code of the tickets.
+    if (version.equals(previous)) assertAnOlderHostRefusesRepairs(ground.port(3));
+    restart(version, 3, settings);
     assertAllRun(version);
+  }
+
+  private static void assertAnOlderHostRefusesRepairs(int port) {
+    String url = " --json --retry-for " + TIMEOUT + " --url " + GrowingData.url(port);
+    for (String repair :
+        List.of(
+            "set bank ticket mended \"open\" --if-version 0",
+            "delete bank ticket mended --if-version 0",
+            "ask bank ticket mended Absorbed --internal"))
+      Poll.untilAsserted(
+          () ->
+              assertThat(ground.moot(("entity " + repair + url).split(" ", -1)).out())
+                  .contains("\"code\":\"not_all_updated\"", "The host of this entity"));
+    assertThat(Http.get(port, "/v1/keyspaces/bank/entities/ticket/mended?details=true").status())
+        .isEqualTo(404);
   }
 
   /** All nodes have this version, and all data grow. */

@@ -10,6 +10,7 @@ import folkmoot.gateway.routes.common.Clearance;
 import folkmoot.gateway.routes.common.RateLimiter;
 import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.RequestLog;
+import folkmoot.gateway.routes.common.Route;
 import folkmoot.protocol.access.AccessRole;
 import folkmoot.protocol.access.Bearer;
 import folkmoot.protocol.metrics.Counter;
@@ -67,8 +68,10 @@ final class AuditLog {
                 .role(request.method())
                 .filter(AccessRole.ADMIN::equals)
                 .isPresent())) {
+      // A command needs this role only as an internal one.
+      String internal = request.route() == Route.ENTITY_COMMAND ? " internal=true" : "";
       // The path names the node, fault, saga or entity. No route of administrators has a key.
-      write("admin", request, status, "path=" + word(request.target().path()));
+      write("admin", request, status, "path=" + word(request.target().path()) + internal);
     }
   }
 

@@ -94,7 +94,7 @@ class ContractTest {
 
   /** What an answer bears only if the question was of a certain kind. */
   private static final java.util.List<String> SOMETIMES =
-      java.util.List.of("X-Consistency-Scope", "X-Served-Region", "X-Causal-Context");
+      java.util.List.of("X-Consistency-Scope", "X-Served-Region", "X-Causal-Context", "Warning");
 
   /** What an answer bears only where there is a log. */
   private static final java.util.List<String> LOGGED =

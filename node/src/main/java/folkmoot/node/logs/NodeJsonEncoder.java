@@ -6,11 +6,12 @@ import ch.qos.logback.core.encoder.JsonEscapeUtil;
 import java.util.List;
 
 /**
- * Logback's JSON lines, with the node's id and the id of the request that a line belongs to as
+ * Logback's JSON lines, with the node's id and the request or entity that a line belongs to as
  * fields of their own.
  */
 final class NodeJsonEncoder extends JsonEncoder {
-  private static final List<String> REQUEST_FIELDS = List.of("requestId", "traceId");
+  private static final List<String> CONTEXT_FIELDS =
+      List.of("requestId", "traceId", "entityType", "entityId");
 
   private final String nodeId;
 
@@ -32,7 +33,7 @@ final class NodeJsonEncoder extends JsonEncoder {
     super.appendCustomFields(line, event);
     line.append(VALUE_SEPARATOR);
     appenderMember(line, LogSetup.NODE_ID, nodeId);
-    for (String field : REQUEST_FIELDS) {
+    for (String field : CONTEXT_FIELDS) {
       String value = event.getMDCPropertyMap().get(field);
       if (value == null) continue;
       line.append(VALUE_SEPARATOR);

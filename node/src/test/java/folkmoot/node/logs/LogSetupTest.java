@@ -23,6 +23,10 @@ import org.slf4j.MDC;
 
 /** The log configuration that ships, in a context of its own. */
 class LogSetupTest {
+  private static final String ODD_ID = "<b>\"a\\ $1 %n entity=/";
+  private static final String FORGERY =
+      "<b>\"\\\n2030-01-01 00:00:00,000 INFO  node-7 forged\r\n\n\r\033[2J\0\u0085\u2028}";
+
   private final LoggerContext context = new LoggerContext();
   private final ByteArrayOutputStream written = new ByteArrayOutputStream();
 
@@ -86,6 +90,40 @@ class LogSetupTest {
     assertThat(second.get("requestId").asText()).isEqualTo("a\"b");
     assertThat(second.get("nodeId").asText()).isEqualTo("node-7");
     assertThat(second.get("throwable").get("message").asText()).isEqualTo("in two\nlines");
+  }
+
+  private void logForgery(LogFormat format) {
+    MDC.put("entityType", "order");
+    MDC.put("entityId", ODD_ID);
+    Exception failure = new IllegalStateException(FORGERY, new IOException(FORGERY));
+    failure.addSuppressed(new IOException(FORGERY));
+    logger(format).warn("failed: {}", FORGERY, failure);
+  }
+
+  @Test
+  void noTextOfAUserBeginsALineForPeopleOrControlsTheTerminal() {
+    logForgery(LogFormat.TEXT);
+
+    String log = written.toString(StandardCharsets.UTF_8);
+    assertThat(lines().subList(1, lines().size())).allMatch(line -> line.startsWith("\t"));
+    assertThat(log.replaceAll("\r?\n|\t", "")).doesNotContainPattern("[\\p{Cc}\\p{Zl}\\p{Zp}]");
+    assertThat(log)
+        .contains(" entity=order/" + ODD_ID + "\n", "\tCaused by: java.io.IOException: <b>")
+        .containsOnlyOnce("IllegalStateException")
+        .endsWith("\n");
+  }
+
+  @Test
+  void aLineAsJsonNamesItsEntityAndKeepsEveryCharacter() throws IOException {
+    logForgery(LogFormat.JSON);
+
+    assertThat(lines()).hasSize(1);
+    JsonNode line = json(lines().get(0));
+    assertThat(line.path("entityType").asText()).isEqualTo("order");
+    assertThat(line.path("entityId").asText()).isEqualTo(ODD_ID);
+    assertThat(line.path("formattedMessage").asText()).isEqualTo("failed: " + FORGERY);
+    assertThat(line.at("/throwable/message").asText()).isEqualTo(FORGERY);
+    assertThat(line.at("/throwable/cause/message").asText()).isEqualTo(FORGERY);
   }
 
   private static JsonNode json(String line) throws IOException {

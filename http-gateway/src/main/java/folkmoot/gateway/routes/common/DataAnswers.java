@@ -428,7 +428,7 @@ public final class DataAnswers {
     return written.firstLeader().or(() -> leader(written.served())).orElse(null);
   }
 
-  static HttpHeader etag(long version) {
+  public static HttpHeader etag(long version) {
     return header("ETag", "\"" + version + "\"");
   }
 }

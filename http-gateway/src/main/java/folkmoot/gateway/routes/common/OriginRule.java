@@ -40,7 +40,7 @@ public final class OriginRule {
         writes
             && (request.route() == Route.ENTITY
                 || (request.route() == Route.ENTITY_COMMAND
-                    && request.target().parameters().containsKey("internal")));
+                    && "true".equals(request.target().parameters().get("internal"))));
     boolean isForSome =
         request.route().has(Route.Trait.OPERATES_CLUSTER)
             || repairsEntity

@@ -154,7 +154,8 @@ record CallsRoute(RouteDependencies shared, StepGate gate) {
     for (QueueReader.Event event : events) {
       StoredCall call = StoredCall.of(event.partition(), event.item());
       byQueue
-          .computeIfAbsent(call.partition() + call.entity().type(), first -> new ArrayList<>())
+          .computeIfAbsent(
+              call.partition() + "/" + call.entity().type(), first -> new ArrayList<>())
           .add(call);
     }
     List<CompletionStage<List<JsonWriter>>> parts = new ArrayList<>();

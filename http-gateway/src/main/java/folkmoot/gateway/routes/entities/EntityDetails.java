@@ -3,6 +3,7 @@ package folkmoot.gateway.routes.entities;
 import folkmoot.gateway.client.RequestOptions;
 import folkmoot.gateway.json.JsonWriter;
 import folkmoot.gateway.routes.common.BadRequest;
+import folkmoot.gateway.routes.common.DataAnswers;
 import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.Responses;
 import folkmoot.gateway.routes.common.RouteDependencies;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** Shows an entity with all that it waits for. The parts are read one after the other. */
@@ -150,6 +152,8 @@ record EntityDetails(RouteDependencies shared, CallsRoute calls, IndexHistory hi
                 .map(event -> ParkedRoute.written(event.partition(), StreamEvent.of(event.item())))
                 .toList());
     if (isCutOff) body.field("more", true);
-    return CompletableFuture.completedFuture(shared.responses().json(request, 200, body));
+    HttpHeader[] etag =
+        record.stream().map(item -> DataAnswers.etag(item.version())).toArray(HttpHeader[]::new);
+    return CompletableFuture.completedFuture(shared.responses().json(request, 200, body, etag));
   }
 }

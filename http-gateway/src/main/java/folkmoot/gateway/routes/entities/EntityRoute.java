@@ -9,6 +9,7 @@ import folkmoot.gateway.json.JsonReader;
 import folkmoot.gateway.json.JsonWriter;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Body;
+import folkmoot.gateway.routes.common.DataAnswers;
 import folkmoot.gateway.routes.common.Idempotency;
 import folkmoot.gateway.routes.common.Names;
 import folkmoot.gateway.routes.common.Parameters;
@@ -235,7 +236,6 @@ public final class EntityRoute {
   private CompletionStage<HttpResponse> submit(
       RequestInfo request, ServiceQuery query, EntityId entity, String command, byte[] json)
       throws BadRequest {
-
     Optional<IdempotencyKey> given =
         Idempotency.withStamp(Idempotency.of(request, "entities", command, json), request);
     long remember =
@@ -385,7 +385,14 @@ public final class EntityRoute {
           JsonWriter state =
               StateAnswer.of(entity.type(), stored, hadIndex, shared.behind().entityTypes());
           return CompletableFuture.completedFuture(
-              shared.responses().json(request, 200, state.field("version", version), served));
+              shared
+                  .responses()
+                  .json(
+                      request,
+                      200,
+                      state.field("version", version),
+                      served,
+                      DataAnswers.etag(version)));
         };
     // Both meanings of a migration agree on the states of version 1.
     return stored.version() > 1 ? withHistory.respond(response) : response.apply(false);

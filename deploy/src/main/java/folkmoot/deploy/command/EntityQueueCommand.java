@@ -1,0 +1,86 @@
+package folkmoot.deploy.command;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import folkmoot.deploy.client.ClusterClient.Reply;
+import folkmoot.deploy.client.KeyPath;
+import folkmoot.deploy.terminal.ExitCode;
+import folkmoot.deploy.terminal.Failure;
+import folkmoot.deploy.terminal.Table;
+import folkmoot.deploy.terminal.Terminal;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Option;
+
+/** Lists, retries or deletes the items of a queue: calls, or parked commands. */
+abstract class EntityQueueCommand extends EntitySubcommand {
+  @Option(names = "--retry", paramLabel = "ID", description = "Tries this one again.")
+  String retry;
+
+  @Option(names = "--delete", paramLabel = "ID", description = "Deletes this one.")
+  String delete;
+
+  @Option(
+      names = "--limit",
+      paramLabel = "N",
+      description = "Lists at most so many: 1 to 10000 (100).")
+  int limit = 100;
+
+  /** Is the name of its route, and of the field with its items. */
+  private final String queue;
+
+  EntityQueueCommand(Dependencies dependencies, String queue) {
+    super(dependencies);
+    this.queue = queue;
+  }
+
+  /** Returns the parameters that narrow the list. */
+  List<String> filters() {
+    return List.of();
+  }
+
+  abstract Table table(List<JsonNode> items);
+
+  /** Says what the answer to a retry means. */
+  abstract String retried(JsonNode answer);
+
+  @Override
+  final ExitCode run(Terminal terminal) {
+    requireBetween("--limit", limit, 1, 10_000);
+    if (retry != null && delete != null) throw Failure.usage("--retry, --delete: one or the other");
+    if (retry != null)
+      return tell(
+          client().write("POST", path(queue, retry, "retry"), new byte[0]),
+          true,
+          body -> terminal.say(retried(body)),
+          terminal);
+    if (delete != null)
+      return tell(
+          client().write("DELETE", path(queue, delete), new byte[0]),
+          true,
+          body -> terminal.say("deleted"),
+          terminal);
+    return list(terminal);
+  }
+
+  private ExitCode list(Terminal terminal) {
+    List<JsonNode> found = new ArrayList<>();
+    for (String after = ""; after != null && found.size() <= limit; ) {
+      List<String> query = new ArrayList<>(filters());
+      if (!after.isEmpty()) query.add(KeyPath.query("cursor", after));
+      Reply reply =
+          client().read(path(queue) + (query.isEmpty() ? "" : "?" + String.join("&", query)));
+      if (!reply.answer().ok()) return tell(reply, false, body -> {}, terminal);
+      JsonNode page = reply.answer().json();
+      page.path(queue).forEach(found::add);
+      after = page.path("cursor").textValue();
+    }
+    List<JsonNode> shown = found.subList(0, Math.min(limit, found.size()));
+    table(shown).lines().forEach(terminal::say);
+    if (found.size() > limit) terminal.say("there are more: use --limit");
+    ObjectNode result = object().put("more", found.size() > limit);
+    result.putArray(queue).addAll(shown);
+    terminal.result(result);
+    return ExitCode.OK;
+  }
+}

@@ -1,0 +1,48 @@
+package folkmoot.deploy.command;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import folkmoot.deploy.client.ClusterClient.Reply;
+import folkmoot.deploy.terminal.ExitCode;
+import folkmoot.deploy.terminal.Table;
+import folkmoot.deploy.terminal.Terminal;
+import java.util.function.Function;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "show", description = "Shows an entity with its version and what it waits for.")
+final class EntityShowCommand extends EntitySubcommand {
+  @Parameters(index = "1", paramLabel = "TYPE", description = "The type of the entity.")
+  String type;
+
+  @Parameters(index = "2", paramLabel = "ID", description = "Its id.")
+  String id;
+
+  EntityShowCommand(Dependencies dependencies) {
+    super(dependencies);
+  }
+
+  @Override
+  ExitCode run(Terminal terminal) {
+    Reply reply = client().read(path("entities", type, id) + "?details=true");
+    return tell(
+        reply,
+        false,
+        body -> {
+          terminal.say("version: " + body.path("version").asLong());
+          terminal.say("state: " + Terminal.plain(reply.answer().rawField("state").orElse("none")));
+          part("calls and activities", body.path("calls"), EntityTables::calls, terminal);
+          part("parked", body.path("parked"), EntityTables::parked, terminal);
+          part("timers", body.path("timers"), EntityTables::timers, terminal);
+          part("asks with a deadline", body.path("asks"), EntityTables::asks, terminal);
+          if (body.has("more"))
+            terminal.say("there may be more: use `moot entity calls` and `moot entity parked`");
+        },
+        terminal);
+  }
+
+  private static void part(
+      String title, JsonNode items, Function<JsonNode, Table> layout, Terminal terminal) {
+    terminal.say(title + (items.isEmpty() ? ": none" : ":"));
+    if (!items.isEmpty()) layout.apply(items).lines().forEach(line -> terminal.say("  " + line));
+  }
+}

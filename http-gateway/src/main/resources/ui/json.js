@@ -1,0 +1,37 @@
+// Keeps the JSON of users as text. JSON.parse would round long numbers, and reorder the keys of a map.
+
+const TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|\{\s*\}|\[\s*\]|[{}[\],:]|[^\s"{}[\],:]+/g;
+
+/**
+ * Takes the tokens of one value, and returns them with one field or item on each line.
+ * @param {Iterator<string>} tokens
+ */
+function indented(tokens) {
+  let text = '';
+  let depth = 0;
+  const line = () => `\n${'  '.repeat(depth)}`;
+  do {
+    const token = tokens.next().value;
+    const opens = token === '{' || token === '[';
+    const closes = token === '}' || token === ']';
+    depth += opens - closes;
+    text += (closes ? line() : '') + token + (opens || token === ',' ? line() : token === ':' ? ' ' : '');
+  } while (depth > 0);
+  return text;
+}
+
+/**
+ * Parses valid JSON, but leaves the values of some fields as indented text.
+ * @param {string} json
+ * @param {string[]} names  of those fields, at any depth
+ */
+export function parseKeeping(json, names) {
+  const keys = names.map((name) => JSON.stringify(name));
+  const tokens = json.match(TOKEN).values();
+  const parts = [];
+  for (const token of tokens) {
+    const isKept = token === ':' && keys.includes(parts.at(-1));
+    parts.push(isKept ? `:${JSON.stringify(indented(tokens))}` : token);
+  }
+  return JSON.parse(parts.join(''));
+}
