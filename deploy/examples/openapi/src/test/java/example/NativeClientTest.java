@@ -40,7 +40,7 @@ class NativeClientTest {
       var add = new UpdateMergingRequest().type(MergingType.OR_SET).op(UpdateMergingRequest.OpEnum.ADD).value("red");
       assertEquals("ann", api.updateMerging("tags", "ann", add, null, TIMEOUT, null, null).getKey());
 
-      services.appendEvents("log", new NewEvents().addEventsItem(new NewEvent().type("Began").data(1)), null, TIMEOUT);
+      services.appendEvents("log", new NewEvents().addEventsItem(new NewEvent().type("Began").data(1)), null, null, TIMEOUT);
       var page = services.readEvents("log", null, null, null, null, null, null, null, TIMEOUT);
       assertEquals("Began", page.getEvents().get(0).getType());
     }

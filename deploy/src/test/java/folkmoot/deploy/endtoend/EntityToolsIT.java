@@ -182,7 +182,7 @@ class EntityToolsIT {
   @Test
   void theDashboardShowsAndRepairsAnOrder() {
     try (Chromium chromium = new Chromium()) {
-      PlaywrightAssertions.setDefaultAssertionTimeout(PATIENCE.toMillis());
+      PlaywrightAssertions.setDefaultAssertionTimeout((double) PATIENCE.toMillis());
       var order = stuckOrder("shop");
       Page page = chromium.window(1280, ColorScheme.LIGHT).newPage();
       page.navigate(GrowingData.url(node.httpPort()) + "/#entities");
