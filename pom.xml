@@ -25,6 +25,7 @@
     <module>node</module>
     <module>http-gateway/pekko</module>
     <module>node/testkit</module>
+    <module>node/spring-boot-starter</module>
     <module>node/compat</module>
     <module>deploy</module>
   </modules>
@@ -57,6 +58,9 @@
     <pekko-http.version>1.3.0</pekko-http.version>
     <pekko-projection.version>1.0.0</pekko-projection.version>
     <pekko-jdbc.version>1.1.1</pekko-jdbc.version>
+    <!-- The starter is built on the first. Of the second it needs only the classes for health. -->
+    <spring-boot.version>3.5.16</spring-boot.version>
+    <spring-boot-4.version>4.2.0</spring-boot-4.version>
     <postgresql.version>42.7.15</postgresql.version>
     <netty.version>4.2.21.Final</netty.version>
     <!-- The line of Pekko: its module for Scala refuses to start beside any other. -->
@@ -135,6 +139,30 @@
         <groupId>org.postgresql</groupId>
         <artifactId>postgresql</artifactId>
         <version>${postgresql.version}</version>
+      </dependency>
+      <!-- What every application on Spring Boot has. Only the starter uses Spring. -->
+      <dependency>
+        <groupId>org.springframework.boot</groupId>
+        <artifactId>spring-boot-starter</artifactId>
+        <version>${spring-boot.version}</version>
+      </dependency>
+      <!-- The health indicators of Spring Boot 3. -->
+      <dependency>
+        <groupId>org.springframework.boot</groupId>
+        <artifactId>spring-boot-actuator</artifactId>
+        <version>${spring-boot.version}</version>
+      </dependency>
+      <!-- The health indicators of Spring Boot 4. -->
+      <dependency>
+        <groupId>org.springframework.boot</groupId>
+        <artifactId>spring-boot-health</artifactId>
+        <version>${spring-boot-4.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <!-- The HTTP server of the gateway. -->
       <dependency>

@@ -29,12 +29,16 @@
   <dependencies>
     <dependency>
       <groupId>folkmoot</groupId>
-      <artifactId>folkmoot-runtime</artifactId>
+      <artifactId>folkmoot-spring-boot-starter</artifactId>
       <version>0.1.0-SNAPSHOT</version>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-web</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-actuator</artifactId>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>

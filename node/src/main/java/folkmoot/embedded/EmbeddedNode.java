@@ -8,21 +8,26 @@ import folkmoot.client.FolkmootClient;
 import folkmoot.entity.ActivityWorker;
 import folkmoot.entity.EntityType;
 import folkmoot.entity.json.ValueJson;
+import folkmoot.gateway.metrics.PrometheusMeters;
 import folkmoot.node.ExitReason;
 import folkmoot.node.NodeSupervisor;
 import folkmoot.node.RunningNode;
 import folkmoot.node.entity.EntityCode;
 import folkmoot.node.plugin.Plugins;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.rocksdb.RocksDB;
@@ -36,6 +41,12 @@ import org.rocksdb.RocksDB;
  */
 public final class EmbeddedNode implements AutoCloseable {
   private final LocalTransport transport = new LocalTransport();
+  private final Offers offers = new Offers();
+
+  /** Its lock also guards the meters. */
+  private final List<MeterRegistry> registries = new ArrayList<>();
+
+  private PrometheusMeters meters;
   private final FolkmootClient client;
   private final CompletableFuture<Integer> started = new CompletableFuture<>();
   private final CompletableFuture<Void> ready = new CompletableFuture<>();
@@ -82,6 +93,43 @@ public final class EmbeddedNode implements AutoCloseable {
     return started.join();
   }
 
+  /**
+   * Begins to run further types and workers, and again those that were withdrawn. That suits code
+   * which needs parts of an application that start after the node.
+   *
+   * @throws IllegalArgumentException if the node has another type or worker of such a name, or an
+   *     empty state does not survive JSON. Nothing has changed then
+   */
+  public void offer(
+      Collection<? extends EntityType<?, ?, ?>> types,
+      Collection<? extends ActivityWorker<?, ?>> workers) {
+    offers.offer(types, workers);
+  }
+
+  /**
+   * Stops running what {@link #offer} has given, so that other nodes take over. It interrupts those
+   * activities, and waits for them and for the handlers.
+   *
+   * <p>Until the next offer, this node answers a command of a type that no node runs with {@code
+   * no_entity_host}, which clients repeat. So call it also at the start, if an offer will follow.
+   *
+   * @return false if some of that code still runs after {@code patience}
+   */
+  public boolean withdraw(Duration patience) throws InterruptedException {
+    return offers.withdraw().await(patience.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  /**
+   * Shows the meters of the node in a registry, until the node ends. Those of the JVM are left out,
+   * and a histogram has only its count and its sum.
+   */
+  public void bindTo(MeterRegistry registry) {
+    synchronized (registries) {
+      registries.add(registry);
+      meters.showIn(registry);
+    }
+  }
+
   /** Hands leaderships over, flushes the data, and waits until the node has ended. */
   @Override
   public void close() {
@@ -103,6 +151,11 @@ public final class EmbeddedNode implements AutoCloseable {
   }
 
   private void onStart(RunningNode node) {
+    offers.connect(node.entities());
+    synchronized (registries) {
+      meters = node.meters();
+      registries.forEach(meters::showIn);
+    }
     transport.connect(node);
     if (started.complete(node.httpPort())) Clients.awaitReady(client, ready);
   }

@@ -4,6 +4,7 @@ import folkmoot.gateway.routes.common.Backends;
 import folkmoot.node.catalog.Keyspaces;
 import folkmoot.node.engine.Engine;
 import folkmoot.node.engine.UnavailableEngine;
+import folkmoot.node.entity.Entities;
 import folkmoot.node.faults.FaultInjector;
 import folkmoot.node.membership.Admission;
 import folkmoot.node.membership.Bootstrap;
@@ -90,6 +91,7 @@ final class Node {
     this.actors = new ServerActors(context, environment, () -> starting);
     this.peers = new PeerListener(context, environment.node().where(), actors);
     this.shutdown = new NodeShutdown(context, actors.node.engines, handles.ending());
+    handles.entities().complete(actors.entities());
     handles.gateway().complete(backends());
   }
 
@@ -97,11 +99,16 @@ final class Node {
    * The caller that starts a node waits for these.
    *
    * @param gateway the actors behind the HTTP server
+   * @param entities completed before the gateway
    * @param ending completed when the node has ended
    */
-  record StartupHandles(CompletableFuture<Backends> gateway, CompletableFuture<ExitReason> ending) {
+  record StartupHandles(
+      CompletableFuture<Backends> gateway,
+      CompletableFuture<Entities> entities,
+      CompletableFuture<ExitReason> ending) {
     static StartupHandles closed() {
-      return new StartupHandles(new CompletableFuture<>(), new CompletableFuture<>());
+      return new StartupHandles(
+          new CompletableFuture<>(), new CompletableFuture<>(), new CompletableFuture<>());
     }
   }
 

@@ -13,6 +13,7 @@ import folkmoot.gateway.routes.common.Backends;
 import folkmoot.gateway.server.EventLoop;
 import folkmoot.gateway.server.GatewayServer;
 import folkmoot.node.engine.Engine;
+import folkmoot.node.entity.Entities;
 import folkmoot.node.journal.MeteredDisk;
 import folkmoot.node.logs.StandardStreams;
 import folkmoot.node.pbft.FaultyMember;
@@ -84,6 +85,7 @@ public final class RunningNode {
   private final GatewayServer server;
   private final Duration drainTimeout;
   private final CompletableFuture<ExitReason> ending;
+  private final Entities entities;
   private final DataDirectory data;
   private final PrometheusMeters meters;
 
@@ -91,13 +93,14 @@ public final class RunningNode {
       ActorSystem<Node.Command> system,
       GatewayServer server,
       Duration drainTimeout,
-      CompletableFuture<ExitReason> ending,
+      Node.StartupHandles handles,
       DataDirectory data,
       PrometheusMeters meters) {
     this.system = system;
     this.server = server;
     this.drainTimeout = drainTimeout;
-    this.ending = ending;
+    this.ending = handles.ending();
+    this.entities = handles.entities().join();
     this.data = data;
     this.meters = meters;
   }
@@ -197,7 +200,7 @@ public final class RunningNode {
                   system, gateway, backends, tls.map(each -> each::createHttpEngine)),
               handles.ending());
       return new RunningNode(
-          system, server, gateway.server().drainTimeout(), handles.ending(), data, meters);
+          system, server, gateway.server().drainTimeout(), handles, data, meters);
     } catch (IOException | RuntimeException failed) {
       ExitReason ended = handles.ending().getNow(null);
       progress.step("stops its actor system");
@@ -283,6 +286,14 @@ public final class RunningNode {
   /** Returns the actor system, for tests. */
   public ActorSystem<?> system() {
     return system;
+  }
+
+  public Entities entities() {
+    return entities;
+  }
+
+  public PrometheusMeters meters() {
+    return meters;
   }
 
   /** Answers a request of this process as the HTTP server would. */

@@ -190,7 +190,7 @@ final class ServerActors implements NodeActors.Guardian {
                 joins,
                 pluginStrategies,
                 entities().table()::own,
-                entities().table().ownDetails(),
+                entities().table()::ownDetails,
                 node.peers::withOwnHold,
                 environment.avoidsLeading()),
             data.identity(),

@@ -2,6 +2,7 @@ package orders;
 
 import folkmoot.client.Change;
 import folkmoot.client.KeyspaceClient;
+import folkmoot.client.Publishers;
 import folkmoot.client.Versioned;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -58,27 +59,13 @@ class LiveOrders {
     }
   }
 
+  /** After a failure, the browser connects again. */
   private static <T> void forEach(Flow.Publisher<T> items, SseEmitter page, Consumer<T> action) {
-    items.subscribe(
-        new Flow.Subscriber<>() {
-          @Override
-          public void onSubscribe(Flow.Subscription subscription) {
-            subscription.request(Long.MAX_VALUE);
-          }
-
-          @Override
-          public void onNext(T item) {
-            action.accept(item);
-          }
-
-          /** The browser then connects again. */
-          @Override
-          public void onError(Throwable failure) {
-            page.complete();
-          }
-
-          @Override
-          public void onComplete() {}
-        });
+    var unused =
+        Publishers.forEach(items, action)
+            .whenComplete(
+                (end, failure) -> {
+                  if (failure != null) page.complete();
+                });
   }
 }

@@ -1,5 +1,6 @@
 package orders;
 
+import folkmoot.entity.Activity;
 import folkmoot.entity.Answer;
 import folkmoot.entity.Effect;
 import folkmoot.entity.EntityContext;
@@ -26,8 +27,6 @@ public final class Orders {
   public record Voided() implements Result {}
 
   public record NotVoided() implements Result {}
-
-  public record VoidAgain() implements Result {}
 
   public enum Status {
     NEW,
@@ -60,8 +59,11 @@ public final class Orders {
           .internal(Result.class)
           .index("open", order -> order.finished() ? null : "yes");
 
-  private static final int DECLINED = 402;
-  private static final Duration PAYMENT_DEADLINE = Duration.ofSeconds(20);
+  static final Activity<Charge, Receipt> CHARGE =
+      Activity.of("charge", Charge.class, Receipt.class);
+  static final Activity<String, Void> VOID = Activity.of("void", String.class, Void.class);
+
+  private static final Duration DEADLINE = Duration.ofSeconds(20);
 
   private Orders() {}
 
@@ -73,36 +75,20 @@ public final class Orders {
     if (command instanceof Reserved) {
       long cents =
           Math.multiplyExact(order.count(), context.answer().as(Stock.Article.class).cents());
-      context.call(
-          "pay",
-          "/charges",
-          new Charge(context.id(), cents),
-          PAYMENT_DEADLINE,
-          new Paid(),
-          new NotPaid());
+      context.run(CHARGE, new Charge(context.id(), cents), DEADLINE, new Paid(), new NotPaid());
       return become(order, Status.PAYING, "");
     }
-    if (command instanceof Paid) return become(order, Status.PAID, paymentId(context.answer()));
+    if (command instanceof Paid)
+      return become(order, Status.PAID, context.answer().as(Receipt.class).id());
+    if (command instanceof Voided) return become(order, Status.CANCELLED, "payment_timeout");
     if (command instanceof NotPaid) {
       context.send(Stock.TYPE, order.sku(), new Stock.Release(order.count()));
-      if (context.answer().status() == DECLINED) return become(order, Status.CANCELLED, "declined");
+      if (context.answer().kind() == Answer.Kind.REJECTED)
+        return become(order, Status.CANCELLED, context.answer().reason());
     }
-    // After any other failure, the provider may have taken the money.
-    if (command instanceof NotPaid || command instanceof VoidAgain)
-      context.call("pay", "/voids", new Charge(context.id(), 0), new Voided(), new NotVoided());
-    if (command instanceof NotVoided)
-      context.schedule("void", Duration.ofMinutes(1), new VoidAgain());
-    return become(
-        order, command instanceof Voided ? Status.CANCELLED : Status.VOIDING, "payment_timeout");
-  }
-
-  /** The order is paid even if the receipt cannot be read. */
-  private static String paymentId(Answer answer) {
-    try {
-      return answer.as(Receipt.class).id();
-    } catch (IllegalArgumentException unreadable) {
-      return "no receipt";
-    }
+    // The provider may have taken the money.
+    context.run(VOID, context.id(), Duration.ofDays(1), new Voided(), new NotVoided());
+    return become(order, Status.VOIDING, "payment_timeout");
   }
 
   /** A customer may send an order twice. */

@@ -70,6 +70,10 @@ class OrdersIT {
         http.send(request(0, "GET", "/", ""), HttpResponse.BodyHandlers.ofString())
             .body()
             .contains("Open orders"));
+    assertEquals(
+        "UP", send(0, "GET", "/actuator/health", "").at("/components/folkmoot/status").asText());
+    assertEquals("UP", send(0, "GET", "/actuator/health/readiness", "").get("status").asText());
+    assertTrue(send(0, "GET", "/actuator/metrics", "").toString().contains("folkmoot_activity_"));
   }
 
   @Test
@@ -78,7 +82,9 @@ class OrdersIT {
       String peers =
           "127.0.0.1:%d,127.0.0.1:%d,127.0.0.1:%d".formatted(NODES, NODES + 1, NODES + 2);
       for (int instance = 0; instance < 3; instance++)
-        start(instance, "--orders.peers=" + peers, "--orders.provider=" + provider.url());
+        start(instance, "--folkmoot.peers=" + peers, "--orders.provider=" + provider.url());
+      for (int instance = 0; instance < 3; instance++)
+        send(instance, "GET", "/actuator/health/readiness", "");
       for (int instance = 0; instance < 3; instance++)
         send(instance, "POST", "/stock/other", "{\"count\":1,\"cents\":1}");
       int before =
@@ -154,9 +160,9 @@ class OrdersIT {
                 "-jar",
                 "target/orders.jar",
                 "--server.port=" + (WEB + instance),
-                "--orders.node=node-" + (instance + 1),
-                "--orders.port=" + (NODES + instance),
-                "--orders.data=" + folder.resolve("data" + instance)));
+                "--folkmoot.node-id=node-" + (instance + 1),
+                "--folkmoot.http-port=" + (NODES + instance),
+                "--folkmoot.data-dir=" + folder.resolve("data" + instance)));
     command.addAll(List.of(more));
     instances.put(
         instance,

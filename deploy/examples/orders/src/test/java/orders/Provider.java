@@ -43,6 +43,7 @@ final class Provider implements AutoCloseable {
         ordersByKey.put(exchange.getRequestHeaders().getFirst("Idempotency-Key"), order);
         if (order.equals("silent")) status = 500;
       }
+      exchange.getResponseHeaders().set("Content-Type", "application/json");
       exchange.sendResponseHeaders(status, 0);
       exchange.getResponseBody().write(("{\"id\":\"payment-" + order + "\"}").getBytes(UTF_8));
     }

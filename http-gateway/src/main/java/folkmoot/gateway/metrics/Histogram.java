@@ -83,6 +83,15 @@ final class Histogram implements Distribution {
     return recorded.getTotalCount() == 0 ? 0 : recorded.getValueAtPercentile(percent);
   }
 
+  synchronized long count() {
+    return recorded.getTotalCount();
+  }
+
+  /** Returns the sum in the unit of the recorded values. */
+  long sum() {
+    return sum.sum();
+  }
+
   HistogramDataPointSnapshot snapshot(Labels labels) {
     long[] counts = new long[bounds.length + 1];
     for (HistogramIterationValue each : values()) {

@@ -8,6 +8,7 @@ import folkmoot.protocol.metrics.Meters;
 import folkmoot.protocol.metrics.Metric;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Meter;
+import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tag;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -15,13 +16,16 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** The meters of one node, and what they show. */
@@ -45,6 +49,12 @@ public final class PrometheusMeters implements Meters, AutoCloseable {
 
   /** The series of each group, so that dropping one does not search those of all others. */
   private final ConcurrentHashMap<String, Queue<Series>> byGroup = new ConcurrentHashMap<>();
+
+  /** Its lock guards it and its elements. */
+  private final List<MeterMirror> mirrors = new ArrayList<>();
+
+  /** How each series is shown in a mirror. The lock of the mirrors guards it. */
+  private final Map<Series, Consumer<MeterMirror>> showings = new HashMap<>();
 
   /** Begins with the process itself: memory, garbage collection, threads, CPU. */
   public PrometheusMeters() {
@@ -129,6 +139,23 @@ public final class PrometheusMeters implements Meters, AutoCloseable {
   private void remember(Series series, Meter meter) {
     registered.put(series, meter);
     index(series);
+    show(series, mirror -> mirror.show(series, meter));
+  }
+
+  private void show(Series series, Consumer<MeterMirror> showing) {
+    synchronized (mirrors) {
+      showings.put(series, showing);
+      mirrors.forEach(showing);
+    }
+  }
+
+  /** Shows all series but those of the process in a further registry, until this is closed. */
+  public void showIn(MeterRegistry other) {
+    MeterMirror mirror = new MeterMirror(other);
+    synchronized (mirrors) {
+      mirrors.add(mirror);
+      showings.values().forEach(showing -> showing.accept(mirror));
+    }
   }
 
   private void index(Series series) {
@@ -147,7 +174,10 @@ public final class PrometheusMeters implements Meters, AutoCloseable {
 
   private Distribution registerHistogram(Series series) {
     index(series);
-    return histograms.computeIfAbsent(series.metric(), this::registerFamily).with(series.values());
+    Histogram values =
+        histograms.computeIfAbsent(series.metric(), this::registerFamily).with(series.values());
+    show(series, mirror -> mirror.show(series, series.metric(), series.tags(), values));
+    return values;
   }
 
   private HistogramFamily registerFamily(Metric metric) {
@@ -171,6 +201,10 @@ public final class PrometheusMeters implements Meters, AutoCloseable {
     Optional.ofNullable(registered.remove(series)).ifPresent(registry::remove);
     Optional.ofNullable(histograms.get(series.metric()))
         .ifPresent(family -> family.remove(series.values()));
+    synchronized (mirrors) {
+      showings.remove(series);
+      mirrors.forEach(mirror -> mirror.hide(series));
+    }
     counters.remove(series);
     gauges.remove(series);
     distributions.remove(series);
@@ -190,6 +224,11 @@ public final class PrometheusMeters implements Meters, AutoCloseable {
   /** Lets go of the listeners that it has in this process. */
   @Override
   public void close() {
+    synchronized (mirrors) {
+      showings.clear();
+      mirrors.forEach(MeterMirror::hideAll);
+      mirrors.clear();
+    }
     process.close();
     registry.close();
   }

@@ -17,9 +17,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Consumer;
 
 /**
@@ -27,62 +27,87 @@ import java.util.function.Consumer;
  */
 final class CallTargets {
   private record Running(
-      int concurrency, Participants caller, ActivityThreads threads, Gauge stuck) {}
+      int concurrency, Participants caller, ActivityThreads threads, Gauge stuck, boolean isLate) {}
 
+  private final Entities.Setup setup;
+  private final Entities.Dependencies parts;
+  private final LateCode late;
   private final Participants participants;
-  private final Set<String> names;
+  private final Set<String> names = new ConcurrentSkipListSet<>();
+  private final Map<String, EntityType<?, ?, ?>> types = new ConcurrentSkipListMap<>();
 
   /** By the names that calls have for them. */
-  private final SortedMap<String, Running> activities = new TreeMap<>();
+  private final SortedMap<String, Running> activities = new ConcurrentSkipListMap<>();
 
   /** An attempt that is given up while it waits for a thread must not begin. */
   private final Set<CallRequest> awaited = ConcurrentHashMap.newKeySet();
 
-  CallTargets(Entities.Setup setup, Entities.Dependencies parts) {
+  CallTargets(Entities.Setup setup, Entities.Dependencies parts, LateCode late) {
+    this.setup = setup;
+    this.parts = parts;
+    this.late = late;
     participants = parts.participants();
-    Map<String, EntityType<?, ?, ?>> types = new TreeMap<>();
-    setup.types().forEach(code -> types.put(code.name(), code.type()));
-    for (ActivityWorker<?, ?> worker : setup.activities())
-      activities.put(Call.ACTIVITY + worker.activity().name(), start(worker, types, setup, parts));
-    Set<String> all = new TreeSet<>(setup.participants());
-    all.addAll(activities.keySet());
-    names = Collections.unmodifiableSet(all);
+    names.addAll(setup.participants());
+    setup.types().forEach(this::add);
+    setup.activities().forEach(worker -> add(worker, parts.spawner()));
   }
 
-  private Running start(
-      ActivityWorker<?, ?> worker,
-      Map<String, EntityType<?, ?, ?>> types,
-      Entities.Setup setup,
-      Entities.Dependencies parts) {
+  void add(EntityCode<?, ?, ?> code) {
+    types.put(code.name(), code.type());
+  }
+
+  /** Starts a worker, and returns false if its activity has one already. */
+  boolean add(ActivityWorker<?, ?> worker, ParticipantClient.Spawner spawner) {
+    String target = Call.ACTIVITY + worker.activity().name();
+    if (has(target)) return false;
+    activities.put(target, start(worker, spawner));
+    return names.add(target);
+  }
+
+  private Running start(ActivityWorker<?, ?> worker, ParticipantClient.Spawner spawner) {
     String name = worker.activity().name();
     ActivityCode<?, ?> code = new ActivityCode<>(worker, parts.clock());
     ActivityThreads threads = setup.threads().apply(worker);
+    boolean isLate = !setup.activities().contains(worker);
     Participants onThreads =
         (request, result) ->
             threads.run(
                 request,
-                () ->
-                    awaited.contains(request)
-                        ? code.run(types.get(request.origin().orElseThrow().type()), request)
-                        : new CallResult.Waits(name, CallResult.Waits.BUSY, Duration.ZERO),
+                () -> isLate ? runUnlessWithdrawn(code, request) : run(code, request),
                 result);
     return new Running(
         worker.concurrency(),
         ParticipantClient.ofActivity(
-            name,
-            worker.concurrency(),
-            onThreads,
-            parts.clock()::nanos,
-            parts.spawner(),
-            parts.meters()),
+            name, worker.concurrency(), onThreads, parts.clock()::nanos, spawner, parts.meters()),
         threads,
         MeterFamily.of(parts.meters(), "folkmoot_activity_", "activity", name)
-            .gauge("stuck_threads", "Threads that were interrupted 10 s ago, and still run."));
+            .gauge("stuck_threads", "Threads that were interrupted 10 s ago, and still run."),
+        isLate);
+  }
+
+  private CallResult run(ActivityCode<?, ?> code, CallRequest request) {
+    return awaited.contains(request)
+        ? code.run(types.get(request.origin().orElseThrow().type()), request)
+        : notBegun(request);
+  }
+
+  private CallResult runUnlessWithdrawn(ActivityCode<?, ?> code, CallRequest request) {
+    if (!late.enter()) return notBegun(request);
+    try {
+      return run(code, request);
+    } finally {
+      late.leave();
+    }
+  }
+
+  private static CallResult notBegun(CallRequest request) {
+    String name = request.participant().substring(Call.ACTIVITY.length());
+    return new CallResult.Waits(name, CallResult.Waits.BUSY, Duration.ZERO);
   }
 
   /** Returns the names of all that handlers may call, as a {@link Call} has them. */
   Set<String> names() {
-    return names;
+    return Collections.unmodifiableSet(names);
   }
 
   boolean has(String target) {
@@ -119,6 +144,12 @@ final class CallTargets {
   /** Nobody waits for this attempt any longer. */
   void interrupt(CallRequest request) {
     if (awaited.remove(request)) activities.get(request.participant()).threads().interrupt(request);
+  }
+
+  /** Interrupts the attempts of the workers that were offered after the start. */
+  void interruptLate() {
+    for (CallRequest request : awaited)
+      if (activities.get(request.participant()).isLate()) interrupt(request);
   }
 
   /** Updates the gauges, and returns the names of the activities whose threads do not end. */

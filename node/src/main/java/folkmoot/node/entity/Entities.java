@@ -18,7 +18,6 @@ import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.entity.EntityLimits;
 import folkmoot.protocol.entity.EntityRefusals;
 import folkmoot.protocol.entity.EntityRules;
-import folkmoot.protocol.entity.HostRule;
 import folkmoot.protocol.entity.Repairs;
 import folkmoot.protocol.heap.Heap;
 import folkmoot.protocol.heap.Share;
@@ -31,7 +30,6 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Semaphore;
@@ -88,9 +86,12 @@ public final class Entities implements Consumer<ClientRequest> {
 
   private final EntityNode node;
   private final ActorRef<EntityPartitions.Command> partitions;
-  private final SortedMap<String, ActorRef<EntityHost.Command>> hosts = new TreeMap<>();
+  private final SortedMap<String, ActorRef<EntityHost.Command>> hosts =
+      new ConcurrentSkipListMap<>();
+  private final int maxCommands;
 
   public Entities(Setup setup, Dependencies parts) {
+    maxCommands = parts.maxCommands();
     HostTable table =
         new HostTable(
             parts.client().self(), parts.client().keyspaces(), parts.clock(), parts.presence());
@@ -101,7 +102,7 @@ public final class Entities implements Consumer<ClientRequest> {
             table,
             new FormatGate(Format.ASK_AND_INDEX, parts),
             new FormatGate(Format.ACTIVITIES, parts),
-            new CallTargets(setup, parts),
+            new CallTargets(setup, parts, table.late()),
             new CallLog(parts.clock()),
             parts.clock(),
             new Random(parts.random().nextLong()),
@@ -140,13 +141,37 @@ public final class Entities implements Consumer<ClientRequest> {
     return node.hosts();
   }
 
+  public boolean hasTypeFromStart(String name) {
+    return node.setup().types().stream().anyMatch(code -> code.name().equals(name));
+  }
+
+  public boolean hasActivityFromStart(String name) {
+    return node.setup().activities().stream()
+        .anyMatch(worker -> worker.activity().name().equals(name));
+  }
+
+  /** Runs further code, and that which was withdrawn. It skips the names that it has already. */
+  public void offer(List<EntityCode<?, ?, ?>> types, List<ActivityWorker<?, ?>> workers) {
+    table().late().offer(types);
+    partitions.tell(new EntityPartitions.Offer(types, workers, maxCommands));
+  }
+
+  /**
+   * Stops running the code of {@link #offer}, and interrupts its activities.
+   *
+   * @param then runs when the last of its handlers and activities has returned
+   */
+  public void withdraw(Runnable then) {
+    table().late().withdraw(then);
+    node.targets().interruptLate();
+    partitions.tell(new EntityPartitions.HostsChanged(Optional.empty()));
+  }
+
   /** Returns what the monitor must know. */
   public NodeReport.Entities report() {
-    SortedMap<String, Integer> stuck = table().own();
-    stuck.values().removeIf(version -> version != HostRule.STUCK);
     return new NodeReport.Entities(
         node.parked(),
-        List.copyOf(stuck.keySet()),
+        hosts.keySet().stream().filter(table()::isStuck).toList(),
         some(
             Stream.concat(
                 node.allQueues().filter(this::hasWaitedLong).map(QueueSurvey.Queue::type),

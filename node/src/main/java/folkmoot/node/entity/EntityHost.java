@@ -112,7 +112,9 @@ final class EntityHost {
                       new HostParts(
                           node,
                           code,
-                          node.setup().workers().apply(code),
+                          node.hosts()
+                              .late()
+                              .guard(code.name(), node.setup().workers().apply(code)),
                           new EntityMeters(node.meters(), code.name()),
                           partitions,
                           new ConcurrentHashMap<>(),
@@ -271,7 +273,12 @@ final class EntityHost {
     if (mailbox.isInTurn()) return;
     while (!mailbox.isEmpty() && !mayRun(mailbox)) {
       Pending first = mailbox.first();
-      mailboxes.hold(mailbox, first, EntityRefusals.stuck(host.code().name()));
+      mailboxes.hold(
+          mailbox,
+          first,
+          isWithdrawn()
+              ? EntityRefusals.noHost("the node has withdrawn " + host.code().name())
+              : EntityRefusals.stuck(host.code().name()));
       endTrial(first);
     }
     if (!mailbox.isEmpty() && !mailbox.isPaused && mailbox.first().trust == Pending.Trust.SUSPECT) {
@@ -288,7 +295,12 @@ final class EntityHost {
 
   /** A command that has taken too long needs no worker of its own to fail. */
   private boolean mayRun(Mailbox mailbox) {
-    return host.workers().stuck() < Workers.MAX_STUCK || mailbox.first().failure.isPresent();
+    return !isWithdrawn()
+        && (host.workers().stuck() < Workers.MAX_STUCK || mailbox.first().failure.isPresent());
+  }
+
+  private boolean isWithdrawn() {
+    return host.node().hosts().late().isWithdrawn(host.code().name());
   }
 
   private void hold(Mailbox mailbox) {
@@ -330,7 +342,7 @@ final class EntityHost {
   }
 
   private boolean isOffered() {
-    return host.node().hosts().runsHere(host.code().name());
+    return !host.node().hosts().isStuck(host.code().name());
   }
 
   private void onTick() {

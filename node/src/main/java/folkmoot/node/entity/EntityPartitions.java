@@ -1,5 +1,6 @@
 package folkmoot.node.entity;
 
+import folkmoot.entity.ActivityWorker;
 import folkmoot.node.transport.Transport;
 import folkmoot.protocol.ByteReader;
 import folkmoot.protocol.ByteWriter;
@@ -16,15 +17,18 @@ import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.entity.Repairs;
 import folkmoot.protocol.entity.Stored;
 import folkmoot.protocol.wire.EngineMessage;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.ChildFailed;
 import org.apache.pekko.actor.typed.PostStop;
+import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.Terminated;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -36,8 +40,16 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 final class EntityPartitions {
   sealed interface Command {}
 
-  /** The hosts of this node, by their types. It comes first. */
+  /** The hosts of this node, by their types. It comes first. Later hosts are put into its map. */
   record Start(SortedMap<String, ActorRef<EntityHost.Command>> hosts) implements Command {}
+
+  /**
+   * The application offers code. Some of it may run here already.
+   *
+   * @param maxCommands of clients that wait at the host of one type
+   */
+  record Offer(List<EntityCode<?, ?, ?>> types, List<ActivityWorker<?, ?>> workers, int maxCommands)
+      implements Command {}
 
   record CatalogChanged() implements Command {}
 
@@ -92,6 +104,7 @@ final class EntityPartitions {
   private final ActorRef<Transport.Command> transport;
   private final ActorRef<Backlogs.Command> backlogs;
   private final QueueMeters meters;
+  private final List<EntityCode<?, ?, ?>> types;
   private boolean isUpdateDue;
   private final SortedMap<String, Partition> partitions = new TreeMap<>();
   private SortedMap<String, ActorRef<EntityHost.Command>> hosts = new TreeMap<>();
@@ -103,6 +116,7 @@ final class EntityPartitions {
     this.transport = transport;
     this.backlogs = watched(Backlogs.create(node));
     this.meters = new QueueMeters(node);
+    this.types = new ArrayList<>(node.setup().types());
 
     transport.tell(
         new Transport.Register(
@@ -128,6 +142,7 @@ final class EntityPartitions {
 
   private Behavior<Command> onMessage(Command command) {
     if (command instanceof Start start) hosts = start.hosts();
+    else if (command instanceof Offer offer) onOffer(offer);
     else if (command instanceof CatalogChanged) followCatalog();
     else if (command instanceof HostsChanged changed) onHostsChanged(changed.group());
     else if (command instanceof Appended appended) onAppended(appended);
@@ -139,6 +154,32 @@ final class EntityPartitions {
     else if (command instanceof QueuesChanged) onQueuesChanged();
     else updateMeters();
     return Behaviors.same();
+  }
+
+  private void onOffer(Offer offer) {
+    boolean isNews = false;
+    for (ActivityWorker<?, ?> worker : offer.workers())
+      isNews |= node.targets().add(worker, this::watched);
+    for (EntityCode<?, ?, ?> code : offer.types()) {
+      if (hosts.containsKey(code.name())) continue;
+      isNews = true;
+      types.add(code);
+      meters.add(code);
+      node.targets().add(code);
+      hosts.put(
+          code.name(),
+          watched(EntityHost.create(node, code, context.getSelf(), offer.maxCommands())));
+      node.hosts().describe(code.name(), code.details());
+      node.hosts().offer(code.name(), code.version());
+    }
+    // All schedulers begin anew, since the lane of a call depends on whether it has a worker.
+    if (isNews)
+      partitions.replaceAll(
+          (group, partition) -> {
+            stopWorkOnTypes(partition);
+            return open(group, partition::outboxes);
+          });
+    else onHostsChanged(Optional.empty());
   }
 
   private void onOperate(ClientRequest request) {
@@ -190,20 +231,34 @@ final class EntityPartitions {
     return child;
   }
 
+  private <T> ActorRef<T> watched(Behavior<T> behavior, String name, Props props) {
+    ActorRef<T> child = context.spawn(behavior, name, props);
+    context.watch(child);
+    return child;
+  }
+
   private void followCatalog() {
     for (String group : List.copyOf(partitions.keySet())) {
       if (node.keyspace(group).isPresent()) continue;
       Partition dropped = partitions.remove(group);
       context.stop(dropped.outboxes());
-      dropped.schedulers().values().forEach(context::stop);
-      dropped.builders().values().forEach(context::stop);
+      stopWorkOnTypes(dropped);
     }
     for (Keyspace keyspace : node.store().client().keyspaces().all())
       if (KeyspaceContent.of(keyspace.settings()) == KeyspaceContent.ENTITIES)
         keyspace.groups().forEach(group -> partitions.computeIfAbsent(group.id(), this::open));
   }
 
+  private void stopWorkOnTypes(Partition partition) {
+    partition.schedulers().values().forEach(context::stop);
+    partition.builders().values().forEach(context::stop);
+  }
+
   private Partition open(String group) {
+    return open(group, () -> watched(Outboxes.create(node, group, context.getSelf())));
+  }
+
+  private Partition open(String group, Supplier<ActorRef<Outboxes.Command>> outboxes) {
     ActorRef<Command> self = context.getSelf();
     SortedMap<String, ActorRef<EntityScheduler.Command>> schedulers = new TreeMap<>();
     hosts.forEach(
@@ -219,11 +274,10 @@ final class EntityPartitions {
                         () -> self.tell(new AtWork(group, type)))));
         });
     SortedMap<String, ActorRef<IndexBuilder.Command>> builders = new TreeMap<>();
-    for (EntityCode<?, ?, ?> code : node.setup().types())
+    for (EntityCode<?, ?, ?> code : types)
       builders.put(
           code.name(), watched(IndexBuilder.create(node, group, code, hosts.get(code.name()))));
-    return new Partition(
-        watched(Outboxes.create(node, group, context.getSelf())), schedulers, builders);
+    return new Partition(outboxes.get(), schedulers, builders);
   }
 
   private void onHostsChanged(Optional<String> only) {

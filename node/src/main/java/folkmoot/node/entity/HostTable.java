@@ -33,6 +33,7 @@ public final class HostTable {
   private final KeyspaceCache keyspaces;
   private final Clock clock;
   private final Duration presence;
+  private final LateCode late = new LateCode();
   private final long startedNanos;
   private final SortedMap<String, Integer> own = new ConcurrentSkipListMap<>();
   private final SortedMap<String, TypeDetails> ownDetails = new ConcurrentSkipListMap<>();
@@ -47,9 +48,24 @@ public final class HostTable {
     this.startedNanos = clock.nanos();
   }
 
+  LateCode late() {
+    return late;
+  }
+
   /** Returns the versions of the types of this node, by their names. */
   public SortedMap<String, Integer> own() {
-    return new TreeMap<>(own);
+    SortedMap<String, Integer> versions = new TreeMap<>();
+    own.keySet().forEach(type -> versions.put(type, ownVersion(type)));
+    return versions;
+  }
+
+  /** A withdrawn type is named like a stuck one, so its commands are repeated and not refused. */
+  private int ownVersion(String type) {
+    return late.isWithdrawn(type) ? HostRule.STUCK : own.getOrDefault(type, HostRule.STUCK);
+  }
+
+  boolean isStuck(String type) {
+    return own.containsKey(type) && own.get(type) == HostRule.STUCK;
   }
 
   void offer(String type, int version) {
@@ -120,7 +136,7 @@ public final class HostTable {
           if (offer.versions().containsKey(type) && isRecent(offer))
             versions.put(nodeId, offer.versions().get(type));
         });
-    if (own.containsKey(type)) versions.put(self, own.get(type));
+    if (own.containsKey(type)) versions.put(self, ownVersion(type));
     return versions;
   }
 
@@ -130,7 +146,7 @@ public final class HostTable {
   }
 
   boolean runsHere(String type) {
-    return own.getOrDefault(type, HostRule.STUCK) != HostRule.STUCK;
+    return ownVersion(type) != HostRule.STUCK;
   }
 
   boolean hasNewer(String type, int version) {
@@ -155,7 +171,7 @@ public final class HostTable {
    * answers has the code of the list any more.
    */
   boolean mayReplace(String type, IndexList list) {
-    return own.getOrDefault(type, HostRule.STUCK) > list.version()
+    return ownVersion(type) > list.version()
         || (knowsWhoAnswers()
             && code(type).values().stream()
                 .noneMatch(
@@ -171,7 +187,7 @@ public final class HostTable {
 
   /** Tells whether all nodes were heard, and none has the type. */
   boolean isUnknown(String type) {
-    return versions(type).isEmpty() && hasHeardAll();
+    return versions(type).isEmpty() && !late.mayCome(type) && hasHeardAll();
   }
 
   private boolean hasHeardAll() {

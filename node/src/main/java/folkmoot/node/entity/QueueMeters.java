@@ -18,6 +18,7 @@ final class QueueMeters {
   private final EntityNode node;
   private final Gauge parked;
   private final SortedMap<String, Series> series = new TreeMap<>();
+  private int ownTypes;
 
   QueueMeters(EntityNode node) {
     this.node = node;
@@ -26,15 +27,19 @@ final class QueueMeters {
             .gauge(
                 "parked_commands",
                 "Messages and timers that wait for an operator in the partitions that this node leads, up to 100 in each.");
-    for (EntityCode<?, ?, ?> code : node.setup().types())
-      for (DueQueue queue : DueQueue.values())
-        add(new QueueSurvey.Queue(queue.nameFor(code.name()), 0, 0));
+    node.setup().types().forEach(this::add);
+  }
+
+  void add(EntityCode<?, ?, ?> code) {
+    ownTypes++;
+    for (DueQueue queue : DueQueue.values())
+      add(new QueueSurvey.Queue(queue.nameFor(code.name()), 0, 0));
   }
 
   private void add(QueueSurvey.Queue queue) {
     if (queue.kind().isEmpty()
         || series.containsKey(queue.name())
-        || series.size() >= MOST_SERIES + 3 * node.setup().types().size()) return;
+        || series.size() >= MOST_SERIES + 3 * ownTypes) return;
     MeterFamily family =
         MeterFamily.of(node.meters(), EntityMeters.PREFIX, "type", queue.type())
             .with("queue", queue.kind().get());

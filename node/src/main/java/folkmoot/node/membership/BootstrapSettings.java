@@ -49,7 +49,7 @@ public record BootstrapSettings(
     boolean joins,
     List<String> plugins,
     Supplier<SortedMap<String, Integer>> entities,
-    SortedMap<String, TypeDetails> entityDetails,
+    Supplier<SortedMap<String, TypeDetails>> entityDetails,
     UnaryOperator<Speaks> hold,
     boolean avoidsLeading) {
   public BootstrapSettings {

@@ -128,7 +128,7 @@ final class HelloSender {
                 Optional.of(settings.plugins()),
                 Optional.of(settings.entities().get()),
                 Optional.empty(),
-                Optional.of(settings.entityDetails()),
+                Optional.of(settings.entityDetails().get()),
                 Optional.of(settings.avoidsLeading())));
   }
 

@@ -97,7 +97,7 @@ final class BootstrapFixture {
               joins,
               List.of(),
               TreeMap::new,
-              new TreeMap<>(),
+              TreeMap::new,
               speaks -> speaks,
               false);
       bootstrap =

@@ -58,7 +58,7 @@ class HelloTimingTest {
             false,
             List.of(),
             TreeMap::new,
-            new TreeMap<>(),
+            TreeMap::new,
             speaks -> speaks,
             false);
     testKit.spawn(

@@ -175,7 +175,7 @@ class FounderSimulationTest {
               !join.isEmpty(),
               List.of(),
               TreeMap::new,
-              new TreeMap<>(),
+              TreeMap::new,
               speaks -> speaks,
               false);
       String name = id + "-" + ++starts;
