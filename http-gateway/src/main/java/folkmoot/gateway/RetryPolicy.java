@@ -17,6 +17,7 @@ import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.Role;
 import folkmoot.protocol.client.WriteConcern;
 import folkmoot.protocol.data.ScanRange;
+import folkmoot.protocol.entity.EntityRefusals;
 import folkmoot.protocol.hold.HoldReplies;
 import java.time.Duration;
 import java.util.Optional;
@@ -99,6 +100,10 @@ final class RetryPolicy {
       return turnedAway(state, nobody(), "Limit reached: " + over.limit(), false, now);
     if (reply instanceof SeenLost && state.uncertain())
       return new NextAction.Finish(new Answer.Timeout());
+    // The leader may not have heard yet of a type that this node has just begun to run.
+    if (reply instanceof Refused no
+        && no.code().equals(EntityRefusals.UNKNOWN_TYPE)
+        && state.tries().hops() == 1) return askHere(state, now);
     if (reply instanceof Refused) {
       Optional<Operation.Write> stronger = raised(state);
       if (stronger.isPresent()) return askHere(state.raised(stronger.get()), now);

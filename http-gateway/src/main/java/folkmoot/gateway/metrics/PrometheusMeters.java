@@ -26,6 +26,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /** The meters of one node, and what they show. */
@@ -124,16 +125,25 @@ public final class PrometheusMeters implements Meters, AutoCloseable {
 
   private Gauge registerGauge(Series series) {
     AtomicLong cell = new AtomicLong();
+    register(series, cell::get);
+    return cell::setRelease;
+  }
+
+  /** Adds a gauge that is read whenever it is shown, on any thread. */
+  public void observe(Metric metric, LongSupplier value, String... labelValues) {
+    register(Series.of(metric, Metric.Kind.GAUGE, labelValues), value);
+  }
+
+  private void register(Series series, LongSupplier value) {
     // Micrometer drops the suffix _info, unless it follows a dot.
     String name = series.metric().name().replaceFirst("_info$", ".info");
     Meter meter =
-        io.micrometer.core.instrument.Gauge.builder(name, cell, AtomicLong::doubleValue)
+        io.micrometer.core.instrument.Gauge.builder(name, value, LongSupplier::getAsLong)
             .description(series.metric().help())
             .tags(series.tags())
             .strongReference(true)
             .register(registry);
     remember(series, meter);
-    return cell::setRelease;
   }
 
   private void remember(Series series, Meter meter) {

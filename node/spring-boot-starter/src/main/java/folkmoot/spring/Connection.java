@@ -3,6 +3,7 @@ package folkmoot.spring;
 import com.typesafe.config.Config;
 import folkmoot.client.FolkmootClient;
 import folkmoot.embedded.EmbeddedNode;
+import folkmoot.entity.json.SharedMappers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -93,6 +94,8 @@ record Connection(FolkmootClient client, Optional<EmbeddedNode> node, Optional<P
   @Override
   public void close() throws IOException {
     node.ifPresentOrElse(EmbeddedNode::close, client::close);
+    // DevTools loads the classes of the application anew for each restart.
+    SharedMappers.forgetClasses();
     if (temporary.isPresent()) FileSystemUtils.deleteRecursively(temporary.get());
   }
 }

@@ -24,7 +24,7 @@ final class Keyspaces implements AutoCloseable {
   private final Map<String, Map<String, Object>> wanted;
   private final CompletableFuture<Void> ensured = new CompletableFuture<>();
   private final Thread thread = new Thread(this::run, "folkmoot-keyspaces");
-  private volatile String obstacle = "the node is not ready yet";
+  private volatile String obstacle = "the cluster has not answered yet";
 
   private Keyspaces(Connection connection, Map<String, Map<String, Object>> wanted) {
     this.connection = connection;
@@ -75,7 +75,6 @@ final class Keyspaces implements AutoCloseable {
   }
 
   private boolean isEnsured(String name) throws InterruptedException, ExecutionException {
-    obstacle = "the cluster has not confirmed the keyspace " + name + " yet";
     try {
       connection.client().ensureKeyspace(name, wanted.get(name)).get();
       return true;
@@ -84,6 +83,7 @@ final class Keyspaces implements AutoCloseable {
       if (answer.status() >= 400 && answer.status() < 500 && answer.status() != 429)
         throw new IllegalStateException(name + ": " + answer.getMessage(), answer);
       if (connection.node().filter(node -> node.ended().isDone()).isPresent()) throw failed;
+      obstacle = "the keyspace " + name + " is not confirmed yet: " + answer.getMessage();
       return false;
     }
   }

@@ -48,6 +48,12 @@ public final class TypeJson {
         : OWN.computeIfAbsent(type, first -> new TypeJson(UniqueModules.of(type), type.aliases()));
   }
 
+  /** The weak keys do not help if a type is a constant of a class that its mappers have seen. */
+  static void forgetClasses() {
+    OWN.clear();
+    List.of(DEFAULT.stored, DEFAULT.plain, DEFAULT.growing).forEach(ObjectMapper::clearCaches);
+  }
+
   /** Returns the mapper of states and commands, which names the members of sealed types. */
   public ObjectMapper stored() {
     return stored;

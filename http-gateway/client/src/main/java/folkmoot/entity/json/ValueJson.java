@@ -28,13 +28,14 @@ public final class ValueJson {
 
   public static final Losses LOSSES = new Losses(MAPPER);
 
-  /** Refuses a scalar of another kind, also where a class writes itself that way. */
-  public static final ObjectReader STRICT =
+  static final ObjectMapper STRICT_MAPPER =
       EntityJson.withoutCoercions(builder())
           .addModule(new SimpleModule().setDeserializerModifier(new NoGuesses(true)))
           .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
-          .build()
-          .reader();
+          .build();
+
+  /** Refuses a scalar of another kind, also where a class writes itself that way. */
+  public static final ObjectReader STRICT = STRICT_MAPPER.reader();
 
   private ValueJson() {}
 

@@ -52,7 +52,6 @@ public final class MetricsRoute {
           + "# TYPE folkmoot_ready gauge\nfolkmoot_ready ";
 
   private final PrometheusMeters meters;
-  private final Heap heap;
   private final NodeRoutes node;
   private final Responses responses;
   private final Executor blocking;
@@ -61,23 +60,22 @@ public final class MetricsRoute {
   public MetricsRoute(
       PrometheusMeters meters, Heap heap, NodeRoutes node, Responses responses, Executor blocking) {
     this.blocking = blocking;
-    this.heap = heap;
     this.node = node;
     this.meters = meters;
     this.responses = responses;
     meters
         .gauge(BUILD, Release.CURRENT.name(), NodeRoutes.COMMIT, Integer.toString(Release.LEVEL))
         .set(1);
+    meters.observe(FORMAT, () -> node.formatInUse().orElse(0));
+    meters.observe(HELD_AT, () -> node.formatHolds().heldAt().orElse(0));
+    for (Share share : Share.values()) {
+      meters.observe(HEAP_USED, () -> heap.account(share).used(), share.label());
+      meters.observe(HEAP_LIMIT, () -> heap.account(share).limit(), share.label());
+    }
   }
 
   /** Asks for the readiness last, so that the gauges do not count this question as waiting. */
   public CompletionStage<HttpResponse> serve(RequestInfo request) {
-    meters.gauge(FORMAT).set(node.formatInUse().orElse(0));
-    meters.gauge(HELD_AT).set(node.formatHolds().heldAt().orElse(0));
-    for (Share share : Share.values()) {
-      meters.gauge(HEAP_USED, share.label()).set(heap.account(share).used());
-      meters.gauge(HEAP_LIMIT, share.label()).set(heap.account(share).limit());
-    }
     return scrape()
         .thenCompose(
             scraped ->
