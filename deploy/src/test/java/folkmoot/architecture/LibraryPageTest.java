@@ -20,6 +20,7 @@ class LibraryPageTest {
     try (Stream<Path> files = Files.list(project.resolve("src/main/java/example"))) {
       for (Path file : files.toList()) all.append(Files.readString(file));
     }
+    all.append(Files.readString(Path.of("examples/orders/pom.xml")));
     all.append(Files.readString(Path.of("examples/orders/src/main/java/orders/Application.java")));
     return all + Files.readString(Path.of("../node/src/test/java/folkmoot/embedded/Accounts.java"));
   }
@@ -29,7 +30,7 @@ class LibraryPageTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"../docs/library.md", "../README.md"})
+  @ValueSource(strings = {"../docs/library.md", "../docs/spring-boot.md", "../README.md"})
   void allCodeIsThatOfTheExample(String page) throws IOException {
     String example = example().replaceAll("\\s", "");
     assertThat(matches("(?s)```(?:java|xml)\\R(.*?)```", Files.readString(Path.of(page))))

@@ -2,6 +2,7 @@ package folkmoot.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ClientReply.Found;
 import folkmoot.protocol.client.ClientReply.Refused;
 import folkmoot.protocol.client.ClientReply.Unavailable;
@@ -14,6 +15,7 @@ import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.client.WriteConcern;
 import folkmoot.protocol.data.Precondition;
 import folkmoot.protocol.data.Transaction;
+import folkmoot.protocol.entity.EntityRefusals;
 import folkmoot.protocol.once.Digest;
 import java.time.Duration;
 import java.util.List;
@@ -87,6 +89,22 @@ class GatewayTest extends GatewayFixture {
       gateway.run(new Gateway.PeerDown(host));
     }
     assertThat(answer.getNow(null)).isInstanceOf(Answer.Timeout.class);
+    nothingMoreLeaves();
+  }
+
+  @Test
+  void aTypeThatTheLeaderDoesNotKnowIsLookedForHereOnce() {
+    gateway.run(new Gateway.LeaderIs(GROUP, "node-2"));
+    IdempotencyKey key = new IdempotencyKey(new Digest(1, 1), new Digest(2, 2), Optional.empty());
+    CompletableFuture<Answer> answer =
+        submit(new Operation.Ask("account", "ann", "Deposit", new byte[0], key, 60_000, 0));
+    ClientRequest there = forwarder.receiveMessage().request();
+    reply(there, new ClientReply.Refused(there.requestId(), EntityRefusals.UNKNOWN_TYPE, "there"));
+    ClientRequest here = asked();
+    ClientReply refusal =
+        new ClientReply.Refused(here.requestId(), EntityRefusals.UNKNOWN_TYPE, "here");
+    reply(here, refusal);
+    assertThat(answer.getNow(null)).isEqualTo(new Answer.Replied(refusal));
     nothingMoreLeaves();
   }
 
