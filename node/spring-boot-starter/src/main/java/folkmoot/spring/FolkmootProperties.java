@@ -7,6 +7,7 @@ import com.typesafe.config.ConfigValue;
 import folkmoot.embedded.EmbeddedNode;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,6 +56,9 @@ final class FolkmootProperties {
   private final SortedMap<String, ConfigValue> defaults = defaults();
   private final Binder binder;
 
+  /** The properties below {@code folkmoot} that are no environment variables. */
+  private final List<ConfigurationPropertyName> written = new ArrayList<>();
+
   /**
    * Checks the names of the properties.
    *
@@ -69,8 +73,10 @@ final class FolkmootProperties {
         continue;
       }
       sources.add(source);
-      if (source instanceof IterableConfigurationPropertySource names)
+      if (source instanceof IterableConfigurationPropertySource names) {
         unknown.addAll(unknownIn(names));
+        names.stream().filter(ROOT::isAncestorOf).forEach(written::add);
+      }
     }
     if (!unknown.isEmpty())
       throw new IllegalArgumentException(
@@ -145,9 +151,31 @@ final class FolkmootProperties {
     return isTemporary() || Stream.of("urls", "peers", "join").allMatch(key -> list(key).isEmpty());
   }
 
-  /** Returns the values below a block, by the rest of their names. Those that win come first. */
-  private Map<String, String> block(String key) {
-    return binder.bind(PREFIX + key, Bindable.mapOf(String.class, String.class)).orElse(Map.of());
+  /** Returns the values below a block, by the rest of their names. */
+  private Map<String, String> block(String block) {
+    Map<String, String> values = new LinkedHashMap<>();
+    binder
+        .bind(PREFIX + block, Bindable.mapOf(String.class, String.class))
+        .orElse(Map.of())
+        .forEach(
+            (rest, value) -> {
+              String name = rest.split("\\.", 2)[0];
+              values.putIfAbsent(asWritten(block, name) + rest.substring(name.length()), value);
+            });
+    return values;
+  }
+
+  /** A variable has neither dashes nor capitals, so it means the name that a file has with them. */
+  private String asWritten(String block, String name) {
+    ConfigurationPropertyName wanted =
+        ConfigurationPropertyName.adapt(PREFIX + block + "." + name, '.');
+    List<String> spellings =
+        written.stream()
+            .map(property -> property.chop(3))
+            .filter(wanted::equals)
+            .map(property -> property.getLastElement(ConfigurationPropertyName.Form.ORIGINAL))
+            .toList();
+    return spellings.isEmpty() || spellings.contains(name) ? name : spellings.get(0);
   }
 
   /** Returns the settings of {@code POST /v1/keyspaces}, by the names of the keyspaces. */
@@ -165,7 +193,9 @@ final class FolkmootProperties {
               } else if (path[1].matches("members(\\.\\d+)?"))
                 settings.put("members", members(path[0]));
               else
-                settings.put(path[1], value.matches("\\d{1,9}") ? Integer.valueOf(value) : value);
+                settings.putIfAbsent(
+                    path[1].replaceFirst("(?i)^partition.?by$", "partitionBy"),
+                    value.matches("\\d{1,9}") ? Integer.valueOf(value) : value);
             });
     return all;
   }

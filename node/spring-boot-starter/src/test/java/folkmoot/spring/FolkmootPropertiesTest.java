@@ -115,14 +115,14 @@ class FolkmootPropertiesTest {
         """
         folkmoot.keyspaces:
           a: {members: [n1, n2], replicas: 2}
-          b: {members: "n1,n2", w: all}
+          b: {members: "n1,n2", partition-by: key}
           default:
         """;
     assertThat(read(yaml, Map.of()).keyspaces())
         .isEqualTo(
             Map.of(
                 "a", Map.of("members", List.of("n1", "n2"), "replicas", 2),
-                "b", Map.of("members", List.of("n1", "n2"), "w", "all"),
+                "b", Map.of("members", List.of("n1", "n2"), "partitionBy", "key"),
                 "default", Map.of()));
   }
 
