@@ -24,6 +24,7 @@
     <module>http-gateway/client</module>
     <module>node</module>
     <module>http-gateway/pekko</module>
+    <module>http-gateway/opentelemetry</module>
     <module>node/testkit</module>
     <module>node/compat</module>
     <module>deploy</module>
@@ -68,6 +69,7 @@
     <picocli.version>4.7.7</picocli.version>
     <jna.version>5.19.1</jna.version>
     <micrometer.version>1.17.2</micrometer.version>
+    <opentelemetry.version>1.68.0</opentelemetry.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <lit-html.version>3.3.2</lit-html.version>
     <playwright.version>1.64.0</playwright.version>
@@ -198,6 +200,14 @@
         <groupId>io.micrometer</groupId>
         <artifactId>micrometer-registry-prometheus</artifactId>
         <version>${micrometer.version}</version>
+      </dependency>
+      <!-- The API on which folkmoot-opentelemetry makes its spans, and for its tests the SDK with an exporter in memory. -->
+      <dependency>
+        <groupId>io.opentelemetry</groupId>
+        <artifactId>opentelemetry-bom</artifactId>
+        <version>${opentelemetry.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
       </dependency>
       <!-- Latencies as they were: the percentiles of /status and the buckets of /metrics. -->
       <dependency>

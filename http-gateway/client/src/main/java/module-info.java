@@ -6,6 +6,9 @@ module folkmoot.client {
   requires com.fasterxml.jackson.datatype.jsr310;
 
   exports folkmoot.client;
+  exports folkmoot.client.tracing;
   exports folkmoot.client.transport;
   exports folkmoot.entity;
+
+  uses folkmoot.client.tracing.Tracing;
 }

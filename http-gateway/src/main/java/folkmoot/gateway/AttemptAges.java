@@ -50,7 +50,8 @@ public record AttemptAges(IdempotencyRule rule, LongSupplier heldNanos, IntSuppl
             ask.body(),
             key,
             ask.rememberMillis(),
-            ask.firstSentMillis() - heldMillis);
+            ask.firstSentMillis() - heldMillis,
+            ask.traceContext());
   }
 
   IdempotencyKey aged(IdempotencyKey key, Operation operation, long waitedNanos) {

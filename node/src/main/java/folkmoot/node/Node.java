@@ -131,7 +131,8 @@ final class Node {
         actors.node::formatHolds,
         environment.clock()::wallMillis,
         environment.heap(),
-        environment.meters());
+        environment.meters(),
+        environment.plugins().tracing());
   }
 
   private Behavior<Command> running() {

@@ -157,7 +157,8 @@ record ServerEnvironment(
 
   @Override
   public Participants participants(ActorSystem<?> system, ParticipantClient.Spawner spawner) {
-    return new ParticipantClient(gateway.participants().values(), system, spawner, meters);
+    return new ParticipantClient(
+        gateway.participants().values(), system, plugins.tracing(), spawner, meters);
   }
 
   @Override
@@ -171,7 +172,8 @@ record ServerEnvironment(
             gateway.participants().keySet(),
             node.entities().maxBacklog(),
             EntityRules.STANDARD,
-            EntityObserver.NONE));
+            EntityObserver.NONE,
+            plugins.tracing()));
   }
 
   @Override

@@ -80,7 +80,9 @@ public enum Format {
   /** Writes carry the stamps of their calls, and transactions have time windows. */
   STAMPS(18),
   /** The activities of entities, and their asks with a deadline. */
-  ACTIVITIES(18);
+  ACTIVITIES(18),
+  /** Messages, timers and calls of entities store the context of their trace. */
+  TRACES(18);
 
   private final int level;
 

@@ -104,8 +104,7 @@ final class Attempts implements Cluster.Open {
     Duration left = left();
     Duration share = Duration.ofNanos(limit.toNanos() / 5 * 2);
     Duration patience = repeat == Call.Repeat.NEVER || left.compareTo(share) < 0 ? left : share;
-    cluster
-        .send(node, request(patience), patience)
+    send(patience)
         .whenComplete(
             (response, failure) -> {
               try {
@@ -118,6 +117,16 @@ final class Attempts implements Cluster.Open {
                         "invalid_answer", "The answer is not what a node gives", broken));
               }
             });
+  }
+
+  /** An agent that traces the HTTP client of the JDK replaces the traceparent by the thread's. */
+  private CompletableFuture<Response> send(Duration patience) {
+    Runnable leave = call.span().enter();
+    try {
+      return cluster.send(node, request(patience), patience);
+    } finally {
+      leave.run();
+    }
   }
 
   private Request request(Duration patience) {

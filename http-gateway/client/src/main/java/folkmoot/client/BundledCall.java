@@ -41,6 +41,7 @@ record BundledCall<T>(
 
   void succeed(Bundle.Result answer) {
     end(
+        null,
         answer.body().length,
         () -> {
           try {
@@ -52,7 +53,7 @@ record BundledCall<T>(
   }
 
   void fail(FolkmootException failure) {
-    end(0, () -> result.completeExceptionally(failure));
+    end(failure, 0, () -> result.completeExceptionally(failure));
   }
 
   /** Forgets a call that its user has cancelled. */
@@ -60,9 +61,15 @@ record BundledCall<T>(
     calls.cluster().room().leave(bytes(item));
   }
 
-  private void end(int answerBytes, Runnable callback) {
+  private void end(FolkmootException failure, int answerBytes, Runnable callback) {
     drop();
-    calls.cluster().callBack(bytes(item) + answerBytes, callback);
+    CallTrace trace = calls.begun().orElse(null);
+    if (trace != null) trace.end(failure);
+    calls
+        .cluster()
+        .callBack(
+            bytes(item) + answerBytes,
+            trace == null ? callback : () -> trace.caller().execute(callback));
   }
 
   /** Sends it as a request of its own, in the time that is left. No bundle may have applied it. */
@@ -76,7 +83,13 @@ record BundledCall<T>(
     Cluster cluster = calls.cluster();
     // The request counts as the call from now on, but the item stays in the heap until its end.
     cluster.room().leave(0);
-    Calls plain = new Calls(cluster, call -> cluster.run(call, left, answer -> {}), calls.values());
+    Calls plain =
+        new Calls(
+            cluster,
+            call -> cluster.run(call, left, answer -> {}),
+            calls.values(),
+            false,
+            calls.begun());
     CompletableFuture<T> sent = form.alone().apply(plain, item);
     Calls.cancelling(sent, result);
     sent.whenComplete(

@@ -1,5 +1,7 @@
 package folkmoot.client;
 
+import folkmoot.client.tracing.TraceContext;
+import folkmoot.client.tracing.Tracing;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.HashMap;
@@ -22,7 +24,18 @@ record Call(
     String body,
     Repeat repeat,
     Optional<Place> place,
-    boolean takesTimeout) {
+    boolean takesTimeout,
+    Tracing.Span span) {
+  Call(
+      String method,
+      String path,
+      Map<String, String> headers,
+      String body,
+      Repeat repeat,
+      Optional<Place> place,
+      boolean takesTimeout) {
+    this(method, path, headers, body, repeat, place, takesTimeout, Tracing.Span.NONE);
+  }
 
   /** Says how a call is repeated after an attempt of unknown outcome. */
   enum Repeat {
@@ -85,16 +98,31 @@ record Call(
   Call withHeader(String name, String value) {
     Map<String, String> more = new HashMap<>(headers);
     more.put(name, Text.header(name, value));
-    return new Call(method, path, more, body, repeat, place, takesTimeout);
+    return new Call(method, path, more, body, repeat, place, takesTimeout, span);
   }
 
   Call withParameter(String name, Object value) {
     return new Call(
-        method, Text.withParameter(path, name, value), headers, body, repeat, place, takesTimeout);
+        method,
+        Text.withParameter(path, name, value),
+        headers,
+        body,
+        repeat,
+        place,
+        takesTimeout,
+        span);
   }
 
   Call repeated(Repeat how) {
-    return new Call(method, path, headers, body, how, place, takesTimeout);
+    return new Call(method, path, headers, body, how, place, takesTimeout, span);
+  }
+
+  /** Returns it as the work of a span. Only a sampled call sends its tracestate. */
+  Call in(Tracing.Span own) {
+    Map<String, String> more = new HashMap<>(headers);
+    own.context().ifPresent(context -> more.putAll(context.headers()));
+    if (!own.isSampled()) more.remove(TraceContext.STATE_HEADER);
+    return new Call(method, path, more, body, repeat, place, takesTimeout, own);
   }
 
   /** Returns about how many bytes it keeps in the heap. */
@@ -104,9 +132,12 @@ record Call(
     return bytes;
   }
 
-  /** A lock may wait, and a very long path would spoil the other lines. */
+  /** A lock may wait. A very long path would spoil the other lines, and so would a tracestate. */
   boolean fitsInLine() {
-    return place.isPresent() && !path.startsWith("/v1/locks/") && path.length() < 8192;
+    return place.isPresent()
+        && !path.startsWith("/v1/locks/")
+        && path.length() < 8192
+        && !headers.containsKey(TraceContext.STATE_HEADER);
   }
 
   private static void requirePath(String path) {

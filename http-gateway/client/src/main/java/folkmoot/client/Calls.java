@@ -1,11 +1,13 @@
 package folkmoot.client;
 
+import folkmoot.client.tracing.Tracing;
 import folkmoot.client.transport.Bundle;
 import folkmoot.client.transport.Response;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Flow;
 import java.util.concurrent.Future;
 import java.util.function.Function;
@@ -16,13 +18,23 @@ import java.util.function.Supplier;
  *
  * @param runner returns a success, or the 404 of a missing key; it fails with a {@link
  *     FolkmootException}
+ * @param begun the trace of the only call that will be made, if its span has begun already
  */
 @SuppressWarnings("FutureReturnValueIgnored") // A callback completes another future.
 record Calls(
     Cluster cluster,
     Function<Call, CompletableFuture<Response>> runner,
     Values values,
-    boolean mayBundle) {
+    boolean mayBundle,
+    Optional<CallTrace> begun) {
+  Calls(
+      Cluster cluster,
+      Function<Call, CompletableFuture<Response>> runner,
+      Values values,
+      boolean mayBundle) {
+    this(cluster, runner, values, mayBundle, Optional.empty());
+  }
+
   /** Makes calls that each go alone. */
   Calls(Cluster cluster, Function<Call, CompletableFuture<Response>> runner, Values values) {
     this(cluster, runner, values, false);
@@ -39,15 +51,23 @@ record Calls(
     } catch (FolkmootException refused) {
       return toUser(CompletableFuture.<T>failedFuture(refused), never -> never);
     }
-    return mayBundle
-        ? cluster.bundles().run(this, keyspace, item, form)
-        : form.alone().apply(this, item);
+    if (!mayBundle) return form.alone().apply(this, item);
+    if (cluster.tracing() == Tracing.NONE) return cluster.bundles().run(this, keyspace, item, form);
+    CallTrace trace = CallTrace.begin(cluster.tracing());
+    Calls traced = new Calls(cluster, runner, values, true, Optional.of(trace));
+    // A bundle has no place for the context of a call.
+    return trace.span().isSampled()
+        ? form.alone().apply(traced, item)
+        : cluster.bundles().run(traced, keyspace, item, form);
   }
 
   /** Runs a call. What cannot be sent fails the future, as all else. */
   CompletableFuture<Response> run(Supplier<Call> call) {
     try {
-      return runner.apply(call.get());
+      Call made = call.get();
+      return cluster.tracing() == Tracing.NONE
+          ? runner.apply(made)
+          : begun.orElseGet(() -> CallTrace.begin(cluster.tracing())).run(made, runner);
     } catch (FolkmootException refused) {
       return CompletableFuture.failedFuture(refused);
     }
@@ -94,18 +114,21 @@ record Calls(
             return isCancelled;
           }
         };
+    Executor caller = begun.map(CallTrace::caller).orElseGet(cluster.tracing()::presentContext);
     inner.whenComplete(
         (value, failure) ->
             cluster.callBack(
                 value instanceof Response answer ? answer.body().length() : 0,
-                () -> {
-                  try {
-                    if (failure == null) result.complete(parse.apply(value));
-                    else result.completeExceptionally(cause(failure));
-                  } catch (RuntimeException | Error failed) {
-                    result.completeExceptionally(failed);
-                  }
-                }));
+                () ->
+                    caller.execute(
+                        () -> {
+                          try {
+                            if (failure == null) result.complete(parse.apply(value));
+                            else result.completeExceptionally(cause(failure));
+                          } catch (RuntimeException | Error failed) {
+                            result.completeExceptionally(failed);
+                          }
+                        })));
     return result;
   }
 

@@ -1,5 +1,6 @@
 package folkmoot.client;
 
+import folkmoot.client.tracing.Tracing;
 import folkmoot.client.transport.Bundle;
 import folkmoot.client.transport.CallStamps;
 import folkmoot.client.transport.Request;
@@ -44,6 +45,7 @@ final class Cluster {
   private final Partitions partitions = new Partitions(this);
   private final Bundles bundles;
   private final Room room;
+  private final Tracing tracing = Tracing.find(Tracing.class.getClassLoader());
   private final CallStamps stamps = new CallStamps();
   private final Set<Open> open = ConcurrentHashMap.newKeySet();
   private final Map<String, SharedWatch> sharedWatches = new ConcurrentHashMap<>();
@@ -82,6 +84,10 @@ final class Cluster {
 
   CallStamps stamps() {
     return stamps;
+  }
+
+  Tracing tracing() {
+    return tracing;
   }
 
   Room room() {

@@ -5,6 +5,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Flow;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -19,6 +20,7 @@ final class PageSubscription<R, T> implements Flow.Subscription {
   private final Supplier<Pages<R>> source;
   private final Function<R, T> parse;
   private final Cluster cluster;
+  private final Executor caller;
   private final AtomicLong demand = new AtomicLong();
 
   /** Only the thread that raises it from 0 signals, and uses the fields below. */
@@ -42,6 +44,7 @@ final class PageSubscription<R, T> implements Flow.Subscription {
     this.parse = parse;
     this.subscriber = Objects.requireNonNull(subscriber);
     this.cluster = cluster;
+    this.caller = cluster.tracing().presentContext();
   }
 
   void start() {
@@ -71,6 +74,10 @@ final class PageSubscription<R, T> implements Flow.Subscription {
   }
 
   private void run() {
+    caller.execute(this::signal);
+  }
+
+  private void signal() {
     for (int seen = wakeUps.get(); seen != 0; seen = wakeUps.addAndGet(-seen)) {
       try {
         while (subscriber != null && step()) {}

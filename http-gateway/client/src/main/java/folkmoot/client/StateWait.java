@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -18,6 +19,7 @@ final class StateWait<S> implements Cluster.Open {
   private static final long UNKNOWN = Long.MAX_VALUE;
 
   private final Calls calls;
+  private final Executor caller;
   private final EntityType<?, S, ?> type;
   private final Supplier<Call> read;
   private final Predicate<? super S> condition;
@@ -37,6 +39,7 @@ final class StateWait<S> implements Cluster.Open {
   StateWait(
       Calls calls, EntityType<?, S, ?> type, Supplier<Call> read, Predicate<? super S> condition) {
     this.calls = calls;
+    this.caller = calls.cluster().tracing().presentContext();
     this.type = type;
     this.read = read;
     this.condition = Objects.requireNonNull(condition, "condition");
@@ -79,6 +82,11 @@ final class StateWait<S> implements Cluster.Open {
       if (wantsRead || result.isDone()) return reading;
       reading = ended;
     }
+    caller.execute(() -> read(ended));
+    return ended;
+  }
+
+  private void read(CompletableFuture<Void> ended) {
     calls
         .toUser(calls.run(read), this::onRead)
         .whenComplete(
@@ -90,7 +98,6 @@ final class StateWait<S> implements Cluster.Open {
                 endRead(ended, false);
               }
             });
-    return ended;
   }
 
   private void endRead(CompletableFuture<Void> ended, boolean hasFailed) {
@@ -121,7 +128,7 @@ final class StateWait<S> implements Cluster.Open {
   /** Takes a state that the watch has told. It runs code of the user. */
   void onChange(Fields change) {
     try {
-      matching(change).filter(this::isNew).ifPresent(this::succeed);
+      caller.execute(() -> matching(change).filter(this::isNew).ifPresent(this::succeed));
     } catch (RuntimeException | Error failed) {
       fail(failed);
     }
@@ -141,11 +148,14 @@ final class StateWait<S> implements Cluster.Open {
 
   /** What the user does next may block, so it runs apart from the watch. */
   private void succeed(Versioned<S> state) {
-    calls.cluster().threads().callBack(() -> result.complete(state.value()));
+    calls.cluster().threads().callBack(() -> caller.execute(() -> result.complete(state.value())));
   }
 
   private void fail(Throwable reason) {
-    calls.cluster().threads().callBack(() -> result.completeExceptionally(reason));
+    calls
+        .cluster()
+        .threads()
+        .callBack(() -> caller.execute(() -> result.completeExceptionally(reason)));
   }
 
   @Override

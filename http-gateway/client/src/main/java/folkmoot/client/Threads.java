@@ -1,12 +1,12 @@
 package folkmoot.client;
 
+import folkmoot.client.tracing.ContextFreePool;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -35,7 +35,7 @@ class Threads {
 
   private final Permits permits;
   private final ExecutorService pool =
-      Executors.newCachedThreadPool(task -> daemon(task, "folkmoot-client"));
+      ContextFreePool.cached(task -> daemon(task, "folkmoot-client"));
   private final ScheduledThreadPoolExecutor timer =
       new ScheduledThreadPoolExecutor(
           1, task -> daemon(task, "folkmoot-client-timer"), new ThreadPoolExecutor.DiscardPolicy());

@@ -2,6 +2,7 @@ package folkmoot.gateway.outgoing;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import folkmoot.client.tracing.TraceContext;
 import folkmoot.gateway.ParticipantSettings;
 import folkmoot.protocol.call.CallRequest;
 import folkmoot.protocol.call.CallResult;
@@ -202,6 +203,9 @@ final class HttpCalls implements Participants {
       headers.put("Connection", "close");
       headers.put("Idempotency-Key", call.idempotencyKey());
       headers.put("Saga-Step", call.step());
+      call.origin()
+          .flatMap(CallRequest.Origin::trace)
+          .ifPresent(trace -> headers.putAll(TraceContext.of(trace.context()).headers()));
       headers.putAll(participant.headers());
       if (call.body().length > 0) headers.put("Content-Type", "application/json");
       headers.put("Content-Length", call.body().length);

@@ -1,5 +1,6 @@
 package folkmoot.gateway.outgoing;
 
+import folkmoot.client.tracing.Tracing;
 import folkmoot.crdt.update.Limits;
 import folkmoot.gateway.ParticipantSettings;
 import folkmoot.protocol.call.CallRequest;
@@ -37,11 +38,14 @@ public final class ParticipantClient implements Participants {
   public ParticipantClient(
       Collection<ParticipantSettings> participants,
       ActorSystem<?> system,
+      Tracing tracing,
       Spawner spawner,
       Meters meters) {
     this(
         participants,
-        each -> new HttpCalls(system.classicSystem(), each, InetAddress::getAllByName),
+        each ->
+            new TracedCalls(
+                tracing, new HttpCalls(system.classicSystem(), each, InetAddress::getAllByName)),
         System::nanoTime,
         spawner,
         meters);

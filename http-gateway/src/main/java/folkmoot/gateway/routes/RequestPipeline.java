@@ -1,5 +1,6 @@
 package folkmoot.gateway.routes;
 
+import folkmoot.client.tracing.Tracing;
 import folkmoot.client.transport.Bundle;
 import folkmoot.client.transport.BundleCodec;
 import folkmoot.gateway.GatewaySettings;
@@ -62,6 +63,7 @@ public final class RequestPipeline {
   private final HttpInput input;
   private final Routes routes;
   private final RouteMeters meters;
+  private final ServerSpans spans;
   private final UnsentResponses unsent;
   private final HeapAccount unsentLines;
 
@@ -96,6 +98,7 @@ public final class RequestPipeline {
     this.unsent = new UnsentResponses(backends.heap());
     this.unsentLines = backends.heap().account(Share.UNSENT_LINES);
     this.meters = new RouteMeters(backends.meters());
+    this.spans = new ServerSpans(backends.tracing());
     this.routes =
         new Routes(
             shared, leaving, this::answer, new BundleAccounts(rates, meters, unsent, admission));
@@ -114,7 +117,10 @@ public final class RequestPipeline {
   /** Answers {@code request}; the stage never fails. */
   public CompletionStage<HttpResponse> answer(HttpRequest request) {
     long began = System.nanoTime();
-    return answer(request, RequestInfo.of(request, ids), began);
+    RequestInfo exchange = RequestInfo.of(request, ids);
+    return spans.tracing() == Tracing.NONE
+        ? answer(request, exchange, began)
+        : spans.around(request, exchange, traced -> answer(request, traced, began));
   }
 
   private CompletionStage<HttpResponse> answer(

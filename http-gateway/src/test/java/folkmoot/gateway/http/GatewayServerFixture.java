@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.typesafe.config.ConfigFactory;
+import folkmoot.client.tracing.Tracing;
 import folkmoot.gateway.AttemptAges;
 import folkmoot.gateway.CountedHeap;
 import folkmoot.gateway.FakeCatalog;
@@ -166,7 +167,8 @@ final class GatewayServerFixture implements AutoCloseable {
                     () -> FormatHolds.NONE,
                     System::currentTimeMillis,
                     heap,
-                    meters))
+                    meters,
+                    Tracing.NONE))
             .toCompletableFuture()
             .join();
   }

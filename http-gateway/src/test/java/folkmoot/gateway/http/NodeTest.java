@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import folkmoot.client.tracing.Tracing;
 import folkmoot.gateway.CountedHeap;
 import folkmoot.gateway.FakeCatalog;
 import folkmoot.gateway.Gateway;
@@ -190,7 +191,8 @@ class NodeTest {
                               () -> FormatHolds.NONE,
                               System::currentTimeMillis,
                               CountedHeap.smallest(),
-                              door.meters))
+                              door.meters,
+                              Tracing.NONE))
                       .toCompletableFuture()
                       .join())
           .isInstanceOf(CompletionException.class)

@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import folkmoot.client.tracing.Tracing;
 import folkmoot.gateway.ParticipantSettings;
 import folkmoot.gateway.metrics.PrometheusMeters;
 import folkmoot.protocol.call.CallRequest;
@@ -73,7 +74,7 @@ class ParticipantClientTest {
             new TreeMap<>(Map.of("Authorization", "Bearer hidden")));
     client =
         new ParticipantClient(
-            List.of(settings), KIT.system(), ParticipantClientTest::spawn, meters);
+            List.of(settings), KIT.system(), Tracing.NONE, ParticipantClientTest::spawn, meters);
   }
 
   private static <T> ActorRef<T> spawn(Behavior<T> behavior, String name, Props props) {

@@ -113,6 +113,7 @@ final class ActiveEntity {
   private final EntityNode.TypeInGroup ofType;
   private final ActorRef<Command> self;
   private final Room.Claim room;
+  private final TurnSpans spans;
 
   /** The record as it was last read or written. */
   private Optional<EntityStore.Value> known = Optional.empty();
@@ -134,6 +135,7 @@ final class ActiveEntity {
     this.entity = address.entity();
     this.ofType = new EntityNode.TypeInGroup(group, entity.type());
     this.self = self;
+    this.spans = new TurnSpans(host);
     this.room = host.turns().claim(() -> self.tell(Signal.ROOM_GRANTED));
   }
 
@@ -150,6 +152,7 @@ final class ActiveEntity {
   }
 
   private Behavior<Command> onStopped() {
+    spans.end(verdicts, true);
     room.release();
     return Behaviors.same();
   }
@@ -171,6 +174,8 @@ final class ActiveEntity {
   }
 
   private void onTake(Take next) {
+    // A turn that has waited for room begins again.
+    spans.end(verdicts, isUncertain);
     take = next;
     verdicts = new TreeMap<>();
     isUncertain = false;
@@ -263,6 +268,7 @@ final class ActiveEntity {
                   take,
                   list.namesIfStored(listed.version()),
                   node.random().nextLong(),
+                  spans,
                   result -> self.tell(new Ran(result))));
     } else if (node.hosts().mayReplace(entity.type(), list)) {
       node.store()
@@ -453,6 +459,7 @@ final class ActiveEntity {
 
   /** The record stays for the next turn only if no other entity needs its room. */
   private void end(Optional<String> trouble) {
+    spans.end(verdicts, isUncertain);
     room.release();
     if (!room.tryHold(TurnSize.beforeRun(knownBytes()))) known = Optional.empty();
     onEnded.accept(new Ended(address, verdicts, isUncertain, trouble));

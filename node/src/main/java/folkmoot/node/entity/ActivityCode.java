@@ -1,12 +1,14 @@
 package folkmoot.node.entity;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import folkmoot.client.tracing.Tracing;
 import folkmoot.entity.Activity;
 import folkmoot.entity.ActivityRejected;
 import folkmoot.entity.ActivityWorker;
 import folkmoot.entity.EntityType;
 import folkmoot.entity.json.EntityJson;
 import folkmoot.entity.json.TypeJson;
+import folkmoot.gateway.outgoing.EntitySpans;
 import folkmoot.node.time.Clock;
 import folkmoot.protocol.call.CallRequest;
 import folkmoot.protocol.call.CallResult;
@@ -31,11 +33,13 @@ final class ActivityCode<I, R> {
 
   private final ActivityWorker<I, R> worker;
   private final Clock clock;
+  private final Tracing tracing;
   private final AtomicLong loggedPeriod = new AtomicLong(Long.MIN_VALUE);
 
-  ActivityCode(ActivityWorker<I, R> worker, Clock clock) {
+  ActivityCode(ActivityWorker<I, R> worker, Clock clock, Tracing tracing) {
     this.worker = worker;
     this.clock = clock;
+    this.tracing = tracing;
   }
 
   /**
@@ -45,6 +49,17 @@ final class ActivityCode<I, R> {
    */
   CallResult run(EntityType<?, ?, ?> type, CallRequest request) {
     CallRequest.Origin origin = request.origin().orElseThrow();
+    String name = "activity " + worker.activity().name();
+    Tracing.Span span = EntitySpans.begin(tracing, Tracing.Kind.INTERNAL, name, origin);
+    Runnable leave = span.enter();
+    CallResult result = attempt(type, request, origin);
+    leave.run();
+    EntitySpans.end(span, result);
+    return result;
+  }
+
+  private CallResult attempt(
+      EntityType<?, ?, ?> type, CallRequest request, CallRequest.Origin origin) {
     LogContext.enter(origin.type(), origin.id());
     try {
       Attempt attempt =

@@ -1,5 +1,6 @@
 package folkmoot.node.entity;
 
+import folkmoot.client.tracing.ContextFreePool;
 import folkmoot.entity.ActivityWorker;
 import folkmoot.node.time.Clock;
 import folkmoot.protocol.call.CallRequest;
@@ -9,7 +10,6 @@ import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -33,7 +33,7 @@ public final class ActivityPool implements ActivityThreads {
     this.clock = clock;
     AtomicInteger numbers = new AtomicInteger();
     threads =
-        Executors.newCachedThreadPool(
+        ContextFreePool.cached(
             work -> {
               String name = worker.activity().name() + "-" + numbers.incrementAndGet();
               // The thread of the node that starts it has nothing to hand down.

@@ -55,7 +55,7 @@ final class CallTargets {
       Entities.Setup setup,
       Entities.Dependencies parts) {
     String name = worker.activity().name();
-    ActivityCode<?, ?> code = new ActivityCode<>(worker, parts.clock());
+    ActivityCode<?, ?> code = new ActivityCode<>(worker, parts.clock(), setup.tracing());
     ActivityThreads threads = setup.threads().apply(worker);
     Participants onThreads =
         (request, result) ->

@@ -1,5 +1,6 @@
 package folkmoot.node.entity;
 
+import folkmoot.client.tracing.Tracing;
 import folkmoot.entity.ActivityWorker;
 import folkmoot.gateway.client.StoreClient;
 import folkmoot.gateway.outgoing.ParticipantClient;
@@ -63,7 +64,8 @@ public final class Entities implements Consumer<ClientRequest> {
       Set<String> participants,
       int maxBacklog,
       EntityRules rules,
-      EntityObserver observer) {}
+      EntityObserver observer,
+      Tracing tracing) {}
 
   /**
    * The parts of the node that entities use.

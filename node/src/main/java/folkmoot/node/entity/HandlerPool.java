@@ -1,5 +1,6 @@
 package folkmoot.node.entity;
 
+import folkmoot.client.tracing.ContextFreePool;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.time.Duration;
@@ -7,7 +8,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -32,11 +32,9 @@ public final class HandlerPool implements Workers {
     this.cpuLimit = cpuLimit;
     AtomicInteger numbers = new AtomicInteger();
     threads =
-        new ThreadPoolExecutor(
+        new ContextFreePool(
             THREADS,
-            Integer.MAX_VALUE,
-            30,
-            TimeUnit.SECONDS,
+            Duration.ofSeconds(30),
             new LinkedBlockingQueue<>(),
             work -> {
               Thread thread =

@@ -43,6 +43,7 @@ record TurnRun(
     ActiveEntity.Take take,
     Optional<Set<String>> indexes,
     long seed,
+    TurnSpans spans,
     Consumer<Result> then)
     implements Workers.Job {
   /**
@@ -88,7 +89,7 @@ record TurnRun(
         break;
       }
       StoredEntity stored = withoutTimerOf(input);
-      Effects effects = effects(input, stored, seeds.nextLong());
+      Effects effects = effects(index, stored, seeds.nextLong());
       if (effects.status() == EntityCode.INVALID) {
         verdicts.put(index, new Verdict.Invalid(effects.error()));
         continue;
@@ -98,6 +99,11 @@ record TurnRun(
       Optional<FormatGate.Obstacle> obstacle = gate.obstacle();
       unasked = Optional.of(gate).filter(any -> obstacle.isEmpty());
       added = add(input, effects, gate, obstacle.isPresent());
+      if (added == Added.NO_ROOM && builder.isEmpty() && input.message().trace().isPresent()) {
+        // A trace never fails a command.
+        if (input instanceof Due due) input = due.with(due.message().with(Optional.empty()));
+        added = add(input, effects.withoutTrace(), gate, obstacle.isPresent());
+      }
       if (added == Added.NO_ROOM && builder.isEmpty())
         added = add(input, EntityCode.failure(stored, TOO_LARGE), gate, obstacle.isPresent());
       Optional<Verdict> verdict = builder.isEmpty() ? verdict(added, obstacle) : Optional.empty();
@@ -158,15 +164,16 @@ record TurnRun(
             .isEmpty();
   }
 
-  private Effects effects(Input input, StoredEntity stored, long ownSeed) {
+  private Effects effects(int index, StoredEntity stored, long ownSeed) {
+    Input input = inputs.get(index);
     if (isDropped(input.message())) return Effects.none(stored, Receipt.REJECTED, new byte[0], "");
     if (isOutdated(input.message())) return EntityCode.outdated(stored, builder.basis().version());
     if (take.failures().containsKey(input.key()))
       return EntityCode.failure(stored, take.failures().get(input.key()));
     HandlerRun earlier = take.earlierRuns().get(input.key());
-    return earlier != null && earlier.beganWith(stored, indexes)
-        ? earlier.effects()
-        : host.run(stored, withPlainAnswer(input).message(), ownSeed, indexes).effects();
+    if (earlier != null && earlier.beganWith(stored, indexes)) return earlier.effects();
+    Message message = withPlainAnswer(input).message();
+    return spans.run(index, message, () -> host.run(stored, message, ownSeed, indexes).effects());
   }
 
   /**

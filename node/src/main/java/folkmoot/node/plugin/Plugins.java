@@ -1,6 +1,7 @@
 package folkmoot.node.plugin;
 
 import com.typesafe.config.Config;
+import folkmoot.client.tracing.Tracing;
 import folkmoot.entity.ActivityWorker;
 import folkmoot.entity.EntityProvider;
 import folkmoot.node.engine.Engine;
@@ -40,6 +41,8 @@ public final class Plugins {
 
   private final List<EntityCode<?, ?, ?>> entities = new ArrayList<>();
   private final List<ActivityWorker<?, ?>> activities = new ArrayList<>();
+
+  private final List<Tracing> tracings = new ArrayList<>();
 
   private Plugins(Config config, Consumer<String> problems) {
     this.config = config;
@@ -105,6 +108,11 @@ public final class Plugins {
 
   public List<EntityCode<?, ?, ?>> entities() {
     return List.copyOf(entities);
+  }
+
+  /** Returns the first one that was found. Two would report to the same library. */
+  public Tracing tracing() {
+    return tracings.isEmpty() ? Tracing.NONE : tracings.get(0);
   }
 
   public List<Plugin> all() {
@@ -184,31 +192,35 @@ public final class Plugins {
   }
 
   private int count() {
-    return found.size() + entities.size() + activities.size();
+    return found.size() + entities.size() + activities.size() + tracings.size();
   }
 
   private boolean load(String source, ClassLoader loader, boolean isExample) {
+    boolean mayTrace =
+        attempt(source, () -> ServiceLoader.load(Tracing.class, loader).forEach(tracings::add));
     return attempt(
-        source,
-        () -> {
-          List<Plugin> engines =
-              ServiceLoader.load(EnginePlugin.class, loader).stream()
-                  .map(provider -> Plugin.of(source, provider.get(), config))
-                  .toList();
-          List<EntityCode<?, ?, ?>> types = new ArrayList<>();
-          List<ActivityWorker<?, ?>> workers = new ArrayList<>();
-          for (EntityProvider provider : ServiceLoader.load(EntityProvider.class, loader)) {
-            workers.addAll(List.copyOf(provider.activities()));
-            provider
-                .types()
-                .forEach(
-                    type ->
-                        types.add(isExample ? new EntityCode<>(type) : EntityCode.checked(type)));
-          }
-          activities.addAll(workers);
-          found.addAll(engines);
-          entities.addAll(types);
-        });
+            source,
+            () -> {
+              List<Plugin> engines =
+                  ServiceLoader.load(EnginePlugin.class, loader).stream()
+                      .map(provider -> Plugin.of(source, provider.get(), config))
+                      .toList();
+              List<EntityCode<?, ?, ?>> types = new ArrayList<>();
+              List<ActivityWorker<?, ?>> workers = new ArrayList<>();
+              for (EntityProvider provider : ServiceLoader.load(EntityProvider.class, loader)) {
+                workers.addAll(List.copyOf(provider.activities()));
+                provider
+                    .types()
+                    .forEach(
+                        type ->
+                            types.add(
+                                isExample ? new EntityCode<>(type) : EntityCode.checked(type)));
+              }
+              activities.addAll(workers);
+              found.addAll(engines);
+              entities.addAll(types);
+            })
+        && mayTrace;
   }
 
   /** Two jars with one name may be two versions, of which the wrong one could be chosen. */

@@ -1,5 +1,6 @@
 package folkmoot.protocol.call;
 
+import folkmoot.protocol.entity.Trace;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -31,7 +32,8 @@ public record CallRequest(
    * @param attempt 1 for the first
    * @param deadlineMillis of all attempts
    */
-  public record Origin(String type, String id, int attempt, long deadlineMillis) {}
+  public record Origin(
+      String type, String id, int attempt, long deadlineMillis, Optional<Trace> trace) {}
 
   public CallRequest(
       String participant,
@@ -66,6 +68,23 @@ public record CallRequest(
       Duration timeout,
       boolean isRepetition) {
     this(participant, method, path, body, idempotencyKey, step, timeout, isRepetition, false);
+  }
+
+  /** Returns this attempt of an entity as a child of the span with this context. */
+  public CallRequest asChildOf(String context) {
+    Optional<Trace> trace = Optional.of(new Trace(context));
+    return new CallRequest(
+        participant,
+        method,
+        path,
+        body,
+        idempotencyKey,
+        step,
+        timeout,
+        isRepetition,
+        keepsAnswer,
+        origin.map(
+            old -> new Origin(old.type(), old.id(), old.attempt(), old.deadlineMillis(), trace)));
   }
 
   /** Returns this attempt with at most the given time. */

@@ -386,6 +386,7 @@ public sealed interface Operation {
    * @param key is the same for all attempts
    * @param rememberMillis how long its receipt lives
    * @param firstSentMillis when the first attempt was made, at the earliest
+   * @param traceContext of the request, if that is sampled
    */
   record Ask(
       String type,
@@ -394,8 +395,20 @@ public sealed interface Operation {
       byte[] body,
       IdempotencyKey key,
       long rememberMillis,
-      long firstSentMillis)
-      implements Operation {}
+      long firstSentMillis,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<String> traceContext)
+      implements Operation {
+    public Ask(
+        String type,
+        String id,
+        String command,
+        byte[] body,
+        IdempotencyKey key,
+        long rememberMillis,
+        long firstSentMillis) {
+      this(type, id, command, body, key, rememberMillis, firstSentMillis, Optional.empty());
+    }
+  }
 
   /**
    * Asks the replica of this node about itself; never forwarded.

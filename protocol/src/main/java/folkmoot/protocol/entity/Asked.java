@@ -31,7 +31,14 @@ public record Asked(
   public static Asked of(Operation.Ask ask) {
     EntityId entity = new EntityId(ask.type(), ask.id());
     return new Asked(
-        new Message(0, entity, Message.FROM_CLIENT, ask.command(), ask.body()),
+        new Message(
+            0,
+            entity,
+            Message.FROM_CLIENT,
+            ask.command(),
+            ask.body(),
+            Optional.empty(),
+            ask.traceContext().map(Trace::new)),
         EntityKeys.receipt(entity, ask.key().name()),
         ask.key().request(),
         Optional.empty(),

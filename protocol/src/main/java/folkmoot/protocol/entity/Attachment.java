@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import folkmoot.protocol.ByteReader;
 import folkmoot.protocol.ByteWriter;
 import folkmoot.protocol.Format;
-import java.util.Optional;
 
 /**
  * Travels with a {@link Message}, beside its body. It needs {@link Format#ASK_AND_INDEX}, or the
@@ -41,6 +40,7 @@ public sealed interface Attachment {
               : " was given up: " + outcome.reason();
       return new Message(
               origin.nonce(), origin.to(), origin.version(), call.participant(), call.body())
+          .with(origin.trace())
           .with(
               new FailedActivity(
                   call.onSuccess().nonce(),
@@ -109,18 +109,16 @@ public sealed interface Attachment {
     return ((Outcome) this).writeFields(into.code(3));
   }
 
-  /** Reads the one that the rest of the bytes has. */
-  static Optional<Attachment> readRest(ByteReader from) {
-    if (!from.hasMore()) return Optional.empty();
-    return Optional.of(
-        switch (from.code()) {
-          case 1 -> new Question(Message.read(from), Message.read(from), false);
-          case 2 -> new ParkedTimer(from.text(), from.flag());
-          case 3 -> Outcome.readFields(from);
-          case 4 -> new Question(Message.read(from), Message.read(from), true);
-          case 5 -> new Awaited(from.text(), Outcome.readFields(from));
-          case 6 -> new FailedActivity(from.bits(), from.number(), from.text());
-          default -> throw new IllegalArgumentException("an unknown attachment");
-        });
+  /** Reads the one whose code has been read. */
+  static Attachment read(int code, ByteReader from) {
+    return switch (code) {
+      case 1 -> new Question(Message.read(from), Message.read(from), false);
+      case 2 -> new ParkedTimer(from.text(), from.flag());
+      case 3 -> Outcome.readFields(from);
+      case 4 -> new Question(Message.read(from), Message.read(from), true);
+      case 5 -> new Awaited(from.text(), Outcome.readFields(from));
+      case 6 -> new FailedActivity(from.bits(), from.number(), from.text());
+      default -> throw new IllegalArgumentException("an unknown attachment");
+    };
   }
 }

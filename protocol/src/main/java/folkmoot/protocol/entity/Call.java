@@ -51,6 +51,16 @@ public record Call(
     return activity().map(name -> "the activity " + name).orElse("the participant " + participant);
   }
 
+  public Optional<Trace> trace() {
+    return onFailure.trace();
+  }
+
+  /** Gives it a trace, which its answer continues. */
+  public Call with(Optional<Trace> trace) {
+    return new Call(
+        participant, path, body, onSuccess.with(trace), onFailure.with(trace), limitMillis);
+  }
+
   public boolean hasResultCommands() {
     return !onSuccess.command().isEmpty();
   }
@@ -72,7 +82,9 @@ public record Call(
   public byte[] encode() {
     ByteWriter into =
         onFailure.write(onSuccess.write(new ByteWriter().text(participant).text(path).block(body)));
-    return (hasDeadline() ? into.number(limitMillis) : into).toBytes();
+    if (hasDeadline() || trace().isPresent()) into.number(limitMillis);
+    trace().ifPresent(trace -> trace.write(into));
+    return into.toBytes();
   }
 
   public static Call decode(byte[] bytes) {
@@ -80,11 +92,12 @@ public record Call(
         bytes,
         from ->
             new Call(
-                from.text(),
-                from.text(),
-                from.block(),
-                Message.read(from),
-                Message.read(from),
-                from.hasMore() ? from.number() : 0));
+                    from.text(),
+                    from.text(),
+                    from.block(),
+                    Message.read(from),
+                    Message.read(from),
+                    from.hasMore() ? from.number() : 0)
+                .with(from.hasMore() ? Optional.of(Trace.read(from)) : Optional.empty()));
   }
 }

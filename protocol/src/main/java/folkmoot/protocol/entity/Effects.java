@@ -2,6 +2,7 @@ package folkmoot.protocol.entity;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -39,6 +40,31 @@ public record Effects(
     List<Message> all = new ArrayList<>(sent);
     all.add(last);
     return new Effects(next, scheduled, all, calls, status, json, error, needsAnswer);
+  }
+
+  /** Gives a trace to all that it stores. A timer only links to it, or a trace might never end. */
+  public Effects causedBy(Trace trace) {
+    return with(Optional.of(trace));
+  }
+
+  public Effects withoutTrace() {
+    return with(Optional.empty());
+  }
+
+  private Effects with(Optional<Trace> trace) {
+    SortedMap<String, Message> timers = new TreeMap<>(scheduled);
+    timers.replaceAll(
+        (name, timer) ->
+            timer.with(EntityKeys.isDeadline(name) ? trace : trace.map(Trace::asLink)));
+    return new Effects(
+        next,
+        timers,
+        sent.stream().map(message -> message.with(trace)).toList(),
+        calls.stream().map(call -> call.with(trace)).toList(),
+        status,
+        json,
+        error,
+        needsAnswer);
   }
 
   public Effects needingAnswer() {

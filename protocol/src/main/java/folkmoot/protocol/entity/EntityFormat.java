@@ -40,6 +40,9 @@ public final class EntityFormat {
   /** Returns the level that a record of a backup needs, or 0. It must be well-formed. */
   public static int levelOf(String key, byte[] value) {
     Object content = EntityKeys.check(key, value);
+    if ((content instanceof Call traced && traced.trace().isPresent())
+        || (content instanceof Due any && any.message().trace().isPresent()))
+      return Format.TRACES.level();
     boolean isOfActivities =
         (content instanceof Call call && call.activity().isPresent())
             || (content instanceof Due due && isOfActivities(due.message()))

@@ -19,19 +19,24 @@ public record Message(
     int version,
     String command,
     byte[] body,
-    Optional<Attachment> attachment) {
+    Optional<Attachment> attachment,
+    Optional<Trace> trace) {
   public static final int FROM_CLIENT = 0;
 
   public Message(long nonce, EntityId to, int version, String command, byte[] body) {
-    this(nonce, to, version, command, body, Optional.empty());
+    this(nonce, to, version, command, body, Optional.empty(), Optional.empty());
   }
 
   public Message with(Attachment other) {
-    return new Message(nonce, to, version, command, body, Optional.of(other));
+    return new Message(nonce, to, version, command, body, Optional.of(other), trace);
+  }
+
+  public Message with(Optional<Trace> other) {
+    return new Message(nonce, to, version, command, body, attachment, other);
   }
 
   public Message withoutAttachment() {
-    return new Message(nonce, to, version, command, body);
+    return new Message(nonce, to, version, command, body, Optional.empty(), trace);
   }
 
   /** Returns the attachment if it is of this kind. */
@@ -40,15 +45,20 @@ public record Message(
   }
 
   public byte[] encode() {
-    return writeAttachment(write(new ByteWriter())).toBytes();
+    return writeRest(write(new ByteWriter())).toBytes();
   }
 
-  ByteWriter writeAttachment(ByteWriter into) {
+  ByteWriter writeRest(ByteWriter into) {
+    trace.ifPresent(present -> present.write(into.code(Trace.CODE)));
     return attachment.map(present -> present.write(into)).orElse(into);
   }
 
-  Message withAttachmentOf(ByteReader rest) {
-    return Attachment.readRest(rest).map(this::with).orElse(this);
+  Message withRestOf(ByteReader rest) {
+    if (!rest.hasMore()) return this;
+    int code = rest.code();
+    return code == Trace.CODE && trace.isEmpty()
+        ? with(Optional.of(Trace.read(rest))).withRestOf(rest)
+        : with(Attachment.read(code, rest));
   }
 
   ByteWriter write(ByteWriter into) {
@@ -56,7 +66,7 @@ public record Message(
   }
 
   public static Message decode(byte[] bytes) {
-    return ByteReader.readAll(bytes, from -> read(from).withAttachmentOf(from));
+    return ByteReader.readAll(bytes, from -> read(from).withRestOf(from));
   }
 
   static Message read(ByteReader from) {

@@ -8,7 +8,7 @@ import java.util.Optional;
 /** A message, a timer or an activity that has failed. It waits for an operator. */
 public record Parked(Message message, String error) {
   public byte[] encode() {
-    return message.writeAttachment(message.write(new ByteWriter()).text(error)).toBytes();
+    return message.writeRest(message.write(new ByteWriter()).text(error)).toBytes();
   }
 
   public static Parked decode(byte[] bytes) {
@@ -17,13 +17,17 @@ public record Parked(Message message, String error) {
         from -> {
           Message message = Message.read(from);
           String error = from.text();
-          return new Parked(message.withAttachmentOf(from), error);
+          return new Parked(message.withRestOf(from), error);
         });
   }
 
-  /** Returns the step that runs it again. An activity keeps its key, and gets its time anew. */
+  /**
+   * Returns the step that runs it again. An activity keeps its key, and gets its time anew. Either
+   * begins a new trace.
+   */
   public Step retry() {
     String type = message.to().type();
+    Optional<Trace> link = message.trace().map(Trace::asLink);
     return message
         .attached(Attachment.FailedActivity.class)
         .map(
@@ -34,8 +38,8 @@ public record Parked(Message message, String error) {
                     message,
                     failed.successNonce(),
                     failed.limitMillis()))
-        .map(call -> TurnBuilder.append(EntityKeys.calls(type), call.encode()))
-        .orElseGet(() -> TurnBuilder.append(EntityKeys.inbox(type), message.encode()));
+        .map(call -> TurnBuilder.append(EntityKeys.calls(type), call.with(link).encode()))
+        .orElseGet(() -> TurnBuilder.append(EntityKeys.inbox(type), message.with(link).encode()));
   }
 
   /** Returns the message that its deletion sends: to the one who asked, or to a timer's entity. */
@@ -45,7 +49,7 @@ public record Parked(Message message, String error) {
             Attachment.Outcome.Kind.REJECTED, Receipt.FAILED, "handler_failed");
     return message
         .attached(Attachment.Question.class)
-        .map(question -> question.answered(failure))
+        .map(question -> question.answered(failure).with(message.trace()))
         .or(
             () ->
                 message

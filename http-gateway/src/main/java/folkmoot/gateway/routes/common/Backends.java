@@ -1,5 +1,6 @@
 package folkmoot.gateway.routes.common;
 
+import folkmoot.client.tracing.Tracing;
 import folkmoot.gateway.KeyspaceCache;
 import folkmoot.gateway.MonitorRequest;
 import folkmoot.gateway.client.StoreClient;
@@ -44,7 +45,8 @@ public record Backends(
     Supplier<FormatHolds> formatHolds,
     LongSupplier wallMillis,
     Heap heap,
-    PrometheusMeters meters) {
+    PrometheusMeters meters,
+    Tracing tracing) {
   public KeyspaceCache keyspaces() {
     return store.keyspaces();
   }

@@ -35,6 +35,7 @@ import org.apache.pekko.http.javadsl.model.headers.RawRequestURI;
  * @param headers the value of any header, by its name in lower case
  * @param isClosed tells whether the client has closed its connection
  * @param keyspace that it is about, once that is known
+ * @param traceContext of its span, if that is sampled
  */
 public record RequestInfo(
     String method,
@@ -53,7 +54,8 @@ public record RequestInfo(
     Clearance clearance,
     Function<String, Optional<String>> headers,
     BooleanSupplier isClosed,
-    Optional<Keyspace> keyspace) {
+    Optional<Keyspace> keyspace,
+    Optional<String> traceContext) {
   /** Stands for a header that comes twice. No header can have this value. */
   static final String TWICE = "\n";
 
@@ -132,6 +134,7 @@ public record RequestInfo(
         new Clearance(),
         name -> request.getHeader(name).map(HttpHeader::value),
         request.getAttribute(IS_CLOSED).orElse(() -> false),
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -157,6 +160,7 @@ public record RequestInfo(
         clearance,
         name -> Optional.empty(),
         () -> false,
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -172,15 +176,24 @@ public record RequestInfo(
 
   /** The same, about this keyspace. */
   public RequestInfo in(Keyspace about) {
-    return with(notOffered, Optional.of(about));
+    return with(notOffered, Optional.of(about), traceContext);
+  }
+
+  /** The same, as the work of the span with this context. */
+  public RequestInfo in(Optional<String> span) {
+    return with(notOffered, keyspace, span);
   }
 
   /** The same, where these headers are offered, too: names in lower case. */
   public RequestInfo offering(SortedSet<String> more) {
-    return with(notOffered.filter(name -> !more.contains(name.toLowerCase(Locale.ROOT))), keyspace);
+    return with(
+        notOffered.filter(name -> !more.contains(name.toLowerCase(Locale.ROOT))),
+        keyspace,
+        traceContext);
   }
 
-  private RequestInfo with(Optional<String> refusedHeader, Optional<Keyspace> about) {
+  private RequestInfo with(
+      Optional<String> refusedHeader, Optional<Keyspace> about, Optional<String> span) {
     return new RequestInfo(
         method,
         target,
@@ -198,7 +211,8 @@ public record RequestInfo(
         clearance,
         headers,
         isClosed,
-        about);
+        about,
+        span);
   }
 
   /** The same; refuses a method that does not merely read. */

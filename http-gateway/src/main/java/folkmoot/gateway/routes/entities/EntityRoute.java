@@ -252,7 +252,8 @@ public final class EntityRoute {
             json,
             given.orElseGet(EntityRoute::newKey),
             given.isPresent() ? remember : EntityLimits.LEAST_REMEMBER_MILLIS,
-            shared.wallMillis() - Idempotency.attemptAge(request).orElse(0L));
+            shared.wallMillis() - Idempotency.attemptAge(request).orElse(0L),
+            request.traceContext());
     return shared
         .submitter()
         .submit(

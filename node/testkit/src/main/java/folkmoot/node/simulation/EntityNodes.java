@@ -1,5 +1,6 @@
 package folkmoot.node.simulation;
 
+import folkmoot.client.tracing.Tracing;
 import folkmoot.entity.ActivityWorker;
 import folkmoot.gateway.ParticipantSettings;
 import folkmoot.gateway.outgoing.ParticipantClient;
@@ -186,7 +187,8 @@ final class EntityNodes extends SimulatedCluster {
                 parts.maxBacklog(),
                 parts.rules(),
                 judge.observerAt(
-                    machine, () -> late.ifPresent(calls -> calls.mayDelayCommit(machine)))));
+                    machine, () -> late.ifPresent(calls -> calls.mayDelayCommit(machine))),
+                Tracing.NONE));
       }
 
       @Override
