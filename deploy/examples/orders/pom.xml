@@ -32,6 +32,12 @@
       <artifactId>folkmoot-spring-boot-starter</artifactId>
       <version>0.1.0-SNAPSHOT</version>
     </dependency>
+    <!-- Under the OpenTelemetry agent, it makes each order one trace. -->
+    <dependency>
+      <groupId>folkmoot</groupId>
+      <artifactId>folkmoot-opentelemetry</artifactId>
+      <version>0.1.0-SNAPSHOT</version>
+    </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-web</artifactId>
@@ -82,6 +88,31 @@
           </execution>
         </executions>
       </plugin>
+      <!-- The agent under which TracesIT runs the jar. -->
+      <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <version>3.9.0</version>
+        <executions>
+          <execution>
+            <id>agent</id>
+            <phase>pre-integration-test</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}</outputDirectory>
+              <stripVersion>true</stripVersion>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>io.opentelemetry.javaagent</groupId>
+                  <artifactId>opentelemetry-javaagent</artifactId>
+                  <version>2.34.0</version>
+                </artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
         <version>3.5.4</version>
@@ -106,6 +137,7 @@
       <id>boot-4</id>
       <properties>
         <boot.version>4.2.0</boot.version>
+        <it.test>OrdersIT</it.test>
       </properties>
     </profile>
   </profiles>
