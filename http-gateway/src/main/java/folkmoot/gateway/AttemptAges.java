@@ -51,7 +51,7 @@ public record AttemptAges(IdempotencyRule rule, LongSupplier heldNanos, IntSuppl
             key,
             ask.rememberMillis(),
             ask.firstSentMillis() - heldMillis,
-            ask.traceContext());
+            ask.traces());
   }
 
   IdempotencyKey aged(IdempotencyKey key, Operation operation, long waitedNanos) {

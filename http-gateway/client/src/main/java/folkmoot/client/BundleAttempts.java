@@ -40,6 +40,7 @@ final class BundleAttempts implements Cluster.Open {
   private final Partitions.Keyspace keyspace;
   private final String key;
   private final CallStamps.Stamp stamp;
+  private final Map<Integer, String> traces = new HashMap<>();
   private final Backoff backoff = new Backoff();
   private final BitSet done = new BitSet();
 
@@ -64,7 +65,10 @@ final class BundleAttempts implements Cluster.Open {
   BundleAttempts(
       Cluster cluster, BundleLane.Address to, List<BundledCall<?>> calls, Runnable onEnd) {
     List<Bundle.Item> items = new ArrayList<>(calls.size());
-    for (BundledCall<?> call : calls) items.add(call.item());
+    for (BundledCall<?> call : calls) {
+      if (call.isSampled()) traces.put(items.size(), call.traceparent());
+      items.add(call.item());
+    }
     this.cluster = cluster;
     this.bundle = new Bundle(to.keyspace(), to.kind(), items);
     this.calls = calls;
@@ -120,7 +124,8 @@ final class BundleAttempts implements Cluster.Open {
             age,
             key.isEmpty() ? 0 : stamp.value(),
             Attempts.timeoutOfNode(patience),
-            (BitSet) done.clone());
+            (BitSet) done.clone(),
+            traces);
     int number = ++attempts;
     int to = node;
     forEachOpen(unanswered::set);

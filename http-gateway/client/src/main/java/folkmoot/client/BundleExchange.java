@@ -4,6 +4,7 @@ import folkmoot.client.transport.AnswerCheck;
 import folkmoot.client.transport.Bundle;
 import folkmoot.client.transport.BundleCodec;
 import folkmoot.client.transport.CallStamps;
+import folkmoot.client.transport.CallTraces;
 import folkmoot.client.transport.Request;
 import folkmoot.client.transport.Response;
 import folkmoot.client.transport.Transport;
@@ -53,6 +54,8 @@ final class BundleExchange {
     if (!attempt.key().isEmpty()) headers.put(Call.KEY_HEADER, attempt.key());
     if (attempt.ageMillis() > 0) headers.put(Call.AGE_HEADER, Long.toString(attempt.ageMillis()));
     if (attempt.stamp() > 0) headers.put(CallStamps.HEADER, Long.toString(attempt.stamp()));
+    if (!attempt.traces().isEmpty())
+      headers.put(CallTraces.HEADER, CallTraces.write(attempt.traces()));
     return Request.binary(path, headers, BundleCodec.write(bundle.items()));
   }
 

@@ -2,6 +2,7 @@ package folkmoot.client;
 
 import folkmoot.client.transport.Bundle;
 import folkmoot.client.transport.BundleCodec;
+import folkmoot.client.transport.CallTraces;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -90,11 +91,15 @@ final class BundleLane {
     List<BundledCall<?>> calls = new ArrayList<>(Math.min(waiting.size(), Bundle.MAX_CALLS));
     long oldestNanos = waiting.element().beganNanos();
     int bytes = 0;
-    while (!waiting.isEmpty() && calls.size() < Bundle.MAX_CALLS) {
+    int traces = 0;
+    while (!waiting.isEmpty()
+        && calls.size() < Bundle.MAX_CALLS
+        && traces < CallTraces.MAX_TRACES) {
       int more = BundleCodec.mostBytes(waiting.element().item());
       if (bytes + more >= Bundle.MAX_BYTES
           || waiting.element().beganNanos() - oldestNanos > MAX_SPREAD_NANOS) break;
       bytes += more;
+      if (waiting.element().isSampled()) traces++;
       calls.add(waiting.remove());
     }
     waitingBytes -= bytes;

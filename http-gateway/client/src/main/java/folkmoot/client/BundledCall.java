@@ -3,6 +3,7 @@ package folkmoot.client;
 import folkmoot.client.transport.Bundle;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -39,6 +40,15 @@ record BundledCall<T>(
     return item.key().length() + item.value().length;
   }
 
+  boolean isSampled() {
+    return calls.begun().isPresent() && calls.begun().get().span().isSampled();
+  }
+
+  /** Returns that of a sampled call. */
+  String traceparent() {
+    return calls.begun().orElseThrow().span().context().orElseThrow().traceparent();
+  }
+
   void succeed(Bundle.Result answer) {
     end(
         null,
@@ -59,10 +69,11 @@ record BundledCall<T>(
   /** Forgets a call that its user has cancelled. */
   void drop() {
     calls.cluster().room().leave(bytes(item));
+    calls.begun().ifPresent(trace -> trace.end(new CancellationException()));
   }
 
   private void end(FolkmootException failure, int answerBytes, Runnable callback) {
-    drop();
+    calls.cluster().room().leave(bytes(item));
     CallTrace trace = calls.begun().orElse(null);
     if (trace != null) trace.end(failure);
     calls

@@ -42,7 +42,10 @@ final class Bundles {
     Optional<String> leader = keyspace.leaderForBundles(item.verb().kind(), place, now);
     if (leader.isEmpty()) return form.alone().apply(of, item);
     Optional<FolkmootException> refusal = cluster.refusalOf(BundledCall.bytes(item));
-    if (refusal.isPresent()) return CompletableFuture.failedFuture(refusal.get());
+    if (refusal.isPresent()) {
+      of.begun().ifPresent(trace -> trace.end(refusal.get()));
+      return CompletableFuture.failedFuture(refusal.get());
+    }
     // A lane that is forgotten still sends what it has.
     if (lanes.size() > MAX_LANES) lanes.clear();
     BundleLane.Address address =

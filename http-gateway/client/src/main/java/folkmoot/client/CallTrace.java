@@ -1,7 +1,9 @@
 package folkmoot.client;
 
 import folkmoot.client.tracing.Tracing;
+import folkmoot.client.transport.Bundle;
 import folkmoot.client.transport.Response;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -20,10 +22,8 @@ record CallTrace(Executor caller, Tracing.Span span) {
 
   /** Runs the call. What follows on its end, such as a further call, has the caller's context. */
   CompletableFuture<Response> run(Call call, Function<Call, CompletableFuture<Response>> runner) {
-    if (span.isSampled()) {
-      span.rename("folkmoot " + call.method() + " " + subject(call.path()));
-      call.place().ifPresent(place -> span.set("db.namespace", place.keyspace()));
-    }
+    if (span.isSampled())
+      describe(call.method() + " " + subject(call.path()), call.place().map(Call.Place::keyspace));
     CompletableFuture<Response> running = runner.apply(call.in(span));
     CompletableFuture<Response> result = new CompletableFuture<>();
     running.whenComplete(
@@ -36,6 +36,22 @@ record CallTrace(Executor caller, Tracing.Span span) {
               });
         });
     return Calls.cancelling(running, result);
+  }
+
+  /**
+   * Returns false if the call must go alone. A bundle has room only for the traceparent of a
+   * command.
+   */
+  boolean enterBundle(String keyspace, Bundle.Item item) {
+    if (!span.isSampled()) return true;
+    if (item.verb() != Bundle.Verb.COMMAND) return false;
+    describe("POST entities", Optional.of(keyspace));
+    return span.context().filter(context -> context.tracestate().isEmpty()).isPresent();
+  }
+
+  private void describe(String name, Optional<String> keyspace) {
+    span.rename("folkmoot " + name);
+    keyspace.ifPresent(known -> span.set("db.namespace", known));
   }
 
   /** Ends the span. The failure is null after a success. */

@@ -55,10 +55,9 @@ record Calls(
     if (cluster.tracing() == Tracing.NONE) return cluster.bundles().run(this, keyspace, item, form);
     CallTrace trace = CallTrace.begin(cluster.tracing());
     Calls traced = new Calls(cluster, runner, values, true, Optional.of(trace));
-    // A bundle has no place for the context of a call.
-    return trace.span().isSampled()
-        ? form.alone().apply(traced, item)
-        : cluster.bundles().run(traced, keyspace, item, form);
+    return trace.enterBundle(keyspace, item)
+        ? cluster.bundles().run(traced, keyspace, item, form)
+        : form.alone().apply(traced, item);
   }
 
   /** Runs a call. What cannot be sent fails the future, as all else. */

@@ -9,6 +9,8 @@ import com.sun.net.httpserver.HttpServer;
 import com.typesafe.config.ConfigFactory;
 import folkmoot.client.FolkmootClient;
 import folkmoot.client.Publishers;
+import folkmoot.client.transport.Bundle;
+import folkmoot.client.transport.BundleCodec;
 import folkmoot.embedded.EmbeddedNode;
 import folkmoot.entity.EntityRef;
 import io.opentelemetry.api.GlobalOpenTelemetry;
@@ -224,13 +226,67 @@ class TracingTest {
     assertThat(named(caller, "folkmoot GET entities")).hasSizeGreaterThan(1);
   }
 
-  @Test
-  void unsampled_calls_stay_in_their_bundles() throws Exception {
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void commands_stay_in_their_bundles(boolean isSampled) throws Exception {
     long before = bundles();
-    for (int call = 0; call < 10; call++)
-      as(Spans.unsampled(), () -> job(node.client(), "quiet").ask(new Jobs.Look())).join();
+    // The client pauses its bundles for a second after a slow turn.
+    while (bundles() == before)
+      as(
+              isSampled ? Spans.sampled() : Spans.unsampled(),
+              () -> job(node.client(), "quiet").ask(new Jobs.Look()))
+          .join();
 
     assertThat(bundles()).isGreaterThan(before);
+  }
+
+  @Test
+  void each_command_of_a_bundle_continues_its_own_trace() throws Exception {
+    SpanContext first = Spans.sampled();
+    SpanContext last = Spans.sampled();
+    Bundle.Item item =
+        new Bundle.Item(
+            Bundle.Verb.COMMAND, "job|joint|Send", "{\"fails\":false}".getBytes(UTF_8), 0, 0);
+    String traces =
+        "0="
+            + traceparent(first)
+            + ",1=nonsense,=,200="
+            + traceparent(first)
+            + ", 2="
+            + traceparent(last);
+    // A slow machine may leave commands out of the joint turn.
+    for (int attempt = 0;
+        named(last, "job Send").stream().noneMatch(TracingTest::isCommitted);
+        attempt++)
+      send(
+          request("/v1/keyspaces/jobs/bundles/commands?timeout=30000")
+              .headers(
+                  "Content-Type",
+                  BundleCodec.MEDIA_TYPE,
+                  "Idempotency-Key",
+                  "joint-" + attempt,
+                  "X-Call-Traces",
+                  traces)
+              .POST(
+                  HttpRequest.BodyPublishers.ofByteArray(
+                      BundleCodec.write(List.of(item, item, item)))));
+
+    for (SpanContext caller : List.of(first, last)) {
+      SpanData note = SPANS.await(caller, "job Note");
+      assertThat(named(caller, "job Send"))
+          .extracting(SpanData::getSpanId)
+          .contains(note.getParentSpanId());
+      assertThat(SPANS.await(caller, ROUTE).getParentSpanId()).isEqualTo(caller.getSpanId());
+    }
+    assertThat(named(first, ROUTE)).hasSameSizeAs(named(last, ROUTE));
+  }
+
+  private static String traceparent(SpanContext span) {
+    return "00-" + span.getTraceId() + "-" + span.getSpanId() + "-01";
+  }
+
+  private static boolean isCommitted(SpanData span) {
+    return Objects.equals(attribute(span, "folkmoot.turn"), "committed");
   }
 
   private static long bundles() throws Exception {
@@ -332,11 +388,7 @@ class TracingTest {
   @Test
   void the_retry_of_a_parked_command_begins_a_new_trace_with_a_link() throws Exception {
     SpanContext caller = ask(remote, "parks", new Jobs.Send(true));
-    SpanData failed =
-        SPANS.await(
-            span ->
-                span.getName().equals("job Fail")
-                    && Objects.equals(attribute(span, "folkmoot.turn"), "committed"));
+    SpanData failed = SPANS.await(span -> span.getName().equals("job Fail") && isCommitted(span));
     assertThat(attribute(failed, "error.type")).isEqualTo("handler_failed");
     assertThat(failed.toString()).contains(caller.getTraceId()).doesNotContain(Jobs.SECRET);
 

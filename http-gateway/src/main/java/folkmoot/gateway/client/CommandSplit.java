@@ -60,13 +60,14 @@ public final class CommandSplit {
   private static Operation.Ask alone(
       String type, CommandBundle.Command command, IdempotencyKey key, long firstSentMillis) {
     return new Operation.Ask(
-        type,
-        command.id(),
-        command.name(),
-        command.body(),
-        key,
-        EntityLimits.LEAST_REMEMBER_MILLIS,
-        firstSentMillis);
+            type,
+            command.id(),
+            command.name(),
+            command.body(),
+            key,
+            EntityLimits.LEAST_REMEMBER_MILLIS,
+            firstSentMillis)
+        .traced(0, command.trace());
   }
 
   /** Returns the answers to the commands of a part. Those that were left out have none. */

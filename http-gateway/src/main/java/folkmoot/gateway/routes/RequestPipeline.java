@@ -21,6 +21,7 @@ import folkmoot.gateway.routes.common.RequestLog;
 import folkmoot.gateway.routes.common.Responses;
 import folkmoot.gateway.routes.common.Route;
 import folkmoot.gateway.routes.common.RouteDependencies;
+import folkmoot.gateway.routes.common.ServerSpans;
 import folkmoot.gateway.routes.common.Unanswered;
 import folkmoot.gateway.routes.services.LockRoute;
 import folkmoot.protocol.heap.HeapAccount;

@@ -152,7 +152,6 @@ final class ActiveEntity {
   }
 
   private Behavior<Command> onStopped() {
-    spans.end(verdicts, true);
     room.release();
     return Behaviors.same();
   }
@@ -175,7 +174,7 @@ final class ActiveEntity {
 
   private void onTake(Take next) {
     // A turn that has waited for room begins again.
-    spans.end(verdicts, isUncertain);
+    spans.endDiscarded();
     take = next;
     verdicts = new TreeMap<>();
     isUncertain = false;
@@ -344,6 +343,7 @@ final class ActiveEntity {
     } else if (ran.isPresent() || reply.isUncertain() || reply.refusedAt().isPresent()) {
       refusedAt = reply.refusedAt();
       isUncertain = reply.isUncertain();
+      if (isUncertain) spans.endUnknown(List.of(turn));
       if (ran.isPresent()) host.meters().conflicts.add(1);
       check(Optional.of(turn).filter(any -> isUncertain));
     } else if (node.setup().rules().turn().failsWhenRefused()) {
@@ -354,6 +354,7 @@ final class ActiveEntity {
   }
 
   private void decide(Turn turn, Point at) {
+    spans.endCommitted(List.of(turn));
     int index = 0;
     for (Turn.Taken taken : turn.taken()) {
       while (verdicts.containsKey(index)) index++;
@@ -459,7 +460,7 @@ final class ActiveEntity {
 
   /** The record stays for the next turn only if no other entity needs its room. */
   private void end(Optional<String> trouble) {
-    spans.end(verdicts, isUncertain);
+    spans.endDiscarded();
     room.release();
     if (!room.tryHold(TurnSize.beforeRun(knownBytes()))) known = Optional.empty();
     onEnded.accept(new Ended(address, verdicts, isUncertain, trouble));

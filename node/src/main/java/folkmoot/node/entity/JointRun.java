@@ -1,6 +1,7 @@
 package folkmoot.node.entity;
 
 import folkmoot.protocol.entity.AskedBundle;
+import folkmoot.protocol.entity.Effects;
 import folkmoot.protocol.entity.EntityFormat;
 import folkmoot.protocol.entity.EntityId;
 import folkmoot.protocol.entity.JointTurnBuilder;
@@ -50,6 +51,7 @@ final class JointRun {
   private final List<AskedBundle> bundles;
   private final Optional<Set<String>> indexes;
   private final SplittableRandom seeds;
+  private final TurnSpans spans;
   private final Consumer<Overrun> overruns;
   private final Consumer<JointTurnBuilder.Built> then;
   private final Deque<Task> remaining = new ArrayDeque<>();
@@ -64,6 +66,7 @@ final class JointRun {
       JointTurnBuilder builder,
       List<AskedBundle> bundles,
       Optional<Set<String>> indexes,
+      TurnSpans spans,
       Consumer<Overrun> overruns,
       Consumer<JointTurnBuilder.Built> then) {
     this.host = host;
@@ -71,6 +74,7 @@ final class JointRun {
     this.bundles = bundles;
     this.indexes = indexes;
     this.seeds = new SplittableRandom(host.node().random().nextLong());
+    this.spans = spans;
     this.overruns = overruns;
     this.then = then;
   }
@@ -85,16 +89,27 @@ final class JointRun {
     /** Is guarded by the lock of the run. */
     private Optional<Task> task = Optional.empty();
 
+    /** The last run, whose effects have no trace. Only the worker touches it. */
+    private HandlerRun latest;
+
     @Override
     public void run(IntPredicate mayBegin) {
       for (Optional<StoredEntity> stored = begin(this); stored.isPresent(); stored = begin(this)) {
         if (!mayBegin.test(0)) return;
         long beganNanos = host.node().clock().nanos();
-        HandlerRun run =
-            host.run(stored.get(), task.orElseThrow().message(), task.get().seed(), indexes);
+        Effects effects = runInSpan(stored.get(), task.orElseThrow());
         if (!mayBegin.test(Workers.END)) return;
-        if (end(this, run, host.node().clock().nanos() - beganNanos)) addWorker();
+        if (end(this, effects, host.node().clock().nanos() - beganNanos)) addWorker();
       }
+    }
+
+    private Effects runInSpan(StoredEntity stored, Task next) {
+      return spans.run(
+          next.command().input(),
+          () -> {
+            latest = host.run(stored, next.message(), next.seed(), indexes);
+            return latest.effects();
+          });
     }
 
     @Override
@@ -144,20 +159,20 @@ final class JointRun {
   }
 
   /** Adds what a command has come to, and tells whether one more worker should help. */
-  private synchronized boolean end(Share share, HandlerRun run, long nanos) {
+  private synchronized boolean end(Share share, Effects effects, long nanos) {
     Task task = share.task.orElseThrow();
     share.task = Optional.empty();
     running.remove(task.command().entity());
     if (isBuilt) {
-      overruns.accept(new Overrun.Returned(task.message(), run));
+      overruns.accept(new Overrun.Returned(task.message(), share.latest));
       return false;
     }
     // Only a turn of its own can refuse a command in the right words, or raise the format.
     boolean isLeftOut =
-        run.effects().status() == EntityCode.INVALID
-            || (!host.node().gateFor(run.effects()).isInUse()
-                && EntityFormat.isNeeded(task.command().input(), run.effects()));
-    if (!isLeftOut) hasRoom &= builder.add(task.bundle(), task.command(), run.effects());
+        effects.status() == EntityCode.INVALID
+            || (!host.node().gateFor(effects).isInUse()
+                && EntityFormat.isNeeded(task.command().input(), effects));
+    if (!isLeftOut) hasRoom &= builder.add(task.bundle(), task.command(), effects);
     return nanos > WORTH_A_WORKER_NANOS
         && !remaining.isEmpty()
         && ++workers <= host.workers().cores();

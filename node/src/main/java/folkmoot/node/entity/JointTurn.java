@@ -84,6 +84,7 @@ final class JointTurn {
   private final ActorRef<Command> self;
   private final TimerScheduler<Command> timers;
   private final Room.Claim room;
+  private final TurnSpans spans;
   private List<PendingBundle> open;
   private Optional<JointRun> job = Optional.empty();
   private boolean isFresh;
@@ -104,6 +105,7 @@ final class JointTurn {
     this.overruns = overruns;
     this.onEnded = onEnded;
     this.self = self;
+    this.spans = new TurnSpans(host);
     this.timers = timers;
     this.room = host.turns().claim(() -> self.tell(new RoomGranted()));
     this.open = take.bundles();
@@ -151,6 +153,7 @@ final class JointTurn {
 
   /** An old state does no harm, since the transaction compares all that the turn has seen. */
   private Behavior<Command> load(boolean mustBeFresh) {
+    spans.endDiscarded();
     isFresh = mustBeFresh;
     job = Optional.empty();
     List<String> keys =
@@ -231,6 +234,7 @@ final class JointTurn {
             builder,
             bundles,
             list.namesIfStored(listed.version()),
+            spans,
             overruns,
             built -> self.tell(new Ran(built)));
     if (usable.isEmpty()) {
@@ -269,6 +273,8 @@ final class JointTurn {
           : refuse("The turn has met too many conflicts");
     }
     if (ran.isPresent()) host.meters().committed(built.turns());
+    if (ran.isPresent()) spans.endCommitted(built.turns());
+    else spans.endUnknown(built.turns());
     host.announce(
         take.group(),
         built.turns(),
@@ -314,6 +320,7 @@ final class JointTurn {
   }
 
   private Behavior<Command> end() {
+    spans.endDiscarded();
     onEnded.accept(new Ended(take, open));
     return Behaviors.stopped();
   }

@@ -89,7 +89,7 @@ record TurnRun(
         break;
       }
       StoredEntity stored = withoutTimerOf(input);
-      Effects effects = effects(index, stored, seeds.nextLong());
+      Effects effects = effects(input, stored, seeds.nextLong());
       if (effects.status() == EntityCode.INVALID) {
         verdicts.put(index, new Verdict.Invalid(effects.error()));
         continue;
@@ -164,16 +164,18 @@ record TurnRun(
             .isEmpty();
   }
 
-  private Effects effects(int index, StoredEntity stored, long ownSeed) {
-    Input input = inputs.get(index);
+  private Effects effects(Input input, StoredEntity stored, long ownSeed) {
     if (isDropped(input.message())) return Effects.none(stored, Receipt.REJECTED, new byte[0], "");
     if (isOutdated(input.message())) return EntityCode.outdated(stored, builder.basis().version());
     if (take.failures().containsKey(input.key()))
       return EntityCode.failure(stored, take.failures().get(input.key()));
     HandlerRun earlier = take.earlierRuns().get(input.key());
-    if (earlier != null && earlier.beganWith(stored, indexes)) return earlier.effects();
-    Message message = withPlainAnswer(input).message();
-    return spans.run(index, message, () -> host.run(stored, message, ownSeed, indexes).effects());
+    return spans.run(
+        input,
+        () ->
+            earlier != null && earlier.beganWith(stored, indexes)
+                ? earlier.effects()
+                : host.run(stored, withPlainAnswer(input).message(), ownSeed, indexes).effects());
   }
 
   /**
@@ -238,6 +240,7 @@ record TurnRun(
 
   @Override
   public void onGivenUp(int index, String error) {
+    spans.giveUp(inputs.get(index));
     then.accept(
         new Result(
             Optional.empty(),

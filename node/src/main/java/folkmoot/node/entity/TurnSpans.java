@@ -4,35 +4,39 @@ import folkmoot.client.tracing.Tracing;
 import folkmoot.gateway.outgoing.EntitySpans;
 import folkmoot.protocol.Format;
 import folkmoot.protocol.entity.Effects;
+import folkmoot.protocol.entity.Input;
 import folkmoot.protocol.entity.Message;
 import folkmoot.protocol.entity.Receipt;
 import folkmoot.protocol.entity.Repairs;
 import folkmoot.protocol.entity.Trace;
-import java.util.SortedMap;
+import folkmoot.protocol.entity.Turn;
+import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * Holds the spans of the handlers of one turn. A worker begins them, and the entity ends them when
- * it knows what has become of the turn.
+ * Holds the spans of the handlers of one turn. Workers begin them, and the actor of the turn ends
+ * them when it knows what has become of it.
  */
 final class TurnSpans {
   private static final String TURN = "folkmoot.turn";
 
   private final HostParts host;
 
-  /** By the indices of the inputs. */
-  private final SortedMap<Integer, Tracing.Span> open = new TreeMap<>();
+  /** By the keys of the inputs. */
+  private final Map<String, Tracing.Span> open = new TreeMap<>();
 
   TurnSpans(HostParts host) {
     this.host = host;
   }
 
   /** Runs a command in its span, if it has a trace, and passes that on to all that it sends. */
-  Effects run(int index, Message message, Supplier<Effects> handler) {
+  Effects run(Input input, Supplier<Effects> handler) {
+    Message message = input.message();
     // The message without a command only says that an activity has ended.
     if (message.trace().isEmpty() || message.command().isEmpty()) return handler.get();
-    Tracing.Span span = begin(index, message);
+    Tracing.Span span = begin(input.key(), message);
     Runnable leave = span.enter();
     Effects effects;
     try {
@@ -50,7 +54,7 @@ final class TurnSpans {
         .orElse(effects);
   }
 
-  private synchronized Tracing.Span begin(int index, Message message) {
+  private synchronized Tracing.Span begin(String key, Message message) {
     String type = message.to().type();
     String command = Repairs.plainName(message.command());
     // A client may send any name, and the names of spans must be few.
@@ -63,26 +67,42 @@ final class TurnSpans {
             message.trace().orElseThrow(),
             type,
             message.to().id());
-    open.put(index, span);
+    open.put(key, span);
     return span;
   }
 
-  /**
-   * Ends all spans.
-   *
-   * @param verdicts by the indices of the inputs
-   * @param isUncertain true if the commit has not been answered
-   */
-  synchronized void end(SortedMap<Integer, Verdict> verdicts, boolean isUncertain) {
-    open.forEach(
-        (index, span) -> {
-          Verdict verdict = verdicts.get(index);
-          if (verdict instanceof Verdict.Failed) span.fail("handler_failed");
-          if (verdict instanceof Verdict.Decided decided && !decided.isRepeated())
-            span.set(TURN, "committed");
-          else span.set(TURN, isUncertain ? "unknown" : "discarded");
-          span.end();
-        });
+  /** Marks the span of a handler that takes too long. */
+  synchronized void giveUp(Input input) {
+    open.getOrDefault(input.key(), Tracing.Span.NONE).fail("handler_failed");
+  }
+
+  /** Ends the spans of the commands of these turns. */
+  synchronized void endCommitted(List<Turn> turns) {
+    end(turns, "committed");
+  }
+
+  /** Ends the spans of turns whose commit has not been answered. */
+  synchronized void endUnknown(List<Turn> turns) {
+    end(turns, "unknown");
+  }
+
+  /** Ends all others. */
+  synchronized void endDiscarded() {
+    open.values().forEach(span -> end(span, "discarded"));
     open.clear();
+  }
+
+  private void end(List<Turn> turns, String fate) {
+    if (open.isEmpty()) return;
+    for (Turn turn : turns)
+      for (Turn.Taken taken : turn.taken()) {
+        Tracing.Span span = open.remove(taken.input().key());
+        if (span != null) end(span, fate);
+      }
+  }
+
+  private static void end(Tracing.Span span, String fate) {
+    span.set(TURN, fate);
+    span.end();
   }
 }

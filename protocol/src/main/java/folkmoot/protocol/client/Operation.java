@@ -386,7 +386,8 @@ public sealed interface Operation {
    * @param key is the same for all attempts
    * @param rememberMillis how long its receipt lives
    * @param firstSentMillis when the first attempt was made, at the earliest
-   * @param traceContext of the request, if that is sampled
+   * @param traces the contexts of the sampled commands, by their positions in a bundle, or else by
+   *     0
    */
   record Ask(
       String type,
@@ -396,7 +397,7 @@ public sealed interface Operation {
       IdempotencyKey key,
       long rememberMillis,
       long firstSentMillis,
-      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<String> traceContext)
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<SortedMap<Integer, String>> traces)
       implements Operation {
     public Ask(
         String type,
@@ -407,6 +408,15 @@ public sealed interface Operation {
         long rememberMillis,
         long firstSentMillis) {
       this(type, id, command, body, key, rememberMillis, firstSentMillis, Optional.empty());
+    }
+
+    /** Gives the command at this position the context of a trace. */
+    public Ask traced(int position, Optional<String> context) {
+      if (context.isEmpty()) return this;
+      SortedMap<Integer, String> all = new TreeMap<>(traces.orElseGet(TreeMap::new));
+      all.put(position, context.get());
+      return new Ask(
+          type, id, command, body, key, rememberMillis, firstSentMillis, Optional.of(all));
     }
   }
 

@@ -38,7 +38,7 @@ public record Asked(
             ask.command(),
             ask.body(),
             Optional.empty(),
-            ask.traceContext().map(Trace::new)),
+            Trace.of(ask, 0)),
         EntityKeys.receipt(entity, ask.key().name()),
         ask.key().request(),
         Optional.empty(),

@@ -31,7 +31,14 @@ public record AskedBundle(Asked whole, List<Entry> commands) {
       EntityId entity = new EntityId(ask.type(), each.id());
       Asked input =
           new Asked(
-              new Message(0, entity, Message.FROM_CLIENT, each.name(), each.body()),
+              new Message(
+                  0,
+                  entity,
+                  Message.FROM_CLIENT,
+                  each.name(),
+                  each.body(),
+                  Optional.empty(),
+                  Trace.of(ask, each.position())),
               whole.key() + '\1' + each.position(),
               Asked.NO_REQUEST,
               Optional.empty(),

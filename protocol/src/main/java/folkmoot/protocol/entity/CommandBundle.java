@@ -7,6 +7,7 @@ import folkmoot.protocol.client.IdempotencyKey;
 import folkmoot.protocol.client.Operation;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Writes and reads commands of clients to entities of one type and partition that share one
@@ -22,9 +23,14 @@ public final class CommandBundle {
    *
    * @param position in the bundle that the client has sent
    * @param body JSON in UTF-8
+   * @param trace its context, if it is sampled. It travels beside the bytes of the bundle
    */
   @SuppressWarnings("ArrayRecordComponent") // Nobody calls equals.
-  public record Command(int position, String id, String name, byte[] body) {}
+  public record Command(int position, String id, String name, byte[] body, Optional<String> trace) {
+    public Command(int position, String id, String name, byte[] body) {
+      this(position, id, name, body, Optional.empty());
+    }
+  }
 
   /** The answer to one command, as its own {@link Receipt} would have it. */
   @SuppressWarnings("ArrayRecordComponent") // Nobody calls equals.
@@ -39,8 +45,11 @@ public final class CommandBundle {
     body.list(
         commands,
         each -> body.number(each.position()).text(each.id()).text(each.name()).block(each.body()));
-    return new Operation.Ask(
-        type, "", "", body.toBytes(), key, EntityLimits.LEAST_REMEMBER_MILLIS, firstSentMillis);
+    Operation.Ask ask =
+        new Operation.Ask(
+            type, "", "", body.toBytes(), key, EntityLimits.LEAST_REMEMBER_MILLIS, firstSentMillis);
+    for (Command each : commands) ask = ask.traced(each.position(), each.trace());
+    return ask;
   }
 
   public static boolean isBundle(Operation operation) {

@@ -3,6 +3,8 @@ package folkmoot.protocol.entity;
 import folkmoot.protocol.ByteReader;
 import folkmoot.protocol.ByteWriter;
 import folkmoot.protocol.Format;
+import folkmoot.protocol.client.Operation;
+import java.util.Optional;
 
 /**
  * Names the sampled span that has caused a message or a call. Storing it needs {@link
@@ -17,6 +19,11 @@ public record Trace(String context, boolean isLink) {
 
   public Trace(String context) {
     this(context, false);
+  }
+
+  /** Returns that of the command at this position of a request. */
+  static Optional<Trace> of(Operation.Ask ask, int position) {
+    return ask.traces().map(all -> all.get(position)).map(Trace::new);
   }
 
   Trace asLink() {

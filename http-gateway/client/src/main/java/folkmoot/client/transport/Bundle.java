@@ -3,6 +3,7 @@ package folkmoot.client.transport;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 
 /**
  * Holds independent calls to one keyspace, which stay together up to the state machine. It is no
@@ -78,9 +79,21 @@ public record Bundle(String keyspace, Kind kind, List<Item> items) {
    * @param ageMillis since the first attempt, if one may have been applied; else 0
    * @param stamp is the same for all attempts, too; 0 for none
    * @param done the positions of the calls that need no answer any more
+   * @param traces the traceparent of each sampled command, by its position
    */
   public record Attempt(
-      Bundle bundle, String key, long ageMillis, long stamp, long timeoutMillis, BitSet done) {}
+      Bundle bundle,
+      String key,
+      long ageMillis,
+      long stamp,
+      long timeoutMillis,
+      BitSet done,
+      Map<Integer, String> traces) {
+    public Attempt(
+        Bundle bundle, String key, long ageMillis, long stamp, long timeoutMillis, BitSet done) {
+      this(bundle, key, ageMillis, stamp, timeoutMillis, done, Map.of());
+    }
+  }
 
   /**
    * The answer to one call.

@@ -2,6 +2,7 @@ package folkmoot.gateway.routes.bundle;
 
 import folkmoot.client.transport.Bundle;
 import folkmoot.client.transport.BundleCodec;
+import folkmoot.client.transport.CallTraces;
 import folkmoot.gateway.GatewaySettings;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Body;
@@ -14,6 +15,7 @@ import java.time.Duration;
 import java.util.BitSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -22,13 +24,15 @@ import java.util.regex.Pattern;
  *
  * @param key empty for reads
  * @param ageMillis since the first attempt, as the client says
+ * @param traces the traceparent of each sampled command, by its position; not yet checked
  */
 record BundleRequest(
     List<Bundle.Item> items,
     BitSet done,
     Duration timeout,
     Optional<IdempotencyKey> key,
-    long ageMillis) {
+    long ageMillis,
+    Map<Integer, String> traces) {
   private static final List<String> PARAMETERS = List.of("timeout", "done");
   private static final Pattern DONE = Pattern.compile("([0-9a-fA-F]{2}){1,32}");
 
@@ -55,7 +59,8 @@ record BundleRequest(
                     attempt.ageMillis(),
                     millis,
                     Optional.of(attempt.stamp()).filter(stamp -> stamp > 0))),
-        attempt.ageMillis());
+        attempt.ageMillis(),
+        attempt.traces());
   }
 
   static BundleRequest of(RequestInfo request, Body body, GatewaySettings.Waits waits)
@@ -87,7 +92,8 @@ record BundleRequest(
                     ageMillis,
                     timeout.toMillis(),
                     Idempotency.stamp(request))),
-        ageMillis);
+        ageMillis,
+        request.headers().apply("x-call-traces").map(CallTraces::read).orElse(Map.of()));
   }
 
   private static BitSet done(String text, int calls) throws BadRequest {

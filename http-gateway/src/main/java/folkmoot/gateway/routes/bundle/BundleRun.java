@@ -23,6 +23,7 @@ final class BundleRun {
   private final RequestInfo request;
   private final BundleRequest bundle;
   private final long beganNanos = System.nanoTime();
+  private final CallSpans spans;
   private final BundleCalls calls;
 
   BundleRun(
@@ -34,13 +35,15 @@ final class BundleRun {
     this.accounts = accounts;
     this.request = request;
     this.bundle = bundle;
+    this.spans = new CallSpans(shared.behind().tracing(), request.route(), bundle);
     this.calls =
         request.route() == Route.COMMAND_BUNDLE
             ? new CommandCalls(
                 shared.settings().limits(),
                 request.keyspace().orElseThrow(),
                 bundle,
-                shared::wallMillis)
+                shared::wallMillis,
+                spans)
             : new DataCalls(shared, request, bundle);
   }
 
@@ -105,6 +108,7 @@ final class BundleRun {
   }
 
   private Bundle.Results counted(Bundle.Results part) {
+    spans.end(part);
     long nanos = System.nanoTime() - beganNanos;
     for (Bundle.Result result : part.results())
       if (result.status() != Bundle.Result.SEND_ALONE)

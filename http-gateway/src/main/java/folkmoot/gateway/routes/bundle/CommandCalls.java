@@ -26,17 +26,20 @@ final class CommandCalls implements BundleCalls {
   private final Keyspace keyspace;
   private final BundleRequest bundle;
   private final LongSupplier wallMillis;
+  private final CallSpans spans;
   private final CommandSplit split = new CommandSplit();
 
   CommandCalls(
       GatewaySettings.Limits limits,
       Keyspace keyspace,
       BundleRequest bundle,
-      LongSupplier wallMillis) {
+      LongSupplier wallMillis,
+      CallSpans spans) {
     this.limits = limits;
     this.keyspace = keyspace;
     this.bundle = bundle;
     this.wallMillis = wallMillis;
+    this.spans = spans;
   }
 
   @Override
@@ -53,7 +56,9 @@ final class CommandCalls implements BundleCalls {
       String id = EntityRoute.entity(type, name.substring(bar + 1)).id();
       String command = item.key().substring(name.length() + 1);
       byte[] json = EntityRoute.command(command, new Body.Whole(item.value()), limits);
-      sent = Optional.of(new CommandBundle.Command(position, id, command, json));
+      sent =
+          Optional.of(
+              new CommandBundle.Command(position, id, command, json, spans.context(position)));
     } finally {
       split.add(keyspace.groupOf(name).id(), type, sent);
     }

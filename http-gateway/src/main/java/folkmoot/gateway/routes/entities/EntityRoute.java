@@ -246,14 +246,14 @@ public final class EntityRoute {
             EntityLimits.USUAL_REMEMBER_MILLIS);
     Operation.Ask ask =
         new Operation.Ask(
-            entity.type(),
-            entity.id(),
-            command,
-            json,
-            given.orElseGet(EntityRoute::newKey),
-            given.isPresent() ? remember : EntityLimits.LEAST_REMEMBER_MILLIS,
-            shared.wallMillis() - Idempotency.attemptAge(request).orElse(0L),
-            request.traceContext());
+                entity.type(),
+                entity.id(),
+                command,
+                json,
+                given.orElseGet(EntityRoute::newKey),
+                given.isPresent() ? remember : EntityLimits.LEAST_REMEMBER_MILLIS,
+                shared.wallMillis() - Idempotency.attemptAge(request).orElse(0L))
+            .traced(0, request.traceContext());
     return shared
         .submitter()
         .submit(

@@ -1,10 +1,7 @@
-package folkmoot.gateway.routes;
+package folkmoot.gateway.routes.common;
 
 import folkmoot.client.tracing.TraceContext;
 import folkmoot.client.tracing.Tracing;
-import folkmoot.gateway.routes.common.RequestInfo;
-import folkmoot.gateway.routes.common.Route;
-import folkmoot.gateway.routes.common.TraceParent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -17,9 +14,9 @@ import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** Gives a request its span, which ends when the response begins. */
-record ServerSpans(Tracing tracing) {
+public record ServerSpans(Tracing tracing) {
   /** Calls {@code answer} with the request as a part of its trace. That stage must not fail. */
-  CompletionStage<HttpResponse> around(
+  public CompletionStage<HttpResponse> around(
       HttpRequest request,
       RequestInfo exchange,
       Function<RequestInfo, CompletionStage<HttpResponse>> answer) {
@@ -28,19 +25,32 @@ record ServerSpans(Tracing tracing) {
     if (parent.isEmpty() && !beginsTrace(route)) return answer.apply(exchange);
     String method =
         HttpMethods.lookup(request.method().name()).map(known -> known.name()).orElse("HTTP");
+    Tracing.Span span = begin(method, route, parent);
+    return answer
+        .apply(exchange.in(sampledContext(span)))
+        .thenApply(
+            response -> {
+              end(span, response.status().intValue());
+              return response;
+            });
+  }
+
+  public Tracing.Span begin(String method, Route route, Optional<TraceContext> parent) {
     Tracing.Span span = tracing.begin(Tracing.Kind.SERVER, method + " " + route.template(), parent);
     span.set("http.request.method", method);
     span.set("http.route", route.template());
-    return answer
-        .apply(span.isSampled() ? exchange.in(span.context().map(TraceContext::text)) : exchange)
-        .thenApply(
-            response -> {
-              int status = response.status().intValue();
-              span.set("http.response.status_code", status);
-              if (status >= 500) span.fail(Integer.toString(status));
-              span.end();
-              return response;
-            });
+    return span;
+  }
+
+  /** Returns what a command takes to its host. */
+  public static Optional<String> sampledContext(Tracing.Span span) {
+    return span.isSampled() ? span.context().map(TraceContext::text) : Optional.empty();
+  }
+
+  public static void end(Tracing.Span span, int status) {
+    span.set("http.response.status_code", status);
+    if (status >= 500) span.fail(Integer.toString(status));
+    span.end();
   }
 
   /** Probes and dashboards would drown the traces, and a bundle has the calls of many callers. */
