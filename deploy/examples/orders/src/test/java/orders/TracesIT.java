@@ -226,7 +226,7 @@ class TracesIT {
   }
 
   private void startCluster() throws IOException {
-    provider = HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 256);
+    provider = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 256);
     provider.createContext("/", this::pay);
     provider.start();
     String peers = "127.0.0.1:%d,127.0.0.1:%d,127.0.0.1:%d".formatted(NODES, NODES + 1, NODES + 2);

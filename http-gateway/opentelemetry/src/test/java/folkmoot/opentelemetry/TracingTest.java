@@ -69,7 +69,7 @@ class TracingTest {
 
   @BeforeAll
   static void start() throws IOException {
-    bank = HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 0);
+    bank = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     bank.createContext(
         "/pay",
         exchange -> {
