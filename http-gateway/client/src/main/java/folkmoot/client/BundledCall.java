@@ -3,6 +3,7 @@ package folkmoot.client;
 import folkmoot.client.transport.Bundle;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -39,8 +40,18 @@ record BundledCall<T>(
     return item.key().length() + item.value().length;
   }
 
+  boolean isSampled() {
+    return calls.begun().isPresent() && calls.begun().get().span().isSampled();
+  }
+
+  /** Returns that of a sampled call. */
+  String traceparent() {
+    return calls.begun().orElseThrow().span().context().orElseThrow().traceparent();
+  }
+
   void succeed(Bundle.Result answer) {
     end(
+        null,
         answer.body().length,
         () -> {
           try {
@@ -52,17 +63,24 @@ record BundledCall<T>(
   }
 
   void fail(FolkmootException failure) {
-    end(0, () -> result.completeExceptionally(failure));
+    end(failure, 0, () -> result.completeExceptionally(failure));
   }
 
   /** Forgets a call that its user has cancelled. */
   void drop() {
     calls.cluster().room().leave(bytes(item));
+    calls.begun().ifPresent(trace -> trace.end(new CancellationException()));
   }
 
-  private void end(int answerBytes, Runnable callback) {
-    drop();
-    calls.cluster().callBack(bytes(item) + answerBytes, callback);
+  private void end(FolkmootException failure, int answerBytes, Runnable callback) {
+    calls.cluster().room().leave(bytes(item));
+    CallTrace trace = calls.begun().orElse(null);
+    if (trace != null) trace.end(failure);
+    calls
+        .cluster()
+        .callBack(
+            bytes(item) + answerBytes,
+            trace == null ? callback : () -> trace.caller().execute(callback));
   }
 
   /** Sends it as a request of its own, in the time that is left. No bundle may have applied it. */
@@ -76,7 +94,13 @@ record BundledCall<T>(
     Cluster cluster = calls.cluster();
     // The request counts as the call from now on, but the item stays in the heap until its end.
     cluster.room().leave(0);
-    Calls plain = new Calls(cluster, call -> cluster.run(call, left, answer -> {}), calls.values());
+    Calls plain =
+        new Calls(
+            cluster,
+            call -> cluster.run(call, left, answer -> {}),
+            calls.values(),
+            false,
+            calls.begun());
     CompletableFuture<T> sent = form.alone().apply(plain, item);
     Calls.cancelling(sent, result);
     sent.whenComplete(

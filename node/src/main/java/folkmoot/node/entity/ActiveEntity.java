@@ -113,6 +113,7 @@ final class ActiveEntity {
   private final EntityNode.TypeInGroup ofType;
   private final ActorRef<Command> self;
   private final Room.Claim room;
+  private final TurnSpans spans;
 
   /** The record as it was last read or written. */
   private Optional<EntityStore.Value> known = Optional.empty();
@@ -134,6 +135,7 @@ final class ActiveEntity {
     this.entity = address.entity();
     this.ofType = new EntityNode.TypeInGroup(group, entity.type());
     this.self = self;
+    this.spans = new TurnSpans(host);
     this.room = host.turns().claim(() -> self.tell(Signal.ROOM_GRANTED));
   }
 
@@ -171,6 +173,8 @@ final class ActiveEntity {
   }
 
   private void onTake(Take next) {
+    // A turn that has waited for room begins again.
+    spans.endDiscarded();
     take = next;
     verdicts = new TreeMap<>();
     isUncertain = false;
@@ -263,6 +267,7 @@ final class ActiveEntity {
                   take,
                   list.namesIfStored(listed.version()),
                   node.random().nextLong(),
+                  spans,
                   result -> self.tell(new Ran(result))));
     } else if (node.hosts().mayReplace(entity.type(), list)) {
       node.store()
@@ -338,6 +343,7 @@ final class ActiveEntity {
     } else if (ran.isPresent() || reply.isUncertain() || reply.refusedAt().isPresent()) {
       refusedAt = reply.refusedAt();
       isUncertain = reply.isUncertain();
+      if (isUncertain) spans.endUnknown(List.of(turn));
       if (ran.isPresent()) host.meters().conflicts.add(1);
       check(Optional.of(turn).filter(any -> isUncertain));
     } else if (node.setup().rules().turn().failsWhenRefused()) {
@@ -348,6 +354,7 @@ final class ActiveEntity {
   }
 
   private void decide(Turn turn, Point at) {
+    spans.endCommitted(List.of(turn));
     int index = 0;
     for (Turn.Taken taken : turn.taken()) {
       while (verdicts.containsKey(index)) index++;
@@ -453,6 +460,7 @@ final class ActiveEntity {
 
   /** The record stays for the next turn only if no other entity needs its room. */
   private void end(Optional<String> trouble) {
+    spans.endDiscarded();
     room.release();
     if (!room.tryHold(TurnSize.beforeRun(knownBytes()))) known = Optional.empty();
     onEnded.accept(new Ended(address, verdicts, isUncertain, trouble));

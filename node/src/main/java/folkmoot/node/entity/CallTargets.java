@@ -66,7 +66,7 @@ final class CallTargets {
 
   private Running start(ActivityWorker<?, ?> worker, ParticipantClient.Spawner spawner) {
     String name = worker.activity().name();
-    ActivityCode<?, ?> code = new ActivityCode<>(worker, parts.clock());
+    ActivityCode<?, ?> code = new ActivityCode<>(worker, parts.clock(), setup.tracing());
     ActivityThreads threads = setup.threads().apply(worker);
     boolean isLate = !setup.activities().contains(worker);
     Participants onThreads =

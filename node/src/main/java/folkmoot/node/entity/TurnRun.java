@@ -43,6 +43,7 @@ record TurnRun(
     ActiveEntity.Take take,
     Optional<Set<String>> indexes,
     long seed,
+    TurnSpans spans,
     Consumer<Result> then)
     implements Workers.Job {
   /**
@@ -98,6 +99,11 @@ record TurnRun(
       Optional<FormatGate.Obstacle> obstacle = gate.obstacle();
       unasked = Optional.of(gate).filter(any -> obstacle.isEmpty());
       added = add(input, effects, gate, obstacle.isPresent());
+      if (added == Added.NO_ROOM && builder.isEmpty() && input.message().trace().isPresent()) {
+        // A trace never fails a command.
+        if (input instanceof Due due) input = due.with(due.message().with(Optional.empty()));
+        added = add(input, effects.withoutTrace(), gate, obstacle.isPresent());
+      }
       if (added == Added.NO_ROOM && builder.isEmpty())
         added = add(input, EntityCode.failure(stored, TOO_LARGE), gate, obstacle.isPresent());
       Optional<Verdict> verdict = builder.isEmpty() ? verdict(added, obstacle) : Optional.empty();
@@ -164,9 +170,12 @@ record TurnRun(
     if (take.failures().containsKey(input.key()))
       return EntityCode.failure(stored, take.failures().get(input.key()));
     HandlerRun earlier = take.earlierRuns().get(input.key());
-    return earlier != null && earlier.beganWith(stored, indexes)
-        ? earlier.effects()
-        : host.run(stored, withPlainAnswer(input).message(), ownSeed, indexes).effects();
+    return spans.run(
+        input,
+        () ->
+            earlier != null && earlier.beganWith(stored, indexes)
+                ? earlier.effects()
+                : host.run(stored, withPlainAnswer(input).message(), ownSeed, indexes).effects());
   }
 
   /**
@@ -231,6 +240,7 @@ record TurnRun(
 
   @Override
   public void onGivenUp(int index, String error) {
+    spans.giveUp(inputs.get(index));
     then.accept(
         new Result(
             Optional.empty(),

@@ -386,6 +386,8 @@ public sealed interface Operation {
    * @param key is the same for all attempts
    * @param rememberMillis how long its receipt lives
    * @param firstSentMillis when the first attempt was made, at the earliest
+   * @param traces the contexts of the sampled commands, by their positions in a bundle, or else by
+   *     0
    */
   record Ask(
       String type,
@@ -394,8 +396,29 @@ public sealed interface Operation {
       byte[] body,
       IdempotencyKey key,
       long rememberMillis,
-      long firstSentMillis)
-      implements Operation {}
+      long firstSentMillis,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<SortedMap<Integer, String>> traces)
+      implements Operation {
+    public Ask(
+        String type,
+        String id,
+        String command,
+        byte[] body,
+        IdempotencyKey key,
+        long rememberMillis,
+        long firstSentMillis) {
+      this(type, id, command, body, key, rememberMillis, firstSentMillis, Optional.empty());
+    }
+
+    /** Gives the command at this position the context of a trace. */
+    public Ask traced(int position, Optional<String> context) {
+      if (context.isEmpty()) return this;
+      SortedMap<Integer, String> all = new TreeMap<>(traces.orElseGet(TreeMap::new));
+      all.put(position, context.get());
+      return new Ask(
+          type, id, command, body, key, rememberMillis, firstSentMillis, Optional.of(all));
+    }
+  }
 
   /**
    * Asks the replica of this node about itself; never forwarded.
