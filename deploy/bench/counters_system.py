@@ -1,9 +1,11 @@
 """Counters as entities of Folkmoot and in its peers: their nodes and their clients."""
 import contextlib
+import glob
 import os
 import re
 import subprocess
 import threading
+import zipfile
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any
@@ -37,6 +39,21 @@ class Programs:
         plugins = os.path.join(self.folder, "plugins")
         os.mkdir(plugins)
         jvm.run(jvm.tool("jar"), "-cf", os.path.join(plugins, "counters.jar"), "-C", classes, ".")
+
+    def add_tracing(self) -> None:
+        """Gives the nodes and later clients folkmoot-opentelemetry, and an SDK that samples 1 % of the calls."""
+        classes = os.path.join(self.folder, "traced")
+        module = glob.glob(os.path.join(HERE, "../../http-gateway/opentelemetry/target/*-SNAPSHOT.jar"))
+        if not module:
+            raise systems.NotStarted("folkmoot-opentelemetry is not built: run mvn package -DskipTests first")
+        for path in [*glob.glob(os.path.join(jvm.jars("counters"), "opentelemetry-*")), *module]:
+            with zipfile.ZipFile(path) as jar:
+                jar.extractall(classes, [name for name in jar.namelist() if "module-info" not in name])
+        self.path += os.pathsep + classes
+        jvm.run(jvm.tool("javac"), "-proc:none", "-cp", self.path, "-d", classes,
+                os.path.join(SOURCES, "TracedCounters.java"))
+        Path(classes, "META-INF/services/folkmoot.entity.EntityProvider").write_text("TracedCounters")
+        jvm.run(jvm.tool("jar"), "-cMf", os.path.join(self.folder, "plugins/traced.jar"), "-C", classes, ".")
 
     def start(self, *arguments: str, is_node: bool = False) -> "subprocess.Popen[str]":
         """A node gets the scheduling policy, the session and the priority of compilers that Folkmoot's nodes have."""

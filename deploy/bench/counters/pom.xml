@@ -22,6 +22,12 @@
       <artifactId>ratis-metrics-default</artifactId>
       <version>3.2.2</version>
     </dependency>
+    <!-- Samples the calls with the option traced. -->
+    <dependency>
+      <groupId>io.opentelemetry</groupId>
+      <artifactId>opentelemetry-sdk</artifactId>
+      <version>1.68.0</version>
+    </dependency>
     <!-- SOFAJRaft. -->
     <dependency>
       <groupId>com.alipay.sofa</groupId>

@@ -131,7 +131,7 @@ public final class EntityCode<C, S, R> {
 
   /** Returns the digest of a client's command with its maps and sets in order, if it has any. */
   Optional<Digest> sortedDigest(Asked asked) {
-    return type.command(asked.message().command())
+    return type.command(Repairs.plainName(asked.message().command()))
         .flatMap(record -> SortedJson.of(record, asked.message().body()))
         .map(
             sorted -> Digest.of(asked.message().command().getBytes(UTF_8), sorted.getBytes(UTF_8)));
