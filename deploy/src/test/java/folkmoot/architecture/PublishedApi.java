@@ -33,7 +33,7 @@ final class PublishedApi {
       embedded.EmbeddedNode client.FolkmootClient client.FolkmootException
       pekko.FolkmootSetup pekko.FolkmootSources pekko.FolkmootReadJournal pekko.ScalaReadJournal
       pekko.FolkmootStateStore pekko.ScalaStateStore pekko.FolkmootProjection pekko.ScalaProjection pekko.JournalCopier
-      client.tracing.Tracing entity.EntityProvider testkit.EntityCluster
+      client.tracing.Tracing entity.EntityProvider entity.ActivityRejected client.Publishers testkit.EntityCluster
       testkit.Moot testkit.PromiseBroken testkit.EngineContract testkit.PluginContract testkit.PluginCluster
       node.simulation.EngineSimulation node.simulation.SeedRunner node.plugin.EnginePlugin node.plugin.PlainRequests
       node.engine.GroupRedirector node.statemachine.StateMachine node.statemachine.WriteCommands
