@@ -872,6 +872,7 @@ paths:
       - { name: Idempotency-Key, in: header, required: true, schema: { type: string, minLength: 1, maxLength: 255 } }
       - $ref: "#/components/parameters/attemptAge"
       - $ref: "#/components/parameters/callStamp"
+      - { name: X-Call-Traces, in: header, description: "The contexts of the sampled commands; see docs/tracing.md.", schema: { type: string } }
     post:
       summary: Run up to 256 independent commands to entities.
       description: The body and the answer are binary. The section "Bundles" of docs/http-api.md has their fields.

@@ -7,7 +7,6 @@ import folkmoot.protocol.call.CallRequest;
 import folkmoot.protocol.call.CallResult;
 import java.time.Duration;
 import java.util.IdentityHashMap;
-import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
@@ -27,7 +26,7 @@ public final class ActivityPool implements ActivityThreads {
 
   private final Clock clock;
   private final ExecutorService threads;
-  private final Map<CallRequest, Running> running = new IdentityHashMap<>();
+  private final IdentityHashMap<CallRequest, Running> running = new IdentityHashMap<>();
 
   public ActivityPool(ActivityWorker<?, ?> worker, Clock clock) {
     this.clock = clock;
