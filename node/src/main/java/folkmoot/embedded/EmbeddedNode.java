@@ -120,6 +120,17 @@ public final class EmbeddedNode implements AutoCloseable {
   }
 
   /**
+   * Begins to {@link #withdraw}: it interrupts the activities and waits for them, and leaves the
+   * types to other nodes. The handlers of a type that no other node runs go on, so that the last
+   * requests of the application are served.
+   *
+   * @return false if an activity still runs after {@code patience}
+   */
+  public boolean handOver(Duration patience) throws InterruptedException {
+    return offers.handOver().await(patience.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  /**
    * Shows the meters of the node in a registry, until the node ends. Those of the JVM are left out,
    * and a histogram has only its count and its sum.
    */

@@ -62,4 +62,12 @@ final class Offers {
     entities.withdraw(idle::countDown);
     return idle;
   }
+
+  /** Returns a latch that opens when none of the activities runs. */
+  synchronized CountDownLatch handOver() {
+    isWithdrawn = true;
+    CountDownLatch idle = new CountDownLatch(1);
+    entities.handOver(idle::countDown);
+    return idle;
+  }
 }

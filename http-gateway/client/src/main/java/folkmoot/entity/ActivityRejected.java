@@ -12,10 +12,10 @@ public final class ActivityRejected extends RuntimeException {
    * Creates a rejection.
    *
    * @param reason for programs; it becomes {@link Answer#reason}
-   * @param text for people; it becomes {@link Answer#text}
+   * @param text for people, or null for none; it becomes {@link Answer#text}
    */
   public ActivityRejected(String reason, String text) {
-    super(Objects.requireNonNull(text, "text"));
+    super(Objects.requireNonNullElse(text, ""));
     this.reason = Objects.requireNonNull(reason, "reason");
   }
 

@@ -8,8 +8,11 @@ import io.opentelemetry.api.trace.SpanBuilder;
 import io.opentelemetry.api.trace.SpanKind;
 import io.opentelemetry.api.trace.Tracer;
 import io.opentelemetry.context.Context;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 
 /**
  * Makes spans with the OpenTelemetry API. The agent or the application's SDK samples and exports
@@ -17,6 +20,11 @@ import java.util.concurrent.Executor;
  */
 public final class OpenTelemetryTracing implements Tracing {
   private static final String SCOPE = "folkmoot";
+
+  private static final String AGENT = "io/opentelemetry/javaagent/OpenTelemetryAgent.class";
+
+  /** Asking too early would make it do nothing for ever, and the application could not set it. */
+  private static final BooleanSupplier IS_GLOBAL_SET = probeOfGlobal();
 
   /** It is null until OpenTelemetry is set up. */
   private static volatile Tracer tracer;
@@ -29,16 +37,28 @@ public final class OpenTelemetryTracing implements Tracing {
   }
 
   private static Tracer tracer() {
-    if (tracer == null && isGlobalSet()) use(GlobalOpenTelemetry.get());
+    if (tracer == null && IS_GLOBAL_SET.getAsBoolean()) use(GlobalOpenTelemetry.get());
     return tracer != null ? tracer : OpenTelemetry.noop().getTracer(SCOPE);
   }
 
-  /** Asking too early would make it do nothing for ever, and the application could not set it. */
-  private static boolean isGlobalSet() {
+  /**
+   * The API of Spring Boot 3.5 cannot be asked, so its field is read. The agent does not set it.
+   */
+  private static BooleanSupplier probeOfGlobal() {
     try {
-      return GlobalOpenTelemetry.isSet();
-    } catch (NoSuchMethodError olderApi) {
-      return true;
+      GlobalOpenTelemetry.class.getMethod("isSet");
+      return () -> GlobalOpenTelemetry.isSet();
+    } catch (NoSuchMethodException olderApi) {
+      if (ClassLoader.getSystemResource(AGENT) != null) return () -> true;
+    }
+    try {
+      VarHandle global =
+          MethodHandles.privateLookupIn(GlobalOpenTelemetry.class, MethodHandles.lookup())
+              .unreflectVarHandle(
+                  GlobalOpenTelemetry.class.getDeclaredField("globalOpenTelemetry"));
+      return () -> global.getVolatile() != null;
+    } catch (ReflectiveOperationException unknownApi) {
+      return () -> true;
     }
   }
 

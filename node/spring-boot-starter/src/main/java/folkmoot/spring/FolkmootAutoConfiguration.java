@@ -14,10 +14,12 @@ import org.springframework.boot.autoconfigure.availability.ApplicationAvailabili
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.availability.ApplicationAvailabilityBean;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.DependsOn;
 import org.springframework.context.annotation.Import;
+import org.springframework.context.event.GenericApplicationListener;
 import org.springframework.core.env.Environment;
 
 /** Defines the beans of the starter. Only Spring Boot uses this class. */
@@ -70,6 +72,11 @@ public final class FolkmootAutoConfiguration {
   @Bean
   SmartLifecycle folkmootOffer(Hosting hosting) {
     return hosting.offer();
+  }
+
+  @Bean
+  GenericApplicationListener folkmootHandOver(Hosting hosting, ApplicationContext context) {
+    return hosting.handOver(context);
   }
 
   @Bean

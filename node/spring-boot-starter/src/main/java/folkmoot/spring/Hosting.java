@@ -8,7 +8,12 @@ import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationEvent;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.context.event.GenericApplicationListener;
+import org.springframework.core.ResolvableType;
 
 /** Lets the node run the types and the workers of the application while its beans are there. */
 final class Hosting {
@@ -16,7 +21,7 @@ final class Hosting {
 
   /**
    * Higher phases stop first. The web server stops at 2048 below the default, and its last requests
-   * may need handlers. Executors, which activities may need, stop at half of the default.
+   * may need handlers.
    */
   private static final int WITHDRAWAL_PHASE = SmartLifecycle.DEFAULT_PHASE - 4096;
 
@@ -24,6 +29,7 @@ final class Hosting {
   private final List<EntityType<?, ?, ?>> types;
   private final List<ActivityWorker<?, ?>> workers;
   private final Duration stopWait;
+  private volatile boolean hasWaitedInVain;
 
   Hosting(
       Optional<EmbeddedNode> node,
@@ -46,17 +52,46 @@ final class Hosting {
         () -> {});
   }
 
-  SmartLifecycle withdrawal() {
-    return new Step(WITHDRAWAL_PHASE, () -> {}, () -> node.ifPresent(this::withdraw));
+  /**
+   * Ends the activities of a context that closes. Spring tells of that before it stops any bean,
+   * and its executors hear of it after this listener.
+   */
+  GenericApplicationListener handOver(ApplicationContext own) {
+    return new GenericApplicationListener() {
+      @Override
+      public boolean supportsEventType(ResolvableType type) {
+        return type.toClass() == ContextClosedEvent.class;
+      }
+
+      @Override
+      public void onApplicationEvent(ApplicationEvent event) {
+        if (own.equals(event.getSource())) node.ifPresent(it -> await(it::handOver));
+      }
+
+      @Override
+      public int getOrder() {
+        return HIGHEST_PRECEDENCE;
+      }
+    };
   }
 
-  private void withdraw(EmbeddedNode from) {
+  SmartLifecycle withdrawal() {
+    return new Step(WITHDRAWAL_PHASE, () -> {}, () -> node.ifPresent(it -> await(it::withdraw)));
+  }
+
+  private interface Ending {
+    boolean within(Duration patience) throws InterruptedException;
+  }
+
+  /** Code that has outlasted one wait gets no second one. */
+  private void await(Ending ending) {
     try {
-      if (!from.withdraw(stopWait))
-        LOG.warn(
-            "an activity or a handler still runs after folkmoot.stop-wait ({} ms), and the"
-                + " application closes its beans nevertheless",
-            stopWait.toMillis());
+      if (ending.within(hasWaitedInVain ? Duration.ZERO : stopWait) || hasWaitedInVain) return;
+      hasWaitedInVain = true;
+      LOG.warn(
+          "an activity or a handler still runs after folkmoot.stop-wait ({} ms), and the"
+              + " application closes its beans nevertheless",
+          stopWait.toMillis());
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }

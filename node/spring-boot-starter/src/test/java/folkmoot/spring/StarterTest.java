@@ -39,6 +39,7 @@ import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.availability.LivenessState;
 import org.springframework.boot.availability.ReadinessState;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -109,6 +110,25 @@ class StarterTest {
           .body();
     }
 
+    /** It stops before the web server would, and its last command still runs. */
+    @Bean
+    SmartLifecycle library(KeyspaceClient shop) {
+      return new SmartLifecycle() {
+        @Override
+        public void start() {}
+
+        @Override
+        public void stop() {
+          events.add("library stopped, job " + shop.entity(JOB, "last").ask(new Start()).join());
+        }
+
+        @Override
+        public boolean isRunning() {
+          return true;
+        }
+      };
+    }
+
     @Override
     public void destroy() {
       events.add("destroyed");
@@ -173,7 +193,8 @@ class StarterTest {
       assertThat(meters.getMeters())
           .anyMatch(meter -> meter instanceof FunctionTimer timer && timer.count() > 0);
     }
-    assertThat(events).containsExactly("working", "interrupted", "destroyed");
+    assertThat(events)
+        .containsExactly("working", "interrupted", "library stopped, job started", "destroyed");
     assertThat(meters.getMeters()).isEmpty();
     assertThat(temporary).doesNotExist();
     assertThat(folder).isEmptyDirectory();

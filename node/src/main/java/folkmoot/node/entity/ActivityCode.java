@@ -19,6 +19,8 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -52,7 +54,15 @@ final class ActivityCode<I, R> {
     String name = "activity " + worker.activity().name();
     Tracing.Span span = EntitySpans.begin(tracing, Tracing.Kind.INTERNAL, name, origin);
     Runnable leave = span.enter();
-    CallResult result = attempt(type, request, origin);
+    CallResult result;
+    try {
+      result = attempt(type, request, origin);
+    } catch (RuntimeException | Error undescribable) {
+      // Without a result, the attempt would keep its place for ever.
+      result =
+          new CallResult.Failed(
+              CallResult.Cause.ERROR, "an exception that cannot describe itself", Duration.ZERO);
+    }
     leave.run();
     EntitySpans.end(span, result);
     return result;
@@ -77,13 +87,15 @@ final class ActivityCode<I, R> {
               "The result of the " + worker.activity() + " for an entity",
               type);
       return new CallResult.Succeeded(Optional.of(new String(json, StandardCharsets.UTF_8)));
-    } catch (ActivityRejected rejected) {
-      return new CallResult.Rejected(
-          EntityCode.brief(rejected.reason()),
-          false,
-          Receipt.REJECTED,
-          Optional.of(withinLimit(rejected.getMessage())));
     } catch (Throwable failed) {
+      boolean isWrapped =
+          failed instanceof CompletionException || failed instanceof ExecutionException;
+      if ((isWrapped ? failed.getCause() : failed) instanceof ActivityRejected rejected)
+        return new CallResult.Rejected(
+            EntityCode.brief(rejected.reason()),
+            false,
+            Receipt.REJECTED,
+            Optional.of(withinLimit(rejected.getMessage())));
       long period = Math.floorDiv(clock.nanos(), BETWEEN_STACK_TRACES_NANOS);
       if (loggedPeriod.getAndSet(period) != period)
         LOG.warn("the {} has thrown an exception", worker.activity(), failed);

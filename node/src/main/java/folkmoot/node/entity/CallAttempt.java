@@ -37,7 +37,9 @@ final class CallAttempt {
 
   private record Told(CallResult result) implements Command {}
 
-  private record CheckDeadline() implements Command {}
+  private record Check() implements Command {}
+
+  private record Checked(boolean isGone) implements Command {}
 
   /** Says how an attempt has ended. An {@code alert} says why the target takes no calls. */
   sealed interface Result {
@@ -107,7 +109,9 @@ final class CallAttempt {
     return Behaviors.receive(Command.class)
         .onMessage(Read.class, this::onRead)
         .onMessage(Told.class, told -> onResult(told.result()))
-        .onMessage(CheckDeadline.class, check -> left().isZero() ? onDeadline() : awaitDeadline())
+        .onMessage(Check.class, check -> left().isZero() ? onDeadline() : checkCall())
+        .onMessage(
+            Checked.class, checked -> checked.isGone() ? end(new Result.Gone()) : Behaviors.same())
         .onMessage(Stop.class, stop -> end(new Result.Gone()))
         .onSignal(PostStop.class, stopped -> onStopped())
         .build();
@@ -160,12 +164,25 @@ final class CallAttempt {
                     call.trace())));
     open = Optional.of(request);
     node.targets().call(request, result -> self.tell(new Told(result)));
-    return call.hasDeadline() ? awaitDeadline() : Behaviors.same();
+    return call.hasDeadline() ? checkLater() : Behaviors.same();
+  }
+
+  /** Another host, or an operator who has told only that host, may have ended the call. */
+  private Behavior<Command> checkCall() {
+    node.store()
+        .read(
+            task.subject().group(),
+            List.of(task.key()),
+            reply ->
+                reply
+                    .value()
+                    .ifPresent(values -> self.tell(new Checked(values.get(0).version() == 0))));
+    return checkLater();
   }
 
   /** The deadline is a time of the wall clock, which may jump. */
-  private Behavior<Command> awaitDeadline() {
-    timers.startSingleTimer(new CheckDeadline(), Collections.min(List.of(left(), EntityNode.POLL)));
+  private Behavior<Command> checkLater() {
+    timers.startSingleTimer(new Check(), Collections.min(List.of(left(), EntityNode.POLL)));
     return Behaviors.same();
   }
 

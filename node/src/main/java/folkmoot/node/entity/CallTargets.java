@@ -92,11 +92,11 @@ final class CallTargets {
   }
 
   private CallResult runUnlessWithdrawn(ActivityCode<?, ?> code, CallRequest request) {
-    if (!late.enter()) return notBegun(request);
+    if (!late.enterActivity()) return notBegun(request);
     try {
       return run(code, request);
     } finally {
-      late.leave();
+      late.leaveActivity();
     }
   }
 

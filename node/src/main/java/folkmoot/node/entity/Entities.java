@@ -165,6 +165,20 @@ public final class Entities implements Consumer<ClientRequest> {
    */
   public void withdraw(Runnable then) {
     table().late().withdraw(then);
+    onWithdrawal();
+  }
+
+  /**
+   * Stops the activities of {@link #offer}, and those of its types that another node runs.
+   *
+   * @param then runs when the last of these activities has returned
+   */
+  public void handOver(Runnable then) {
+    table().late().handOver(table()::runsElsewhere, then);
+    onWithdrawal();
+  }
+
+  private void onWithdrawal() {
     node.targets().interruptLate();
     partitions.tell(new EntityPartitions.HostsChanged(Optional.empty()));
   }

@@ -145,6 +145,11 @@ public final class HostTable {
     return versions(type).keySet();
   }
 
+  boolean runsElsewhere(String type) {
+    return versions(type).entrySet().stream()
+        .anyMatch(node -> !node.getKey().equals(self) && node.getValue() != HostRule.STUCK);
+  }
+
   boolean runsHere(String type) {
     return ownVersion(type) != HostRule.STUCK;
   }

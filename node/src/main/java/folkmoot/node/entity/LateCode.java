@@ -2,9 +2,12 @@ package folkmoot.node.entity;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.IntPredicate;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Admits and counts the runs of the code that an application has offered after the start of its
@@ -17,11 +20,18 @@ final class LateCode {
   private volatile boolean isWithdrawn;
   private int running;
 
+  /** It is present while no activity may begin, and has the types that other nodes run instead. */
+  private volatile Optional<Set<String>> handedOver = Optional.empty();
+
+  private final List<Runnable> whenActivitiesEnd = new ArrayList<>();
+  private int activities;
+
   void offer(List<EntityCode<?, ?, ?>> offered) {
     offered.forEach(code -> types.add(code.name()));
     List<Runnable> held;
     synchronized (this) {
       isWithdrawn = false;
+      handedOver = Optional.empty();
       held = List.copyOf(whenOffered);
       whenOffered.clear();
     }
@@ -35,8 +45,30 @@ final class LateCode {
     else whenIdle.add(then);
   }
 
+  /** Does the same for all activities, and withdraws only the types that other nodes run. */
+  synchronized void handOver(Predicate<String> runsElsewhere, Runnable then) {
+    handedOver = Optional.of(types.stream().filter(runsElsewhere).collect(Collectors.toSet()));
+    if (activities == 0) then.run();
+    else whenActivitiesEnd.add(then);
+  }
+
   boolean isWithdrawn(String type) {
-    return isWithdrawn && types.contains(type);
+    return isWithdrawn ? types.contains(type) : handedOver.orElse(Set.of()).contains(type);
+  }
+
+  /** Tells whether an activity may begin. If so, it must {@link #leaveActivity}. */
+  synchronized boolean enterActivity() {
+    if (handedOver.isPresent() || !enter()) return false;
+    activities++;
+    return true;
+  }
+
+  synchronized void leaveActivity() {
+    if (--activities == 0) {
+      whenActivitiesEnd.forEach(Runnable::run);
+      whenActivitiesEnd.clear();
+    }
+    leave();
   }
 
   /** Tells whether this node may soon run a type that it does not run now. */
@@ -45,7 +77,7 @@ final class LateCode {
   }
 
   /** Tells whether a run may begin. If so, it must {@link #leave}. */
-  synchronized boolean enter() {
+  private synchronized boolean enter() {
     if (!isWithdrawn) running++;
     return !isWithdrawn;
   }
@@ -55,7 +87,7 @@ final class LateCode {
     return enter();
   }
 
-  synchronized void leave() {
+  private synchronized void leave() {
     if (--running > 0) return;
     whenIdle.forEach(Runnable::run);
     whenIdle.clear();

@@ -14,8 +14,8 @@ final class LogContext {
     MDC.put(ID, id);
   }
 
+  /** Also removes what the user's code has left, since the thread serves other entities next. */
   static void leave() {
-    MDC.remove(TYPE);
-    MDC.remove(ID);
+    MDC.clear();
   }
 }

@@ -52,13 +52,17 @@ public interface CallRule {
     return hasSucceeded ? call.onSuccess() : Attachment.FailedActivity.of(call, outcome);
   }
 
-  /** Ends a call for an operator, unless its entity has got an answer meanwhile. */
-  default Transaction cancel(Due stored, Call call) {
+  /**
+   * Ends a call for an operator, unless its entity has got an answer meanwhile.
+   *
+   * @param lastError empty text for none
+   */
+  default Transaction cancel(Due stored, Call call, String lastError) {
+    String reason =
+        "an operator has ended the attempts"
+            + (lastError.isEmpty() ? "" : "; last failure: " + lastError);
     Message failure =
-        answer(
-            call,
-            Attachment.Outcome.withoutBody(
-                Attachment.Outcome.Kind.UNKNOWN, 0, "an operator has ended the attempts"));
+        answer(call, Attachment.Outcome.withoutBody(Attachment.Outcome.Kind.UNKNOWN, 0, reason));
     List<Step> steps = new ArrayList<>(stored.deletion());
     steps.add(TurnBuilder.append(EntityKeys.inbox(failure.to().type()), failure.encode()));
     return new Transaction(List.of(stored.isThere()), steps, List.of(), 0);

@@ -185,10 +185,15 @@ record CallsRoute(RouteDependencies shared, StepGate gate) {
         .thenApply(Optional::of);
   }
 
+  /** Returns none if the host has not told them. */
+  private static List<Repairs.Status> statuses(Optional<Answer> ofHost) {
+    return ofHost.flatMap(Answer::clientReply).orElse(null) instanceof ClientReply.EntityAnswer told
+        ? Stored.read(() -> Repairs.Status.decode(told.json())).orElse(List.of())
+        : List.of();
+  }
+
   private static List<JsonWriter> written(List<StoredCall> calls, Optional<Answer> ofHost) {
-    List<Repairs.Status> known = List.of();
-    if (ofHost.flatMap(Answer::clientReply).orElse(null) instanceof ClientReply.EntityAnswer told)
-      known = Stored.read(() -> Repairs.Status.decode(told.json())).orElse(known);
+    List<Repairs.Status> known = statuses(ofHost);
     String silence =
         ofHost.isEmpty()
             ? "a node that has its type"
@@ -284,14 +289,17 @@ record CallsRoute(RouteDependencies shared, StepGate gate) {
             answer ->
                 answer.filter(EntityRoute::isOfOlderHost).isPresent()
                     ? refusal(reader.request(), EntityRoute.olderHost())
-                    : commit(call, reader));
+                    : commit(call, statuses(answer).stream().findFirst(), reader));
   }
 
-  private CompletionStage<HttpResponse> commit(StoredCall call, QueueReader reader) {
+  private CompletionStage<HttpResponse> commit(
+      StoredCall call, Optional<Repairs.Status> status, QueueReader reader) {
+    String lastError = status.map(Repairs.Status::lastError).orElse("");
     RequestInfo request = reader.request();
     Operation cancellation =
         new Operation.Transact(
-            CallRule.STANDARD.cancel(call.due(), call.call()), new WriteConcern.Majority());
+            CallRule.STANDARD.cancel(call.due(), call.call(), lastError),
+            new WriteConcern.Majority());
     JsonWriter done = new JsonWriter(20).field("success", true);
     return reader
         .submit(call.partition(), cancellation, ClientReply.Ran.class)

@@ -76,6 +76,7 @@ final class EntityNodes extends SimulatedCluster {
   final EntityJudge judge;
   private final Parts parts;
   private List<ActivityWorker<?, ?>> activities = List.of();
+  private Optional<ActivityThreads> threads = Optional.empty();
   private boolean delaysJobs;
   private Optional<LateCalls> late = Optional.empty();
   private NodeRules rules = NodeRules.STANDARD;
@@ -93,8 +94,15 @@ final class EntityNodes extends SimulatedCluster {
     activities = workers;
   }
 
+  /** Does the same, and lets a test play their threads. */
+  void installActivities(List<ActivityWorker<?, ?>> workers, ActivityThreads played) {
+    activities = workers;
+    threads = Optional.of(played);
+  }
+
   /** Runs each attempt that succeeds twice, as after a failover. Some attempts take seconds. */
   private ActivityThreads simulatedThreads(SimulatedMachine machine, Random chance) {
+    if (threads.isPresent()) return threads.get();
     return (request, attempt, then) -> {
       Optional<SimulatedNode> process = node(machine);
       world.after(

@@ -66,7 +66,7 @@ final class EntityRepairs {
     nodes.judge.cancelled(call.idempotencyKey());
     submit(
         call.onFailure().to(),
-        ServiceClient.write(rule.cancel(Due.ofEvent(item, data -> call.onFailure()), call)),
+        ServiceClient.write(rule.cancel(Due.ofEvent(item, data -> call.onFailure()), call, "")),
         answer -> {
           if (hasSucceeded(answer)) tellHost(Repairs.STOP_CALLS, item, "call_cancelled");
         });

@@ -311,15 +311,16 @@ class EntitySimulationTest {
         "a call is cancelled although it has ended",
         new CallRule() {
           @Override
-          public Transaction cancel(Due stored, Call call) {
-            return new Transaction(List.of(), STANDARD.cancel(stored, call).then(), List.of(), 0);
+          public Transaction cancel(Due stored, Call call, String lastError) {
+            return new Transaction(
+                List.of(), STANDARD.cancel(stored, call, lastError).then(), List.of(), 0);
           }
         });
     all.put(
         "a cancelled call has no answer",
         new CallRule() {
           @Override
-          public Transaction cancel(Due stored, Call call) {
+          public Transaction cancel(Due stored, Call call, String lastError) {
             return new Transaction(List.of(stored.isThere()), stored.deletion(), List.of(), 0);
           }
         });

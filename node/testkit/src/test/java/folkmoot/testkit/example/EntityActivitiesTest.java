@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.slf4j.MDC;
@@ -135,6 +136,40 @@ class EntityActivitiesTest {
       assertThat(cluster.parked())
           .containsExactly(
               "@charge of order|1: The activity charge was rejected: declined: The card is blocked");
+    }
+  }
+
+  @Test
+  void aRejectionCountsInsideAFutureAndWithoutAText() {
+    Activity.Code<Long, Receipt> code =
+        (attempt, cents) ->
+            CompletableFuture.<Receipt>failedFuture(new ActivityRejected("declined", null)).join();
+    try (EntityCluster cluster = with(code).start()) {
+      send(cluster, "charge", MINUTE);
+
+      assertThat(answers(cluster)).isEqualTo("[REJECTED declined ]");
+    }
+  }
+
+  @Test
+  void anExceptionThatCannotDescribeItselfIsRetriedAndLeavesNoLogContext() {
+    Activity.Code<Long, Receipt> code =
+        (attempt, cents) -> {
+          if (attempt.number() > 1 && MDC.get("user") == null) return RECEIPT;
+          MDC.put("user", "ann");
+          throw new IllegalStateException() {
+            private static final long serialVersionUID = 1;
+
+            @Override
+            public String getMessage() {
+              throw new UnsupportedOperationException();
+            }
+          };
+        };
+    try (EntityCluster cluster = with(code).start()) {
+      send(cluster, "charge", MINUTE);
+
+      assertThat(answers(cluster)).startsWith("[SUCCEEDED");
     }
   }
 
