@@ -100,6 +100,10 @@ final class RetryPolicy {
       return turnedAway(state, nobody(), "Limit reached: " + over.limit(), false, now);
     if (reply instanceof SeenLost && state.uncertain())
       return new NextAction.Finish(new Answer.Timeout());
+    // The format may rise, and the host of an earlier try may then run the command.
+    if (reply instanceof ClientReply.Conflict conflict
+        && conflict.code().equals(EntityRefusals.NOT_ALL_UPDATED)
+        && state.uncertain()) return new NextAction.Finish(new Answer.Timeout());
     // The leader may not have heard yet of a type that this node has just begun to run.
     if (reply instanceof Refused no
         && no.code().equals(EntityRefusals.UNKNOWN_TYPE)
