@@ -41,6 +41,7 @@ class EntitiesIT {
         ground.installation().exampleBank(),
         Files.createDirectories(ground.file("plugins")).resolve("bank.jar"));
     PluginJar.install(Tickets.class, ground.file("plugins"));
+    PluginJar.install(Imports.class, ground.file("plugins"));
     moot("up -n 4 --timeout 120");
     moot("keyspace create bank --content entities --partitions 2");
   }
@@ -227,7 +228,7 @@ class EntitiesIT {
         desk.entity(Tickets.TYPE, id).ask(new Tickets.Mark("open")).join();
       desk.entity(Tickets.TYPE, "b").ask(new Tickets.Absorb("a")).join();
       assertThat(absorbed.join()).isEqualTo("open");
-      desk.entity(Tickets.TYPE, "d").ask(new Tickets.Import(status.toString())).join();
+      desk.entity(Imports.TYPE, "d").ask(new Imports.Import(status.toString())).join();
     }
     String file = ground.file(keyspace + "-tickets.backup").toString();
     moot("backup " + file + " --keyspace " + keyspace);
@@ -241,7 +242,8 @@ class EntitiesIT {
           () -> ground.moot((list + " --index status --value open").split(" ")).code() == 0);
       assertThat(moot(list + " --index status --value open").out().lines())
           .containsExactly("b\t\"open\"", "c\t\"open\"");
-      Poll.untilAsserted(() -> assertThat(moot(list + " --prefix d").out()).contains("imported"));
+      Poll.untilAsserted(
+          () -> assertThat(moot("entity list " + each + " import").out()).contains("imported"));
       assertThat(moot(list + " --prefix a").out().lines()).containsExactly("a\t\"closed\"");
       assertThat(moot(list + " --limit 2 --json").json().get("more").asBoolean()).isTrue();
     }
