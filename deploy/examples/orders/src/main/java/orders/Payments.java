@@ -21,6 +21,7 @@ class Payments {
 
   Orders.Receipt charge(Orders.Charge charge, String key) throws InterruptedException {
     if (!provider.isEmpty()) return post("/charges", charge, key).body(Orders.Receipt.class);
+    // Without a provider, this stands in for a slow payment. An activity may block.
     Thread.sleep(2000);
     if (charge.cents() > 10_000) throw declined();
     return new Orders.Receipt("payment-" + charge.order());

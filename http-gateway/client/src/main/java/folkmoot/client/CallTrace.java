@@ -20,7 +20,7 @@ record CallTrace(Executor caller, Tracing.Span span) {
     return new CallTrace(tracing.presentContext(), tracing.beginCall());
   }
 
-  /** Runs the call. What follows on its end, such as a further call, has the caller's context. */
+  /** Runs the call. Its callbacks, and the calls that they make, have the caller's context. */
   CompletableFuture<Response> run(Call call, Function<Call, CompletableFuture<Response>> runner) {
     if (span.isSampled())
       describe(call.method() + " " + subject(call.path()), call.place().map(Call.Place::keyspace));

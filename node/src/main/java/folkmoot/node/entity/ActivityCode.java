@@ -45,7 +45,7 @@ final class ActivityCode<I, R> {
   }
 
   /**
-   * Makes one attempt. Whatever the code throws is its result.
+   * Makes one attempt. An exception of the code becomes a failure or a rejection.
    *
    * @param type of the entity that has asked, whose mappers are used
    */

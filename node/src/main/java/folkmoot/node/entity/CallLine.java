@@ -20,7 +20,7 @@ final class CallLine {
   private int sendingBytes;
   private long restsUntilMillis;
 
-  /** What the last attempt that was not made has waited for; empty text if all were made. */
+  /** Says why the last attempt could not be sent. It is empty if that attempt was sent. */
   private String obstacle = "";
 
   CallLine(CallLane lane, int places) {

@@ -1,6 +1,6 @@
 package folkmoot.node.entity;
 
-/** What a host keeps of a stored call. It has no body, since many calls may wait for long. */
+/** Tracks a stored call at its host. It omits the body, since many calls may wait for long. */
 final class OpenCall {
   enum Stage {
     WAITING,
@@ -9,7 +9,7 @@ final class OpenCall {
     ANSWERED
   }
 
-  /** What it takes in the heap, with its places in a queue and in a tree. */
+  /** One instance takes so many bytes of the heap, including its entries in a queue and a tree. */
   static final int HEAP_BYTES = 104;
 
   /** Its number in the stream of the calls. */

@@ -11,7 +11,7 @@ public interface Participants {
   void call(CallRequest request, Consumer<CallResult> result);
 
   /**
-   * What the settings allow for one participant.
+   * Holds the configured limits of one participant.
    *
    * @param timeout of one attempt
    */

@@ -53,7 +53,7 @@ public final class Repairs {
   }
 
   /**
-   * What the host knows of a call.
+   * Describes the attempts that the present host has made at a call.
    *
    * @param attempts that it has begun
    * @param lastError empty text for none

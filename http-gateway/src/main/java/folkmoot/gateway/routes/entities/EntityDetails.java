@@ -30,7 +30,7 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 record EntityDetails(RouteDependencies shared, CallsRoute calls, IndexHistory history) {
   private static final int MAX_LISTED = 100;
 
-  /** What an entity has beside its record. */
+  /** Holds the timers, open calls and parked commands of an entity. */
   private record Waiting(
       List<JsonWriter> timers, CallsRoute.Listed calls, QueueReader.Page parked) {}
 
