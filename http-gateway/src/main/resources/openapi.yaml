@@ -1695,7 +1695,7 @@ paths:
     put:
       summary: Take a lock.
       description: >-
-        A repetition with the same Idempotency-Key gets the same token while that token holds the lock. Otherwise it is a new attempt.
+        A repetition with the same Idempotency-Key gets the same token while that token holds the lock. Otherwise it is a new attempt, unless it has the same X-Call-Stamp.
       operationId: acquireLock
       tags: [services]
       parameters:
@@ -1707,7 +1707,7 @@ paths:
           description: "The lock is yours."
           content: { application/json: { schema: { $ref: "#/components/schemas/LockGrant" } } }
         "409":
-          description: "lock_held, with owner and data. Both are null while the lock is kept for an earlier waiter."
+          description: "lock_held, with owner and data. Both are null while the lock is kept for an earlier waiter. lock_lost: another attempt with this stamp has ended the call."
           content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
         default: { $ref: "#/components/responses/ServiceFailure" }
     get:

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.client.EventStream;
 import folkmoot.client.FolkmootClient;
+import folkmoot.client.HeldLock;
 import folkmoot.client.KeyspaceClient;
 import folkmoot.client.NewEvent;
 import folkmoot.client.WriteOptions;
@@ -14,6 +15,7 @@ import folkmoot.protocol.Format;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -146,6 +148,21 @@ class StampsTest {
   }
 
   @Test
+  void aLateAttemptTakesNoLock() throws IOException {
+    Duration ttl = Duration.ofMinutes(1);
+    HeldLock other = within(node.client().lock("refused", "bob", ttl)).orElseThrow();
+    try (DelayingProxy proxy = new DelayingProxy(node.httpPort());
+        FolkmootClient client = FolkmootClient.builder(proxy.url()).timeout(PATIENCE).build()) {
+      assertThat(within(client.lock("refused", "ann", ttl))).isEmpty();
+      within(other.release());
+      within(within(client.lock("released", "ann", ttl)).orElseThrow().release());
+      assertThat(proxy.deliver()).isNotEmpty();
+    }
+    assertThat(send("GET /v1/locks/refused", "")).startsWith("404 ");
+    assertThat(send("GET /v1/locks/released", "")).startsWith("404 ");
+  }
+
+  @Test
   void aCallThatHasGotTheStoredAnswerIsNotAppliedLater() throws IOException {
     KeyspaceClient local = create("again");
     WriteOptions key = WriteOptions.idempotencyKey("order-1");
@@ -184,6 +201,7 @@ class StampsTest {
       POST /v1/keyspaces/bank/entities/account/a/Deposit | {'amount':1} | key
       POST /v1/keyspaces/events/streams/s/events | {'expectedVersion':0,'events':[{'type':'t','data':1}]} |
       DELETE /v1/keyspaces/events/streams/gone | `` |
+      PUT /v1/locks/stamped | {'owner':'ann','ttlMs':1000} | key
       POST /v1/sagas | {'name':'s','steps':[{'name':'a','action':{'txn':{'keyspace':'default','then':[{'put':{'key':'s','value':1}}]}}}]} | key
       """)
   void aWrongStampIsRefusedWithTheTimeOfThePartition(String request, String body, String key) {

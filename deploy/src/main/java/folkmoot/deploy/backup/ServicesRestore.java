@@ -7,6 +7,7 @@ import folkmoot.protocol.backup.ExportKind;
 import folkmoot.protocol.backup.RestoreRule;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.data.Counters;
+import folkmoot.protocol.lock.GrantRule;
 import folkmoot.protocol.lock.LockRule;
 import folkmoot.protocol.lock.QueueRule;
 import folkmoot.protocol.saga.Saga;
@@ -121,8 +122,10 @@ final class ServicesRestore {
 
   private static boolean isContent(BackupRecord record) {
     String key = record.key();
-    boolean isOfQueue = key.startsWith(LockRule.key("")) && !QueueRule.lockOf(key).equals(key);
-    return !key.equals(LockRule.GENERATION) && !key.equals(RESTORING) && !isOfQueue;
+    boolean isOfRequest =
+        key.startsWith(GrantRule.RECEIPTS)
+            || (key.startsWith(LockRule.key("")) && !QueueRule.lockOf(key).equals(key));
+    return !key.equals(LockRule.GENERATION) && !key.equals(RESTORING) && !isOfRequest;
   }
 
   private static boolean isUnfinished(BackupRecord record) {

@@ -47,7 +47,7 @@ public record HttpAnswer(int status, SortedMap<String, String> headers, byte[] b
     return RetryAfter.of(headers.getOrDefault("Retry-After", ""), status, urls);
   }
 
-  String code() {
+  public String code() {
     return json().path("code").asText();
   }
 

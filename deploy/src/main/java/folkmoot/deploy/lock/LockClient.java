@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import folkmoot.client.transport.CallStamps;
 import folkmoot.client.transport.LongestWait;
 import folkmoot.deploy.client.HttpAnswer;
 import folkmoot.deploy.client.HttpConnection;
@@ -16,6 +17,7 @@ import folkmoot.deploy.terminal.Failure;
 import folkmoot.deploy.terminal.Terminal;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,6 +37,7 @@ public final class LockClient {
   private final List<ClusterNode> nodes;
   private final String path;
   private final Duration ttl;
+  private final CallStamps stamps = new CallStamps();
   private volatile int current;
   private volatile String longestProblem = "";
 
@@ -72,7 +75,7 @@ public final class LockClient {
                           "no node can give the lock now: " + Terminal.plain(longestProblem)))
               .answer();
       if (answer.ok()) return confirm(answer.json().path("fencingToken").asLong());
-      if (!answer.json().path("code").asText().equals("lock_held"))
+      if (!List.of("lock_held", "lock_lost").contains(answer.code()))
         throw Failure.of(Verdict.of(answer, true), answer.error());
       if (left <= WAIT_MILLIS)
         throw Failure.of(
@@ -127,27 +130,45 @@ public final class LockClient {
       String method,
       String target,
       String body,
-      Map<String, String> headers,
+      Map<String, String> key,
       Duration timeout,
       Duration patience) {
     long begun = System.nanoTime();
     int failures = 0;
+    CallStamps.Stamp stamp = stamps.next(() -> path);
+    boolean mayBeApplied = false;
     LongestWait<String> waited = new LongestWait<>(begun, patience);
     for (long sent = begun; sent - begun < patience.toNanos(); sent = System.nanoTime()) {
       Duration asked = Duration.ZERO;
       String problemCode = "";
       String problem;
+      Map<String, String> headers = new HashMap<>(key);
+      if (!key.isEmpty()) headers.put(CallStamps.HEADER, Long.toString(stamp.value()));
+      if (!key.isEmpty() && mayBeApplied)
+        headers.put("X-Attempt-Age", Long.toString(1 + (sent - begun) / 1_000_000));
+      boolean isSent = false;
       try (HttpConnection connection =
           HttpConnection.open(nodes.get(current).endpoint(), timeout)) {
+        isSent = true;
         HttpAnswer answer =
             connection.exchange(method, target, body.getBytes(UTF_8), timeout, headers);
         ExitCode code = Verdict.of(answer, true);
-        if (code != ExitCode.UNAVAILABLE && code != ExitCode.UNKNOWN_OUTCOME)
+        boolean refusesStamp = CallStamps.isRefusal(answer.code());
+        if (refusesStamp) {
+          long logMillis = answer.json().path(CallStamps.LOG_TIME).asLong();
+          if (!stamp.onRefusal(path, answer.code(), logMillis, mayBeApplied)) {
+            longestProblem = answer.error();
+            break;
+          }
+        }
+        mayBeApplied |= code == ExitCode.UNKNOWN_OUTCOME;
+        if (!refusesStamp && code != ExitCode.UNAVAILABLE && code != ExitCode.UNKNOWN_OUTCOME)
           return Optional.of(new Outcome(answer, sent));
         problemCode = answer.json().path("code").asText();
         problem = answer.error();
         asked = answer.retryAfter(nodes.size());
       } catch (IOException silent) {
+        mayBeApplied |= isSent;
         problem = nodes.get(current).id() + ": " + silent.getMessage();
       }
       current = (current + 1) % nodes.size();

@@ -135,7 +135,7 @@ final class Attempts implements Cluster.Open {
       headers = new HashMap<>(headers);
       headers.put(CallStamps.HEADER, Long.toString(stamp.value()));
       if (!key.isEmpty()) headers.put(Call.KEY_HEADER, key);
-      if (isUncertain && repeat == Call.Repeat.WITH_KEY)
+      if (isUncertain && headers.containsKey(Call.KEY_HEADER))
         headers.put(
             Call.AGE_HEADER, Long.toString(1 + (System.nanoTime() - beganNanos) / 1_000_000));
     }

@@ -73,7 +73,7 @@ final class LockAttempt {
             calls.cluster(),
             call -> calls.cluster().run(call, response -> {}, isCancelled),
             calls.values());
-    // The lock itself remembers the key, for as long as it is held.
+    // The lock remembers the key while it is held. Afterwards the stamp keeps attempts out.
     return untilCancelled
         .run(
             () ->

@@ -12,6 +12,7 @@ import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.data.StepResult;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.once.Keyed;
+import folkmoot.protocol.once.LateCallRule;
 import folkmoot.protocol.token.SessionToken;
 import java.util.List;
 import java.util.Optional;
@@ -39,6 +40,7 @@ public final class RangeDeletion {
    */
   public record Result(long deleted, boolean more, SessionToken seen, Optional<Answer> failure) {}
 
+  private final LateCallRule rule;
   private final StoreClient store;
   private final WriteConcern concern;
   private final RequestOptions options;
@@ -52,6 +54,16 @@ public final class RangeDeletion {
   /** The scans and the transactions each have the timeout of the options. */
   public RangeDeletion(
       StoreClient store, WriteConcern concern, RequestOptions options, Consumer<Result> caller) {
+    this(LateCallRule.STANDARD, store, concern, options, caller);
+  }
+
+  public RangeDeletion(
+      LateCallRule rule,
+      StoreClient store,
+      WriteConcern concern,
+      RequestOptions options,
+      Consumer<Result> caller) {
+    this.rule = rule;
     this.store = store;
     this.concern = concern;
     this.options = options;
@@ -82,14 +94,13 @@ public final class RangeDeletion {
       failure =
           failure.or(() -> Optional.of(answer instanceof Answer.Timeout ? lateScan() : answer));
       end(group, true);
-    } else if (page.items().isEmpty() && options.key().isEmpty()) {
+    } else if (page.items().isEmpty() && !rule.writesEmptyPage(options.key().isPresent())) {
       seen = seen.and(((Answer.Replied) answer).seen());
       end(group, false);
     } else if (!store.fanOut().tryHold(FanOutBudget.weight(page.items()))) {
       failure = failure.or(() -> Optional.of(FanOutBudget.NO_ROOM));
       end(group, true);
     } else {
-      // Also an empty transaction makes the log remember the idempotency key.
       List<Transaction.Step> steps =
           page.items().stream()
               .<Transaction.Step>map(item -> new Transaction.Step.Delete(item.key()))
@@ -139,16 +150,11 @@ public final class RangeDeletion {
             : new Result(deleted, more, seen, failure));
   }
 
-  /**
-   * A success ends a call with a stamp. So it must not hide a partition that has not stored the key
-   * while an attempt may still be on its way there.
-   */
   private boolean mustBeRepeated() {
     return failure.isPresent()
         && options
             .key()
-            .filter(key -> key.stamp().isPresent())
-            .filter(key -> key.ageMillis().isPresent() || isUnknown(failure.get()))
+            .filter(key -> rule.mustBeRepeated(key, isUnknown(failure.get())))
             .isPresent();
   }
 

@@ -8,6 +8,7 @@ import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.client.WatchReply;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.data.Transaction;
+import folkmoot.protocol.lock.GrantRule;
 import folkmoot.protocol.lock.LockRule;
 import folkmoot.protocol.lock.QueueRule;
 import folkmoot.protocol.watch.Position;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -33,6 +35,7 @@ public final class LockWaiter {
    * Describes the request.
    *
    * @param id names its place in the queue
+   * @param once keeps other attempts of the call out of a transaction that takes the lock
    * @param isOwn tells whether the value of the lock comes from an earlier attempt of this request
    * @param patience zero takes the lock only if nobody waits
    * @param mayReturn true if the place is kept for a moment after the patience is over
@@ -44,6 +47,7 @@ public final class LockWaiter {
       String id,
       byte[] holder,
       long ttlMillis,
+      UnaryOperator<Transaction> once,
       Predicate<byte[]> isOwn,
       Duration patience,
       boolean mayReturn,
@@ -199,17 +203,23 @@ public final class LockWaiter {
   private void acquire() {
     if (request.isAbandoned().getAsBoolean() && waiter.isPresent()) return;
     write(
-        rule.acquireInTurn(request.name(), request.holder(), request.ttlMillis(), waiter),
+        request
+            .once()
+            .apply(
+                rule.acquireInTurn(request.name(), request.holder(), request.ttlMillis(), waiter)),
         answer -> {
           if (!(answer.clientReply().orElse(null) instanceof ClientReply.Ran ran)
               || ran.succeeded()
               || waiter.isEmpty()) {
             end(Optional.of(answer));
-          } else if (!ran.results().get(0).found()) {
-            isRenewalDue = true; // The lease has ended.
-          } else if (request.isOwn().test(ran.results().get(0).value())) {
+          } else if (ran.results().get(0).found()
+              && request.isOwn().test(ran.results().get(0).value())) {
             write(
                 rule.leave(request.name(), waiter.get(), false), left -> end(Optional.of(answer)));
+          } else if (GrantRule.hasEnded(ran.results())) {
+            end(Optional.of(answer)); // The next call with the key may wait in this place.
+          } else if (!ran.results().get(0).found()) {
+            isRenewalDue = true; // The lease has ended.
           } else {
             await(LockRule.key(request.name()), Position.behind(ran.version()));
           }

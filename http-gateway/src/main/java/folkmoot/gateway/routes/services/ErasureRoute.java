@@ -100,12 +100,14 @@ record ErasureRoute(GatewaySettings.Scans scans, Counter erasures) {
                         .then();
             Optional<String> last =
                 Optional.of(items.get(items.size() - 1).key()).filter(key -> found.get().more());
+            // The callback must not keep the page, which no share of the heap counts.
+            int count = items.size();
             return request.write(
                 ErasureRule.STANDARD.underMark(stream, steps),
                 Optional.empty(),
                 ran -> {
                   if (!ran.succeeded()) return answer(true);
-                  deleted += items.size();
+                  deleted += count;
                   return request.isOverdue() ? answer(true) : deletePage(last);
                 });
           });

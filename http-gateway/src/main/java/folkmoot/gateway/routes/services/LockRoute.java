@@ -15,10 +15,7 @@ import folkmoot.gateway.services.ServiceClient;
 import folkmoot.protocol.ByteWriter;
 import folkmoot.protocol.access.AccessRole;
 import folkmoot.protocol.catalog.Keyspace;
-import folkmoot.protocol.client.ClientReply;
-import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.data.Counters;
-import folkmoot.protocol.data.StepResult;
 import folkmoot.protocol.lock.LockRule;
 import folkmoot.protocol.lock.QueueRule;
 import folkmoot.protocol.metrics.Counter;
@@ -30,7 +27,6 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
@@ -50,7 +46,7 @@ public final class LockRoute {
   private static final String TOKEN = "fencingToken";
 
   /** Says for how long a lock is promised, and for how much longer nobody else gets it. */
-  private record Lease(long ttlMillis, long graceMillis) {
+  record Lease(long ttlMillis, long graceMillis) {
     static Lease of(JsonFields fields) throws BadRequest {
       return new Lease(
           fields.number("ttlMs", 1, MAX_MILLIS), fields.number("graceMs", 0, MAX_MILLIS, 0));
@@ -117,55 +113,9 @@ public final class LockRoute {
             .number(lease.ttlMillis())
             .number(lease.graceMillis())
             .toBytes();
-    return attempt(
-        request,
-        name,
-        new LockHolder(owner, data, Idempotency.of(request.info(), "lock", name, asked)),
-        lease,
-        wait);
-  }
-
-  private CompletionStage<HttpResponse> attempt(
-      ServiceRequest request, String name, LockHolder wanted, Lease lease, Duration wait)
-      throws BadRequest {
-    return request.write(
-        QueueRule.STANDARD.acquireAlone(name, wanted.encode(), lease.storedMillis()),
-        Optional.empty(),
-        ran -> {
-          boolean isFinal =
-              ran.succeeded()
-                  || holder(ran)
-                      .filter(holder -> wait.isZero() || wanted.sharesKeyWith(holder))
-                      .isPresent();
-          if (isFinal) return answer(request, wanted, lease, ran);
-          LockWaiter.Request waiting =
-              new LockWaiter.Request(
-                  name,
-                  wanted
-                      .key()
-                      .map(key -> new UUID(key.name().high(), key.name().low()))
-                      .orElseGet(UUID::randomUUID)
-                      .toString(),
-                  wanted.encode(),
-                  lease.storedMillis(),
-                  value -> wanted.sharesKeyWith(LockHolder.decode(value)),
-                  wait,
-                  wanted.key().isPresent(),
-                  () -> poller.isAbandoned(request),
-                  request.options());
-          Supplier<CompletionStage<HttpResponse>> inTurn =
-              () ->
-                  request.after(
-                      queue(waiting, ran.seen().index()),
-                      last ->
-                          last.isEmpty()
-                              ? heldBy(request, name)
-                              : request.replied(
-                                  CompletableFuture.completedFuture(last.get()),
-                                  reply ->
-                                      answer(request, wanted, lease, (ClientReply.Ran) reply)));
-          return wait.isZero() ? inTurn.get() : poller.admit(request, inTurn);
-        });
+    LockHolder wanted =
+        new LockHolder(owner, data, Idempotency.of(request.info(), "lock", name, asked));
+    return new LockRequest(request, name, wanted, lease, wait).start(poller, this::queue);
   }
 
   private CompletionStage<Optional<Answer>> queue(LockWaiter.Request waiting, long index) {
@@ -191,43 +141,6 @@ public final class LockRoute {
   private synchronized void countWaiters(int change) {
     waiterCount += change;
     waiters.set(waiterCount);
-  }
-
-  private static Optional<LockHolder> holder(ClientReply.Ran refused) {
-    return Optional.of(refused.results().get(0))
-        .filter(StepResult::found)
-        .map(lock -> LockHolder.decode(lock.value()));
-  }
-
-  private static CompletionStage<HttpResponse> answer(
-      ServiceRequest request, LockHolder wanted, Lease lease, ClientReply.Ran ran) {
-    JsonWriter granted = lease.granted(LockRule.token(ran.results()));
-    if (ran.succeeded()) return request.answer(200, granted);
-    Optional<LockHolder> holder = holder(ran);
-    return holder.filter(wanted::sharesKeyWith).isPresent()
-        ? request.replay(wanted.key().equals(holder.get().key()), 200, granted)
-        : held(request, holder);
-  }
-
-  private static CompletionStage<HttpResponse> heldBy(ServiceRequest request, String name)
-      throws BadRequest {
-    return request.read(
-        LockRule.key(name),
-        ReadLevel.EVENTUAL,
-        found -> held(request, found.map(lock -> LockHolder.decode(lock.value()))));
-  }
-
-  private static CompletionStage<HttpResponse> held(
-      ServiceRequest request, Optional<LockHolder> holder) {
-    return request.answer(
-        409,
-        holder
-            .map(known -> known.writeTo(Responses.error("The lock is held", "lock_held")))
-            .orElseGet(
-                () ->
-                    Responses.error("The lock is kept for a waiter that came earlier", "lock_held")
-                        .field("owner", null)
-                        .field("data", null)));
   }
 
   CompletionStage<HttpResponse> renew(ServiceRequest request, String name, Body body)

@@ -25,7 +25,7 @@ import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.client.WriteConcern;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.data.Transaction;
-import folkmoot.protocol.once.Stamps;
+import folkmoot.protocol.once.LateCallRule;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -176,10 +176,12 @@ final class ServiceRequest {
    * effect keeps other attempts out for so long.
    */
   Transaction once(Transaction transaction, Duration kept) throws BadRequest {
-    return transaction.within(
-        Idempotency.stamp(info)
-            .filter(any -> gate.keyspaces().level() >= Format.STAMPS.level())
-            .map(stamp -> Stamps.window(stamp, kept.toMillis())));
+    return LateCallRule.STANDARD.once(transaction, stamp(), kept);
+  }
+
+  /** Returns the stamp of the call, if it has one and all nodes can read it. */
+  Optional<Long> stamp() throws BadRequest {
+    return Idempotency.stamp(info).filter(any -> gate.keyspaces().level() >= Format.STAMPS.level());
   }
 
   /** Runs a transaction, and awaits a majority. */

@@ -12,6 +12,7 @@ import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.data.Counters;
 import folkmoot.protocol.data.ScanRange;
+import folkmoot.protocol.once.LateCallRule;
 import folkmoot.protocol.stream.ErasureRule;
 import folkmoot.protocol.stream.StreamEvent;
 import folkmoot.protocol.stream.StreamFormat;
@@ -142,21 +143,23 @@ final class StreamRoute {
         found -> {
           List<StreamEvent> old =
               events(found).stream().filter(event -> event.version() < before).toList();
-          // Also an empty page stores the key, or a late attempt would delete newer events.
           Optional<IdempotencyKey> key =
               after == 0 && Idempotency.stamp(request.info()).isPresent()
                   ? Idempotency.of(request.info(), "trim", stream, Counters.encode(before))
                   : Optional.empty();
-          if (old.isEmpty() && key.isEmpty()) return trimmed(request, deleted, false);
+          if (old.isEmpty() && !LateCallRule.STANDARD.writesEmptyPage(key.isPresent()))
+            return trimmed(request, deleted, false);
           long last = old.isEmpty() ? after : old.get(old.size() - 1).version();
           long sum = deleted + old.size();
-          boolean hasMore = !old.isEmpty() && found.orElseThrow().more() && last + 1 < before;
+          // The callback must not keep the page, which no share of the heap counts.
+          boolean hasOld = !old.isEmpty();
+          boolean hasMore = hasOld && found.orElseThrow().more() && last + 1 < before;
           return request.write(
               StreamRule.STANDARD.delete(old),
               key,
               ran -> {
                 // A repetition has not deleted this page.
-                if (ran.firstLeader().isPresent()) return trimmed(request, 0, !old.isEmpty());
+                if (ran.firstLeader().isPresent()) return trimmed(request, 0, hasOld);
                 if (!hasMore || request.isOverdue()) return trimmed(request, sum, hasMore);
                 // The error of a later page would say that nothing was applied.
                 return trim(request, stream, before, last, sum)

@@ -19,6 +19,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /**
  * Lets users wait for one lock at any nodes, which may die, and frees it by force now and then. The
@@ -73,6 +74,7 @@ final class QueueJudge {
             "w" + ++waiters,
             new byte[0],
             ttl,
+            UnaryOperator.identity(),
             value -> seesOwn,
             patience,
             world.chance().nextBoolean(),

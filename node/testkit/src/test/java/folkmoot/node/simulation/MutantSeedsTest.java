@@ -36,6 +36,7 @@ class MutantSeedsTest {
             TransactionSimulationTest.hunts(),
             LateWritesTest.hunts(),
             StampSimulationTest.hunts(),
+            LateServiceCallsTest.hunts(),
             EntitySimulationTest.hunts())
         .flatMap(all -> all)
         .toList();
