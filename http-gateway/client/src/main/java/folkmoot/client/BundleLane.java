@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Keeps one bundle of a kind open at a node, and joins the calls that arrive meanwhile into the
- * next one. A full bundle leaves at once, and none waits to be filled.
+ * next one. A full bundle leaves at once. Only appends wait for {@link ReturningCallers}.
  */
 final class BundleLane {
   record Address(String keyspace, Bundle.Kind kind, int node) {}
@@ -29,9 +29,11 @@ final class BundleLane {
 
   private final Cluster cluster;
   private final Flusher flusher;
+  private final Flusher endOfWait;
   private final Address address;
   private final boolean bundlesLoneCalls;
   private final Deque<BundledCall<?>> waiting = new ArrayDeque<>();
+  private final ReturningCallers returning = new ReturningCallers();
   private int waitingBytes;
   private int open;
   private int openAlone;
@@ -42,6 +44,7 @@ final class BundleLane {
   BundleLane(Cluster cluster, Address address, boolean bundlesLoneCalls) {
     this.cluster = cluster;
     this.flusher = new Flusher(cluster.threads(), this::flush);
+    this.endOfWait = new Flusher(cluster.threads(), this::flush);
     this.address = address;
     this.bundlesLoneCalls = bundlesLoneCalls;
   }
@@ -66,14 +69,30 @@ final class BundleLane {
       long began = System.nanoTime();
       List<BundledCall<?>> sent = calls;
       Runnable onEnd = () -> onEnd(sent, System.nanoTime() - began);
+      if (address.kind() == Bundle.Kind.APPENDS) {
+        var unused = calls.get(0).result().thenRun(() -> onAnswer(sent.size(), began));
+      }
       if (calls.size() == 1 && !bundlesLoneCalls) calls.get(0).sendAlone(onEnd);
       else cluster.bundles().send(address, calls, onEnd);
     }
   }
 
+  /** The callers are awaited for at most as long as their answer has taken. */
+  private synchronized void onAnswer(int calls, long beganNanos) {
+    long now = System.nanoTime();
+    returning.onAnswer(calls + waiting.size(), now + Math.min(now - beganNanos, SLOW_NANOS));
+  }
+
+  private boolean waitsForCallers(long nowNanos) {
+    long nanos = isFull() ? 0 : returning.waitNanos(waiting.size(), nowNanos);
+    if (nanos > 0) endOfWait.after(nanos);
+    return nanos > 0;
+  }
+
   private synchronized List<BundledCall<?>> next() {
     if (waiting.isEmpty()) return List.of();
     long now = System.nanoTime();
+    if (waitsForCallers(now)) return List.of();
     int usual = open == openAlone || fastestNanos > FAR_NANOS ? 2 : 1;
     if (open >= usual && !latest.isEmpty() && !isFull() && now - sentNanos < SLOW_NANOS) {
       flusher.after(SLOW_NANOS - (now - sentNanos));
