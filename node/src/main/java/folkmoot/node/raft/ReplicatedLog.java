@@ -1,5 +1,6 @@
 package folkmoot.node.raft;
 
+import folkmoot.protocol.store.StoreCommandCodec;
 import folkmoot.protocol.Invariants;
 import folkmoot.protocol.raft.LogEntry;
 import folkmoot.protocol.raft.LogPosition;
@@ -13,7 +14,7 @@ import java.util.Optional;
  */
 final class ReplicatedLog {
   /** A busy follower applies at most one batch in this time, unless it is read. */
-  private static final Duration APPLY_INTERVAL = Duration.ofMillis(10);
+  private static final Duration APPLY_INTERVAL = Duration.ofMillis(40);
 
   private final Replica replica;
   private final Applier applier;
@@ -48,12 +49,19 @@ final class ReplicatedLog {
         truncateFrom,
         commitIndex);
     long now = replica.clock().nanos();
-    load.appended(entries.size(), now);
+    load.appended(calls(entries), now);
     wasBusy = load.isBusy(now) && (hasAppendedRecently(now) || isCrowded());
     appendedNanos = now;
     growth.appended(now, entries);
     replica.log().append(truncateFrom, entries);
     if (replica.configurations().appended(truncateFrom, entries)) configurationChanged();
+  }
+
+  private static int calls(List<LogEntry> entries) {
+    int calls = 0;
+    for (LogEntry entry : entries)
+      calls += entry.kind() == LogEntry.Kind.COMMAND ? StoreCommandCodec.calls(entry.command()) : 1;
+    return calls;
   }
 
   /** A configuration counts from its append, so the role follows it at once. */
@@ -108,12 +116,12 @@ final class ReplicatedLog {
         .startSingleTimer(Replica.Timer.APPLY, new RaftReplica.ApplyDue(), APPLY_INTERVAL);
   }
 
-  /** Returns true if the node gets many entries, and this group will probably get more soon. */
+  /** Returns true if the node gets many writes, and this group will probably get more soon. */
   boolean isBusy() {
     return wasBusy && hasAppendedRecently(replica.clock().nanos());
   }
 
-  /** Returns true if the node gets many entries, and has many groups. */
+  /** Returns true if the node gets many writes, and has many groups. */
   boolean isCrowded() {
     return load.isCrowded(replica.timeouts().replicas(), replica.clock().nanos());
   }

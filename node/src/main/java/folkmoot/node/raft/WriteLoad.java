@@ -3,22 +3,22 @@ package folkmoot.node.raft;
 import java.time.Duration;
 
 /**
- * Tells whether the Raft groups of a node together get many entries. Only then do replicas delay
- * work for larger batches. It is used by many threads.
+ * Tells whether the Raft groups of a node together get many writes. Only then do replicas delay
+ * work for larger batches. Each call of a bundle counts as a write. It is used by many threads.
  */
 public final class WriteLoad {
-  /** Entries are counted in windows of this length. */
+  /** Writes are counted in windows of this length. */
   static final Duration WINDOW = Duration.ofMillis(50);
 
   private final int threshold;
   private final int manyReplicas;
 
   private long window;
-  private long entries;
+  private long writes;
   private volatile long busyWindow = Long.MIN_VALUE;
 
   /**
-   * @param threshold so many entries in one window make the node busy, until the next one ends
+   * @param threshold so many writes in one window make the node busy, until the next one ends
    */
   public WriteLoad(int threshold) {
     this(threshold, Timeouts.MANY_REPLICAS);
@@ -33,16 +33,16 @@ public final class WriteLoad {
     this.manyReplicas = manyReplicas;
   }
 
-  /** Returns one that is busy from 1000 entries per second on. */
+  /** Returns one that is busy from 1000 writes per second on. */
   public static WriteLoad standard() {
     return new WriteLoad(50);
   }
 
   synchronized void appended(int count, long nowNanos) {
     long now = windowAt(nowNanos);
-    entries = now == window ? entries + count : count;
+    writes = now == window ? writes + count : count;
     window = now;
-    if (entries >= threshold) busyWindow = now;
+    if (writes >= threshold) busyWindow = now;
   }
 
   boolean isBusy(long nowNanos) {

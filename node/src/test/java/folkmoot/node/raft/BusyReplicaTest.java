@@ -1,5 +1,6 @@
 package folkmoot.node.raft;
 
+import java.util.Collections;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.node.journal.Journal;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 /** A busy replica delays work for larger batches, but never for long, and not if a read waits. */
 class BusyReplicaTest {
   private static final int MANY = 50;
+  private static final StoreCommand.Change PUT = new StoreCommand.Put("k", new byte[] {'1'});
 
   @Test
   void aQuietFollowerAppliesAtOnce() {
@@ -28,11 +30,18 @@ class BusyReplicaTest {
   }
 
   @Test
-  void aBusyFollowerAppliesAfterTenMilliseconds() {
+  void aBusyFollowerAppliesAfterFortyMilliseconds() {
     try (ReplicaRig rig = following(MANY, 3)) {
       assertThat(applied(rig)).isZero();
-      rig.pass(Duration.ofMillis(10));
+      rig.pass(Duration.ofMillis(40));
       assertThat(applied(rig)).isEqualTo(3);
+    }
+  }
+
+  @Test
+  void aBundleCountsAsItsCalls() {
+    try (ReplicaRig rig = following(new StoreCommand.Bundle(Collections.nCopies(MANY, PUT)), 1, 1)) {
+      assertThat(applied(rig)).isZero();
     }
   }
 
@@ -81,11 +90,15 @@ class BusyReplicaTest {
   }
 
   private static ReplicaRig following(int puts, int committed) {
+    return following(PUT, puts, committed);
+  }
+
+  private static ReplicaRig following(StoreCommand command, int count, int committed) {
     ReplicaRig rig = new ReplicaRig().opened();
-    byte[] put = StoreCommandCodec.encode(new StoreCommand.Put("k", new byte[] {'1'}));
+    byte[] bytes = StoreCommandCodec.encode(command);
     List<LogEntry> entries =
-        LongStream.rangeClosed(1, puts)
-            .mapToObj(index -> LogEntry.of(1, index, 0, LogEntry.Kind.COMMAND, "", 0, put))
+        LongStream.rangeClosed(1, count)
+            .mapToObj(index -> LogEntry.of(1, index, 0, LogEntry.Kind.COMMAND, "", 0, bytes))
             .toList();
     rig.hear(
         new RaftMessage.AppendEntries(

@@ -82,6 +82,27 @@ public final class StoreCommandCodec {
         : OptionalLong.empty();
   }
 
+  /** Returns how many calls a command stands for. It reads only up to the size of a bundle. */
+  public static int calls(byte[] command) {
+    ByteBuffer from = ByteBuffer.wrap(command);
+    try {
+      byte kind = from.get() == VERSION ? from.get() : 0;
+      if (kind == ONCE) {
+        byte bears = from.get();
+        if ((bears & HAS_TURN) != 0) readTurn(from);
+        if ((bears & HAS_KEY) != 0) readKeyed(from, bears);
+        kind = from.get();
+      }
+      if (kind == AFTER) {
+        SessionTokenCodec.read(from);
+        kind = from.get();
+      }
+      return kind == BUNDLE ? from.getInt() : 1;
+    } catch (BufferUnderflowException | IllegalArgumentException malformed) {
+      return 1; // The state machine reports it.
+    }
+  }
+
   public static byte[] encode(StoreCommand command) {
     ByteBuffer into = ByteBuffer.allocate(2 + size(command));
     write(command, into.put(VERSION));

@@ -1,5 +1,6 @@
 package folkmoot.protocol.store;
 
+import java.util.Collections;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -318,6 +319,26 @@ class StoreCommandCodecTest {
       StoreCommand read = StoreCommandCodec.decode(StoreCommandCodec.encode(command));
       assertThat(said(read)).as("seed %s", seed).isEqualTo(said(command));
     }
+  }
+
+  @Test
+  void onlyABundleStandsForSeveralCalls() {
+    StoreCommand.Change bundle =
+        new StoreCommand.Bundle(Collections.nCopies(7, new StoreCommand.Delete("k")));
+    StoreCommand.Change after =
+        new StoreCommand.After(SessionToken.EMPTY.and("g", new Point(1, 1)), bundle);
+    for (long seed = 1; seed <= 200; seed++) {
+      StoreCommand command = draw(new SplittableRandom(seed));
+      assertThat(StoreCommandCodec.calls(StoreCommandCodec.encode(command))).isOne();
+      if (command instanceof StoreCommand.Once once)
+        for (StoreCommand.Change change : List.of(bundle, after))
+          assertThat(
+                  StoreCommandCodec.calls(
+                      StoreCommandCodec.encode(
+                          new StoreCommand.Once(once.turn(), once.keyed(), change))))
+              .isEqualTo(7);
+    }
+    assertThat(StoreCommandCodec.calls(new byte[0])).isOne();
   }
 
   @Test
