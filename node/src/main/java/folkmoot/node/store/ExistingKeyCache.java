@@ -1,5 +1,6 @@
 package folkmoot.node.store;
 
+import java.util.concurrent.atomic.AtomicInteger;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.util.concurrent.atomic.AtomicLongArray;
@@ -24,21 +25,43 @@ final class ExistingKeyCache {
 
   /**
    * The fingerprints of a node. They never move, and only their own cache writes them. So a race
-   * can lose one, but cannot bring one back.
+   * can lose one, but cannot bring one back. The table grows by beginning again with more slots.
    */
   static final class Table {
-    private final AtomicLongArray slots;
+    private static final int GROWTH = 4;
+
+    private final int mostKeys;
     private final RandomGenerator salts;
+    private final AtomicInteger evictions = new AtomicInteger();
+    private volatile Slots slots;
+
+    Table(int firstKeys, int mostKeys, RandomGenerator salts) {
+      this.mostKeys = mostKeys;
+      this.salts = salts;
+      slots = new Slots(firstKeys);
+    }
+
+    /** Returns the number of this eviction. Many of them show that the table is too small. */
+    private int countEviction(Slots full) {
+      int count = evictions.incrementAndGet();
+      int keys = full.roots.length;
+      if (count == keys / SET_SLOTS && keys < mostKeys)
+        slots = new Slots(Math.min(mostKeys, GROWTH * keys));
+      return count;
+    }
+  }
+
+  private static final class Slots {
+    final AtomicLongArray fingerprints;
 
     /**
      * The square roots of the sizes, in steps of {@link #ROOT_STEP}. A race only spoils an
      * estimate.
      */
-    private final byte[] roots;
+    final byte[] roots;
 
-    Table(int keys, RandomGenerator salts) {
-      this.salts = salts;
-      slots = new AtomicLongArray(keys);
+    Slots(int keys) {
+      fingerprints = new AtomicLongArray(keys);
       roots = new byte[keys];
     }
   }
@@ -46,7 +69,6 @@ final class ExistingKeyCache {
   private final Table table;
   private final MessageDigest sha256 = BatchHistory.sha256();
   private final byte[] salt = new byte[16];
-  private int evictions;
 
   /** Of the key that was hashed last. */
   private long fingerprint;
@@ -60,35 +82,35 @@ final class ExistingKeyCache {
 
   /** Returns true if the store has the key; false says nothing. */
   boolean contains(byte[] key) {
-    hash(key);
-    return find(fingerprint) >= 0;
+    Slots slots = hash(key);
+    return find(slots, fingerprint) >= 0;
   }
 
   /** Returns by about how many bytes the value of a known key has shrunk, and 0 for another key. */
   int add(byte[] key, int valueBytes) {
-    hash(key);
-    int found = find(fingerprint);
-    int slot = found >= 0 ? found : find(FREE);
-    if (slot < 0) slot = firstSlot + Math.floorMod(evictions++, SET_SLOTS);
-    int before = sizeAt(slot);
-    table.roots[slot] =
+    Slots slots = hash(key);
+    int found = find(slots, fingerprint);
+    int slot = found >= 0 ? found : find(slots, FREE);
+    if (slot < 0) slot = firstSlot + Math.floorMod(table.countEviction(slots), SET_SLOTS);
+    int before = sizeAt(slots, slot);
+    slots.roots[slot] =
         (byte) Math.min(Byte.MAX_VALUE, Math.round(Math.sqrt(valueBytes) / ROOT_STEP));
-    if (found >= 0) return before - sizeAt(slot);
-    table.slots.setOpaque(slot, fingerprint);
+    if (found >= 0) return before - sizeAt(slots, slot);
+    slots.fingerprints.setOpaque(slot, fingerprint);
     return 0;
   }
 
   /** Returns about how many bytes the value had, or 0 if the key was not known. */
   int remove(byte[] key) {
-    hash(key);
-    int slot = find(fingerprint);
+    Slots slots = hash(key);
+    int slot = find(slots, fingerprint);
     if (slot < 0) return 0;
-    table.slots.setOpaque(slot, FREE);
-    return sizeAt(slot);
+    slots.fingerprints.setOpaque(slot, FREE);
+    return sizeAt(slots, slot);
   }
 
-  private int sizeAt(int slot) {
-    int root = table.roots[slot] * ROOT_STEP;
+  private static int sizeAt(Slots slots, int slot) {
+    int root = slots.roots[slot] * ROOT_STEP;
     return root * root;
   }
 
@@ -97,16 +119,19 @@ final class ExistingKeyCache {
     table.salts.nextBytes(salt);
   }
 
-  private void hash(byte[] key) {
+  /** Returns the slots among which it has found the set of the key. */
+  private Slots hash(byte[] key) {
+    Slots slots = table.slots;
     sha256.update(salt);
     ByteBuffer hash = ByteBuffer.wrap(sha256.digest(key));
     fingerprint = hash.getLong() | 1;
-    firstSlot = SET_SLOTS * Math.floorMod(hash.getInt(), table.slots.length() / SET_SLOTS);
+    firstSlot = SET_SLOTS * Math.floorMod(hash.getInt(), slots.fingerprints.length() / SET_SLOTS);
+    return slots;
   }
 
-  private int find(long wanted) {
+  private int find(Slots slots, long wanted) {
     for (int slot = firstSlot; slot < firstSlot + SET_SLOTS; slot++)
-      if (table.slots.getOpaque(slot) == wanted) return slot;
+      if (slots.fingerprints.getOpaque(slot) == wanted) return slot;
     return -1;
   }
 }

@@ -49,6 +49,7 @@ final class RocksStateStore extends RecordStateStore {
       new FlushOptions().setWaitForFlush(false).setAllowWriteStall(true);
 
   private final ExistingKeyCache known;
+  private final SmallRecordCache small;
   private final byte[] firstBytes = new byte[RecordLayout.HEAD_BYTES];
   private final WriteBuffer buffer = new WriteBuffer();
   private final EmptyRanges empty = new EmptyRanges();
@@ -81,6 +82,7 @@ final class RocksStateStore extends RecordStateStore {
     this.families = families;
     use(families.current(group));
     this.known = new ExistingKeyCache(stores.existingKeys());
+    this.small = new SmallRecordCache(stores.smallRecords(), group.hashCode());
     try {
       become(progress(family, reading));
       Optional<RocksFamily> left = families.staged(group);
@@ -181,8 +183,9 @@ final class RocksStateStore extends RecordStateStore {
           || RecordLayout.isOfHolding(key)) continue;
       if (value.isEmpty()) tombstones++;
       if (!RecordLayout.isUserKey(key)) continue;
-      if (value.isEmpty() || batch.borrowers().contains(record.getKey()))
-        bytes += known.remove(key);
+      boolean isUnknown = value.isEmpty() || batch.borrowers().contains(record.getKey());
+      small.update(key, isUnknown ? null : value.get());
+      if (isUnknown) bytes += known.remove(key);
       else shrunkBytes = Math.max(0, shrunkBytes + known.add(key, value.get().length));
     }
     if (new Garbage.Amount(shrunkBytes, 0).isNotable()) {
@@ -256,15 +259,22 @@ final class RocksStateStore extends RecordStateStore {
   public byte[] value(byte[] key) {
     Optional<byte[]> buffered = buffer.records().get(ByteBuffer.wrap(key));
     if (buffered != null) return buffered.orElse(null);
+    byte[] kept = kept(key);
+    if (kept != null) return kept;
     try {
       byte[] found = database.get(family, reading, key);
-      if (found != null
-          && found.length >= HistoryBounds.LARGE_VALUE_BYTES
-          && RecordLayout.isUserKey(key)) known.add(key, found.length);
+      if (found == null || !RecordLayout.isUserKey(key)) return found;
+      if (found.length >= HistoryBounds.LARGE_VALUE_BYTES) known.add(key, found.length);
+      else small.add(key, found);
       return found;
     } catch (RocksDBException failed) {
       throw readFailure("cannot read a key", failed);
     }
+  }
+
+  /** A damaged state must meet its damage now, and not only after a restart. */
+  private byte[] kept(byte[] key) {
+    return own.isDamaged() ? null : small.get(key);
   }
 
   /** Reads no more of the value than fits; unlike keyExists it reports a failing disk. */
@@ -278,6 +288,8 @@ final class RocksStateStore extends RecordStateStore {
   public byte[] head(byte[] key) {
     Optional<byte[]> buffered = buffer.records().get(ByteBuffer.wrap(key));
     if (buffered != null) return buffered.orElse(null);
+    byte[] kept = kept(key);
+    if (kept != null) return kept;
     try {
       int found = database.get(family, reading, key, firstBytes);
       if (found == RocksDB.NOT_FOUND) return null;
@@ -471,6 +483,7 @@ final class RocksStateStore extends RecordStateStore {
       use(next);
       former.leave();
       known.clear();
+      small.clear();
       stores.damage().remove(group);
       clearBuffer();
       empty.clear();

@@ -52,6 +52,11 @@ public final class RocksStores implements AutoCloseable {
   /** So many keys of all groups are known to exist without a lookup. They take 9 MiB. */
   private static final int KNOWN_KEYS = 1 << 20;
 
+  private static final int FIRST_KNOWN_KEYS = 1 << 16;
+
+  /** So many small records of all groups are read without a lookup. They take up to 4 MiB. */
+  private static final int SMALL_RECORDS = 1 << 14;
+
   private static final int CACHE_SHARD_BITS = 2;
   private static final long ARENA_BLOCK_BYTES = 8 << 10;
 
@@ -73,6 +78,7 @@ public final class RocksStores implements AutoCloseable {
   private final StateDirectory folder;
   private final DamagedStates damage;
   private final ExistingKeyCache.Table existingKeys;
+  private final SmallRecordCache.Table smallRecords = new SmallRecordCache.Table(SMALL_RECORDS);
   private final TreeSet<String> handedOut = new TreeSet<>();
   private final TreeSet<String> rebuilt = new TreeSet<>();
 
@@ -93,7 +99,7 @@ public final class RocksStores implements AutoCloseable {
       Path folder,
       RocksSettings settings,
       RandomGenerator secrets) {
-    this.existingKeys = new ExistingKeyCache.Table(KNOWN_KEYS, secrets);
+    this.existingKeys = new ExistingKeyCache.Table(FIRST_KNOWN_KEYS, KNOWN_KEYS, secrets);
     this.idempotencyKeys = settings.idempotencyKeys();
     this.database = database;
     this.families = families;
@@ -318,6 +324,10 @@ public final class RocksStores implements AutoCloseable {
 
   ExistingKeyCache.Table existingKeys() {
     return existingKeys;
+  }
+
+  SmallRecordCache.Table smallRecords() {
+    return smallRecords;
   }
 
   /** The store of a group is closed. */

@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class ExistingKeyCacheTest {
-  private final ExistingKeyCache.Table table = new ExistingKeyCache.Table(1024, new Random(1));
+  private final ExistingKeyCache.Table table = new ExistingKeyCache.Table(64, 1024, new Random(1));
   private final ExistingKeyCache cache = new ExistingKeyCache(table);
 
   @Test
@@ -35,6 +35,16 @@ class ExistingKeyCacheTest {
     for (int number = 0; number < 20_000; number++) cache.add(key(number), 1);
     assertThat(known(0, 20_000)).hasSize(1024).contains(19_999);
     assertThat(known(20_000, 100_000)).isEmpty();
+  }
+
+  @Test
+  void growingBringsNoRemovedKeyBack() {
+    for (int number = 0; number < 2000; number++) {
+      cache.add(key(number), 1);
+      cache.add(key(-1 - number), 1);
+      cache.remove(key(number));
+    }
+    assertThat(known(0, 2000)).isEmpty();
   }
 
   private List<Integer> known(int from, int to) {

@@ -66,6 +66,23 @@ abstract class SnapshotContract extends OnceContract {
   }
 
   @Test
+  void a_key_that_was_read_follows_writes_and_snapshots() {
+    apply(put("s1", "1"), put("mine", "1"));
+    for (String next : List.of("2", "3")) {
+      store.flush();
+      store.get("s1");
+      store.get("mine");
+      apply(put("s1", next));
+      store.flush();
+      assertThat(store.get("s1").orElseThrow().value()).asString().isEqualTo(next);
+    }
+    stage(store, snapshotThrough(10), 100);
+    store.install();
+    assertThat(store.get("s1").orElseThrow().value()).asString().isEqualTo("1");
+    assertThat(store.get("mine")).isEmpty();
+  }
+
+  @Test
   void a_snapshot_ends_with_its_store() {
     apply(put("a", "1"), put("b", "2"));
     StateSnapshot snapshot = store.snapshot();
