@@ -62,14 +62,15 @@ public final class NodeStart {
   /**
    * Starts nodes, without waiting for them.
    *
+   * @param defaults are options for their JVMs, over which those of the user win
    * @throws Failure if the folder of one cannot be used; no node is started then
    */
-  public static void of(List<ClusterNode> nodes, Cluster cluster, Installation installation) {
+  public static void of(List<ClusterNode> nodes, Cluster cluster, Installation installation, List<String> defaults) {
     for (ClusterNode node : nodes) prepare(node);
     // Ctrl-C waits for the pid files: without them no later command would find the processes.
     Interruption interruption = new Interruption(() -> {}, Duration.ofSeconds(5));
     try {
-      List<Long> pids = run(nodes, cluster, installation);
+      List<Long> pids = run(nodes, cluster, installation, defaults);
       for (int i = 0; i < nodes.size(); i++) {
         long pid = pids.get(i);
         // Not there means that it ended at once: the log says why.
@@ -99,7 +100,7 @@ public final class NodeStart {
     }
   }
 
-  private static List<Long> run(List<ClusterNode> nodes, Cluster cluster, Installation installation)
+  private static List<Long> run(List<ClusterNode> nodes, Cluster cluster, Installation installation, List<String> defaults)
       throws IOException {
     long nice = -Math.round(Math.log(nodes.size()) / Math.log(NICE_STEP));
     StringBuilder script =
@@ -126,6 +127,7 @@ public final class NodeStart {
     String insecure = builder.environment().getOrDefault("INSECURE", "");
     List<String> options = new ArrayList<>(List.of("-Dfolkmoot.insecure=" + insecure));
     options.add("-Dfolkmoot.entities.example-jar=" + installation.exampleBank());
+    options.addAll(defaults);
     options.addAll(JvmOptions.words(users));
     command.addAll(installation.nodeCommand(options));
     Process shell = builder.command(command).redirectErrorStream(true).start();

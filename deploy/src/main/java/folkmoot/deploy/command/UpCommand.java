@@ -64,6 +64,11 @@ final class UpCommand extends MootCommand {
       description = "text, or json: one object a line (text).")
   String logFormat;
 
+  @Option(
+      names = "--quick-start",
+      description = "The nodes start sooner, and stay slower under load.")
+  boolean quickStart;
+
   @Option(names = "--open", description = "Open the dashboard in a browser.")
   boolean open;
 
@@ -137,6 +142,7 @@ final class UpCommand extends MootCommand {
     Cluster cluster = secure ? planned.secured() : planned;
     Optional<Duration> patience = Optional.ofNullable(timeoutSeconds).map(Duration::ofSeconds);
     Startup startup = new Startup(cluster, surroundings.installation(), terminal, patience);
+    if (quickStart) startup.startQuickly();
     startup.begin(
         () -> {
           if (secure) ClusterSecrets.prepare(cluster.secureFolder());

@@ -36,6 +36,7 @@ public final class Startup {
   private final boolean waitsForSlowNodes;
   private final long begun = System.nanoTime();
   private long patientSince = begun;
+  private List<String> options = List.of();
   private final Map<NodeProcess, LogTail> started = new LinkedHashMap<>();
 
   /**
@@ -50,6 +51,11 @@ public final class Startup {
     this.terminal = terminal;
     this.patience = timeout.orElse(USUAL_PATIENCE);
     this.waitsForSlowNodes = timeout.isEmpty();
+  }
+
+  /** Leaves out the optimizing compiler, so the nodes need not profile their code either. */
+  public void startQuickly() {
+    options = List.of("-XX:TieredStopAtLevel=1");
   }
 
   /**
@@ -117,7 +123,7 @@ public final class Startup {
         started.put(process, LogTail.fromEnd(process.node().log()));
       }
       List<ClusterNode> nodes = processes.stream().map(NodeProcess::node).toList();
-      NodeStart.of(nodes, cluster, installation);
+      NodeStart.of(nodes, cluster, installation, options);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

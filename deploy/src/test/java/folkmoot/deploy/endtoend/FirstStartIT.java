@@ -37,11 +37,17 @@ class FirstStartIT {
     assertThat(built.commandArchive()).exists();
 
     assertThat(ground.mootOfVersion(moot, "down").code()).isZero();
-    Said again = ground.mootOfVersion(moot, "up");
+    Said again = ground.mootOfVersion(moot, "up", "--quick-start");
     assertThat(again.code()).as(again.toString()).isZero();
     assertThat(ground.cluster().nodes().get(0).data().resolve("loaded"))
         .content()
         .contains("folkmoot.node.raft.RaftReplica source: shared objects file");
+    // The options of the tests follow, and have it too.
+    String pid = Files.readAllLines(ground.cluster().nodes().get(0).pidFile()).get(0);
+    if (OS.LINUX.isCurrentOs())
+      assertThat(Files.readString(Path.of("/proc", pid, "cmdline")).split("\0", -1))
+          .filteredOn("-XX:TieredStopAtLevel=1"::equals)
+          .hasSize(2);
     assertThat(built.classLists()).doesNotExist();
   }
 
