@@ -65,7 +65,8 @@ public final class NodeStart {
    * @param defaults are options for their JVMs, over which those of the user win
    * @throws Failure if the folder of one cannot be used; no node is started then
    */
-  public static void of(List<ClusterNode> nodes, Cluster cluster, Installation installation, List<String> defaults) {
+  public static void of(
+      List<ClusterNode> nodes, Cluster cluster, Installation installation, List<String> defaults) {
     for (ClusterNode node : nodes) prepare(node);
     // Ctrl-C waits for the pid files: without them no later command would find the processes.
     Interruption interruption = new Interruption(() -> {}, Duration.ofSeconds(5));
@@ -100,7 +101,8 @@ public final class NodeStart {
     }
   }
 
-  private static List<Long> run(List<ClusterNode> nodes, Cluster cluster, Installation installation, List<String> defaults)
+  private static List<Long> run(
+      List<ClusterNode> nodes, Cluster cluster, Installation installation, List<String> defaults)
       throws IOException {
     long nice = -Math.round(Math.log(nodes.size()) / Math.log(NICE_STEP));
     StringBuilder script =

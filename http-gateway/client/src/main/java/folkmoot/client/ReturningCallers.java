@@ -30,7 +30,8 @@ final class ReturningCallers {
    */
   void onAnswer(int callers, long untilNanos) {
     if (pausedRounds > 0) pausedRounds--;
-    this.awaited = pausedRounds > 0 || callers < LEAST_CALLERS ? 0 : callers * PERCENT_AWAITED / 100;
+    this.awaited =
+        pausedRounds > 0 || callers < LEAST_CALLERS ? 0 : callers * PERCENT_AWAITED / 100;
     this.untilNanos = untilNanos;
   }
 

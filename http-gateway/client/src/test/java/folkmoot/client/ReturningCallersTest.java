@@ -1,8 +1,10 @@
 package folkmoot.client;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.function.IntPredicate;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
+
 class ReturningCallersTest {
   private static final long ROUND = 1000;
 

@@ -1,9 +1,9 @@
 package folkmoot.node.raft;
 
-import folkmoot.protocol.store.StoreCommandCodec;
 import folkmoot.protocol.Invariants;
 import folkmoot.protocol.raft.LogEntry;
 import folkmoot.protocol.raft.LogPosition;
+import folkmoot.protocol.store.StoreCommandCodec;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

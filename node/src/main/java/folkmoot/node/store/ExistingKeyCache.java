@@ -1,8 +1,8 @@
 package folkmoot.node.store;
 
-import java.util.concurrent.atomic.AtomicInteger;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.random.RandomGenerator;
 

@@ -2,6 +2,7 @@ package folkmoot.node.store;
 
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicReferenceArray;
+
 /**
  * Keeps small records that a store has read, such as counters and the versions of streams. One
  * thread uses it, but the caches of all groups share one {@link Table}.

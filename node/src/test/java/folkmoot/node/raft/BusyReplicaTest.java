@@ -1,6 +1,5 @@
 package folkmoot.node.raft;
 
-import java.util.Collections;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.node.journal.Journal;
@@ -13,6 +12,7 @@ import folkmoot.protocol.raft.RaftMessage;
 import folkmoot.protocol.store.StoreCommand;
 import folkmoot.protocol.store.StoreCommandCodec;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -40,7 +40,8 @@ class BusyReplicaTest {
 
   @Test
   void aBundleCountsAsItsCalls() {
-    try (ReplicaRig rig = following(new StoreCommand.Bundle(Collections.nCopies(MANY, PUT)), 1, 1)) {
+    try (ReplicaRig rig =
+        following(new StoreCommand.Bundle(Collections.nCopies(MANY, PUT)), 1, 1)) {
       assertThat(applied(rig)).isZero();
     }
   }

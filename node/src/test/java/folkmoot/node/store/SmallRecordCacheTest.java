@@ -1,7 +1,9 @@
 package folkmoot.node.store;
 
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
 class SmallRecordCacheTest {
   private static final byte[] KEY = {'k'};
   private static final byte[] OLD = {'1'};
