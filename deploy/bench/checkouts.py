@@ -1,5 +1,6 @@
 """Three nodes of this checkout or of the release, which take one kind of load after the other."""
 import functools
+import json
 import shutil
 from pathlib import Path
 from typing import Any
@@ -9,6 +10,7 @@ import journal_system
 import jvm
 import systems
 from load import Load
+from tally import PARTITIONS, Tally
 
 ROOT = Path(systems.HERE).parent.parent
 RELEASE = "16ad9c83"
@@ -33,6 +35,7 @@ class Checkout(counters_system.Counters):
 
     up_options = ()
     load = Load()
+    command_template = ("POST", "/v1/keyspaces/objects/entities/counter/{key}/Add", '{"atMillis":0}')
 
     def __init__(self, _nodes: int, folder: str) -> None:
         super().__init__(self.root() / "deploy/moot", folder)
@@ -55,6 +58,9 @@ class Checkout(counters_system.Counters):
             self.drop(before.keyspace)
         if load.operation == "ask":
             self.create(name=load.keyspace, content="entities")
+        elif load.operation == "command":
+            self.create(name=load.keyspace, content="entities", partitions=PARTITIONS)
+            self.tally = Tally()
         elif load.keyspace:
             self.shard(load.keyspace, systems.Sharded.groups)
 
@@ -77,7 +83,24 @@ class Checkout(counters_system.Counters):
     def run(self, load: Load, seconds: int) -> dict[str, Any] | None:
         if load.operation == "ask":
             return self.counters.run(load.keys, seconds)
+        if load.operation == "command":
+            return self.tally.run(self, load, seconds)
         return self.application.run(seconds) if load.operation == "persist" else None
+
+    def check(self) -> None:
+        if self.load.operation != "command":
+            return
+        total, after = 0, ""
+        while True:
+            status, said = self.get(0, f"/v1/keyspaces/{self.load.keyspace}/entities/counter?limit=1000{after}")
+            if status != 200:
+                raise systems.NotStarted(f"the list of the counters: {status} {said[:300]!r}")
+            page = json.loads(said)
+            total += sum(entity["state"] for entity in page["entities"])
+            if not page.get("cursor"):
+                break
+            after = "&cursor=" + page["cursor"]
+        self.tally.check(self.name, total)
 
 
 class Release(Checkout):

@@ -7,6 +7,8 @@ local env = os.getenv
 local KEYS = tonumber(env('BENCH_KEYS'))
 local VALUE_BYTES = tonumber(env('BENCH_VALUE_BYTES'))
 local BASE64 = env('BENCH_BASE64') == 'yes'
+local MIXED = env('BENCH_MIXED') == 'yes'
+local RUN = env('BENCH_RUN') or ''
 local POOL = math.min(500, math.ceil(4 * 2 ^ 20 / VALUE_BYTES))
 
 local ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/'
@@ -43,7 +45,7 @@ function setup(thread)
   threads = threads + 1
 end
 
-local head, tails
+local head, tails, get_head, get_tail
 local first, rest = {}, {}
 
 local function value()
@@ -66,6 +68,7 @@ local function prepare()
     local from, to = request:find(mark, 1, true)
     head, tails[i] = request:sub(1, from - 1), request:sub(to + 1)
   end
+  if MIXED then get_head, get_tail = wrk.format('GET', path):match('^(.-)' .. mark .. '(.*)$') end
   for i = 0, 99 do first[i] = written(string.format('k%02d', i)) end
   for i = 0, 999 do rest[i] = written(string.format('%03d', i)) end
 end
@@ -96,10 +99,17 @@ if RATE then
   end
 end
 
+local sent = 0
+
 function request()
-  local key = random(KEYS) - 1
-  return head .. first[floor(key / 1000000)] .. rest[floor(key / 1000) % 1000]
-    .. rest[key % 1000] .. tails[random(#tails)]
+  local key, before, after = random(KEYS) - 1, head, tails[random(#tails)]
+  sent = sent + 1
+  if MIXED and sent % 2 == 0 then before, after = get_head, get_tail end
+  -- The run, the thread and the count make an idempotency key that no other request has.
+  if RUN ~= '' then
+    after = after:gsub('\r\n', string.format('\r\nIdempotency-Key: %s-%d-%d\r\n', RUN, number, sent), 1)
+  end
+  return before .. first[floor(key / 1000000)] .. rest[floor(key / 1000) % 1000] .. rest[key % 1000] .. after
 end
 
 -- wrk counts every answer as a request; those above 399 it counts once more. Neither system says 1xx

@@ -4,6 +4,7 @@ import os
 import resource
 import subprocess
 import time
+import uuid
 from collections.abc import Callable
 from typing import Any
 
@@ -20,7 +21,8 @@ class Load:
     """
     What is asked, of whom, by how many connections; a level of reads is one of Folkmoot's. A keyspace is named if
     it is not the one that the cluster is there for. With `java`, the Java client keeps that many calls open.
-    Only a `Checkout` and its peers know the operations `ask` and `persist`, and a delay between the nodes.
+    The operation `mixed` puts and gets in equal parts. A `command` goes to a counter, with a new idempotency key.
+    Only a `Checkout` and its peers know the operations `ask`, `command` and `persist`, and a delay between the nodes.
     """
 
     def __init__(self, operation="put", target="leader", connections=64, keys=10_000, level=None, keyspace=None,
@@ -55,8 +57,9 @@ class Load:
 
     def wrk(self, cluster, seconds):
         """(command, environment) of wrk."""
-        method, path, body = cluster.put_template if self.operation == "put" else cluster.get_template
-        if self.keyspace:
+        method, path, body = getattr(cluster, "put_template" if self.operation == "mixed"
+                                     else f"{self.operation}_template")
+        if self.keyspace and self.operation != "command":
             path = f"/v1/keyspaces/{self.keyspace}/keys/{{key}}"
         token = {}
         if self.level:
@@ -67,7 +70,8 @@ class Load:
         environment = dict(
             os.environ, **token, BENCH_ADDRESSES=",".join(f"127.0.0.1:{cluster.ports[node]}" for node in asked),
             BENCH_METHOD=method, BENCH_PATH=path, BENCH_BODY=body, BENCH_KEYS=str(self.keys),
-            BENCH_AUTHORIZATION=cluster.authorization,
+            BENCH_AUTHORIZATION=cluster.authorization, BENCH_MIXED="yes" if self.operation == "mixed" else "no",
+            BENCH_RUN=uuid.uuid4().hex if self.operation == "command" else "",
             BENCH_VALUE_BYTES=str(self.value_bytes), BENCH_BASE64="yes" if cluster.base64 else "no")
         return ["wrk", "-t", str(threads), "-c", str(self.connections), "-d", f"{seconds}s", "--timeout", TIMEOUT,
                 "-s", os.path.join(HERE, "load.lua"),

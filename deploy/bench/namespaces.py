@@ -15,7 +15,7 @@ import subprocess
 import sys
 import tempfile
 import time
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from pathlib import Path
@@ -82,6 +82,23 @@ def isolated(main: Callable[[Path], int], keep: Path | None) -> int:
                     with contextlib.suppress(subprocess.TimeoutExpired):
                         inner.wait(10)
                     inner.kill()
+
+
+@contextlib.contextmanager
+def only_loopback() -> Iterator[list[str]]:
+    """Makes a network namespace without a way out, and yields the words that run a command in it."""
+    is_root = os.geteuid() == 0
+    # The holder answers from inside the namespace, so no command can enter it too early. It ends with its input.
+    script = 'PATH="$PATH:/usr/sbin:/sbin"; ip link set lo up && echo up && exec cat'
+    unshare = ["unshare", "--net", *([] if is_root else ["--map-root-user"]), "sh", "-c", script]
+    with subprocess.Popen(unshare, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
+                          start_new_session=True) as holder:
+        assert holder.stdout
+        if (said := holder.stdout.readline().strip()) != "up":
+            raise OSError(f"no network namespace can be made, which needs iproute2, and root or user namespaces: "
+                          f"{said}")
+        yield ["nsenter", "--target", str(holder.pid), "--net",
+               *([] if is_root else ["--user", "--preserve-credentials"])]
 
 
 @dataclass(frozen=True)

@@ -132,9 +132,9 @@ def markdown(headings, lines):
 
 
 def published(row, verdict):
-    """One line of the page. It has no ratio unless both sides were warm."""
+    """One line of the page. Unless all sides were warm, it says so and has no ratio."""
     ratios = [verdict["ratio"], *verdict["pairs"]] if has_ratio(verdict) else []
-    none = "not warm" if verdict["ratio"] else ""
+    none = "" if verdict.get("is_warm") else "not warm"
     return [f"`{row.name}`", row.title, number(verdict["ours"]), number(verdict["theirs"]),
             *([f"{ratio:.2f}×" for ratio in ratios] or [none, "", ""])]
 
@@ -151,7 +151,7 @@ def generated(rows, all_kept):
     runs = sittings(rows, all_kept)
     if not runs:
         return "\n".join([*lines, "Nothing has been measured yet."]) + "\n"
-    fields = [name for name in runs[0][0] if name != "date" and any(where.get(name) for where, _ in runs)]
+    fields = sorted({name for where, _ in runs for name in where if name != "date" and where[name]})
     shared = [name for name in fields if len({where.get(name) for where, _ in runs}) == 1]
     different = [name for name in fields if name not in shared]
     if shared:

@@ -62,6 +62,7 @@ BUNDLES = {
     "client-get": Shared("batching", Load("get", java=True), 0.5),
     "client-get-many": Shared("batching", Load("get", connections=1024, java=True), 0.5),
     "journal": Shared("jdbc", Load("persist", "all")),
+    "restate": Shared("restate", Load("command", "all", keyspace="objects")),
 }
 
 WORKS = {
@@ -90,8 +91,9 @@ WORKS = {
                     "many": (("sharded", 3, 0), Load(target="all"))}),
     "groups-many": Work({"one": (("folkmoot", 3, 0), Load(target="all", connections=1024, java=True)),
                          "many": (("sharded", 3, 0), Load(target="all", connections=1024, keyspace="many", java=True))}),
-    "increments": Work({"folkmoot": (("merging", 3, 0), Load(target="all", keys=1000)),
-                        "256": (("merging", 3, 0), Load(target="all", keys=1000, connections=256))}),
+    "increments": Work({"folkmoot": (QUORUM, Load("increment", "all", keys=1000)),
+                        "256": (QUORUM, Load("increment", "all", keys=1000, connections=256))}),
+    "mixed": Work({"folkmoot": (QUORUM, Load("mixed", keyspace="default"))}),
     "worldwide": Work({"folkmoot": (("worldwide", 5, 0), Load(target="all", connections=20))}),
     "pbft": Work({"raft": (PBFT, Load(keyspace="default")), "pbft": (PBFT, Load())}),
     "pbft-one": Work({"pbft": (PBFT, Load(connections=1))}),
@@ -104,13 +106,17 @@ WORKS = {
                        "quorum": (QUORUM, Load())}),
     "cassandra-get": Work({"cassandra": (("cassandra", 3, 0), Load("get")), "quorum": (QUORUM, Load("get"))}),
 }
-TRIALS = ("failover", "restart", "steady", "killed", "pbft_views", "pbft_failover", "quorum_failover",
-          "quorum_catch_up", "backup", "cold")
+TRIALS = ("failover", "restart", "steady", "killed", "mixed_killed", "pbft_views", "pbft_failover",
+          "quorum_failover", "quorum_catch_up", "backup", "cold")
 
 # These works run first and in this order, so that each finds the warm clusters of the one before.
 SHARING = ("put", "many", "one", "get-leader", "get-follower", "large", "spread", "session", "failover",
-           "pbft", "pbft-one", "pbft_views", "pbft_failover", "quorum", "quorum-spread", "quorum_failover",
-           *BUNDLES)
+           "pbft", "pbft-one", "pbft_views", "pbft_failover",
+           "mixed", "quorum", "quorum-spread", "increments", "mixed_killed", "quorum_failover", *BUNDLES)
+
+# The rows of the set `engines`. They need only two clusters.
+ENGINES = ("mixed", "mixed-p95", "mixed-killed", "quorum", "quorum-p95", "increments", "increments-p95",
+           "increments-many", "pbft", "pbft-p95", "pbft-p99")
 
 
 # The rows of the README's chart: what each is called there, and its peer.
@@ -128,6 +134,7 @@ README = {
     "client-many": ("Java client: writes, 1 024 open", "SOFAJRaft"),
     "client-get": ("Java client: reads, 64 open", "SOFAJRaft"),
     "entity": ("Commands to one entity", "SOFAJRaft"),
+    "restate": ("Commands to entities over HTTP", "Restate"),
     "journal": ("Events of a Pekko application", "PostgreSQL"),
 }
 
@@ -219,7 +226,7 @@ ROWS = [
     Row("put-p99", "99th percentile latency of these puts, ms", "put", field("p99_ms"), 0.9, 0.5),
     Row("put-cpu", "CPU seconds per 1000 of these puts, all servers", "put", field("cpu_s_per_1000"), 0.33, 0.28),
     Row("memory", "highest resident memory of a node during these puts, MiB", "put", resident,
-        350, 280, unit=" MiB", over=None, pick=max, shows_ratio=True),
+        275, 235, unit=" MiB", over=None, pick=max, shows_ratio=True),
     Row("memory-own", "the same without mapped files, MiB", "put", lambda record: max(record["anonymous_mib"]),
         227, 180, unit=" MiB", over=None, pick=max),
     Row("spread", "puts/s at all nodes, compared with all at the leader", "spread", rps, 0.7, 0.9, more=True,
@@ -248,7 +255,7 @@ ROWS = [
     Row("jraft-batching-get", "the same for linearizable gets/s", "jraft-batching-get", rps, None, None, more=True,
         over="batching"),
     Row("client", "puts/s of the Java client with 64 calls open, compared with the batching client of SOFAJRaft",
-        "client", rps, 0.85, 1.5, more=True, over="batching"),
+        "client", rps, 0.95, 1.5, more=True, over="batching"),
     Row("client-many", "the same with 1 024 calls open", "client-many", rps, 0.65, 1.2, more=True, over="batching"),
     Row("client-get", "the same for linearizable gets/s with 64 calls open", "client-get", rps, 1, 2, more=True,
         over="batching"),
@@ -256,7 +263,9 @@ ROWS = [
     Row("entity", "commands/s to one entity, compared with a counter of SOFAJRaft", "entity", rps, 0.65, 1.2,
         more=True, over="counter"),
     Row("journal", "events/s of a Pekko application, compared with the JDBC plug-in on PostgreSQL", "journal", rps,
-        0.6, 1.2, more=True, over="jdbc"),
+        0.72, 1.2, more=True, over="jdbc"),
+    Row("restate", "commands/s over HTTP to 10 000 entities, compared with Restate, whose handler runs in a process of "
+        "its own", "restate", rps, None, None, more=True, over="restate"),
     Row("entities", "commands/s to 10 000 entities, compared with the release `16ad9c83`", "entities", rps, 1.6, 3,
         more=True, over="release"),
     Row("release-groups", "puts/s into 64 Raft groups with 1 024 calls of the Java client open, compared with that "
@@ -292,20 +301,30 @@ ROWS = [
         side="many", over="one"),
     Row("groups-many", "the same with 1 024 calls of the Java client open", "groups-many", rps, 0.6, 1, more=True,
         side="many", over="one"),
-    Row("backup", "time of a backup of 1 GiB, s", "backup", field("backup_s"), 4, 1),
-    Row("restore", "time of its restore into 3 new nodes, s", "backup", field("restore_s"), 3, 1),
+    Row("backup", "time of a backup of 1 GiB, s", "backup", field("backup_s"), 2.2, 1),
+    Row("restore", "time of its restore into 3 new nodes, s", "backup", field("restore_s"), 2.4, 1),
     Row("cold", "puts/s in the first 30 s of new nodes on Java 25, compared with nodes without the AOT cache", "cold",
         rps, 2, None, more=True, side="cache", over="plain"),
+    Row("mixed", "operations/s at the leader, half puts and half linearizable gets", "mixed", rps, 10_000, None,
+        unit="/s", more=True, over=None),
+    Row("mixed-p95", "95th percentile latency of these operations, ms", "mixed", field("p95_ms"), 100, None,
+        unit=" ms", over=None),
+    Row("mixed-killed", "such operations done within 5 s while the leader of 3 nodes is killed and stays down, %",
+        "mixed_killed", field("done_pct"), 99.9, 99.99, unit=" %", more=True, over=None, pick=min),
     Row("worldwide", "95th percentile latency of puts at 5 nodes with 20 ms delay between them, ms", "worldwide",
         field("p95_ms"), 100, 90, unit=" ms", over=None),
     Row("increments", "CRDT counter increments/s, 64 connections", "increments",
         field("rps"), 20_000, 25_000, unit="/s", more=True, over=None),
+    Row("increments-p95", "95th percentile latency of these increments, ms", "increments", field("p95_ms"), 100, None,
+        unit=" ms", over=None),
     Row("increments-many", "CRDT counter increments/s, 256 connections", "increments", field("rps"), 20_000, 25_000, unit="/s",
         more=True, side="256", over=None),
     Row("killed", "requests done within 5 s after the leader of 5 nodes is killed, %", "killed",
         field("done_pct"), 99.9, 99.99, unit=" %", more=True, over=None, pick=min),
     Row("pbft", "puts/s into a PBFT keyspace, compared with a Raft keyspace on the same 4 nodes", "pbft", rps, 0.3, 0.45,
         more=True, side="pbft", over="raft"),
+    Row("pbft-p95", "95th percentile latency of these PBFT puts, ms", "pbft", field("p95_ms"), 100, None, unit=" ms",
+        side="pbft", over=None),
     Row("pbft-p99", "99th percentile latency of these PBFT puts, ms", "pbft", field("p99_ms"), 60, 40, unit=" ms",
         side="pbft", over=None),
     Row("pbft-one", "median latency of PBFT puts by one connection, ms", "pbft-one", field("p50_ms"), 6, 4, unit=" ms",
@@ -316,8 +335,10 @@ ROWS = [
         "pbft_failover", outage, 2000, 1300, unit=" ms", side="pbft", over=None),
     Row("quorum", "puts/s into a quorum keyspace at one node, compared with a Raft keyspace on the same 3 nodes",
         "quorum", rps, 0.6, 0.8, more=True, side="quorum", over="raft"),
-    Row("quorum-spread", "the same at all nodes", "quorum-spread", rps, 0.75, 1.0, more=True, side="quorum",
-        over="raft"),
+    Row("quorum-p95", "95th percentile latency of these quorum puts, ms", "quorum", field("p95_ms"), 100, None,
+        unit=" ms", side="quorum", over=None),
+    Row("quorum-spread", "puts/s into that keyspace at all nodes, compared with the Raft keyspace",
+        "quorum-spread", rps, 0.75, 1.0, more=True, side="quorum", over="raft"),
     Row("quorum-get", "gets/s from a quorum keyspace, compared with linearizable gets from a Raft keyspace",
         "quorum-get", rps, 0.4, 0.6, more=True, side="quorum", over="raft"),
     Row("cassandra", "puts/s into a quorum keyspace at one node, compared with Cassandra 5 that syncs before it answers",

@@ -32,8 +32,12 @@ class NoAnswer(NotStarted):
     """A client got no answer in a whole run."""
 
 
+class Miscounted(Exception):
+    """A system has not stored what it has acknowledged, so its figures do not count."""
+
+
 # What ends the measurement of one cluster.
-FAILURES = (NotStarted, OSError, http.client.HTTPException)
+FAILURES = (NotStarted, Miscounted, OSError, http.client.HTTPException)
 
 
 def call(port, method, path, body=None, timeout=10.0):
@@ -76,6 +80,7 @@ class Cluster:
     name = fsync_metric = authorization = ""
     scheme = "http"
     has_leader = compiles = True
+    base64 = False
     client = None
     launcher: Path | None = None  # That of another checkout.
 
@@ -101,6 +106,9 @@ class Cluster:
 
     def warmed(self):
         """Called once it has been warmed up, before it is measured."""
+
+    def check(self) -> None:
+        """Called after the last run of a load. It raises `Miscounted` if the stored data do not fit the answers."""
 
     def leader(self):
         """The node that leads; asks those that live."""
@@ -166,7 +174,7 @@ class Folkmoot(Cluster):
     fsync_metric = "folkmoot_journal_fsync_latency_seconds_count"
     put_template = ("PUT", "/key/{key}", '"{value}"')
     get_template = ("GET", "/key/{key}?consistency=strong", "")
-    base64 = False
+    increment_template = ("POST", "/v1/keyspaces/counters/keys/{key}/ops", '{"type":"pn_counter","op":"increment"}')
     up_options: tuple[str, ...] = ("--no-faults",)
     node_options = ""
 
@@ -195,6 +203,15 @@ class Folkmoot(Cluster):
         status, said = call(self.ports[0], "POST", "/v1/keyspaces?timeout=30000", json.dumps(keyspace), 40.0)
         if status != 201:
             raise NotStarted(f"the keyspace was not made: {status} {said.decode()}")
+
+    def create_counters(self):
+        self.create(name="counters", strategy="crdt")
+        method, path, body = self.increment_template
+        self.await_served(method, path.replace("{key}", "first"), body)
+
+    def await_served(self, method, path, body):
+        await_true(f"{path} at every node",
+                   lambda: all(call(port, method, path, body)[0] == 200 for port in self.ports))
 
     def shard(self, keyspace, groups):
         """Makes a keyspace of Raft groups with a copy on every node, and waits for their leaders."""
@@ -322,23 +339,6 @@ class Wide(Folkmoot):
     node_options = "-XX:ActiveProcessorCount=16 -Xmx1g"
 
 
-class Merging(Folkmoot):
-    """With a keyspace of values that merge: what is put is one more of a counter, at whichever node."""
-
-    put_template = ("POST", "/v1/keyspaces/counters/keys/{key}/ops", '{"type":"pn_counter","op":"increment"}')
-
-    def start(self):
-        super().start()
-        self.create(name="counters", strategy="crdt")
-
-        def served():
-            _, path, body = self.put_template
-            path = path.replace("{key}", "first")
-            return all(call(port, "POST", path, body)[0] == 200 for port in self.ports)
-
-        await_true("counters at every node", served)
-
-
 class Pbft(Folkmoot):
     """With a PBFT keyspace, which is what is asked. The keyspace `default` of the same nodes uses Raft."""
 
@@ -348,8 +348,7 @@ class Pbft(Folkmoot):
     def start(self):
         super().start()
         self.create(name=self.keyspace, strategy="pbft", replicas=self.nodes)
-        method, path, body = self.put("first", "v")
-        await_true("PBFT at every node", lambda: all(call(port, method, path, body)[0] == 200 for port in self.ports))
+        self.await_served(*self.put("first", "v"))
 
     def latest(self, keyspace):
         """What the living node with the latest view (or term) says about the only group of a keyspace."""
@@ -383,7 +382,10 @@ class Pbft(Folkmoot):
 
 
 class Quorum(Folkmoot):
-    """With a quorum keyspace, which is what is asked. The keyspace `default` of the same nodes uses Raft."""
+    """
+    With a quorum keyspace, which is what is asked. The keyspace `default` of the same nodes uses Raft. They get a
+    CRDT keyspace when a load increments counters.
+    """
 
     keyspace = "stock"
     put_template = ("PUT", f"/v1/keyspaces/{keyspace}/keys/{{key}}", '"{value}"')
@@ -392,8 +394,13 @@ class Quorum(Folkmoot):
     def start(self):
         super().start()
         self.create(name=self.keyspace, strategy="quorum")
-        method, path, body = self.put("first", "v")
-        await_true("every node", lambda: all(call(port, method, path, body)[0] == 200 for port in self.ports))
+        self.await_served(*self.put("first", "v"))
+
+    def arrange(self, load):
+        if load.operation == "mixed":  # Its gets must find their keys.
+            super().preload(load.keys, load.value_bytes)
+        if load.operation == "increment" and self.get(0, "/v1/keyspaces/counters")[0] == 404:
+            self.create_counters()
 
     def leader(self, keyspace=keyspace):
         """A quorum keyspace has none: the same node is asked as for the other keyspace."""
@@ -544,9 +551,8 @@ def require_done(connection, method, path, body):
     raise NotStarted(f"{method} {path}: {answer.status} {said[:300]!r}")
 
 
-SYSTEMS = {"folkmoot": Folkmoot, "etcd": Etcd, "worldwide": Worldwide, "sharded": Sharded, "merging": Merging,
-           "unmonitored": Unmonitored, "wide": Wide,
-           "pbft": Pbft, "quorum": Quorum, "severed": Severed}
+SYSTEMS = {"folkmoot": Folkmoot, "etcd": Etcd, "worldwide": Worldwide, "sharded": Sharded,
+           "unmonitored": Unmonitored, "wide": Wide, "pbft": Pbft, "quorum": Quorum, "severed": Severed}
 
 # Those that stand beside each other; the others are Folkmoot elsewhere.
 COMPARED = ("etcd", "folkmoot")

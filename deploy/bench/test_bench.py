@@ -12,6 +12,7 @@ import threading
 import time
 import unittest
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from unittest import mock
 from xml.etree import ElementTree
 
 sys.dont_write_bytecode = True
@@ -19,8 +20,10 @@ sys.dont_write_bytecode = True
 import chart
 import load
 import processes
+import restate_system
 import results
 import systems
+import tally
 import trials
 from rows import ROWS, TRIALS, WORKS
 
@@ -127,6 +130,32 @@ class Measuring(unittest.TestCase):
     def test_the_longest_gap_is_the_one_around_the_kill(self):
         self.assertAlmostEqual(trials.longest_gap([0.0, 5.0, 5.1, 5.9, 5.2, 6.0], since=5.5), 0.7)
         self.assertIsNone(trials.longest_gap([1.0, 2.0], since=3.0))
+
+
+class Counting(unittest.TestCase):
+    def test_counters_have_every_acknowledged_command_and_none_that_was_not_sent(self):
+        sums = tally.Tally()
+        self.assertRaises(systems.Miscounted, sums.check, "idle", 0)
+        commands = mock.Mock(connections=64, wrk=lambda *_: (["wrk"], {}))
+        with mock.patch("tally.said_by", return_value=SAID):
+            for _ in range(2):
+                sums.run(None, commands, 2)
+        for total in (2000, 2330):
+            sums.check("right", total)
+        for total in (1999, 2331):
+            self.assertRaisesRegex(systems.Miscounted, f"add up to {total}", sums.check, "wrong", total)
+
+    def test_restate_is_not_started_without_its_namespace(self):
+        with tempfile.TemporaryDirectory() as folder:
+            unshare = os.path.join(folder, "unshare")
+            with open(unshare, "w", encoding="utf-8") as script:
+                script.write("#!/bin/sh\necho not permitted >&2\nexit 1\n")
+            os.chmod(unshare, 0o700)
+            with mock.patch.dict(os.environ, PATH=folder), mock.patch("shutil.which"), \
+                    mock.patch.multiple(restate_system, installed=lambda: ("server", "modules"), node_js=str), \
+                    mock.patch("processes.Command") as command:
+                self.assertRaisesRegex(OSError, "not permitted", restate_system.Restate(3, folder).start)
+        command.assert_not_called()
 
 
 class Machine(unittest.TestCase):
@@ -334,6 +363,16 @@ class Telling(unittest.TestCase):
         for sides in ((busy, quiet), (quiet, busy), ({}, quiet)):
             self.assertEqual(line(*sides), ["30", "10", "not warm", "", ""])
 
+    def test_a_figure_without_a_peer_also_says_that_it_is_not_warm(self):
+        for share, remark in ((4, ""), (5, "not warm")):
+            verdict = row("mixed").judge([{"side": "folkmoot", "rps": 30, "compiler_pct": share}])
+            self.assertEqual(results.published(row("mixed"), verdict)[2:], ["30", "–", remark, "", ""])
+
+    def test_the_chart_has_a_row_only_once_it_is_published(self):
+        kept = {"put": {"verdict": self.WARM}}
+        self.assertNotIn("Restate", chart.svg(kept))
+        self.assertIn("Restate", chart.svg({**kept, "restate": {"verdict": self.WARM}}))
+
     def test_the_chart_shows_who_leads_and_draws_no_cold_ratio(self):
         text = chart.svg({"put": {"verdict": self.WARM}, "memory": {"verdict": self.WARM},
                           "backup": {"verdict": dict(self.WARM, is_warm=False)}})
@@ -354,12 +393,12 @@ class Telling(unittest.TestCase):
         self.assertEqual(results.cells(row("put"), verdict)[-2:], ["no", "no"])
 
     def test_runs_show_what_differs_between_them(self):
-        other = dict(self.WHERE, command="deploy/bench/run one")
+        other = dict(self.WHERE, command="deploy/bench/run one", restate="1.7")
         text = results.generated(ROWS, {"put": {"verdict": self.WARM, "where": self.WHERE},
                                         "one": {"verdict": self.WARM, "where": other}})
         self.assertIn("The same in all runs: cpu 2 × x.", text)
-        self.assertIn("| date | rows | command |", text)
-        self.assertIn("| 2026-01-02 | `one` | `deploy/bench/run one` |", text)
+        self.assertIn("| date | rows | command | restate |", text)
+        self.assertIn("| 2026-01-02 | `one` | `deploy/bench/run one` | 1.7 |", text)
 
     def test_only_the_generated_part_of_the_page_changes(self):
         page = results.page(f"# Method\n{results.BEGIN}\nformer results\n{results.END}\nafter\n", ROWS, {})

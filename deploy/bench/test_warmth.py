@@ -12,7 +12,7 @@ import results
 import systems
 import warmth
 from load import Load
-from rows import BUNDLES
+from rows import BUNDLES, ENGINES, ROWS
 from test_bench import SAID, driver
 
 
@@ -98,12 +98,27 @@ class Sharing(unittest.TestCase):
     def test_one_cluster_of_folkmoot_serves_all_rows_of_bundles(self):
         self.assertEqual(self.run_rows("bundles"), 0)
         self.assertEqual(self.reported(), set(BUNDLES))
-        release, ours, counter, batching, jdbc = Noting.all
-        self.assertEqual([each.stopped for each in Noting.all], [2, 5, 3, 4, 5])
+        release, ours, counter, batching, jdbc, restate = Noting.all
+        self.assertEqual([each.stopped for each in Noting.all], [2, 6, 3, 4, 5, 6])
         self.assertEqual(release.seconds, ours.seconds[:len(release.seconds)])
         self.assertEqual(release.seconds[::2], [60, 30, 30, 30, 15, 15, 60, 60])
-        self.assertEqual(ours.seconds[len(release.seconds)::2], [30, 3, 3, 3, 3, 60])
-        self.assertEqual([each.seconds[::2] for each in (counter, batching, jdbc)], [[60], [60, 3, 30, 3], [60]])
+        self.assertEqual(ours.seconds[len(release.seconds)::2], [30, 3, 3, 3, 3, 60, 60])
+        self.assertEqual([each.seconds[::2] for each in (counter, batching, jdbc, restate)],
+                         [[60], [60, 3, 30, 3], [60], [60]])
+
+    def test_two_clusters_serve_all_rows_of_engines(self):
+        with mock.patch("trials.killed", return_value={"done_pct": 100}):
+            self.assertEqual(self.run_rows("engines"), 0)
+        self.assertEqual([each.seconds for each in Noting.all],
+                         [[60, 60, 6, 6], [60, 6, 60, 60, 6, 6, 60, 3, 6, 6, 30]])
+        records = self.report.call_args.args[2]
+        for row in (row for row in ROWS if row.name in ENGINES):
+            self.assertTrue(row.judge([each for each in records if each["work"] == row.work])["is_warm"], row.name)
+
+    def test_a_row_whose_counters_have_miscounted_is_not_reported(self):
+        with mock.patch.object(Noting, "check", side_effect=[None, None, None, systems.Miscounted()]):
+            self.assertEqual(self.run_rows("journal", "restate"), 5)
+        self.assertEqual(self.reported(), {"journal"})
 
     def test_only_the_release_is_asked_by_the_java_client_too(self):
         self.assertEqual([[load.java for _, load in BUNDLES[work].sides.values()] for work in ("client", "release-lone")],
@@ -117,7 +132,8 @@ class Sharing(unittest.TestCase):
         done = [call for call in nodes.method_calls if call[0] != "await_balance"]
         self.assertEqual(done, [*[mock.call.delay(20), mock.call.moot("heal")] * 2,
                                 mock.call.shard("many", 64), mock.call.drop("many"),
-                                mock.call.create(name="counters", content="entities"), mock.call.drop("counters")])
+                                mock.call.create(name="counters", content="entities"), mock.call.drop("counters"),
+                                mock.call.create(name="objects", content="entities", partitions=4)])
 
     def test_a_run_waits_until_the_other_side_rests_but_not_for_ever(self):
         for cpu, looks in (([0, 0.2, 0.2, 0.21], 2), (range(100), warmth.REST_LOOKS)):
