@@ -30,18 +30,26 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
-import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.PostStop;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
  * Runs and commits the turns of one entity, one at a time, while that has commands. It makes one
- * attempt for each {@link Take}; its host keeps the commands that remain.
+ * attempt for each {@link Take}; its host keeps the commands that remain. It is a part of the actor
+ * of its host, since an actor of its own would cost more than most turns.
  */
 final class ActiveEntity {
-  sealed interface Command {}
+  /**
+   * Holds what the entities of a host share.
+   *
+   * @param actor runs a task as a message of the host
+   */
+  record Shared(
+      HostParts host,
+      Executor actor,
+      RecordReads reads,
+      TurnCommits commits,
+      Consumer<Ended> onEnded) {}
 
   /** Says what is done with the inputs. All but {@link #RUN} have only one. */
   enum Task {
@@ -63,8 +71,7 @@ final class ActiveEntity {
       Task task,
       List<Input> inputs,
       Map<String, String> failures,
-      Map<String, HandlerRun> earlierRuns)
-      implements Command {}
+      Map<String, HandlerRun> earlierRuns) {}
 
   /**
    * A turn has ended. Inputs without a verdict are still open.
@@ -79,39 +86,17 @@ final class ActiveEntity {
       boolean isUncertain,
       Optional<String> trouble) {}
 
-  private record Loaded(EntityStore.Reply<List<EntityStore.Value>> reply) implements Command {}
-
-  private record Ran(TurnRun.Result result) implements Command {}
-
-  private record Committed(Turn turn, EntityStore.Reply<ClientReply.Ran> reply)
-      implements Command {}
-
-  private record Checked(
-      Optional<Turn> doubtful, long ranOnVersion, EntityStore.Reply<List<EntityStore.Value>> reply)
-      implements Command {}
-
-  private record AttemptsRead(EntityStore.Reply<List<EntityStore.Value>> reply)
-      implements Command {}
-
-  private enum Signal implements Command {
-    COUNTED,
-    FORMAT_KNOWN,
-    LIST_WRITTEN,
-    ROOM_GRANTED
-  }
-
   private static final int MOST_ATTEMPTS = 3;
   static final String DROPPED = "The keyspace was dropped";
   static final String PAUSED = "The keyspace is being restored";
 
   private final HostParts host;
-  private final Consumer<Ended> onEnded;
+  private final Shared shared;
   private final Mailbox.Address address;
   private final EntityNode node;
   private final String group;
   private final EntityId entity;
   private final EntityNode.TypeInGroup ofType;
-  private final ActorRef<Command> self;
   private final Room.Claim room;
   private final TurnSpans spans;
 
@@ -125,54 +110,29 @@ final class ActiveEntity {
   /** The log time at which the commit of this turn was refused for a stamp. */
   private Optional<Long> refusedAt = Optional.empty();
 
-  private ActiveEntity(
-      HostParts host, Mailbox.Address address, Consumer<Ended> onEnded, ActorRef<Command> self) {
-    this.host = host;
-    this.onEnded = onEnded;
+  ActiveEntity(Shared shared, Mailbox.Address address) {
+    this.shared = shared;
+    this.host = shared.host();
     this.address = address;
     this.node = host.node();
     this.group = address.group();
     this.entity = address.entity();
     this.ofType = new EntityNode.TypeInGroup(group, entity.type());
-    this.self = self;
     this.spans = new TurnSpans(host);
-    this.room = host.turns().claim(() -> self.tell(Signal.ROOM_GRANTED));
+    this.room = host.turns().claim(() -> shared.actor().execute(() -> take(take)));
   }
 
-  static Behavior<Command> create(
-      HostParts host, Mailbox.Address address, Consumer<Ended> onEnded) {
-    return Behaviors.setup(
-        context -> {
-          ActiveEntity entity = new ActiveEntity(host, address, onEnded, context.getSelf());
-          return Behaviors.receive(Command.class)
-              .onAnyMessage(entity::onMessage)
-              .onSignal(PostStop.class, stopped -> entity.onStopped())
-              .build();
-        });
-  }
-
-  private Behavior<Command> onStopped() {
+  /** Gives its room back. It must not be in a turn, unless the host ends. */
+  void close() {
     room.release();
-    return Behaviors.same();
   }
 
-  private Behavior<Command> onMessage(Command command) {
-    if (command instanceof Take next) onTake(next);
-    else if (command instanceof Loaded loaded) whenRead(loaded.reply(), this::onLoaded);
-    else if (command instanceof Ran ran) onRan(ran.result());
-    else if (command instanceof Committed committed)
-      onCommitted(committed.turn(), committed.reply());
-    else if (command instanceof Checked checked)
-      whenRead(checked.reply(), values -> onChecked(checked, values));
-    else if (command instanceof AttemptsRead read) whenRead(read.reply(), this::onAttempts);
-    else if (command == Signal.FORMAT_KNOWN) end(Optional.empty());
-    else if (command == Signal.LIST_WRITTEN) onListWritten();
-    else if (command == Signal.ROOM_GRANTED) onTake(take);
-    else end(new Verdict.Counted());
-    return Behaviors.same();
+  /** Returns a callback for any thread, which goes on in the actor. */
+  private <T> Consumer<T> inActor(Consumer<T> then) {
+    return value -> shared.actor().execute(() -> then.accept(value));
   }
 
-  private void onTake(Take next) {
+  void take(Take next) {
     // A turn that has waited for room begins again.
     spans.endDiscarded();
     take = next;
@@ -182,9 +142,7 @@ final class ActiveEntity {
     if (node.keyspace(group).isEmpty()) end(new Verdict.Held(DROPPED));
     else if (take.task() == Task.LOOK_UP) check(Optional.empty());
     else if (known.isPresent()) begin();
-    else
-      node.store()
-          .readNearby(group, EntityKeys.record(entity), reply -> self.tell(new Loaded(reply)));
+    else shared.reads().read(address, reply -> whenRead(reply, this::onLoaded));
   }
 
   private void whenRead(
@@ -234,7 +192,8 @@ final class ActiveEntity {
     } else if (take.task() == Task.RUN) {
       run(keyspace.get(), stored.get(), readable);
     } else {
-      node.store().read(group, List.of(attemptsKey()), reply -> self.tell(new AttemptsRead(reply)));
+      node.store()
+          .read(group, List.of(attemptsKey()), inActor(reply -> whenRead(reply, this::onAttempts)));
     }
   }
 
@@ -268,13 +227,13 @@ final class ActiveEntity {
                   list.namesIfStored(listed.version()),
                   node.random().nextLong(),
                   spans,
-                  result -> self.tell(new Ran(result))));
+                  inActor(this::onRan)));
     } else if (node.hosts().mayReplace(entity.type(), list)) {
       node.store()
           .write(
               group,
               IndexRule.replace(entity.type(), listed.version(), list.within(code.offered())),
-              reply -> self.tell(Signal.LIST_WRITTEN));
+              inActor(reply -> onListWritten()));
     } else {
       node.indexLists().remove(ofType);
       end(
@@ -299,7 +258,7 @@ final class ActiveEntity {
         && !holdOrWait(TurnSize.afterRun(knownBytes(), result.transaction().get()))) return;
     verdicts.putAll(result.verdicts());
     if (result.awaitedFormat().isPresent()) {
-      result.awaitedFormat().get().raise(() -> self.tell(Signal.FORMAT_KNOWN));
+      result.awaitedFormat().get().raise(() -> shared.actor().execute(() -> end(Optional.empty())));
       return;
     }
     // The command may have a receipt, or may have run on an old state.
@@ -319,26 +278,29 @@ final class ActiveEntity {
     TurnRule rule = node.setup().rules().turn();
     boolean commits = rule.mustCommit(turn.changesAnything());
     if (commits)
-      node.store()
-          .write(
+      shared
+          .commits()
+          .commit(
               group,
-              result.transaction().orElseThrow(),
-              reply -> {
-                if (rule.awaitsCommit()) self.tell(new Committed(turn, reply));
-              });
+              new TurnCommits.Commit(
+                  turn,
+                  result.transaction().orElseThrow(),
+                  (reply, firstStep) -> {
+                    if (rule.awaitsCommit()) onCommitted(turn, reply, firstStep);
+                  }));
     if (!commits || !rule.awaitsCommit()) decide(turn, Point.NONE);
   }
 
-  private void onCommitted(Turn turn, EntityStore.Reply<ClientReply.Ran> reply) {
+  private void onCommitted(Turn turn, EntityStore.Reply<ClientReply.Ran> reply, int firstStep) {
     Optional<ClientReply.Ran> ran = reply.value();
     if (ran.filter(ClientReply.Ran::succeeded).isPresent()) {
       if (!turn.after().isSameAs(turn.before()))
         known =
             Optional.of(
                 new EntityStore.Value(
-                    ran.get().results().get(0).version(), turn.after().encode(), ran.get().at()));
-      host.meters().committed(List.of(turn));
-      host.announce(group, List.of(turn), turn.transaction(), ran.get().results());
+                    ran.get().results().get(firstStep).version(),
+                    turn.after().encode(),
+                    ran.get().at()));
       decide(turn, ran.get().at());
     } else if (ran.isPresent() || reply.isUncertain() || reply.refusedAt().isPresent()) {
       refusedAt = reply.refusedAt();
@@ -378,18 +340,21 @@ final class ActiveEntity {
         new ArrayList<>(
             List.of(EntityKeys.record(entity), EntityKeys.PAUSED, IndexKeys.list(entity.type())));
     take.inputs().forEach(input -> keys.add(input.key()));
-    node.store().read(group, keys, reply -> self.tell(new Checked(doubtful, ranOn, reply)));
+    node.store()
+        .read(
+            group,
+            keys,
+            inActor(reply -> whenRead(reply, values -> onChecked(doubtful, ranOn, values))));
   }
 
-  private void onChecked(Checked checked, List<EntityStore.Value> values) {
+  private void onChecked(
+      Optional<Turn> doubtful, long ranOnVersion, List<EntityStore.Value> values) {
     known = Optional.of(values.get(0));
-    if (values.get(0).version() != checked.ranOnVersion())
+    if (values.get(0).version() != ranOnVersion)
       verdicts.values().removeIf(Verdict.NeedsFormat.class::isInstance);
     if (values.get(2).version() == 0) node.indexLists().remove(ofType);
     else node.indexLists().put(ofType, values.get(2));
-    checked
-        .doubtful()
-        .ifPresent(turn -> host.announce(group, List.of(turn), turn.transaction(), List.of()));
+    doubtful.ifPresent(turn -> host.announce(group, List.of(turn), turn.transaction(), List.of()));
     boolean isPaused = EntityKeys.isPaused(values.get(1).bytes());
     for (int index = 0; index < take.inputs().size(); index++) {
       Optional<Verdict> verdict =
@@ -449,7 +414,7 @@ final class ActiveEntity {
                           EntityLimits.MOST_REMEMBER_MILLIS)),
                   List.of(),
                   0),
-              reply -> self.tell(Signal.COUNTED));
+              inActor(reply -> end(new Verdict.Counted())));
   }
 
   /** Ends the turn with a verdict on its first input. */
@@ -463,6 +428,6 @@ final class ActiveEntity {
     spans.endDiscarded();
     room.release();
     if (!room.tryHold(TurnSize.beforeRun(knownBytes()))) known = Optional.empty();
-    onEnded.accept(new Ended(address, verdicts, isUncertain, trouble));
+    shared.onEnded().accept(new Ended(address, verdicts, isUncertain, trouble));
   }
 }

@@ -18,7 +18,7 @@ import java.util.function.Consumer;
  * entity gets further ones only when all earlier ones are done.
  */
 final class Deliveries {
-  static final int MAX_COMMANDS = 128;
+  static final int MAX_COMMANDS = 256;
   private static final int MAX_BYTES = 256 << 10;
 
   private final HeapAccount share;

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.ChildFailed;
@@ -48,6 +49,9 @@ final class EntityHost {
 
   private record TurnEnded(ActiveEntity.Ended ended) implements Command {}
 
+  /** Lets a part of this actor go on, when a worker or a partition has answered it. */
+  private record Continue(Runnable task) implements Command {}
+
   private record Resume(Mailbox.Address address) implements Command {}
 
   private record JointTurnEnded(JointTurn.Ended ended) implements Command {}
@@ -64,13 +68,14 @@ final class EntityHost {
   private static final int MAX_ACTIVE = 128;
 
   /** Timers and messages have places of their own, so a flood of them leaves room for clients. */
-  private static final int MAX_IN_BACKGROUND = 64;
+  private static final int MAX_IN_BACKGROUND = 256;
 
   private final ActorContext<Command> context;
   private final TimerScheduler<Command> timers;
   private final HostParts host;
   private final Mailboxes mailboxes;
   private final BundleQueue bundles;
+  private final ActiveEntity.Shared shared;
   private final Set<Mailbox> ready = new LinkedHashSet<>();
   private final Set<Mailbox> readyInBackground = new LinkedHashSet<>();
   private final Set<Mailbox> suspects = new LinkedHashSet<>();
@@ -92,6 +97,15 @@ final class EntityHost {
     this.host = host;
     this.mailboxes = new Mailboxes(host.node(), host.code(), maxCommands);
     this.bundles = new BundleQueue(host.node(), mailboxes, this::ownWork);
+    ActorRef<Command> self = context.getSelf();
+    Executor actor = task -> self.tell(new Continue(task));
+    this.shared =
+        new ActiveEntity.Shared(
+            host,
+            actor,
+            new RecordReads(host.node(), actor),
+            new TurnCommits(host, actor, () -> inBackground),
+            ended -> self.tell(new TurnEnded(ended)));
   }
 
   /**
@@ -132,6 +146,7 @@ final class EntityHost {
             PostStop.class,
             stopped -> {
               host.workers().close();
+              mailboxes.all().forEach(this::stop);
               return Behaviors.same();
             })
         .build();
@@ -139,6 +154,7 @@ final class EntityHost {
 
   private Behavior<Command> onMessage(Command command) {
     if (command instanceof Ask ask) onAsk(ask.request());
+    else if (command instanceof Continue next) next.task().run();
     else if (command instanceof Deliver deliver) onDeliver(deliver);
     else if (command instanceof Work work) host.workers().submit(work.job());
     else if (command instanceof TurnEnded turn) onEnded(turn.ended());
@@ -288,8 +304,8 @@ final class EntityHost {
     }
     if (mailbox.isEmpty() || mailbox.isPaused) rest(mailbox);
     else if (bundles.holds(mailbox.address)) hold(mailbox);
-    else if (mailbox.actor.isPresent())
-      mailbox.actor.get().tell(mailbox.beginTurn(host.node().clock().wallMillis()));
+    else if (mailbox.active.isPresent())
+      mailbox.active.get().take(mailbox.beginTurn(host.node().clock().wallMillis()));
     else (mailbox.ofClients() > 0 ? ready : readyInBackground).add(mailbox);
   }
 
@@ -323,20 +339,14 @@ final class EntityHost {
     mailbox.isInBackground = !ready.remove(mailbox);
     if (mailbox.isInBackground) inBackground++;
     else active++;
-    ActorRef<Command> self = context.getSelf();
-    mailbox.actor =
-        Optional.of(
-            context.spawnAnonymous(
-                ActiveEntity.create(
-                    host, mailbox.address, ended -> self.tell(new TurnEnded(ended)))));
-    context.watch(mailbox.actor.get());
+    mailbox.active = Optional.of(new ActiveEntity(shared, mailbox.address));
     proceed(mailbox);
   }
 
   private void stop(Mailbox mailbox) {
-    if (mailbox.actor.isEmpty()) return;
-    context.stop(mailbox.actor.get());
-    mailbox.actor = Optional.empty();
+    if (mailbox.active.isEmpty()) return;
+    mailbox.active.get().close();
+    mailbox.active = Optional.empty();
     if (mailbox.isInBackground) inBackground--;
     else active--;
   }

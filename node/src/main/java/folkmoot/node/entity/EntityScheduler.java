@@ -223,7 +223,7 @@ final class EntityScheduler {
     if (now && !isActive) {
       isWoken = true;
       wantsRestart = true;
-      leftToInherit = MOST_HELD;
+      leftToInherit = Deliveries.MAX_COMMANDS;
       inherited.clear();
     }
     isActive = now;

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.apache.pekko.actor.typed.ActorRef;
 
 /** Holds the commands of one entity in their order, and chooses those of the next turn. */
 final class Mailbox {
@@ -21,9 +20,9 @@ final class Mailbox {
   static final int CAPACITY = 1024;
 
   final Address address;
-  Optional<ActorRef<ActiveEntity.Command>> actor = Optional.empty();
+  Optional<ActiveEntity> active = Optional.empty();
 
-  /** Its actor was started for stored commands only. */
+  /** It was started for stored commands only. */
   boolean isInBackground;
 
   /** It waits for a timer, or for the end of another suspect. */

@@ -5,8 +5,7 @@
  * <table>
  *   <caption>Actors</caption>
  *   <tr><th>actor<th>one for each<th>does
- *   <tr><td>{@code EntityHost}<td>type<td>keeps the mailboxes, and answers clients
- *   <tr><td>{@code ActiveEntity}<td>entity with commands<td>runs and commits its turns
+ *   <tr><td>{@code EntityHost}<td>type<td>keeps the mailboxes, runs and commits their turns, and answers clients
  *   <tr><td>{@code JointTurn}<td>turn of bundles<td>runs and commits commands of many entities together
  *   <tr><td>{@code EntityPartitions}<td>node<td>starts and wakes the actors below
  *   <tr><td>{@code EntityScheduler}<td>partition, type and queue<td>gives timers, messages and the results of calls to the host

@@ -4,6 +4,7 @@ package folkmoot.protocol.entity;
  * Holds the rules of entities, so that a test can replace one.
  *
  * @param walkPage so many records get their entries of a new index together
+ * @param crowd the turns of stored commands share commits while a host has so many of them
  */
 public record EntityRules(
     TurnRule turn,
@@ -11,7 +12,8 @@ public record EntityRules(
     IndexRule index,
     JointTurnRule bundle,
     CallRule call,
-    int walkPage) {
+    int walkPage,
+    int crowd) {
   public static final EntityRules STANDARD =
       new EntityRules(
           TurnRule.STANDARD,
@@ -19,9 +21,11 @@ public record EntityRules(
           IndexRule.STANDARD,
           JointTurnRule.STANDARD,
           CallRule.STANDARD,
-          64);
+          64,
+          8);
 
-  public EntityRules withWalkPage(int records) {
-    return new EntityRules(turn, relay, index, bundle, call, records);
+  /** Returns the rules with sizes that a few entities reach. */
+  public EntityRules scaledDown() {
+    return new EntityRules(turn, relay, index, bundle, call, 2, 2);
   }
 }

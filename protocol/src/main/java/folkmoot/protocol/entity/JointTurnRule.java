@@ -2,6 +2,7 @@ package folkmoot.protocol.entity;
 
 import folkmoot.protocol.data.Comparison;
 import folkmoot.protocol.data.TimeWindow;
+import folkmoot.protocol.data.Transaction;
 import java.util.List;
 import java.util.Optional;
 
@@ -32,5 +33,10 @@ public interface JointTurnRule {
   /** Each entity must be as its handler saw it. */
   default List<Comparison> requiresRecord(TurnRule ofTurns, Turn.Basis basis) {
     return ofTurns.requiresRecord(basis.entity(), basis.version());
+  }
+
+  /** A {@link SharedCommit} may succeed only if each of its turns would have succeeded alone. */
+  default List<Comparison> requiresAll(List<Transaction> turns) {
+    return turns.stream().flatMap(turn -> turn.compare().stream()).distinct().toList();
   }
 }

@@ -194,17 +194,18 @@ public final class TurnBuilder {
         + stored.indexValues().size() * INDEX_BYTES;
   }
 
-  private static int size(String key) {
+  static int size(String key) {
     return key.getBytes(StandardCharsets.UTF_8).length + OVERHEAD_BYTES;
   }
 
-  private static int size(List<? extends Step> some) {
+  static int size(List<? extends Step> some) {
     int size = 0;
     for (Step step : some) {
       size += size(step.key());
       if (step instanceof Step.Put put) size += put.value().length;
       if (step instanceof Step.PutFor put) size += put.value().length;
-      if (step instanceof Step.Append append) size += append.events().get(0).length;
+      if (step instanceof Step.Append append)
+        for (byte[] event : append.events()) size += event.length;
     }
     return size;
   }

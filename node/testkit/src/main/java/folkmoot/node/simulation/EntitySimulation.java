@@ -111,8 +111,8 @@ public final class EntitySimulation extends SimulationDriver {
             List.of(new EntityCode<>(SimulatedBank.type(firstVersion))),
             participants,
             chance.nextInt(4) == 0 ? 30 : 100_000,
-            // The bank is small, and its walks must be long enough to meet faults.
-            plan.rules().withWalkPage(2),
+            // The bank is small, and its walks and shared commits must still meet faults.
+            plan.rules().scaledDown(),
             chance.nextInt(4) == 0);
     nodes = new EntityNodes(world, machines, parts);
     nodes.delaySomeJobs();
