@@ -68,7 +68,10 @@ final class EntityHost {
   private static final int MAX_ACTIVE = 128;
 
   /** Timers and messages have places of their own, so a flood of them leaves room for clients. */
-  private static final int MAX_IN_BACKGROUND = 256;
+  private static final int MAX_IN_BACKGROUND = 64;
+
+  /** So many turns that share commits lend their places to others, since they need no worker. */
+  private static final int MAX_LENT = 256;
 
   private final ActorContext<Command> context;
   private final TimerScheduler<Command> timers;
@@ -180,7 +183,8 @@ final class EntityHost {
 
   private void startReady() {
     while (active < MAX_ACTIVE && !ready.isEmpty()) start(ready.iterator().next());
-    while (inBackground < MAX_IN_BACKGROUND && !readyInBackground.isEmpty())
+    int places = MAX_IN_BACKGROUND + Math.min(MAX_LENT, shared.commits().turnsInLanes());
+    while (inBackground < places && !readyInBackground.isEmpty())
       start(readyInBackground.iterator().next());
   }
 

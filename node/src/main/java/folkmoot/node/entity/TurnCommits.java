@@ -33,6 +33,7 @@ final class TurnCommits {
   private final Executor actor;
   private final IntSupplier turnsInBackground;
   private final Map<String, Lane> lanes = new HashMap<>();
+  private int turnsInLanes;
 
   TurnCommits(HostParts host, Executor actor, IntSupplier turnsInBackground) {
     this.host = host;
@@ -46,6 +47,11 @@ final class TurnCommits {
         && commit.turn().taken().stream().allMatch(taken -> taken.input() instanceof Due))
       lanes.computeIfAbsent(group, Lane::new).add(commit);
     else sendAlone(group, commit);
+  }
+
+  /** Returns how many turns are in a shared commit, or wait for one. */
+  int turnsInLanes() {
+    return turnsInLanes;
   }
 
   private void sendAlone(String group, Commit commit) {
@@ -94,6 +100,7 @@ final class TurnCommits {
     void add(Commit commit) {
       while (!next.add(commit.transaction())) send();
       waiting.add(commit);
+      turnsInLanes++;
     }
 
     private void onEnded() {
@@ -114,6 +121,7 @@ final class TurnCommits {
     /** After a conflict or a refusal each turn goes alone, so one entity cannot stop the others. */
     private void onReply(
         List<Commit> commits, SharedCommit shared, EntityStore.Reply<ClientReply.Ran> reply) {
+      turnsInLanes -= commits.size();
       onEnded();
       boolean isForAll = hasSucceeded(reply) || reply.isUncertain() || commits.size() == 1;
       for (int index = 0; index < commits.size(); index++) {

@@ -2,6 +2,7 @@ package folkmoot.protocol.stream;
 
 import folkmoot.protocol.data.ScanRange;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Names the keys of streams. The name of a stream has no control characters. Numbers have 19
@@ -20,6 +21,7 @@ public final class StreamKeys {
   private static final String EVENTS = "e/";
   private static final String CHANGES = "\2";
   private static final int DIGITS = 19;
+  private static final Pattern NUMBER = Pattern.compile("0[0-9]{18}");
 
   private StreamKeys() {}
 
@@ -76,7 +78,7 @@ public final class StreamKeys {
 
   public static boolean isEvent(String key, String stream) {
     return key.startsWith(events(stream))
-        && key.substring(events(stream).length()).matches("0[0-9]{18}");
+        && NUMBER.matcher(key).region(events(stream).length(), key.length()).matches();
   }
 
   /** Returns the key of the number up to which a consumer has processed. */

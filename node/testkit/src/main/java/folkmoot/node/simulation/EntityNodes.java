@@ -77,6 +77,7 @@ final class EntityNodes extends SimulatedCluster {
   private final Parts parts;
   private List<ActivityWorker<?, ?>> activities = List.of();
   private Optional<ActivityThreads> threads = Optional.empty();
+  private Workers handlers = Workers.INLINE;
   private boolean delaysJobs;
   private Optional<LateCalls> late = Optional.empty();
   private NodeRules rules = NodeRules.STANDARD;
@@ -120,6 +121,11 @@ final class EntityNodes extends SimulatedCluster {
   /** From now on, some jobs wait so long for a worker that joint turns go on without them. */
   void delaySomeJobs() {
     delaysJobs = true;
+  }
+
+  /** From their next start on, the nodes run handlers by these workers, which a test plays. */
+  void installWorkers(Workers played) {
+    handlers = played;
   }
 
   /** From now on, some commits come late. */
@@ -187,7 +193,7 @@ final class EntityNodes extends SimulatedCluster {
         return Optional.of(
             new Entities.Setup(
                 installed.getOrDefault(self().nodeId(), parts.types()),
-                code -> delaysJobs ? delaying(machine.lot("workers")) : Workers.INLINE,
+                code -> delaysJobs ? delaying(machine.lot("workers")) : handlers,
                 activities,
                 worker ->
                     simulatedThreads(machine, machine.lot("activity " + worker.activity().name())),

@@ -223,6 +223,14 @@ class EntitySimulationTest {
           }
         });
     all.put(
+        "a shared commit compares only for its first turn",
+        new JointTurnRule() {
+          @Override
+          public List<Comparison> requiresAll(List<Transaction> turns) {
+            return turns.get(0).compare();
+          }
+        });
+    all.put(
         "a joint turn does not compare its records",
         new JointTurnRule() {
           @Override
