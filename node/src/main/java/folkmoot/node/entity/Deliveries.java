@@ -18,7 +18,9 @@ import java.util.function.Consumer;
  * entity gets further ones only when all earlier ones are done.
  */
 final class Deliveries {
-  static final int MAX_COMMANDS = 256;
+  /** A round of replication costs as much as dozens of commands, so a commit should have many. */
+  static final int MAX_COMMANDS = 512;
+
   private static final int MAX_BYTES = 256 << 10;
 
   private final HeapAccount share;

@@ -223,6 +223,7 @@ final class EntityScheduler {
     if (now && !isActive) {
       isWoken = true;
       wantsRestart = true;
+      // Any command that was under way may have ended the last host.
       leftToInherit = Deliveries.MAX_COMMANDS;
       inherited.clear();
     }
