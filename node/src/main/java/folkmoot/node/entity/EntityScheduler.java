@@ -223,7 +223,8 @@ final class EntityScheduler {
     if (now && !isActive) {
       isWoken = true;
       wantsRestart = true;
-      leftToInherit = MOST_HELD;
+      // Any command that was under way may have ended the last host.
+      leftToInherit = Deliveries.MAX_COMMANDS;
       inherited.clear();
     }
     isActive = now;
