@@ -10,7 +10,17 @@ import java.util.function.Consumer;
 public final class ByteWriter {
   private static final int LONGEST_NUMBER = 9;
 
-  private ByteBuffer bytes = ByteBuffer.allocate(256);
+  private ByteBuffer bytes;
+
+  public ByteWriter() {
+    this(256);
+  }
+
+  /** Begins with room for so many bytes. */
+  @Internal
+  public ByteWriter(int expectedBytes) {
+    bytes = ByteBuffer.allocate(expectedBytes);
+  }
 
   /** Room for so many more bytes. */
   private ByteBuffer room(int count) {

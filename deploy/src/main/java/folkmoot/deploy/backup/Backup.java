@@ -45,45 +45,58 @@ public final class Backup {
 
   /**
    * Holds a partition until it is whole: a zip file cannot take back an entry whose export is lost.
+   * A backup does without it until that has happened.
    */
-  private final FileChannel spool;
+  private final Optional<FileChannel> spool;
+
+  /** The file has a part of the partition that is being read. */
+  private boolean hasPart;
+
+  /** A partition must be read again, but the file has a part of it. */
+  private static final class NeedsSpool extends RuntimeException {
+    private static final long serialVersionUID = 1;
+  }
 
   /** A node of an earlier release, or one that holds the format, has refused a cut. */
   private boolean lacksFormat;
 
-  private Backup(ClusterAccess cluster, BackupWriter writer, FileChannel spool, Terminal terminal) {
+  private Backup(ClusterAccess cluster, BackupWriter writer, Optional<FileChannel> spool, Terminal terminal) {
     this.cluster = cluster;
     this.writer = writer;
     this.spool = spool;
     this.terminal = terminal;
   }
 
-  /** Makes a backup, and reads it back. It begins the file again if a cut is lost. */
+  /** Makes a backup, and reads it back. It begins the file again if a cut or a partition is lost. */
   public static Manifest write(ClusterAccess cluster, Options options, Path file, Terminal terminal)
       throws IOException {
-    for (int attempt = 1; ; attempt++) {
-      try {
-        Manifest manifest = writeOnce(cluster, options, file, terminal);
+    boolean spools = false;
+    for (int lostCuts = 0; ; ) {
+      try (FileChannel spool = spools ? spoolBeside(file) : null) {
+        Manifest manifest = writeOnce(cluster, options, file, Optional.ofNullable(spool), terminal);
         readBack(file, terminal);
         return manifest;
+      } catch (NeedsSpool lost) {
+        spools = true;
       } catch (OpenCut.Lost lost) {
-        if (attempt == ATTEMPTS)
+        if (++lostCuts == ATTEMPTS)
           throw Failure.unavailable(
               ATTEMPTS + " attempts have failed: " + Terminal.plain(lost.getMessage()));
       }
     }
   }
 
+  private static FileChannel spoolBeside(Path file) throws IOException {
+    return FileChannel.open(
+        Files.createTempFile(file.toAbsolutePath().getParent(), "moot-", ".part"),
+        StandardOpenOption.READ,
+        StandardOpenOption.WRITE,
+        StandardOpenOption.DELETE_ON_CLOSE);
+  }
+
   private static Manifest writeOnce(
-      ClusterAccess cluster, Options options, Path file, Terminal terminal) throws IOException {
-    Path spooled = Files.createTempFile(file.toAbsolutePath().getParent(), "moot-", ".part");
-    try (FileChannel spool =
-            FileChannel.open(
-                spooled,
-                StandardOpenOption.READ,
-                StandardOpenOption.WRITE,
-                StandardOpenOption.DELETE_ON_CLOSE);
-        BackupWriter writer = new BackupWriter(file, options.compresses())) {
+      ClusterAccess cluster, Options options, Path file, Optional<FileChannel> spool, Terminal terminal) throws IOException {
+    try (BackupWriter writer = new BackupWriter(file, options.compresses())) {
       Backup backup = new Backup(cluster, writer, spool, terminal);
       Manifest manifest = backup.all(options);
       boolean mayGoBack =
@@ -159,10 +172,13 @@ public final class Backup {
     List<Manifest.Part> parts = new ArrayList<>();
     boolean isAllOfCut = true;
     while (true) {
-      Optional<Manifest.Entry> spooled = spoolBestCopy(name, parts.size(), cut);
-      if (spooled.isEmpty()) return spooled;
-      Manifest.Entry entry = spooled.get();
-      writer.add(name, parts.size(), Channels.newInputStream(spool.position(0)));
+      hasPart = false;
+      Optional<Manifest.Entry> read = readBestCopy(name, parts.size(), cut);
+      if (read.isEmpty()) return read;
+      Manifest.Entry entry = read.get();
+      if (spool.isPresent())
+        writer.add(name, parts.size(), Channels.newInputStream(spool.get().position(0)));
+      else if (!hasPart) writer.begin(name, parts.size());
       parts.addAll(entry.partitions());
       isAllOfCut &= entry.consistent();
       if (!keyspaceId(parts.get(0)).equals(keyspaceId(parts.get(parts.size() - 1))))
@@ -182,12 +198,12 @@ public final class Backup {
   }
 
   /** Asks each node for an intact copy, and then takes what is intact of the latest one. */
-  private Optional<Manifest.Entry> spoolBestCopy(
+  private Optional<Manifest.Entry> readBestCopy(
       String name, int partition, Optional<OpenCut> cut) {
     cluster.turnTo(name, partition);
     for (int tried = 0; tried < cluster.size(); tried++) {
       try {
-        return ClusterAccess.repeating(() -> spool(name, partition, false, cut));
+        return ClusterAccess.repeating(() -> read(name, partition, false, cut));
       } catch (Export.Damaged damaged) {
         cluster.turnToNext();
       } catch (Failure noLeader) {
@@ -196,13 +212,15 @@ public final class Backup {
         break;
       }
     }
-    return ClusterAccess.repeating(() -> spool(name, partition, true, Optional.empty()));
+    return ClusterAccess.repeating(() -> read(name, partition, true, Optional.empty()));
   }
 
-  private Optional<Manifest.Entry> spool(
+  /** Writes each page while it fetches the next one. */
+  private Optional<Manifest.Entry> read(
       String name, int partition, boolean skipsDamage, Optional<OpenCut> cut) {
-    try {
-      OutputStream out = Channels.newOutputStream(spool.truncate(0));
+    if (hasPart) throw new NeedsSpool();
+    try (SideThread writing = new SideThread()) {
+      OutputStream out = spool.isPresent() ? Channels.newOutputStream(spool.get().truncate(0)) : null;
       Export export = Export.forBackup(cluster, name, partition, skipsDamage, cut);
       if (export.isRefused("not_offered")) return Optional.empty();
       if (name.equals(Keyspace.SERVICES) && export.isRefused("keyspace_not_found"))
@@ -210,13 +228,17 @@ public final class Backup {
       long records = 0;
       while (export.hasPage()) {
         byte[] lines = export.nextPage();
-        out.write(lines);
+        if (out == null) out = writer.begin(name, partition);
+        hasPart = spool.isEmpty();
+        OutputStream target = out;
+        writing.start(() -> target.write(lines));
         for (String gap : export.gaps()) gaps.add(name, partition, gap);
         for (int at = 0; at < lines.length; records++)
           at = ByteSearch.lineFeed(lines, at, lines.length) + 1;
         terminal.progress(
             "reading " + name, "partition " + partition + ": " + records + " records");
       }
+      writing.await();
       return Optional.of(export.entry(records));
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);

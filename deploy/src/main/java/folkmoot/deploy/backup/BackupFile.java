@@ -1,5 +1,6 @@
 package folkmoot.deploy.backup;
 
+import java.util.Optional;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.databind.DeserializationFeature;
@@ -51,14 +52,14 @@ public final class BackupFile implements Closeable {
    * @throws Failure if it cannot be restored
    */
   public static BackupFile open(Path path, String name) throws IOException {
-    String checksum =
-        Checksum.verify(path)
-            .orElseThrow(
-                () ->
-                    Failure.usage(
-                        name + " is damaged, cut short or no backup: its checksum is wrong"));
+    Optional<String> checksum = Checksum.verify(path);
+    if (checksum.isEmpty())
+      throw Failure.usage(
+          name
+              + " is damaged, cut short or no backup: its checksum is wrong, and "
+              + Terminal.plain(Checksum.placeOfDamage(path)));
     try {
-      return new BackupFile(path, name, checksum);
+      return new BackupFile(path, name, checksum.get());
     } catch (IOException | UncheckedIOException | IllegalArgumentException malformed) {
       throw Failure.usage(
           name + " is no valid backup: " + Terminal.plain(String.valueOf(malformed.getMessage())));
@@ -86,11 +87,16 @@ public final class BackupFile implements Closeable {
     Records records = records(keyspace, partition);
     long count = 0;
     BackupRecord last = null;
-    for (BackupRecord record = records.next(); record != null; record = records.next()) {
-      if (last != null && order.compare(last, record) > 0)
-        throw new IllegalArgumentException("the keys of " + file + " are not in order");
-      last = record;
-      count++;
+    try {
+      for (BackupRecord record = records.next(); record != null; record = records.next()) {
+        if (last != null && order.compare(last, record) > 0)
+          throw new IllegalArgumentException("the keys are not in order");
+        last = record;
+        count++;
+      }
+    } catch (IllegalArgumentException malformed) {
+      throw new IllegalArgumentException(
+          "line " + (count + 1) + " of " + file + ": " + malformed.getMessage(), malformed);
     }
     long listed = keyspace.partitions().get(partition).records();
     if (count != listed)

@@ -16,13 +16,13 @@ import java.util.zip.ZipOutputStream;
 final class BackupWriter implements Closeable {
   private static final int BLOCK_BYTES = 256 << 10;
 
-  private final Path path;
+  private final SealedOutput file;
   private final ZipOutputStream zip;
 
   BackupWriter(Path path, boolean compresses) throws IOException {
-    this.path = path;
+    file = new SealedOutput(path);
     zip =
-        new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(path), BLOCK_BYTES)) {
+        new ZipOutputStream(file) {
           {
             // With its own 512 bytes it would call zlib two million times for a GiB.
             buf = new byte[BLOCK_BYTES];
@@ -48,12 +48,14 @@ final class BackupWriter implements Closeable {
   void finish(Manifest manifest) throws IOException {
     zip.putNextEntry(new ZipEntry(Manifest.FILE));
     zip.write(new ObjectMapper().writerWithDefaultPrettyPrinter().writeValueAsBytes(manifest));
-    zip.close();
-    Checksum.seal(path);
+    zip.finish();
+    file.seal();
   }
 
   @Override
   public void close() throws IOException {
-    zip.close();
+    try (file) {
+      zip.close();
+    }
   }
 }

@@ -1,5 +1,13 @@
 package folkmoot.deploy.backup;
 
+import java.util.zip.ZipInputStream;
+import java.util.zip.ZipException;
+
+import java.io.InputStream;
+import java.io.BufferedInputStream;
+import java.io.EOFException;
+import java.nio.file.Files;
+import java.util.zip.ZipEntry;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import folkmoot.protocol.pbft.Hash;
@@ -15,18 +23,10 @@ import java.util.Optional;
  * SHA-256 of all others in hexadecimal.
  */
 final class Checksum {
-  private static final int BYTES = 64;
+  static final int BYTES = 64;
   static final String PLACEHOLDER = "0".repeat(BYTES);
 
   private Checksum() {}
-
-  /** Replaces the placeholder, and waits until the disk has the file. */
-  static void seal(Path path) throws IOException {
-    try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {
-      file.writeBytes(hashContent(file));
-      file.getFD().sync();
-    }
-  }
 
   /** Returns the checksum if it is right. */
   static Optional<String> verify(Path path) throws IOException {
@@ -37,6 +37,24 @@ final class Checksum {
       file.readFully(stored);
       return Optional.of(computed).filter(new String(stored, UTF_8)::equals);
     }
+  }
+
+  /** Says where a file with a wrong checksum is damaged. Each entry of a zip file has a CRC. */
+  static String placeOfDamage(Path path) throws IOException {
+    String place = "its beginning";
+    try (InputStream file = new BufferedInputStream(Files.newInputStream(path), 64 << 10);
+        ZipInputStream zip = new ZipInputStream(file)) {
+      for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+        place = entry.getName();
+        zip.closeEntry();
+        place = "the part after " + entry.getName();
+      }
+    } catch (EOFException cut) {
+      return "it ends after " + Files.size(path) + " bytes, in " + place;
+    } catch (ZipException | IllegalArgumentException damaged) {
+      return "the first fault is in " + place;
+    }
+    return "no fault comes before " + place;
   }
 
   private static String hashContent(RandomAccessFile file) throws IOException {

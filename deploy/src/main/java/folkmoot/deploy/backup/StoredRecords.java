@@ -14,7 +14,7 @@ final class StoredRecords implements Records {
   private static final int LONGEST_LINE = 32 << 20;
 
   private final InputStream in;
-  private final byte[] buffer = new byte[64 << 10];
+  private final byte[] buffer = new byte[256 << 10];
   private final ByteArrayOutputStream line = new ByteArrayOutputStream();
   private int at;
   private int filled;
@@ -29,6 +29,7 @@ final class StoredRecords implements Records {
     while (filled >= 0) {
       int start = at;
       at = ByteSearch.lineFeed(buffer, at, filled);
+      if (at < filled && line.size() == 0) return BackupLine.read(buffer, start, at++);
       line.write(buffer, start, at - start);
       if (at++ < filled) return BackupLine.read(line.toByteArray());
       if (line.size() > LONGEST_LINE)

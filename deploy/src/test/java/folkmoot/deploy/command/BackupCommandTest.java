@@ -68,6 +68,8 @@ class BackupCommandTest {
             page("an old key", "\"x\""),
             new Answer(0, ""),
             error(410, "export_lost"),
+            page("another old key", "\"x\""),
+            error(410, "export_lost"),
             page("new", "null")));
 
     assertThat(shell.run("backup", file)).as(shell.err()).isZero();

@@ -55,9 +55,14 @@ public record CutId(String firstGroup, long snapshot, List<Long> indices) {
 
   /** Returns the read of a page. It waits for the entry of the cut, and opens no snapshot. */
   public Operation read(int partition, String from) {
+    return read(partition, from, ExportRequest.PAGE_BYTES);
+  }
+
+  /** Does the same for a page of another size. */
+  public Operation read(int partition, String from, int pageBytes) {
     long index = indices.get(partition);
     return new Operation.Scan(
-        new ExportRequest(snapshot, index, from).asScan(),
+        new ExportRequest(snapshot, index, from).asScan(pageBytes),
         ReadLevel.EVENTUAL,
         index,
         Optional.empty());

@@ -1,5 +1,6 @@
 package folkmoot.gateway.json;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import folkmoot.protocol.backup.BackupRecord;
 import folkmoot.protocol.data.Counters;
 import java.io.ByteArrayOutputStream;
@@ -16,28 +17,73 @@ import java.util.Map;
 public final class BackupLine {
   private static final int MAX_DEPTH = 600;
 
+  // Most lines have only a key without escapes and a value, between these bytes.
+  private static final byte[] BEFORE_KEY = "{\"key\":\"".getBytes(UTF_8);
+  private static final byte[] BEFORE_VALUE = "\",\"value\":".getBytes(UTF_8);
+
   private BackupLine() {}
 
   /** Appends the line with its line break. */
   public static void write(BackupRecord record, ByteArrayOutputStream into) {
+    boolean isPlain = isPlain(record.value());
+    byte[] key = record.key().getBytes(UTF_8);
+    if (isPlain
+        && record.type().isEmpty()
+        && record.expiresAt() == 0
+        && ByteSearch.endOfPlainText(key, 0, key.length) == key.length) {
+      into.writeBytes(BEFORE_KEY);
+      into.writeBytes(key);
+      into.writeBytes(BEFORE_VALUE);
+      into.writeBytes(record.value());
+      into.write('}');
+      into.write('\n');
+      return;
+    }
     JsonWriter line =
         new JsonWriter(record.key().length() + record.value().length + 64)
             .field("key", record.key());
     if (!record.type().isEmpty()) line.field("type", record.type());
-    if (isPlain(record.value())) line.raw("value", record.value());
+    if (isPlain) line.raw("value", record.value());
     else line.field("base64", Base64.getEncoder().encodeToString(record.value()));
     if (record.expiresAt() != 0) line.field("expiresAt", record.expiresAt());
     into.writeBytes(line.toBytes());
     into.write('\n');
   }
 
+  /** A valid string has no line break. */
   private static boolean isPlain(byte[] value) {
-    if (ByteSearch.lineEnd(value, 0, value.length) < value.length) return false;
+    return isOneValue(value)
+        && (value[0] == '"' || ByteSearch.lineEnd(value, 0, value.length) == value.length);
+  }
+
+  /** Tells whether the bytes are a JSON value without white space around it. */
+  private static boolean isOneValue(byte[] value) {
     try {
-      return JsonParts.next(new JsonReader(value, MAX_DEPTH), value).length == value.length;
+      JsonReader reader = new JsonReader(value, MAX_DEPTH);
+      reader.skipValue();
+      return reader.offset() == value.length && value[value.length - 1] > ' ';
     } catch (InvalidJson binary) {
       return false;
     }
+  }
+
+  /** Reads the line in a part of a text, as {@link #read(byte[])} does. */
+  public static BackupRecord read(byte[] text, int from, int to) {
+    int key = from + BEFORE_KEY.length;
+    if (key < to && text[to - 1] == '}' && has(text, from, BEFORE_KEY)) {
+      int keyEnd = ByteSearch.endOfPlainText(text, key, to);
+      int valueStart = keyEnd + BEFORE_VALUE.length;
+      if (valueStart < to && has(text, keyEnd, BEFORE_VALUE)) {
+        byte[] value = Arrays.copyOfRange(text, valueStart, to - 1);
+        if (isOneValue(value))
+          return new BackupRecord(new String(text, key, keyEnd - key, UTF_8), value);
+      }
+    }
+    return read(Arrays.copyOfRange(text, from, to));
+  }
+
+  private static boolean has(byte[] text, int at, byte[] part) {
+    return Arrays.equals(text, at, at + part.length, part, 0, part.length);
   }
 
   /**

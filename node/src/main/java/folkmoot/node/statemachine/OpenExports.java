@@ -49,7 +49,7 @@ final class OpenExports {
     this.timers = timers;
   }
 
-  ExportPage read(ExportRequest request) {
+  ExportPage read(ExportRequest request, int pageBytes) {
     if (request.isLast()) {
       close(request.id());
       return ExportPage.empty(ExportPage.Status.READ, request.index());
@@ -66,7 +66,7 @@ final class OpenExports {
     unread.remove(request.id());
     timers.startSingleTimer(new StateMachine.ExportIdle(request.id()), PATIENCE);
     return switch (request.purpose()) {
-      case EXPORT, SALVAGE -> export(found, request);
+      case EXPORT, SALVAGE -> export(found, request, Math.min(pageBytes, ExportRequest.LARGE_PAGE_BYTES));
       case CHECK -> check(found, request);
       case HASH -> hash(found, request);
       case DISCARD -> {
@@ -94,11 +94,11 @@ final class OpenExports {
         part.isPresent() ? ExportPage.Status.READ : ExportPage.Status.LOST, index);
   }
 
-  private ExportPage export(Open found, ExportRequest request) {
+  private ExportPage export(Open found, ExportRequest request, int pageBytes) {
     try {
       return found
           .snapshot()
-          .export(request.from(), found.isOfEntry() ? found.logTime() : store.logTime());
+          .export(request.from(), found.isOfEntry() ? found.logTime() : store.logTime(), pageBytes);
     } catch (StoreFailedException failed) {
       close(request.id());
       throw failed;

@@ -71,7 +71,8 @@ final class StateReader {
   long scan(ScanKeys asked) {
     StateStore.Page page =
         ExportRequest.of(asked.range())
-            .map(export -> new StateStore.Page(List.of(exports.read(export).asItem()), false))
+            .map(export -> exports.read(export, asked.range().mostBytes()))
+            .map(exported -> new StateStore.Page(List.of(exported.asItem()), false))
             .orElseGet(() -> store.scan(asked.range()));
     answer(asked.token(), page, asked.replyTo());
     boolean hasSkippedMuch =

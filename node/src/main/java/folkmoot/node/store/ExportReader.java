@@ -20,26 +20,37 @@ final class ExportReader {
   /** Each gap takes a search, so a page has only a few. */
   private static final int GAP_BYTES = ExportRequest.PAGE_BYTES / 8;
 
+  /**
+   * Limits a page. A larger one may also have more records.
+   *
+   * @param logTime records that have expired by then are left out
+   */
+  record Bounds(long logTime, int bytes) {
+    int records() {
+      return bytes / ExportRequest.PAGE_BYTES * ExportRequest.PAGE_RECORDS;
+    }
+  }
+
   private ExportReader() {}
 
   /** See {@link StateSnapshot#export}. */
-  static ExportPage page(RecordCursor records, long index, String from, long logTime) {
+  static ExportPage page(RecordCursor records, long index, String from, Bounds bounds) {
     List<BackupRecord> page = new ArrayList<>();
-    String next = walk(records, from, logTime, (key, stored) -> page.add(record(key, stored)));
+    String next = walk(records, from, bounds, (key, stored) -> page.add(record(key, stored)));
     return new ExportPage(ExportPage.Status.READ, index, next, page);
   }
 
   /** Hashes keys, versions, expiry times and values. The hashes of all pages are to be added. */
-  static ExportPage hash(RecordCursor records, long index, String from, long logTime) {
+  static ExportPage hash(RecordCursor records, long index, String from, Bounds bounds) {
     LongAdder sum = new LongAdder();
     String next =
-        walk(records, from, logTime, (key, stored) -> sum.add(ContentHash.of(key, stored)));
+        walk(records, from, bounds, (key, stored) -> sum.add(ContentHash.of(key, stored)));
     return ExportPage.ofHash(index, next, sum.sum());
   }
 
   /** Visits the records of one page that have not expired, and returns where the next begins. */
   private static String walk(
-      RecordCursor records, String from, long logTime, BiConsumer<byte[], byte[]> visitor) {
+      RecordCursor records, String from, Bounds bounds, BiConsumer<byte[], byte[]> visitor) {
     byte[] start = HexFormat.of().parseHex(from);
     int visited = 0;
     long bytes = 0;
@@ -50,11 +61,10 @@ final class ExportReader {
         if (!RecordLayout.startsWith(key, prefix)) break;
         byte[] stored = records.value();
         bytes += RecordLayout.isGap(stored) ? GAP_BYTES : key.length + stored.length;
-        if (visited == ExportRequest.PAGE_RECORDS
-            || visited > 0 && bytes > ExportRequest.PAGE_BYTES)
+        if (visited == bounds.records() || (visited > 0 && bytes > bounds.bytes()))
           return HexFormat.of().formatHex(key);
         visited++;
-        if (RecordLayout.until(stored) > logTime) visitor.accept(key, stored);
+        if (RecordLayout.until(stored) > bounds.logTime()) visitor.accept(key, stored);
       }
     }
     return ExportRequest.END;

@@ -1,5 +1,6 @@
 package folkmoot.node.store;
 
+import folkmoot.protocol.backup.ExportRequest;
 import folkmoot.node.store.RecordLayout.Progress;
 import folkmoot.protocol.backup.ExportPage;
 import java.nio.ByteBuffer;
@@ -55,17 +56,22 @@ final class RecordSnapshot implements StateSnapshot {
   }
 
   @Override
-  public synchronized ExportPage export(String from, long logTime) {
+  public ExportPage export(String from, long logTime) {
+    return export(from, logTime, ExportRequest.PAGE_BYTES);
+  }
+
+  @Override
+  public synchronized ExportPage export(String from, long logTime, int pageBytes) {
     return closed
         ? ExportPage.empty(ExportPage.Status.LOST, 0)
-        : ExportReader.page(records, point.index(), from, logTime);
+        : ExportReader.page(records, point.index(), from, new ExportReader.Bounds(logTime, pageBytes));
   }
 
   @Override
   public synchronized ExportPage hash(String from, long logTime) {
     return closed
         ? ExportPage.empty(ExportPage.Status.LOST, 0)
-        : ExportReader.hash(records, point.index(), from, logTime);
+        : ExportReader.hash(records, point.index(), from, new ExportReader.Bounds(logTime, ExportRequest.PAGE_BYTES));
   }
 
   private boolean hasMore() {

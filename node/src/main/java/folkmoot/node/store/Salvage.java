@@ -1,5 +1,6 @@
 package folkmoot.node.store;
 
+import folkmoot.protocol.backup.ExportRequest;
 import folkmoot.node.store.RecordLayout.Progress;
 import folkmoot.protocol.backup.ExportPage;
 import java.util.Arrays;
@@ -76,7 +77,7 @@ final class Salvage implements RecordCursor {
    * Expired records are part of it, since the log time may be damaged; a restore leaves them out.
    */
   ExportPage page(String start) {
-    return ExportReader.page(this, storedIndex(), start, 0);
+    return ExportReader.page(this, storedIndex(), start, new ExportReader.Bounds(0, ExportRequest.PAGE_BYTES));
   }
 
   @Override

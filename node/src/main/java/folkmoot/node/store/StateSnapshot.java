@@ -1,5 +1,6 @@
 package folkmoot.node.store;
 
+import folkmoot.protocol.Internal;
 import folkmoot.protocol.backup.ExportPage;
 import java.util.Optional;
 
@@ -29,6 +30,12 @@ public interface StateSnapshot extends AutoCloseable {
    * @param logTime records that have expired by then are left out
    */
   ExportPage export(String from, long logTime);
+
+  /** Returns a page with about so many bytes of records. */
+  @Internal
+  default ExportPage export(String from, long logTime, int pageBytes) {
+    return export(from, logTime);
+  }
 
   /** Returns the same page as {@link #export}, but in place of its records their hash. */
   default ExportPage hash(String from, long logTime) {

@@ -1,5 +1,6 @@
 package folkmoot.node.statemachine;
 
+import folkmoot.protocol.data.ScanRange;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.node.store.SortedMapStateStore;
@@ -59,8 +60,12 @@ class OpenExportsTest {
   }
 
   private ExportPage read(ExportRequest request) {
+    return read(request.asScan());
+  }
+
+  private ExportPage read(ScanRange scan) {
     TestInbox<StateMachine.RangeScanned> reader = TestInbox.create();
-    machine.run(new StateMachine.ScanKeys(0, request.asScan(), reader.getRef()));
+    machine.run(new StateMachine.ScanKeys(0, scan, reader.getRef()));
     return ExportPage.of(reader.receiveMessage().page().items().get(0));
   }
 
@@ -88,6 +93,17 @@ class OpenExportsTest {
           .containsExactly("b,,1050", "a-step,saga_marker,1070");
       assertThat(second.next()).isEqualTo(ExportRequest.END);
     }
+  }
+
+  @Test
+  void aPageHasTheSizeThatItsScanAsksForUpToALimit() {
+    for (int key = 0; key < 8; key++)
+      apply(new StoreCommand.Put("k" + key, new byte[ExportRequest.PAGE_BYTES - 100]));
+    ExportRequest first = ExportRequest.first(7);
+
+    assertThat(read(first).records()).hasSize(1);
+    assertThat(read(first.asScan(2 * ExportRequest.PAGE_BYTES)).records()).hasSize(2);
+    assertThat(read(first.asScan(Integer.MAX_VALUE)).records()).hasSize(4);
   }
 
   @Test

@@ -1,5 +1,6 @@
 package folkmoot.protocol.backup;
 
+import folkmoot.protocol.Internal;
 import folkmoot.protocol.ByteReader;
 import folkmoot.protocol.ByteWriter;
 import folkmoot.protocol.data.ScanRange;
@@ -39,11 +40,20 @@ public record ExportPage(Status status, long index, String next, List<BackupReco
   }
 
   public ScanRange.Item asItem() {
-    ByteWriter into = new ByteWriter().code(status.ordinal()).number(index).text(next);
+    ByteWriter into = new ByteWriter(next.length() + roughBytes(records));
+    into.code(status.ordinal()).number(index).text(next);
     into.list(
         records,
         each -> into.text(each.key()).text(each.type()).block(each.value()).bits(each.expiresAt()));
     return new ScanRange.Item("page", 0, into.toBytes());
+  }
+
+  /** Returns a size that most encodings of these records do not exceed. */
+  @Internal
+  public static int roughBytes(List<BackupRecord> records) {
+    int bytes = 1024;
+    for (BackupRecord each : records) bytes += 24 + each.key().length() + each.value().length;
+    return bytes;
   }
 
   public static ExportPage of(ScanRange.Item item) {

@@ -50,6 +50,9 @@ public record ExportRequest(long id, long index, String from, Purpose purpose) {
   public static final int PAGE_RECORDS = 4096;
   public static final int PAGE_BYTES = 256 << 10;
 
+  /** A scan may ask for so many bytes in a page. Earlier releases answer with the usual size. */
+  public static final int LARGE_PAGE_BYTES = 1 << 20;
+
   private static final Pattern TEXT =
       Pattern.compile("~([0-9a-f]{16})-([0-9]{1,18})-([0-9a-f]{0,2048})");
 
@@ -88,7 +91,12 @@ public record ExportRequest(long id, long index, String from, Purpose purpose) {
   }
 
   public ScanRange asScan() {
-    return new ScanRange(purpose.prefix(), Optional.of(text()), 1, PAGE_BYTES);
+    return asScan(PAGE_BYTES);
+  }
+
+  /** Asks for a page of another size, which is at least {@link #PAGE_BYTES}. */
+  public ScanRange asScan(int pageBytes) {
+    return new ScanRange(purpose.prefix(), Optional.of(text()), 1, pageBytes);
   }
 
   /** Returns nothing for a scan of keys. */

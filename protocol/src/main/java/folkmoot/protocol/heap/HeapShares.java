@@ -30,7 +30,7 @@ public record HeapShares(long heapBytes) {
       case UNSYNCED_WRITES -> heapBytes / 4;
       case UNAPPLIED_ENTRIES -> heapBytes / 16;
       case BATCH_KEYS, READS -> heapBytes / 10;
-      case PARTIAL_RESULTS -> heapBytes / 12;
+      case PARTIAL_RESULTS, EXPORT_PAGES -> heapBytes / 12;
       case TRANSACTION_RESULTS, UNSENT_EVENTS -> heapBytes / 16;
       case CATCH_UP -> Math.min(24 * MIB, heapBytes / 12);
       case UNSENT_LINES -> Math.min(48 * MIB, 2 * heapBytes / 15);

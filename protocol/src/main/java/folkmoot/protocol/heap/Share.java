@@ -31,6 +31,8 @@ public enum Share {
   READS,
   /** The results that scans and transactions keep while they wait for further partitions. */
   PARTIAL_RESULTS,
+  /** The large pages of exports, until they are responses. */
+  EXPORT_PAGES,
   /** The large values that requests to quorum keyspaces hold. */
   QUORUM_VALUES,
   /** The large responses that their clients have not taken yet. */

@@ -1,5 +1,8 @@
 package folkmoot.gateway.routes.backup;
 
+import folkmoot.protocol.heap.Share;
+import folkmoot.protocol.heap.HeapAccount;
+import folkmoot.protocol.backup.ExportRequest;
 import folkmoot.gateway.routes.admin.KeyspaceRoute;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Body;
@@ -28,17 +31,22 @@ public final class BackupRoutes {
   /** A page takes a few MiB until it is answered. */
   private static final int MOST_PAGES = 4;
 
+  /** A large page is encoded, decoded and written as lines, and base64 makes values longer. */
+  private static final int LARGE_PAGE_HEAP_BYTES = 4 * ExportRequest.LARGE_PAGE_BYTES;
+
   private final RouteDependencies shared;
   private final KeyspaceRoute keyspaces;
   private final StepGate gate;
   private final ExportMeters meters;
   private final VerifyRoute verifications;
+  private final HeapAccount largePages;
   private final Semaphore pages = new Semaphore(MOST_PAGES);
 
   public BackupRoutes(RouteDependencies shared, KeyspaceRoute keyspaces, StepGate gate) {
     this.shared = shared;
     this.keyspaces = keyspaces;
     this.gate = gate;
+    this.largePages = shared.behind().heap().account(Share.EXPORT_PAGES);
     this.verifications = new VerifyRoute(shared, gate);
     this.meters = new ExportMeters(shared.behind().meters(), gate.keyspaces());
   }
@@ -61,7 +69,9 @@ public final class BackupRoutes {
 
   private CompletionStage<HttpResponse> page(
       PartitionRequest request, Optional<ExportMeters> counted) throws BadRequest {
-    ExportAnswer answer = new ExportAnswer(request, counted);
+    boolean isLarge =
+        request.kind() == ExportKind.SNAPSHOT && largePages.free() >= LARGE_PAGE_HEAP_BYTES;
+    ExportAnswer answer = new ExportAnswer(request, counted, isLarge);
     Optional<String> cut = request.query().text("cut");
     Continuation<List<String>> read;
     if (cut.isPresent()) read = new CutExport(request, answer, cut.get())::page;
@@ -72,9 +82,15 @@ public final class BackupRoutes {
               : new CopiesExport(request, answer)::page;
     List<String> cursor = answer.cursor();
     if (!pages.tryAcquire()) return answer.busy();
+    int heapBytes = isLarge ? LARGE_PAGE_HEAP_BYTES : 0;
+    largePages.add(heapBytes);
     return request
         .after(CompletableFuture.completedFuture(cursor), read)
-        .whenComplete((response, failure) -> pages.release());
+        .whenComplete(
+            (response, failure) -> {
+              largePages.add(-heapBytes);
+              pages.release();
+            });
   }
 
   public CompletionStage<HttpResponse> load(RequestInfo request, Body body) throws BadRequest {

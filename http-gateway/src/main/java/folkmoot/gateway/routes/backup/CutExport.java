@@ -54,7 +54,7 @@ final class CutExport {
     String node = copies.remove();
     int partition = request.keyspace().groups().indexOf(request.group());
     return request.after(
-        request.readAt(node, cut.read(partition, from), patience),
+        request.readAt(node, cut.read(partition, from, answer.pageBytes(node)), patience),
         told -> {
           ExportPage page = CutId.page(told).orElse(null);
           if (page == null) {

@@ -1,5 +1,7 @@
 package folkmoot.gateway.routes.backup;
 
+import folkmoot.protocol.backup.ExportRequest;
+import folkmoot.protocol.backup.ExportPage;
 import folkmoot.gateway.json.BackupLine;
 import folkmoot.gateway.json.JsonWriter;
 import folkmoot.gateway.routes.common.BadRequest;
@@ -25,9 +27,17 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
  * list of texts after the id of the group, so any node can go on with it.
  *
  * @param meters empty if the export is no backup
+ * @param mayBeLarge the heap has room for a large page
  */
-record ExportAnswer(PartitionRequest request, Optional<ExportMeters> meters) {
+record ExportAnswer(PartitionRequest request, Optional<ExportMeters> meters, boolean mayBeLarge) {
   private static final ContentType LINES = ContentTypes.parse("application/x-ndjson");
+
+  /** Only the copy of this node sends large pages, since a link may be too slow for them. */
+  int pageBytes(String nodeId) {
+    return mayBeLarge && nodeId.equals(request.shared().responses().self())
+        ? ExportRequest.LARGE_PAGE_BYTES
+        : ExportRequest.PAGE_BYTES;
+  }
 
   /** Returns the cursor of the request; it is empty for the first page. */
   List<String> cursor() throws BadRequest {
@@ -68,7 +78,7 @@ record ExportAnswer(PartitionRequest request, Optional<ExportMeters> meters) {
    */
   CompletionStage<HttpResponse> page(
       List<BackupRecord> records, List<String> next, long index, Collection<String> absent) {
-    ByteArrayOutputStream body = new ByteArrayOutputStream();
+    ByteArrayOutputStream body = new ByteArrayOutputStream(ExportPage.roughBytes(records));
     body.writeBytes(
         new JsonWriter(400)
             .field("group", request.group().id())

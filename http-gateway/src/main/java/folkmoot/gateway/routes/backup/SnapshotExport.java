@@ -58,7 +58,7 @@ record SnapshotExport(PartitionRequest request, ExportAnswer answer) {
 
   /** A stopped copy may be far behind, and the group may have no leader. */
   private CompletionStage<HttpResponse> askLatestCopy(ExportRequest first) {
-    Operation scan = new Operation.Scan(scanOf(first), ReadLevel.EVENTUAL);
+    Operation scan = new Operation.Scan(withPurpose(first).asScan(), ReadLevel.EVENTUAL);
     SortedMap<String, CompletableFuture<Answer>> answers = new TreeMap<>();
     for (String node : request.group().settledNodes())
       answers.put(
@@ -91,8 +91,8 @@ record SnapshotExport(PartitionRequest request, ExportAnswer answer) {
     return request.query().text("purpose").orElse("").equals("salvage");
   }
 
-  private ScanRange scanOf(ExportRequest asked) {
-    return (skipsDamage() ? asked.with(ExportRequest.Purpose.SALVAGE) : asked).asScan();
+  private ExportRequest withPurpose(ExportRequest asked) {
+    return skipsDamage() ? asked.with(ExportRequest.Purpose.SALVAGE) : asked;
   }
 
   private static Answer requireIntact(Answer told) throws BadRequest {
@@ -115,10 +115,11 @@ record SnapshotExport(PartitionRequest request, ExportAnswer answer) {
     return request.type().maxFaultyNodes(keyspace.settings()) > 0;
   }
 
+  /** Members of all releases must give the same page, so it has the usual size. */
   private CompletionStage<HttpResponse> askGroup(ExportRequest asked) {
     return request.after(
         request.submit(
-            new Operation.Scan(scanOf(asked), ReadLevel.STRONG),
+            new Operation.Scan(withPurpose(asked).asScan(), ReadLevel.STRONG),
             Optional.empty(),
             request.timeout()),
         told ->
@@ -130,9 +131,9 @@ record SnapshotExport(PartitionRequest request, ExportAnswer answer) {
   private CompletionStage<HttpResponse> askNode(String nodeId, ExportRequest asked)
       throws BadRequest {
     if (!request.group().isAt(nodeId)) throw ExportAnswer.lost();
+    ScanRange range = withPurpose(asked).asScan(answer.pageBytes(nodeId));
     return request.after(
-        request.readAt(
-            nodeId, new Operation.Scan(scanOf(asked), ReadLevel.EVENTUAL), request.timeout()),
+        request.readAt(nodeId, new Operation.Scan(range, ReadLevel.EVENTUAL), request.timeout()),
         told -> {
           ClientReply reply = PartitionRequest.reply(requireIntact(told));
           if (reply instanceof ClientReply.Page page) return show(asked, page, List.of());
