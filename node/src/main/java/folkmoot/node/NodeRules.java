@@ -1,5 +1,6 @@
 package folkmoot.node;
 
+import folkmoot.protocol.load.LoadRule;
 import folkmoot.node.journal.JournalRule;
 import folkmoot.protocol.Rules;
 import folkmoot.protocol.catalog.CatalogRule;
@@ -25,7 +26,8 @@ public record NodeRules(
     SagaRules sagas,
     PbftRules pbft,
     QuorumRules quorum,
-    HoldRules holds) {
+    HoldRules holds,
+    LoadRule loads) {
   public static final NodeRules STANDARD =
       new NodeRules(
           RaftRules.paper(),
@@ -38,7 +40,8 @@ public record NodeRules(
           SagaRules.STANDARD,
           PbftRules.paper(),
           QuorumRules.standard(),
-          HoldRules.STANDARD);
+          HoldRules.STANDARD,
+          LoadRule.STANDARD);
 
   /** Returns these rules with one component replaced; its type says which. */
   public NodeRules with(Object rules) {

@@ -1,5 +1,7 @@
 package folkmoot.node;
 
+import folkmoot.protocol.store.StoreCommandCodec;
+import folkmoot.node.store.MissingLoadException;
 import folkmoot.node.journal.SalvagedLogs;
 import folkmoot.node.store.RocksSettings;
 import folkmoot.node.store.RocksStores;
@@ -85,12 +87,13 @@ final class SalvagedStates implements AutoCloseable {
   void replay(String storage, long versionBase, Consumer<BackupRecord> gaps) throws IOException {
     List<LogEntry> entries = unapplied(journals, storage);
     if (latest.containsKey(storage) && databaseOf(storage).hasGaps(storage)) {
-      // A log that still has its first entry needs no state.
+      // A log that still has its first entry needs no state, unless it adopts staged records.
       List<LogEntry> all =
           unapplied(
               SalvagedLogs.read(journalFolder, name -> name.equals(storage) ? 0 : Long.MAX_VALUE),
               storage);
-      if (!all.isEmpty() && all.size() >= storedIndex(storage) + entries.size()) {
+      if (!all.isEmpty() && all.size() >= storedIndex(storage) + entries.size()
+          && all.stream().noneMatch(entry -> StoreCommandCodec.isAdoption(entry.command()))) {
         latest.remove(storage);
         entries = all;
       }
@@ -137,6 +140,8 @@ final class SalvagedStates implements AutoCloseable {
       }
     } catch (StoreFailedException failed) {
       if (!failed.isForDamage()) throw failed;
+    } catch (MissingLoadException missing) {
+      // The state ends before the adoption, and the caller names the gap.
     }
     return database.storedIndex(storage);
   }

@@ -82,7 +82,9 @@ public enum Format {
   /** The activities of entities, and their asks with a deadline. */
   ACTIVITIES(18),
   /** Messages, timers and calls of entities store the context of their trace. */
-  TRACES(18);
+  TRACES(18),
+  /** One entry adopts the records that a restore has staged beside the log. */
+  STAGED_LOADS(18);
 
   private final int level;
 

@@ -1,5 +1,6 @@
 package folkmoot.deploy.backup;
 
+import java.util.Optional;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -26,6 +27,7 @@ import java.util.function.Supplier;
 /** Sends the requests of a backup or a restore, and repeats them at other nodes. For one thread. */
 public final class ClusterAccess implements Closeable {
   private static final int ATTEMPTS = 5;
+  private static final Duration BRIEF = Duration.ofSeconds(15);
 
   private final List<ClusterNode> nodes;
   private final Duration patience;
@@ -79,6 +81,19 @@ public final class ClusterAccess implements Closeable {
 
   RetryingClient newClient() {
     return newClient(first);
+  }
+
+  /** Returns a client that gives up soon. It asks only the node with this id, if one is named. */
+  RetryingClient impatientClient(Optional<String> nodeId) {
+    List<ClusterNode> asked =
+        nodes.stream().filter(node -> nodeId.map(node.id()::equals).orElse(true)).toList();
+    Duration brief = patience.compareTo(BRIEF) < 0 ? patience : BRIEF;
+    return new RetryingClient(asked, first, brief, "restore", perhapsApplied -> {});
+  }
+
+  /** Tells whether the command has an address for each of these nodes. */
+  boolean reaches(List<String> nodeIds) {
+    return nodes.stream().map(ClusterNode::id).toList().containsAll(nodeIds);
   }
 
   private RetryingClient newClient(int node) {

@@ -1,5 +1,8 @@
 package folkmoot.deploy.backup;
 
+import java.nio.ByteBuffer;
+import folkmoot.protocol.store.ContentHash;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import folkmoot.deploy.client.HttpAnswer;
@@ -80,6 +83,17 @@ final class Export {
       }
       return lines.isEmpty() ? null : BackupLine.read(lines.remove());
     };
+  }
+
+  /** Returns the sum of the {@link ContentHash} of all records, as one copy reads them. */
+  static long hash(ClusterAccess cluster, String keyspace, int partition) {
+    cluster.turnTo(keyspace, partition);
+    Export export = new Export(cluster, keyspace, partition, "hash", Optional.empty());
+    long sum = 0;
+    while (export.hasPage())
+      for (byte[] line : BackupLine.split(export.nextPage(), Integer.MAX_VALUE))
+        sum += ByteBuffer.wrap(BackupLine.read(line).value()).getLong();
+    return sum;
   }
 
   /** A counter that only an absent copy has would be counted twice. */

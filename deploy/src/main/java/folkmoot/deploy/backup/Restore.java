@@ -190,6 +190,7 @@ public final class Restore implements AutoCloseable {
   }
 
   private void load(List<String> tooLarge) {
+    StagedRestore staged = new StagedRestore(cluster, file.checksum(), terminal);
     for (String name : keyspaces.keySet()) {
       if (loaded.contains(name)) continue;
       if (toCreate.containsKey(name)) cluster.create(name, toCreate.remove(name));
@@ -201,6 +202,7 @@ public final class Restore implements AutoCloseable {
       boolean hasNewVersions = true;
       for (PartitionRestore partition : partitions(name)) {
         hasNewVersions &= partition.renewVersions();
+        if (staged.load(partition)) continue;
         partition.load(terminal).forEach(key -> tooLarge.add(name + ": " + Terminal.plain(key)));
       }
       if (!hasNewVersions)

@@ -33,6 +33,7 @@ import java.util.function.Predicate;
 public final class HttpConnection implements Closeable {
 
   private static final int MOMENT_MILLIS = 1;
+  private static final int JOINED_BYTES = 64 << 10;
 
   private final Socket socket;
   private final InputStream in;
@@ -188,10 +189,13 @@ public final class HttpConnection implements Closeable {
     }
     if (body.length > 0) head += "Content-Type: application/json\r\n";
     if (body.length > 0 || !method.equals("GET")) head += "Content-Length: " + body.length + "\r\n";
-    ByteArrayOutputStream request = new ByteArrayOutputStream(head.length() + body.length + 2);
+    // A small body travels in the packet of its head, and a large one is not copied for that.
+    int joined = body.length > JOINED_BYTES ? 0 : body.length;
+    ByteArrayOutputStream request = new ByteArrayOutputStream(head.length() + joined + 2);
     request.writeBytes((head + "\r\n").getBytes(StandardCharsets.US_ASCII));
-    request.writeBytes(body);
+    request.write(body, 0, joined);
     request.writeTo(out);
+    if (joined < body.length) out.write(body);
     out.flush();
   }
 

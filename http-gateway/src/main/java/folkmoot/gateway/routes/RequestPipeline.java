@@ -252,7 +252,7 @@ public final class RequestPipeline {
   }
 
   private BodyReader bodiesOf(Route route) {
-    if (route == Route.IMPORT) return importBodies;
+    if (route == Route.IMPORT || route == Route.STAGE) return importBodies;
     return route.has(Route.Trait.MAY_WAIT) ? smallBodies : bodies;
   }
 

@@ -158,6 +158,7 @@ final class Routes {
     if (request.method().equals("OPTIONS")) return done(responses.preflight(request));
     if (request.route().has(Route.Trait.BUNDLE))
       return data.serve(request, request.form().binary(body));
+    if (request.route() == Route.STAGE) return backups.stage(request, request.form().binary(body));
     Body text = request.writes() ? request.form().plain(body) : body;
     return switch (request.route().subject()) {
       case KEYS, STREAMS, ENTITIES -> data.serve(request, text);

@@ -91,7 +91,7 @@ final class Applier {
       if (refusedBytes > 0) unapplied.set(handedBytes + refusedBytes);
       long ofRun = run;
       log.read(
-          handedIndex + 1, limit, batchBytes, entries -> hand(ofRun, throughCheckpoint(entries)));
+          handedIndex + 1, limit, batchBytes, entries -> hand(ofRun, firstBatch(entries)));
     }
   }
 
@@ -126,11 +126,16 @@ final class Applier {
     reads.become(applied);
   }
 
-  /** A batch ends at a checkpoint, since the state machine opens a snapshot there. */
-  private static List<LogEntry> throughCheckpoint(List<LogEntry> entries) {
-    for (int i = 0; i < entries.size() - 1; i++)
-      if (StoreCommandCodec.checkpoint(entries.get(i).command()).isPresent())
-        return entries.subList(0, i + 1);
+  /**
+   * A batch ends at a checkpoint, since the state machine opens a snapshot there. An adoption is a
+   * batch of its own, since the store does not show its records to other entries of the batch.
+   */
+  private static List<LogEntry> firstBatch(List<LogEntry> entries) {
+    for (int i = 0; i < entries.size(); i++) {
+      byte[] command = entries.get(i).command();
+      if (StoreCommandCodec.isAdoption(command)) return entries.subList(0, Math.max(1, i));
+      if (StoreCommandCodec.checkpoint(command).isPresent()) return entries.subList(0, i + 1);
+    }
     return entries;
   }
 

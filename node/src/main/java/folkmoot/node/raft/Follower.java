@@ -1,5 +1,6 @@
 package folkmoot.node.raft;
 
+import folkmoot.protocol.store.StoreCommandCodec;
 import folkmoot.protocol.Invariants;
 import folkmoot.protocol.client.Role;
 import folkmoot.protocol.raft.AppendRule;
@@ -251,8 +252,9 @@ final class Follower extends NonLeaderRole {
 
   private void accept(RaftMessage.AppendEntries message, AppendRule.Accept accept) {
     List<LogEntry> fresh = message.entries().subList(accept.skip(), message.entries().size());
-    if (!hasRoomFor(fresh)) {
-      onAppendEntries(withFirstEntries(message, accept.skip()));
+    int taken = hasRoomFor(fresh) ? countBeforeAdoption(fresh) : 0;
+    if (taken < fresh.size()) {
+      onAppendEntries(withFirstEntries(message, accept.skip() + taken));
       return;
     }
     if (!fresh.isEmpty() || accept.truncateFrom() > 0)
@@ -269,6 +271,16 @@ final class Follower extends NonLeaderRole {
     RaftMessage.AppendEntries head = withFirstEntries(message, 0);
     Runnable acknowledge = () -> acknowledge(head, isHeartbeat, accept.matchedIndex());
     replica.log().whenDurable(isHeartbeat ? Revealed.TERM : Revealed.LOG, acknowledge);
+  }
+
+  /** Returns how many entries a copy takes that has not staged the records of an adoption. */
+  private int countBeforeAdoption(List<LogEntry> fresh) {
+    for (int i = 0; i < fresh.size(); i++) {
+      if (!StoreCommandCodec.isAdoption(fresh.get(i).command())) continue;
+      boolean isVoter = replica.configuration().isVoter(replica.self());
+      if (!replica.membership().rules().participation().storesAdoption(isVoter)) return i;
+    }
+    return fresh.size();
   }
 
   /** Without room, the leader is still heard, and learns how much of its log is here. */

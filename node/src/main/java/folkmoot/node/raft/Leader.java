@@ -158,7 +158,7 @@ final class Leader extends ReplicaRole {
       handOver(replica.context().getSystem().ignoreRef(), true, reconfiguration.successor());
       return;
     }
-    Optional<ConfigurationEntry> next = reconfiguration.next();
+    Optional<ConfigurationEntry> next = reconfiguration.next(proposals.adoptionIndex());
     if (next.isEmpty()) return;
     replica
         .context()

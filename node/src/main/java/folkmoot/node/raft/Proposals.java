@@ -48,6 +48,7 @@ final class Proposals {
   private long batchEnd;
 
   private long batchNanos;
+  private long adoptionIndex;
 
   /**
    * @param heard how many voters the leader hears, itself included
@@ -79,6 +80,11 @@ final class Proposals {
     return replica.log().lastIndex() + waiting.size();
   }
 
+  /** Returns the index of the last adoption that this leader has proposed; 0 for none. */
+  long adoptionIndex() {
+    return adoptionIndex;
+  }
+
   /**
    * Proposes a client's write, or refuses it and returns false.
    *
@@ -102,6 +108,7 @@ final class Proposals {
     needAllFollowers |= required.local() || required.copies() > majority();
     Client client = new Client(request.clientId(), request.requestId(), keys(write), waiters, aged);
     add(new Proposal(LogEntry.Kind.COMMAND, command, Optional.of(client)));
+    if (StoreCommandCodec.isAdoption(command)) adoptionIndex = lastIndex();
     return true;
   }
 

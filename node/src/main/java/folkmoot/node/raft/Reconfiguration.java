@@ -54,8 +54,13 @@ final class Reconfiguration {
     return replica.peers().wanted().move().isPresent() || replica.configuration().isJoint();
   }
 
-  /** Returns the configuration to append now. The leader asks at each heartbeat. */
-  Optional<ConfigurationEntry> next() {
+  /**
+   * Returns the configuration to append now. The leader asks at each heartbeat.
+   *
+   * @param adoptionIndex a learner must be past it, since it could not store a configuration behind
+   *     it. The adoptions of earlier terms are before every recent commit.
+   */
+  Optional<ConfigurationEntry> next(long adoptionIndex) {
     if (!isUnderWay()) return Optional.empty();
     long committed = replica.commitIndex();
     if (!rule.mayChange(
@@ -68,7 +73,7 @@ final class Reconfiguration {
       report(wanted);
       return Optional.empty();
     }
-    long recentCommit = recentCommit();
+    long recentCommit = Math.max(adoptionIndex, recentCommit());
     return rule.next(
         new ReconfigureRule.Facts(
             replica.self(),

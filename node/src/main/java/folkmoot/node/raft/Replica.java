@@ -78,6 +78,7 @@ final class Replica {
   private final Timeouts timeouts;
   private final TermTracker termTracker;
   private final StartCatchUp startCatchUp;
+  private final LoadHandler loads;
 
   private ActorRef<SnapshotSender.Command> snapshots;
   private final long flushedAtStart;
@@ -143,6 +144,7 @@ final class Replica {
     this.snapshotMeters = new SnapshotMeters(dependencies.meters(), settings.group());
     this.intake = new SnapshotInstaller(this, stateMachine, dependencies.heap(), snapshotMeters);
     this.rebuild = new StateRebuild(this, stateMachine, state);
+    this.loads = new LoadHandler(this, stateMachine, new GroupAccount(dependencies.heap().account(Share.UNSYNCED_WRITES)));
     this.catalogCatchUp = new CatalogCatchUp(this);
     this.flushedAtStart = state.flushedIndex();
     this.storageEventHandler = new StorageEventHandler(this, applier, compaction, stateMachine);
@@ -213,6 +215,7 @@ final class Replica {
   private void releaseMemory() {
     log.close();
     applier.close();
+    loads.close();
   }
 
   private Behavior<Command> onClosing(StateMachine.Event event) {
@@ -336,6 +339,10 @@ final class Replica {
 
   StateRebuild rebuild() {
     return rebuild;
+  }
+
+  LoadHandler loads() {
+    return loads;
   }
 
   CatalogCatchUp catalogCatchUp() {

@@ -1,5 +1,6 @@
 package folkmoot.node.raft;
 
+import folkmoot.protocol.client.LoadCall;
 import folkmoot.node.raft.RaftMeters.Reason;
 import folkmoot.node.store.GroupAccount;
 import folkmoot.protocol.client.Bound;
@@ -45,6 +46,9 @@ final class RequestHandler {
     } else if (request.operation() instanceof Operation.EngineCall call
         && call.verb().equals(Renewal.VERB)) {
       replica.role().onRenewal(request, Renewal.of(call));
+    } else if (request.operation() instanceof Operation.EngineCall call
+        && LoadCall.of(call).isPresent()) {
+      replica.loads().take(request, call);
     } else {
       request.replyTo().tell(notOffered(request));
     }

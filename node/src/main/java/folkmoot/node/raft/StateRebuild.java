@@ -33,6 +33,10 @@ final class StateRebuild {
   private Optional<LogPosition> until;
 
   private boolean lacks;
+
+  /** The entry at this index adopts records that this copy lacks; 0 if it has met none. */
+  private long adoptionIndex;
+
   private int asked;
   private long askedNanos;
 
@@ -55,6 +59,22 @@ final class StateRebuild {
     return lacks;
   }
 
+  /** The state ends before an adoption, so only the state of another copy takes it further. */
+  void lacksLoad(long index) {
+    lacks = true;
+    adoptionIndex = index;
+    until = until.or(() -> Optional.of(replica.log().terms().end()));
+    replica
+        .context()
+        .getLog()
+        .error(
+            "{}: the staged files that entry {} adopts are missing or damaged, so this copy needs a"
+                + " snapshot. If no other copy has one, drop the keyspace and restore it again",
+            replica.settings().group(),
+            index);
+    replica.transitions().announce();
+  }
+
   /** Whether clients are answered from the state. */
   boolean serves() {
     return replica.rules().rebuild().serves(isOn());
@@ -62,7 +82,7 @@ final class StateRebuild {
 
   /** Whether the log goes on from a snapshot that has come, just as it is. */
   boolean takes(LogPosition snapshot) {
-    return lacks && replica.rules().rebuild().continues(replica.log().terms(), snapshot);
+    return lacks && snapshot.index() >= adoptionIndex && replica.rules().rebuild().continues(replica.log().terms(), snapshot);
   }
 
   /** Whoever leads keeps its log: a snapshot that is not of it is of another leader's. */
@@ -79,7 +99,7 @@ final class StateRebuild {
     Voter source = others.get(asked % others.size());
     asked++;
     askedNanos = now;
-    long least = replica.rules().rebuild().leastIndex(replica.log().terms());
+    long least = Math.max(adoptionIndex, replica.rules().rebuild().leastIndex(replica.log().terms()));
     replica.snapshots().fetch(source, least, "the state here is lost");
   }
 

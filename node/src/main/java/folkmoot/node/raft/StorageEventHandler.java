@@ -40,10 +40,14 @@ final class StorageEventHandler {
     } else if (event instanceof Journal.RoomLeft left) {
       replica.health().hasRoom(left.room());
     } else if (event instanceof Journal.Pins pins) {
-      stateMachine.flushNow();
-      compaction.pins(pins.throughIndex());
-      compaction.compact();
+      cutThrough(pins.throughIndex());
     }
+  }
+
+  private void cutThrough(long index) {
+    stateMachine.flushNow();
+    compaction.pins(index);
+    compaction.compact();
   }
 
   void onStateMachine(StateMachine.Event event) {
@@ -76,6 +80,13 @@ final class StorageEventHandler {
       compaction.compact();
     } else if (event instanceof StateMachine.Installed installed) {
       installed(installed);
+    } else if (event instanceof StateMachine.LoadAnswered answered) {
+      replica.loads().answered(answered.answer());
+    } else if (event instanceof StateMachine.LoadMissing missing) {
+      applier.suspend();
+      replica.rebuild().lacksLoad(missing.index());
+    } else if (event instanceof StateMachine.CutNeeded cut) {
+      cutThrough(cut.throughIndex());
     } else if (event instanceof StateMachine.FormationApplied formed) {
       replica.notice(new RaftReplica.FormationApplied(formed.formation()));
     } else if (event instanceof StateMachine.Announced announced) {

@@ -68,7 +68,7 @@ final class OpenExports {
     return switch (request.purpose()) {
       case EXPORT, SALVAGE -> export(found, request, Math.min(pageBytes, ExportRequest.LARGE_PAGE_BYTES));
       case CHECK -> check(found, request);
-      case HASH -> hash(found, request);
+      case HASH -> hash(found, request, Math.min(pageBytes, ExportRequest.LARGE_HASH_BYTES));
       case DISCARD -> {
         differences.accept(new CopyDiffers(request.index()));
         close(request.id());
@@ -106,9 +106,9 @@ final class OpenExports {
   }
 
   /** Nobody has asked for these data, so their damage must not end a node that others need. */
-  private static ExportPage hash(Open found, ExportRequest request) {
+  private static ExportPage hash(Open found, ExportRequest request, int pageBytes) {
     try {
-      return found.snapshot().hash(request.from(), found.logTime());
+      return found.snapshot().hash(request.from(), found.logTime(), pageBytes);
     } catch (StoreFailedException failed) {
       if (!failed.isForDamage()) throw failed;
       LoggerFactory.getLogger(OpenExports.class)

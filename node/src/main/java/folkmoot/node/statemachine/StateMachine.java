@@ -1,5 +1,7 @@
 package folkmoot.node.statemachine;
 
+import folkmoot.protocol.load.LoadAnswer;
+import folkmoot.protocol.client.LoadCall;
 import folkmoot.node.store.BatchEnd;
 import folkmoot.node.store.ReadBudget;
 import folkmoot.node.store.StateSnapshot;
@@ -72,6 +74,12 @@ import org.apache.pekko.actor.typed.Behavior;
  *     <td>store the state of another replica beside the own state</td></tr>
  * <tr><td>Install → Installed, Unstage</td><td>replica</td><td>StateMachine</td>
  *     <td>replace the own state by it, or delete it</td></tr>
+ * <tr><td>Load → LoadAnswered</td><td>Raft replica</td><td>StateMachine</td>
+ *     <td>stage or seal the records of a restore</td></tr>
+ * <tr><td>LoadMissing</td><td>StateMachine</td><td>Raft replica</td>
+ *     <td>an adoption cannot be applied; nothing is applied or read until an Install</td></tr>
+ * <tr><td>CutNeeded</td><td>StateMachine</td><td>Raft replica</td>
+ *     <td>the log lacks records of the state; follows its Applied or Installed</td></tr>
  * <tr><td>Rebuilt</td><td>replica</td><td>StateMachine</td>
  *     <td>the state that replaced a damaged one is complete</td></tr>
  * <tr><td>Close → Closed</td><td>replica</td><td>StateMachine</td><td>graceful stop</td></tr>
@@ -158,6 +166,10 @@ public final class StateMachine {
 
   /** The state lacks nothing any more that was answered from one that was damaged. */
   public record Rebuilt() implements Command {}
+
+  /** Stages records beside the state. */
+  @Internal
+  public record Load(LoadCall call, boolean isAboveReserve) implements Command {}
 
   /** Flushes, closes the store, answers {@link Closed} and stops. */
   public record Close() implements Command {}
@@ -361,6 +373,18 @@ public final class StateMachine {
       BatchEnd lastBatch,
       Optional<ConfigurationEntry> configuration)
       implements Event {}
+
+  /** A {@link Load} is done. */
+  @Internal
+  public record LoadAnswered(LoadAnswer answer) implements Event {}
+
+  /** The entry at this index adopts records that this copy lacks. */
+  @Internal
+  public record LoadMissing(long index) implements Event {}
+
+  /** The log up to this index cannot make the state, so it must go. */
+  @Internal
+  public record CutNeeded(long throughIndex) implements Event {}
 
   /** All is flushed and closed; the last word. */
   public record Closed(long flushedIndex) implements Event {}

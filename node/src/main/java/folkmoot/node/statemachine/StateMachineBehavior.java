@@ -1,5 +1,6 @@
 package folkmoot.node.statemachine;
 
+import folkmoot.node.store.MissingLoadException;
 import folkmoot.node.statemachine.StateMachine.Apply;
 import folkmoot.node.statemachine.StateMachine.Close;
 import folkmoot.node.statemachine.StateMachine.Closed;
@@ -77,6 +78,9 @@ final class StateMachineBehavior {
   private final StateReporter reporter;
   private final StateFlusher flusher;
   private final SnapshotReceiver snapshots;
+
+  /** The state ends before entries that the replica has sent, until a snapshot replaces it. */
+  private boolean lacksLoad;
 
   private StateMachineBehavior(
       ActorContext<Command> context,
@@ -173,6 +177,7 @@ final class StateMachineBehavior {
         .onMessage(StateMachine.ExportIdle.class, then(idle -> exports.close(idle.id())))
         .onMessage(Stage.class, then(snapshots::stage))
         .onMessage(Complete.class, then(snapshots::complete))
+        .onMessage(StateMachine.Load.class, then(this::load))
         .onMessage(Install.class, this::install)
         .onMessage(Unstage.class, then(unstage -> snapshots.unstage()))
         .onMessage(Rebuilt.class, this::rebuilt)
@@ -212,7 +217,7 @@ final class StateMachineBehavior {
     if (reads.isPresent())
       reads
           .get()
-          .add(() -> StoreFailedException.unlessDamaged(read::getAsLong, () -> refuse(token)));
+          .add(() -> lacksLoad ? refuse(token) : StoreFailedException.unlessDamaged(read::getAsLong, () -> refuse(token)));
     else read.getAsLong();
     return Behaviors.same();
   }
@@ -222,7 +227,12 @@ final class StateMachineBehavior {
     return 0;
   }
 
+  private void load(StateMachine.Load load) {
+    replica.tell(new StateMachine.LoadAnswered(store.load(load.call(), load.isAboveReserve())));
+  }
+
   private Behavior<Command> apply(Apply apply) {
+    if (lacksLoad) return Behaviors.same();
     List<LogEntry> entries = apply.entries();
     Optional<StoreCommand.FormCluster> formedBefore = store.formation();
     List<Change> changes = new ArrayList<>(entries.size());
@@ -230,6 +240,10 @@ final class StateMachineBehavior {
     List<Outcome> outcomes;
     try {
       outcomes = store.apply(changes);
+    } catch (MissingLoadException missing) {
+      lacksLoad = true;
+      replica.tell(new StateMachine.LoadMissing(entries.get(0).index()));
+      return Behaviors.same();
     } catch (StoreFailedException failed) {
       // This copy stops here. A backup finds in the files all that it has applied.
       if (StoreFailedException.damagedStorage(failed).isPresent()) flusher.flushBeforeStop();
@@ -255,6 +269,7 @@ final class StateMachineBehavior {
       if (!failed.isForWantOfRoom()) throw failed;
       return withoutRoom(install);
     }
+    lacksLoad = false;
     reporter.announce();
     reporter.installed();
     reader.answerWaiting();

@@ -34,6 +34,7 @@ final class StateReporter {
   /** What the replica believes: it begins with nothing. */
   private long reportedExpiry = Long.MAX_VALUE;
 
+  private long reportedCut;
   private HistoryBounds reportedBounds = HistoryBounds.DEFAULT;
   private HoldState reportedHolds = HoldState.NONE;
 
@@ -116,6 +117,10 @@ final class StateReporter {
       reportedExpiry = store.nextExpiry();
       replica.tell(new ExpiryKnown(reportedExpiry));
     }
+    if (store.cutThrough() > reportedCut) {
+      reportedCut = store.cutThrough();
+      replica.tell(new StateMachine.CutNeeded(reportedCut));
+    }
   }
 
   void installed() {
@@ -129,6 +134,9 @@ final class StateReporter {
             store.logTime(),
             store.lastBatch(),
             store.configuration()));
+    // A replica that is still opening ignores this, so the next entry reports it again.
+    if (store.cutThrough() > reportedCut)
+      replica.tell(new StateMachine.CutNeeded(store.cutThrough()));
   }
 
   private LogTerms terms() {

@@ -61,6 +61,7 @@ public record WriteCommands(
       return new StoreCommand.Checkpoint(checkpoint.id());
     if (write instanceof Operation.Holding holding)
       return new StoreCommand.Holding(holding.command());
+    if (write instanceof Operation.Loading loading) return new StoreCommand.Loading(loading.step());
     if (write instanceof Operation.Rebase rebase) return new StoreCommand.Rebase(rebase.base());
     if (write instanceof Operation.Increment add)
       return new StoreCommand.Increment(add.key(), add.by());

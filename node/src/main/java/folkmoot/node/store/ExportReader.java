@@ -1,5 +1,7 @@
 package folkmoot.node.store;
 
+import folkmoot.protocol.store.ContentHash;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import folkmoot.protocol.backup.BackupRecord;

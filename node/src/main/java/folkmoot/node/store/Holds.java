@@ -28,8 +28,10 @@ final class Holds {
   private final DataRules data;
   private final HoldRules rules;
   private final HoldTable table;
+  private final Loads loads;
 
-  Holds(StateRules rules, RecordStateStore store) {
+  Holds(StateRules rules, RecordStateStore store, Loads loads) {
+    this.loads = loads;
     this.data = rules.data();
     this.rules = rules.holds();
     this.table = new HoldTable(this.rules.hold(), store);
@@ -55,6 +57,8 @@ final class Holds {
       return Outcome.refused(Outcome.Kind.HELD, index);
     if (change instanceof StoreCommand.Holding holding)
       return apply(holding.command(), entry, records);
+    if (change instanceof StoreCommand.Loading loading)
+      return loads.apply(loading.step(), index, records, state());
     if (!(change instanceof StoreCommand.Bundle bundle)) return records.add(change, index);
     List<Outcome> outcomes = new ArrayList<>(bundle.changes().size());
     boolean isChecked = rules.hold().stopsBundledWrite() && table.freeze().isEmpty();

@@ -1,5 +1,7 @@
 package folkmoot.node.store;
 
+import folkmoot.protocol.store.ContentHash;
+
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;

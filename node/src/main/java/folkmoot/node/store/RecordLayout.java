@@ -75,6 +75,9 @@ final class RecordLayout {
   /** The base of versions, once the log has changed it. Other records hold versions without it. */
   static final byte[] VERSION_BASE = {OWN, 'v'};
 
+  /** The open load and the last adoption; see {@link Loads}. */
+  static final byte[] LOADS = {OWN, 'l'};
+
   /** The first place where a user's key may be. */
   static final byte[] FIRST_USER_KEY = {USER};
 

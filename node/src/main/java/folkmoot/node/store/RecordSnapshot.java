@@ -68,10 +68,15 @@ final class RecordSnapshot implements StateSnapshot {
   }
 
   @Override
-  public synchronized ExportPage hash(String from, long logTime) {
+  public ExportPage hash(String from, long logTime) {
+    return hash(from, logTime, ExportRequest.PAGE_BYTES);
+  }
+
+  @Override
+  public synchronized ExportPage hash(String from, long logTime, int pageBytes) {
     return closed
         ? ExportPage.empty(ExportPage.Status.LOST, 0)
-        : ExportReader.hash(records, point.index(), from, new ExportReader.Bounds(logTime, ExportRequest.PAGE_BYTES));
+        : ExportReader.hash(records, point.index(), from, new ExportReader.Bounds(logTime, pageBytes));
   }
 
   private boolean hasMore() {

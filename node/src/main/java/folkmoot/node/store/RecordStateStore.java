@@ -1,5 +1,7 @@
 package folkmoot.node.store;
 
+import folkmoot.protocol.client.LoadCall;
+import folkmoot.protocol.load.LoadAnswer;
 import folkmoot.node.store.RecordLayout.Progress;
 import folkmoot.protocol.Invariants;
 import folkmoot.protocol.data.ScanRange;
@@ -32,6 +34,7 @@ abstract class RecordStateStore implements StateStore, StateBatch.Before {
   private final StateRules rules;
   private Progress progress = Progress.START;
   private Optional<StoreCommand.FormCluster> formation = Optional.empty();
+  private Loads loads;
   private Holds holds;
   private Deduplicator deduplicator;
   private Expiries expiries;
@@ -53,6 +56,9 @@ abstract class RecordStateStore implements StateStore, StateBatch.Before {
 
   /** Writes a batch, all of it or, if this throws, nothing. */
   abstract void write(Progress next, StateBatch batch);
+
+  /** Returns the records that {@link #write} adds if its batch has an adoption. */
+  abstract StagedRecords stagedRecords();
 
   /** The next batch has many new keys, and more such batches will probably follow. */
   void expectLoad() {}
@@ -97,7 +103,8 @@ abstract class RecordStateStore implements StateStore, StateBatch.Before {
   }
 
   private void remember() {
-    holds = new Holds(rules, this);
+    loads = new Loads(rules.loads(), this);
+    holds = new Holds(rules, this, loads);
     deduplicator = new Deduplicator(rules, this, holds);
     expiries = new Expiries(rules.data().expiry(), this);
     terms = new TermStarts(this);
@@ -150,6 +157,25 @@ abstract class RecordStateStore implements StateStore, StateBatch.Before {
         staged,
         progress.applied());
     become(replaceByStaged());
+    dropEndedLoad();
+  }
+
+  final void dropEndedLoad() {
+    stagedRecords().dropUnlessNeeded(loads.open(), appliedIndex());
+  }
+
+  @Override
+  public final LoadAnswer load(LoadCall call, boolean isAboveReserve) {
+    checkOpen();
+    if (call.load() > appliedIndex()) return LoadAnswer.of(LoadAnswer.Status.BUSY, 0);
+    return call.load() != 0 && call.load() == loads.open()
+        ? stagedRecords().answer(call, isAboveReserve)
+        : LoadAnswer.of(LoadAnswer.Status.ENDED, 0);
+  }
+
+  @Override
+  public final long cutThrough() {
+    return rules.loads().cutThrough(loads.adoptionIndex());
   }
 
   final void checkOpen() {
@@ -176,6 +202,7 @@ abstract class RecordStateStore implements StateStore, StateBatch.Before {
         written.mayHaveExpired(isBehind);
         batches.pass(change, outcomes, written);
         outcomes.add(deduplicator.apply(change, written));
+        loads.after(change, written, holds);
         expiries.put(written.earliestPut());
         history.ends(written);
       }
@@ -183,6 +210,10 @@ abstract class RecordStateStore implements StateStore, StateBatch.Before {
       history.save(written);
       next = new Progress(end, written.keys());
       if (written.hasLoad()) expectLoad();
+      if (written.adoption().isPresent()) {
+        Invariants.check(changes.size() == 1, "an adoption is a batch of its own");
+        stagedRecords().require(written.adoption().get());
+      }
       write(next, written);
     } catch (RuntimeException failed) {
       // Nothing was applied, and whoever tries again must not be told that it was.
@@ -190,6 +221,7 @@ abstract class RecordStateStore implements StateStore, StateBatch.Before {
       throw failed;
     }
     progress = next;
+    dropEndedLoad();
     if (written.versionBase() != versionBase()) loggedBase = written.versionBase();
     Optional<byte[]> formed = written.changed().get(ByteBuffer.wrap(RecordLayout.FORMATION_KEY));
     if (formed != null) formation = StateBatch.formation(formed);
@@ -243,7 +275,7 @@ abstract class RecordStateStore implements StateStore, StateBatch.Before {
 
   @Override
   public final long nextExpiry() {
-    return expiries.earliest();
+    return Math.min(expiries.earliest(), loads.end());
   }
 
   @Override

@@ -1,5 +1,8 @@
 package folkmoot.node.store;
 
+import folkmoot.protocol.load.StagedContent;
+import folkmoot.protocol.store.ContentHash;
+
 import folkmoot.node.store.RecordLayout.Progress;
 import folkmoot.protocol.Invariants;
 import folkmoot.protocol.store.StateRules;
@@ -49,6 +52,7 @@ final class RocksStateStore extends RecordStateStore {
       new FlushOptions().setWaitForFlush(false).setAllowWriteStall(true);
 
   private final ExistingKeyCache known;
+  private final StagedFiles stagedFiles;
   private final byte[] firstBytes = new byte[RecordLayout.HEAD_BYTES];
   private final WriteBuffer buffer = new WriteBuffer();
   private final EmptyRanges empty = new EmptyRanges();
@@ -79,6 +83,7 @@ final class RocksStateStore extends RecordStateStore {
     this.stores = stores;
     this.database = database;
     this.families = families;
+    this.stagedFiles = stores.sortedFiles().staged(group, rules.loads());
     use(families.current(group));
     this.known = new ExistingKeyCache(stores.existingKeys());
     try {
@@ -86,6 +91,7 @@ final class RocksStateStore extends RecordStateStore {
       Optional<RocksFamily> left = families.staged(group);
       staged = left.isPresent() ? whole(left.get()) : Optional.empty();
       if (staged.isEmpty()) families.dropOthers(group);
+      dropEndedLoad();
     } catch (RocksDBException failed) {
       StoreFailedException why = readFailure("cannot open the store of " + group, failed);
       letGo();
@@ -151,8 +157,9 @@ final class RocksStateStore extends RecordStateStore {
     Map<ByteBuffer, Optional<byte[]>> changed = batch.changed();
     changed.put(ByteBuffer.wrap(RecordLayout.PROGRESS_KEY), Optional.of(next.encoded()));
     try {
+      if (batch.adoption().isPresent()) adopt(changed, batch.adoption().get());
       // A file takes one value after the other, while a memtable needs all of them in memory twice.
-      if (!batch.borrowers().isEmpty()) writeToFiles(changed, batch::complete);
+      else if (!batch.borrowers().isEmpty()) writeToFiles(changed, batch::complete);
       else if (!buffer.offer(changed, collects)) writeThrough(changed);
     } catch (RocksDBException failed) {
       throw writeFailure("cannot apply through entry " + next.applied().index(), failed);
@@ -160,6 +167,34 @@ final class RocksStateStore extends RecordStateStore {
     if (batch.hasEvents()) own.markEvents();
     unwritten = unwritten.plus(remember(batch));
     if (buffer.records().isEmpty()) countGarbage();
+  }
+
+  @Override
+  StagedRecords stagedRecords() {
+    return stagedFiles;
+  }
+
+  /** One ingestion has the staged files and the applied index. */
+  private void adopt(Map<ByteBuffer, Optional<byte[]>> changed, StagedContent content)
+      throws RocksDBException {
+    // The buffer may have deletions of the same keys.
+    writeToMemtable(new LinkedHashMap<>());
+    stores.damage().requireRoomToWait();
+    try {
+      stores
+          .sortedFiles()
+          .ingest(family, buffer.sortedWith(changed), (key, record) -> record, stagedFiles.files());
+    } catch (RocksDBException failed) {
+      if (RocksFailure.of("cannot adopt", failed).isForDamage()) stagedFiles.requireAgain(content);
+      throw failed;
+    }
+    forgetCaches();
+  }
+
+  /** The family has got records that no batch has shown. */
+  private void forgetCaches() {
+    known.clear();
+    empty.clear();
   }
 
   /**
@@ -226,7 +261,7 @@ final class RocksStateStore extends RecordStateStore {
       Map<ByteBuffer, Optional<byte[]>> changed, BinaryOperator<byte[]> complete)
       throws RocksDBException {
     stores.damage().requireRoomToWait();
-    stores.sortedFiles().ingest(family, buffer.sortedWith(changed), complete);
+    stores.sortedFiles().ingest(family, buffer.sortedWith(changed), complete, List.of());
     empty.clear();
     clearBuffer();
   }
@@ -470,10 +505,9 @@ final class RocksStateStore extends RecordStateStore {
       RocksFamily former = own;
       use(next);
       former.leave();
-      known.clear();
+      forgetCaches();
       stores.damage().remove(group);
       clearBuffer();
-      empty.clear();
       unwritten = Garbage.Amount.NONE;
       flushStartedAt = 0;
       return progress(family, reading);
@@ -507,6 +541,7 @@ final class RocksStateStore extends RecordStateStore {
   @Override
   void release() {
     abandonStaging();
+    stagedFiles.close();
     clearBuffer();
     letGo();
     stores.giveBack(group);

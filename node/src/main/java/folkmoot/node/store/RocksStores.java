@@ -355,6 +355,7 @@ public final class RocksStores implements AutoCloseable {
     for (String group : groups)
       Invariants.check(!handedOut.contains(group), "%s is closed when it is forgotten", group);
     families.forget(groups);
+    sortedFiles.forget(dropped);
     groups.forEach(damage::remove);
     endRebuilding();
   }

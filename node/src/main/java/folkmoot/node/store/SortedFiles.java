@@ -1,5 +1,9 @@
 package folkmoot.node.store;
 
+import folkmoot.protocol.load.LoadRule;
+import java.util.concurrent.Semaphore;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,11 +37,16 @@ final class SortedFiles {
   /** For fewer bytes the syncs cost more than a memtable does. */
   static final int LEAST_BYTES = 256 << 10;
 
+  /** A node writes so many loads beside their logs at a time. */
+  private static final int MOST_LOADS = 4;
+
+  private static final String STAGED = "staged";
   private static final byte[] AFTER_USER_KEYS = RecordLayout.firstAfterUserKeys();
 
   private final RocksDB database;
   private final Options options;
   private final Path folder;
+  private final Semaphore loads = new Semaphore(MOST_LOADS);
   private final AtomicBoolean isInUse = new AtomicBoolean();
 
   /**
@@ -58,17 +67,29 @@ final class SortedFiles {
     isInUse.set(false);
   }
 
+  StagedFiles staged(String group, LoadRule rule) {
+    return new StagedFiles(rule, folder.resolve(STAGED).resolve(group), options, loads);
+  }
+
+  /** Deletes what these groups have staged. Their stores must be closed. */
+  void forget(Predicate<String> groups) {
+    for (Path staged : StagedFiles.list(folder.resolve(STAGED)))
+      if (groups.test(staged.getFileName().toString())) StagedFiles.delete(staged);
+  }
+
   /**
    * Adds all records durably, or none. An empty value is a deletion. RocksDB first flushes a
    * memtable that has one of the keys, and each memtable has the applied index. So the disk has
    * whole batches at any time.
    *
    * @param complete returns the whole record for a key and its value, one at a time
+   * @param staged further files, which overlap none of the records; they stay if this fails
    */
   synchronized void ingest(
       ColumnFamilyHandle family,
       SortedMap<byte[], Optional<byte[]>> records,
-      BinaryOperator<byte[]> complete)
+      BinaryOperator<byte[]> complete,
+      List<Path> staged)
       throws RocksDBException {
     List<SortedMap<byte[], Optional<byte[]>>> parts =
         List.of(
@@ -85,7 +106,8 @@ final class SortedFiles {
         files.add(file);
         write(part, complete, file);
       }
-      database.ingestExternalFile(family, files.stream().map(Path::toString).toList(), moving);
+      List<String> all = Stream.concat(files.stream(), staged.stream()).map(Path::toString).toList();
+      database.ingestExternalFile(family, all, moving);
     } finally {
       files.forEach(SortedFiles::delete);
     }

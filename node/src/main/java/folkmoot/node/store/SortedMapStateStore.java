@@ -1,5 +1,6 @@
 package folkmoot.node.store;
 
+import folkmoot.protocol.Internal;
 import folkmoot.node.store.RecordLayout.Progress;
 import folkmoot.protocol.Invariants;
 import folkmoot.protocol.store.StateRules;
@@ -21,13 +22,24 @@ public final class SortedMapStateStore extends RecordStateStore {
   private static final int UNFLUSHED_WHEN_FULL = 8;
 
   private final Medium medium;
+  private final StagedTree load;
   private State state;
 
   private SortedMapStateStore(Medium medium, State state, StateRules rules) {
     super(rules);
     this.medium = medium;
     this.state = state;
+    this.load = new StagedTree(rules.loads(), medium.load, this::keepLoad, () -> requireRoom("stage"));
     become(state.progress());
+  }
+
+  private void keepLoad(Optional<StagedTree.Sealed> sealed) {
+    if (medium.writer == this) medium.load = sealed;
+  }
+
+  @Override
+  StagedRecords stagedRecords() {
+    return load;
   }
 
   /** What a store is at the end of a batch. */
@@ -43,6 +55,7 @@ public final class SortedMapStateStore extends RecordStateStore {
     private State flushed = State.EMPTY;
     private final List<State> applied = new ArrayList<>();
     private Optional<State> staged = Optional.empty();
+    private Optional<StagedTree.Sealed> load = Optional.empty();
     private SortedMapStateStore writer;
     private boolean full;
     private boolean late;
@@ -84,6 +97,18 @@ public final class SortedMapStateStore extends RecordStateStore {
       return true;
     }
 
+    /** Tells whether the records of a load are sealed on it. */
+    @Internal
+    public boolean hasLoad() {
+      return load.isPresent();
+    }
+
+    /** Damages the sealed records of a load. */
+    @Internal
+    public void rotLoad() {
+      load.orElseThrow().rot();
+    }
+
     /** True if it cannot even be opened. */
     public boolean isUnreadable() {
       return unreadable;
@@ -109,6 +134,7 @@ public final class SortedMapStateStore extends RecordStateStore {
     public void putAside() {
       flushed = State.EMPTY;
       staged = Optional.empty();
+      load = Optional.empty();
       rebuilding = true;
       mend();
       release();
@@ -159,13 +185,15 @@ public final class SortedMapStateStore extends RecordStateStore {
     Invariants.check(medium.writer == null, "a medium has one store at a time");
     if (medium.unreadable) throw Medium.damaged("cannot open the medium");
     medium.writer = new SortedMapStateStore(medium, medium.flushed, rules);
+    medium.writer.dropEndedLoad();
     return medium.writer;
   }
 
   @Override
   void write(Progress next, StateBatch batch) {
-    if (medium.applied.size() >= UNFLUSHED_WHEN_FULL) requireRoom("apply");
-    PersistentTree records = state.records();
+    boolean adopts = batch.adoption().isPresent();
+    if (adopts || medium.applied.size() >= UNFLUSHED_WHEN_FULL) requireRoom("apply");
+    PersistentTree records = adopts ? load.addTo(state.records()) : state.records();
     for (Map.Entry<ByteBuffer, Optional<byte[]>> change : batch.changed().entrySet()) {
       byte[] key = change.getKey().array();
       records =
@@ -175,6 +203,7 @@ public final class SortedMapStateStore extends RecordStateStore {
     }
     state = new State(records, next);
     if (medium.writer == this) medium.applied.add(state);
+    if (adopts) keep();
   }
 
   @Override

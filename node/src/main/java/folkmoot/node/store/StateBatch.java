@@ -1,5 +1,6 @@
 package folkmoot.node.store;
 
+import folkmoot.protocol.load.StagedContent;
 import folkmoot.protocol.data.DataRules;
 import folkmoot.protocol.data.IncrementRule;
 import folkmoot.protocol.data.Told;
@@ -82,6 +83,7 @@ final class StateBatch {
   private long earliestPut = RecordLayout.NEVER;
   private boolean hasLoad;
   private boolean hasEvents;
+  private Optional<StagedContent> adoption = Optional.empty();
   private long keys;
   private long versionBase;
 
@@ -216,6 +218,17 @@ final class StateBatch {
       set(stored, RecordLayout.value(index, values.next()));
     }
     return Outcome.done(index, updates.size());
+  }
+
+  /** The store is to add the staged records. It has no keys, and watchers see none of them. */
+  void adopt(StagedContent content) {
+    history.clear(this);
+    keys += content.records();
+    adoption = Optional.of(content);
+  }
+
+  Optional<StagedContent> adoption() {
+    return adoption;
   }
 
   /** The state depends on this in other groups from now on. */

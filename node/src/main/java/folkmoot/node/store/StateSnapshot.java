@@ -42,6 +42,12 @@ public interface StateSnapshot extends AutoCloseable {
     return ExportPage.empty(ExportPage.Status.LOST, 0);
   }
 
+  /** Returns the hash of about so many bytes of records. */
+  @Internal
+  default ExportPage hash(String from, long logTime, int pageBytes) {
+    return hash(from, logTime);
+  }
+
   @Override
   void close();
 }

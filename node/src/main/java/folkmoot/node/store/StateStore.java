@@ -1,5 +1,7 @@
 package folkmoot.node.store;
 
+import folkmoot.protocol.client.LoadCall;
+import folkmoot.protocol.load.LoadAnswer;
 import folkmoot.protocol.Internal;
 import folkmoot.protocol.Invariants;
 import folkmoot.protocol.data.ScanRange;
@@ -239,6 +241,21 @@ public interface StateStore extends AutoCloseable {
   @Internal
   default HoldState holds() {
     return HoldState.NONE;
+  }
+
+  /**
+   * Stages records beside the state. The entry that adopts them must be applied alone, and fails with
+   * a {@link MissingLoadException} if they are not sealed here.
+   */
+  @Internal
+  default LoadAnswer load(LoadCall call, boolean isAboveReserve) {
+    return LoadAnswer.of(LoadAnswer.Status.ENDED, 0);
+  }
+
+  /** Returns the index up to which the log must be cut, since it lacks records of this state. */
+  @Internal
+  default long cutThrough() {
+    return 0;
   }
 
   /** Returns true if damage was found in this state. Its intact records can still be read. */

@@ -53,6 +53,9 @@ public record ExportRequest(long id, long index, String from, Purpose purpose) {
   /** A scan may ask for so many bytes in a page. Earlier releases answer with the usual size. */
   public static final int LARGE_PAGE_BYTES = 1 << 20;
 
+  /** A scan may ask for the hash of so many bytes. */
+  public static final int LARGE_HASH_BYTES = 8 << 20;
+
   private static final Pattern TEXT =
       Pattern.compile("~([0-9a-f]{16})-([0-9]{1,18})-([0-9a-f]{0,2048})");
 

@@ -1,5 +1,6 @@
 package folkmoot.protocol.client;
 
+import folkmoot.protocol.load.LoadStep;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
@@ -38,6 +39,7 @@ import java.util.TreeMap;
   @JsonSubTypes.Type(value = Operation.Checkpoint.class, name = "checkpoint"),
   @JsonSubTypes.Type(value = Operation.Holding.class, name = "holding"),
   @JsonSubTypes.Type(value = Operation.Load.class, name = "load"),
+  @JsonSubTypes.Type(value = Operation.Loading.class, name = "loading"),
   @JsonSubTypes.Type(value = Operation.Rebase.class, name = "rebase"),
   @JsonSubTypes.Type(value = Operation.OpenSession.class, name = "open-session"),
   @JsonSubTypes.Type(value = Operation.Merge.class, name = "merge"),
@@ -228,6 +230,14 @@ public sealed interface Operation {
     @Override
     public Load awaiting(WriteConcern other) {
       return new Load(updates, other);
+    }
+  }
+
+  /** Takes a step of a load beside the log of a Raft group. It needs format level 18. */
+  record Loading(LoadStep step, WriteConcern concern) implements Write {
+    @Override
+    public Loading awaiting(WriteConcern other) {
+      return new Loading(step, other);
     }
   }
 

@@ -120,7 +120,7 @@ public interface RequestRule {
       return Optional.of("it appends to a stream");
     if (once.change() instanceof StoreCommand.Bundle) return Optional.of("a write is a bundle");
     if (once.change() instanceof StoreCommand.Holding) return Optional.of("a write holds keys");
-    if (once.change() instanceof StoreCommand.Load)
+    if (once.change() instanceof StoreCommand.Load || once.change() instanceof StoreCommand.Loading)
       return Optional.of("a write bypasses the history");
     return once.change() instanceof StoreCommand.After
         ? Optional.of("a write depends on another group")

@@ -37,4 +37,12 @@ public interface ParticipationRule {
   default boolean serves(boolean isFounder, boolean hasCaughtUp) {
     return isFounder || hasCaughtUp;
   }
+
+  /**
+   * Tells whether a copy stores an entry that adopts staged records. Only the voters have staged
+   * them. Any other copy would seem to have caught up without them, so it waits for a snapshot.
+   */
+  default boolean storesAdoption(boolean isVoter) {
+    return isVoter;
+  }
 }

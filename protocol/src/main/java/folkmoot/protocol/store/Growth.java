@@ -1,5 +1,7 @@
 package folkmoot.protocol.store;
 
+import folkmoot.protocol.load.LoadStep;
+import folkmoot.protocol.Internal;
 import folkmoot.protocol.data.Transaction.Step;
 import folkmoot.protocol.hold.HoldCommand;
 import java.util.Optional;
@@ -20,6 +22,8 @@ public final class Growth {
     if (bare instanceof StoreCommand.Holding holding)
       return holding.command() instanceof HoldCommand.Hold hold
           && addsData(new StoreCommand.Transact(hold.share()));
+    if (bare instanceof StoreCommand.Loading loading)
+      return loading.step().kind() != LoadStep.Kind.ABORT;
     if (bare instanceof StoreCommand.Transact transact)
       return Stream.concat(
               transact.transaction().then().stream(), transact.transaction().otherwise().stream())
@@ -32,6 +36,13 @@ public final class Growth {
     return !(step instanceof Step.Delete
         || step instanceof Step.Get
         || step instanceof Step.Extend);
+  }
+
+  /** Tells whether the command adopts records that are not in the log. */
+  @Internal
+  public static boolean isAdoption(StoreCommand command) {
+    return bare(command) instanceof StoreCommand.Loading loading
+        && loading.step().kind() == LoadStep.Kind.ADOPT;
   }
 
   /** Returns the put that the command makes, if that is all it does. */

@@ -1,5 +1,6 @@
 package folkmoot.protocol.store;
 
+import folkmoot.protocol.load.LoadRule;
 import folkmoot.protocol.Internal;
 import folkmoot.protocol.data.DataRules;
 import folkmoot.protocol.hold.HoldRules;
@@ -8,12 +9,12 @@ import folkmoot.protocol.watch.WatchRules;
 
 /** The rules by which a state machine applies commands. */
 public record StateRules(
-    OnceRules once, DataRules data, WatchRules watch, @Internal HoldRules holds) {
+    OnceRules once, DataRules data, WatchRules watch, @Internal HoldRules holds, @Internal LoadRule loads) {
   @Internal
   public StateRules {}
 
   public StateRules(OnceRules once, DataRules data, WatchRules watch) {
-    this(once, data, watch, HoldRules.STANDARD);
+    this(once, data, watch, HoldRules.STANDARD, LoadRule.STANDARD);
   }
 
   public static StateRules paper() {

@@ -1,5 +1,7 @@
 package folkmoot.protocol.store;
 
+import folkmoot.protocol.Internal;
+import folkmoot.protocol.load.LoadStep;
 import folkmoot.protocol.data.Precondition;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.data.VersionRule;
@@ -93,6 +95,10 @@ public sealed interface StoreCommand {
 
   /** Takes a step of a transaction or a cut across partitions. */
   record Holding(HoldCommand command) implements Change {}
+
+  /** Takes a step of a load beside the log. It needs format level 18. */
+  @Internal
+  record Loading(LoadStep step) implements Change {}
 
   /** Raises the base of all versions to this one at least, see {@link VersionRule}. */
   record Rebase(long base) implements Change {

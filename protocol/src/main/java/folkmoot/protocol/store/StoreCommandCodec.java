@@ -1,5 +1,8 @@
 package folkmoot.protocol.store;
 
+import folkmoot.protocol.Internal;
+import folkmoot.protocol.load.LoadStep;
+import folkmoot.protocol.load.StagedContent;
 import folkmoot.protocol.VarInt;
 import folkmoot.protocol.data.TimeWindow;
 import folkmoot.protocol.hold.HoldCommand;
@@ -57,6 +60,9 @@ public final class StoreCommandCodec {
   private static final byte KEEP_HISTORY_WITHOUT_EVENTS = 22;
   private static final byte HOLDING = 23;
   private static final byte TRANSACT_IN_WINDOW = 24;
+  private static final byte LOADING = 25;
+
+  private static final int LOADING_BYTES = 1 + 3 * Long.BYTES;
 
   private static final int HAS_TURN = 1;
   private static final int HAS_KEY = 2;
@@ -80,6 +86,13 @@ public final class StoreCommandCodec {
             && thaw.snapshot().isPresent()
         ? OptionalLong.of(thaw.snapshot().get())
         : OptionalLong.empty();
+  }
+
+  /** Tells whether a command is the adoption of a load. It also tells most others by one byte. */
+  @Internal
+  public static boolean isAdoption(byte[] command) {
+    int tag = command.length - LOADING_BYTES - 1;
+    return tag > 0 && command[tag] == LOADING && Growth.isAdoption(decode(command));
   }
 
   public static byte[] encode(StoreCommand command) {
@@ -121,6 +134,7 @@ public final class StoreCommandCodec {
       return SessionTokenCodec.size(after.seen()) + 1 + size(after.change());
     if (command instanceof StoreCommand.Rebase || command instanceof StoreCommand.Checkpoint)
       return Long.BYTES;
+    if (command instanceof StoreCommand.Loading) return LOADING_BYTES;
     if (command instanceof StoreCommand.Increment add) return 12 + utf8Length(add.key());
     if (command instanceof StoreCommand.Transact all)
       return TransactionCodec.size(all.transaction())
@@ -198,6 +212,10 @@ public final class StoreCommandCodec {
       into.putLong(add.by());
     } else if (command instanceof StoreCommand.Checkpoint checkpoint) {
       into.put(CHECKPOINT).putLong(checkpoint.id());
+    } else if (command instanceof StoreCommand.Loading loading) {
+      StagedContent content = loading.step().content();
+      into.put(LOADING).put((byte) loading.step().kind().ordinal());
+      into.putLong(content.load()).putLong(content.records()).putLong(content.hash());
     } else if (command instanceof StoreCommand.Rebase rebase) {
       into.put(REBASE).putLong(rebase.base());
     } else if (command instanceof StoreCommand.Transact all) {
@@ -348,6 +366,7 @@ public final class StoreCommandCodec {
       case AFTER ->
           new StoreCommand.After(SessionTokenCodec.read(from), readChange(from.get(), from));
       case CHECKPOINT -> new StoreCommand.Checkpoint(from.getLong());
+      case LOADING -> new StoreCommand.Loading(readLoadStep(from));
       case REBASE -> new StoreCommand.Rebase(from.getLong());
       case INCREMENT -> new StoreCommand.Increment(text(from), from.getLong());
       case TRANSACT -> new StoreCommand.Transact(TransactionCodec.read(from));
@@ -358,6 +377,15 @@ public final class StoreCommandCodec {
       case HOLDING -> new StoreCommand.Holding(HoldCommandCodec.decode(block(from)));
       default -> throw new IllegalArgumentException("unknown kind of store command: " + kind);
     };
+  }
+
+  private static LoadStep readLoadStep(ByteBuffer from) {
+    int kind = from.get();
+    if (kind < 0 || kind >= LoadStep.Kind.values().length)
+      throw new IllegalArgumentException("unknown step of a load: " + kind);
+    return new LoadStep(
+        LoadStep.Kind.values()[kind],
+        new StagedContent(from.getLong(), from.getLong(), from.getLong()));
   }
 
   private static StoreCommand.Bundle readBundle(ByteBuffer from) {

@@ -1,5 +1,6 @@
 package folkmoot.gateway.routes.backup;
 
+import folkmoot.protocol.load.LoadPage;
 import folkmoot.protocol.heap.Share;
 import folkmoot.protocol.heap.HeapAccount;
 import folkmoot.protocol.backup.ExportRequest;
@@ -55,12 +56,12 @@ public final class BackupRoutes {
     ServiceQuery query = new ServiceQuery(request.target().parameters());
     query.allow("partition", "cursor", "purpose", "cut");
     String purpose = query.text("purpose").orElse("backup");
-    if (!List.of("backup", "comparison", "salvage").contains(purpose))
+    if (!List.of("backup", "comparison", "salvage", "hash").contains(purpose))
       throw BadRequest.bad(
-          "The parameter purpose must be backup, comparison or salvage", "invalid_parameter");
-    if (purpose.equals("salvage") && query.text("cut").isPresent())
+          "The parameter purpose must be backup, comparison, salvage or hash", "invalid_parameter");
+    if (List.of("salvage", "hash").contains(purpose) && query.text("cut").isPresent())
       throw BadRequest.bad(
-          "purpose=salvage reads the present state, and takes no cut", "invalid_parameter");
+          "purpose=" + purpose + " reads the present state, and takes no cut", "invalid_parameter");
     Optional<ExportMeters> counted =
         purpose.equals("backup") ? Optional.of(meters) : Optional.empty();
     return withKeyspace(
@@ -69,6 +70,8 @@ public final class BackupRoutes {
 
   private CompletionStage<HttpResponse> page(
       PartitionRequest request, Optional<ExportMeters> counted) throws BadRequest {
+    if (request.isFor("hash") && !request.type().hasBulkStorage())
+      throw BadRequest.bad("purpose=hash needs a Raft keyspace", "not_offered");
     boolean isLarge =
         request.kind() == ExportKind.SNAPSHOT && largePages.free() >= LARGE_PAGE_HEAP_BYTES;
     ExportAnswer answer = new ExportAnswer(request, counted, isLarge);
@@ -142,6 +145,16 @@ public final class BackupRoutes {
         request,
         keyspace ->
             new ImportRoute(PartitionRequest.of(shared, request, keyspace)).renewVersions(gate));
+  }
+
+  /** Takes a step of a load beside the log. */
+  public CompletionStage<HttpResponse> stage(RequestInfo request, Body body) throws BadRequest {
+    request.route().requireMethod(request.method());
+    request.conditions().requireNone();
+    byte[] page = body.bytes(LoadPage.MAX_BYTES, "Page");
+    return withKeyspace(
+        request,
+        keyspace -> new StageRoute(PartitionRequest.of(shared, request, keyspace)).serve(page, gate));
   }
 
   /** Takes, renews or closes a cut. */

@@ -185,11 +185,15 @@ public record ImportRoute(PartitionRequest request) {
     } else if (KeyspaceContent.of(request.keyspace().settings()) == KeyspaceContent.ENTITIES) {
       if (Stored.read(() -> EntityKeys.check(key, record.value())).isEmpty())
         throw invalid("a record is none of a keyspace of entities");
-    } else if (!request.keyspace().groupOf(key).id().equals(request.group().id())) {
-      throw invalid("a key belongs to another partition");
     } else {
-      JsonReader.requireValue(record.value(), request.shared().settings().limits().maxJsonDepth());
+      checkOfKeys(key, record.value());
     }
+  }
+
+  void checkOfKeys(String key, byte[] value) throws BadRequest, InvalidJson {
+    if (!request.keyspace().groupOf(key).id().equals(request.group().id()))
+      throw invalid("a key belongs to another partition");
+    JsonReader.requireValue(value, request.shared().settings().limits().maxJsonDepth());
   }
 
   /** A reader of events would fail at a record of another form. */
@@ -215,7 +219,7 @@ public record ImportRoute(PartitionRequest request) {
     }
   }
 
-  private static BadRequest invalid(String reason) {
+  static BadRequest invalid(String reason) {
     return BadRequest.bad("Invalid records: " + reason, "invalid_record");
   }
 

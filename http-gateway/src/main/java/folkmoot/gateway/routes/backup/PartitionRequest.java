@@ -54,6 +54,10 @@ record PartitionRequest(
         query.timeout(shared.settings().waits()));
   }
 
+  boolean isFor(String purpose) {
+    return query.text("purpose").orElse("").equals(purpose);
+  }
+
   EngineType type() {
     return shared.behind().keyspaces().types().of(keyspace).orElseThrow();
   }

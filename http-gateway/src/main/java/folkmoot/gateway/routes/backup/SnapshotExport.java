@@ -88,7 +88,7 @@ record SnapshotExport(PartitionRequest request, ExportAnswer answer) {
   }
 
   private boolean skipsDamage() {
-    return request.query().text("purpose").orElse("").equals("salvage");
+    return request.isFor("salvage");
   }
 
   private ExportRequest withPurpose(ExportRequest asked) {
@@ -131,7 +131,10 @@ record SnapshotExport(PartitionRequest request, ExportAnswer answer) {
   private CompletionStage<HttpResponse> askNode(String nodeId, ExportRequest asked)
       throws BadRequest {
     if (!request.group().isAt(nodeId)) throw ExportAnswer.lost();
-    ScanRange range = withPurpose(asked).asScan(answer.pageBytes(nodeId));
+    ScanRange range =
+        request.isFor("hash")
+            ? asked.with(ExportRequest.Purpose.HASH).asScan(ExportRequest.LARGE_HASH_BYTES)
+            : withPurpose(asked).asScan(answer.pageBytes(nodeId));
     return request.after(
         request.readAt(nodeId, new Operation.Scan(range, ReadLevel.EVENTUAL), request.timeout()),
         told -> {
@@ -153,6 +156,9 @@ record SnapshotExport(PartitionRequest request, ExportAnswer answer) {
     ExportPage page = ExportPage.of(scan.items().get(0));
     if (page.status() == ExportPage.Status.BUSY) return answer.busy();
     if (page.status() == ExportPage.Status.LOST) throw ExportAnswer.lost();
+    // The first page of hashes only opens the snapshot.
+    if (asked.isFirst() && request.isFor("hash"))
+      page = new ExportPage(page.status(), page.index(), ExportRequest.START, List.of());
     ExportRequest next = new ExportRequest(asked.id(), page.index(), page.next());
     List<String> cursor = asked.isLast() ? List.of() : List.of(next.text(), scan.served().nodeId());
     return answer.page(

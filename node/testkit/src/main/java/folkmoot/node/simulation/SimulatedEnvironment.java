@@ -131,7 +131,7 @@ class SimulatedEnvironment implements NodeEnvironment {
   }
 
   StateRules stateRules() {
-    return Rules.replace(rules.raft().state(), rules.holds());
+    return Rules.replace(Rules.replace(rules.raft().state(), rules.holds()), rules.loads());
   }
 
   Participants participants() {

@@ -1,5 +1,6 @@
 package folkmoot.node.simulation;
 
+import folkmoot.protocol.client.LoadCall;
 import folkmoot.node.store.SortedMapStateStore;
 import folkmoot.node.store.StateStore;
 import folkmoot.protocol.data.ScanRange;
@@ -18,6 +19,8 @@ final class StateModel {
   private final StateStore store;
   private final List<Long> hashes = new ArrayList<>();
   private final List<Outcome> outcomes = new ArrayList<>();
+
+  private final List<LoadCall> loadCalls = new ArrayList<>();
 
   /**
    * @param committed the entries that somebody has held to be committed; grows
@@ -49,6 +52,11 @@ final class StateModel {
         .items();
   }
 
+  /** The log lacks the records of a load, so the model must be told them before their adoption. */
+  void stage(LoadCall call) {
+    loadCalls.add(call);
+  }
+
   /** Returns the holds after all committed entries. */
   HoldState holds() {
     applyThrough(committed.size());
@@ -58,6 +66,8 @@ final class StateModel {
   private void applyThrough(long index) {
     while (hashes.size() <= index) {
       LogEntry entry = committed.get(hashes.size() - 1);
+      if (StoreCommandCodec.isAdoption(entry.command()))
+        loadCalls.forEach(call -> store.load(call, true));
       outcomes.addAll(store.apply(List.of(change(entry))));
       store.flush();
       hashes.add(store.contentHash());

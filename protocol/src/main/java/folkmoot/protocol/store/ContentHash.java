@@ -1,5 +1,6 @@
-package folkmoot.node.store;
+package folkmoot.protocol.store;
 
+import folkmoot.protocol.Internal;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
@@ -9,13 +10,22 @@ import java.util.zip.CRC32C;
  * not depend on the order and can be kept while records come and go. It finds replicas that drifted
  * apart by accident; it does not withstand someone who seeks a collision.
  */
-final class ContentHash {
+@Internal
+public final class ContentHash {
   private ContentHash() {}
 
   /** The share of one record. The two checksums are independent, 32 bits each. */
-  static long of(byte[] key, byte[] value) {
-    ByteBuffer head = ByteBuffer.allocate(4 + key.length);
-    head.putInt(key.length).put(key).flip();
+  public static long of(byte[] key, byte[] value) {
+    return of(ByteBuffer.allocate(4 + key.length).putInt(key.length).put(key).flip(), value);
+  }
+
+  /** Returns the share of the record in which a store keeps a client's key that never expires. */
+  public static long ofKey(byte[] key, long version, byte[] value) {
+    ByteBuffer head = ByteBuffer.allocate(4 + 1 + key.length + Long.BYTES);
+    return of(head.putInt(1 + key.length).put((byte) 1).put(key).putLong(version).flip(), value);
+  }
+
+  private static long of(ByteBuffer head, byte[] value) {
     CRC32C high = new CRC32C();
     high.update(head.duplicate());
     high.update(value);

@@ -1,0 +1,143 @@
+package folkmoot.gateway.client;
+
+import java.util.Collection;
+import java.time.Duration;
+import folkmoot.protocol.client.LoadCall;
+import folkmoot.protocol.load.LoadRule;
+import folkmoot.protocol.client.WriteConcern;
+import java.util.List;
+import folkmoot.protocol.load.LoadStep;
+import folkmoot.protocol.load.LoadAnswer;
+import folkmoot.protocol.load.StagedContent;
+import java.util.Optional;
+import folkmoot.protocol.catalog.Keyspace;
+import java.util.concurrent.CompletableFuture;
+import folkmoot.protocol.client.ClientReply;
+import java.util.stream.Collectors;
+import folkmoot.protocol.load.LoadAnswer.Status;
+import folkmoot.gateway.Answer;
+import folkmoot.protocol.client.Operation;
+import java.util.stream.Stream;
+
+/**
+ * Takes the steps of a load beside the log of one partition. Each can be repeated. It needs no
+ * threads of its own, so the simulator runs it, too.
+ */
+public record LoadSteps(StoreClient store, Keyspace.Group group, LoadRule rule, Duration timeout) {
+  /** Tells how a step has ended. */
+  public sealed interface Result {}
+
+  /**
+   * The step is done.
+   *
+   * @param number the load after an opening, and after a page how many pages each copy has
+   */
+  public record Done(long number) implements Result {}
+
+  /** The copies have checked further files, and need the same call again. */
+  public record Checking() implements Result {}
+
+  /** A copy is busy or silent. */
+  public record Later(String reason) implements Result {}
+
+  /** A repetition would not help. */
+  public record Refused(String reason) implements Result {}
+
+  /** The log has not confirmed an entry. */
+  public record Failed(Answer answer) implements Result {}
+
+  private record Told(String node, Optional<LoadAnswer> answer) {
+    boolean is(Status status) {
+      return answer.filter(given -> given.status() == status).isPresent();
+    }
+  }
+
+  public CompletableFuture<Result> open(long name) {
+    return submit(LoadStep.open(name), "The partition has keys or open transactions");
+  }
+
+  /** Sends a page to the copies at these nodes. */
+  public CompletableFuture<Result> stage(LoadCall.Page page, Collection<String> nodes) {
+    return ask(page, nodes)
+        .thenApply(
+            all ->
+                all.stream().allMatch(told -> told.is(Status.DONE))
+                    ? new Done(answers(all).mapToLong(LoadAnswer::pages).min().orElse(0))
+                    : obstacle(all));
+  }
+
+  /** Has all copies seal their records. Only after {@link Done} may they be {@link #adopt}ed. */
+  public CompletableFuture<Result> seal(StagedContent content) {
+    return ask(new LoadCall.Seal(content), group.nodes())
+        .thenApply(all -> areEnoughSealed(all) ? new Done(0) : obstacle(all));
+  }
+
+  private boolean areEnoughSealed(List<Told> all) {
+    return rule.mayAdopt(
+        answers(all).flatMap(answer -> answer.voters().stream()).collect(Collectors.toSet()),
+        answers(all)
+            .filter(answer -> answer.status() == Status.DONE)
+            .map(LoadAnswer::copy)
+            .collect(Collectors.toSet()));
+  }
+
+  public CompletableFuture<Result> adopt(StagedContent sealed) {
+    return submit(LoadStep.adopt(sealed), "This load has ended");
+  }
+
+  /** Ends a load. Once this is done, it has either been adopted, or never will be. */
+  public CompletableFuture<Result> abort(long load) {
+    return submit(LoadStep.abort(load), "");
+  }
+
+  private CompletableFuture<Result> submit(LoadStep step, String refusal) {
+    if (!rule.isAllowedAt(store.keyspaces().level()))
+      return CompletableFuture.completedFuture(new Refused("A load needs a newer format"));
+    CompletableFuture<Answer> answer = new CompletableFuture<>();
+    Operation write = new Operation.Loading(step, new WriteConcern.Majority());
+    store.submit(group.id(), write, RequestOptions.of(timeout), answer::complete);
+    return answer.thenApply(
+        told -> {
+          ClientReply reply = told.clientReply().orElse(null);
+          if (reply instanceof ClientReply.Written written) return new Done(written.version());
+          return reply instanceof ClientReply.Conflict ? new Refused(refusal) : new Failed(told);
+        });
+  }
+
+  private CompletableFuture<List<Told>> ask(LoadCall call, Collection<String> nodes) {
+    List<CompletableFuture<Told>> asked = nodes.stream().map(node -> ask(call, node)).toList();
+    return CompletableFuture.allOf(asked.toArray(CompletableFuture<?>[]::new))
+        .thenApply(done -> asked.stream().map(CompletableFuture::join).toList());
+  }
+
+  /** The gateway asks its own copy in place of one that cannot serve, which does not count. */
+  private CompletableFuture<Told> ask(LoadCall call, String node) {
+    CompletableFuture<Answer> answer = new CompletableFuture<>();
+    store.submitAt(group.id(), node, call.toCall(), timeout, answer::complete);
+    return answer.thenApply(
+        told ->
+            new Told(
+                node,
+                told.clientReply().orElse(null) instanceof ClientReply.EngineAnswer reply
+                        && reply.served().nodeId().equals(node)
+                    ? Optional.of(LoadAnswer.decode(reply.json()))
+                    : Optional.empty()));
+  }
+
+  private static Stream<LoadAnswer> answers(List<Told> all) {
+    return all.stream().flatMap(told -> told.answer().stream());
+  }
+
+  /** Returns the worst that a copy has said. */
+  private static Result obstacle(List<Told> all) {
+    Result worst = new Refused("The voters of the partition are changing");
+    for (Told told : all) {
+      if (told.answer().isEmpty()) worst = new Later("The copy at " + told.node() + " does not answer");
+      else if (told.is(Status.BUSY)) worst = new Later(Status.BUSY.at(told.node()));
+      else if (told.is(Status.CHECKING)) worst = worst instanceof Later ? worst : new Checking();
+      else if (!told.is(Status.DONE))
+        return new Refused(told.answer().get().status().at(told.node()));
+    }
+    return worst;
+  }
+}
