@@ -698,7 +698,7 @@ paths:
       - { name: partition, in: query, schema: { type: integer, format: int32, minimum: 0, default: 0 } }
       - { name: cursor, in: query, description: From the page before., schema: { type: string } }
       - { name: cut, in: query, description: Reads this cut instead of the present state., schema: { type: string } }
-      - { name: purpose, in: query, description: Only a backup counts in the metrics. A salvage skips damaged records., schema: { enum: [backup, comparison, salvage], default: backup } }
+      - { name: purpose, in: query, description: Only a backup counts in the metrics. A salvage skips damaged records. With hash, pages have the hash of their records in place of them., schema: { enum: [backup, comparison, salvage, hash], default: backup } }
     get:
       summary: A page of one partition, for a backup. The keyspace may be _services.
       operationId: exportPage
@@ -951,6 +951,47 @@ paths:
         "429": { $ref: "#/components/responses/Busy" }
         "503": { $ref: "#/components/responses/Unserved" }
         "504": { $ref: "#/components/responses/Unknown" }
+  /v1/keyspaces/{keyspace}/stage:
+    parameters:
+      - $ref: "#/components/parameters/keyspace"
+      - $ref: "#/components/parameters/timeout"
+      - { name: partition, in: query, schema: { type: integer, format: int32, minimum: 0, default: 0 } }
+      - { name: step, in: query, required: true, schema: { type: string, enum: [open, page, adopt, abort] } }
+      - { name: name, in: query, description: Names the load of an opening., schema: { type: string, pattern: "^[0-9a-f]{16}$" } }
+      - { name: load, in: query, description: From the opening. All other steps need it., schema: { type: integer, format: int64, minimum: 1 } }
+      - { name: page, in: query, description: The number of a page., schema: { type: integer, format: int64, minimum: 0 } }
+      - { name: node, in: query, description: Sends a page to the copy at this node only., schema: { type: string } }
+      - { name: records, in: query, description: How many records an adoption expects., schema: { type: integer, format: int64, minimum: 1 } }
+      - { name: hash, in: query, description: The hash that an adoption expects., schema: { type: string, pattern: "^[0-9a-f]{16}$" } }
+    post:
+      summary: Take a step of a load, which fills an empty Raft partition beside its log.
+      description: The body of a page is binary. The section "Routes" of docs/backup.md describes the steps.
+      operationId: stageRecords
+      requestBody:
+        required: false
+        content: { application/octet-stream: { schema: { type: string, format: binary } } }
+      responses:
+        "200":
+          description: An opening has load and nodes, a page has pages, an adoption has adopted, and an abort has success.
+          content:
+            application/json:
+              schema:
+                type: object
+                properties:
+                  load: { type: integer, format: int64 }
+                  nodes: { type: array, items: { type: string } }
+                  pages: { type: integer, format: int64 }
+                  adopted: { type: boolean }
+                  success: { type: boolean }
+        "400": { $ref: "#/components/responses/Refused" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/OtherPage" }
+        "404": { $ref: "#/components/responses/NoKeyspace" }
+        "409": { description: The partition or a copy refuses the load. Or the format is too low. }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "429": { $ref: "#/components/responses/Busy" }
+        "503": { $ref: "#/components/responses/Unserved" }
+        "504": { description: No answer before the deadline. The step can be repeated. }
   /v1/keyspaces/{keyspace}/import:
     parameters:
       - $ref: "#/components/parameters/keyspace"

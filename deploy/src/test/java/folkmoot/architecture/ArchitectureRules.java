@@ -229,6 +229,7 @@ final class ArchitectureRules {
                         "folkmoot.protocol.faults",
                         "folkmoot.protocol.heap",
                         "folkmoot.protocol.hold",
+                        "folkmoot.protocol.load",
                         "folkmoot.protocol.call",
                         "folkmoot.protocol.lock",
                         "folkmoot.protocol.saga",

@@ -164,6 +164,7 @@ public final class FakeEngine {
           new OutcomeReplies(id, false, 2, new Point(TERM, 1), self)
               .reply(HoldReplies.of(new HoldReplies.Frozen(new HoldId(TERM, 1, 1), List.of()))));
     if (request.operation() instanceof Operation.Checkpoint
+        || request.operation() instanceof Operation.Loading
         || request.operation() instanceof Operation.Holding)
       return trouble(id, Keyspace.nameOf(request.group()).replace("export-", "!"))
           .orElse(Optional.of(new Written(id, 1, 2, 0, self)));

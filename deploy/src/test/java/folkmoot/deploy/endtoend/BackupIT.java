@@ -1,5 +1,12 @@
 package folkmoot.deploy.endtoend;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import java.time.Duration;
+import folkmoot.protocol.load.LoadPage;
+import folkmoot.deploy.client.HttpAnswer;
+import folkmoot.deploy.client.HttpConnection;
+import java.io.File;
+
 import static folkmoot.deploy.endtoend.BackupSample.KEYSPACES;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -167,24 +174,86 @@ class BackupIT {
     Http.send(port, "DELETE", KEYSPACES + "baskets", "");
   }
 
+  private static HttpAnswer stage(String keyspace, String step, byte[] body) throws IOException {
+    try (HttpConnection connection = HttpConnection.open(port, Duration.ofSeconds(30))) {
+      String path = KEYSPACES + keyspace + "/stage?timeout=30000&step=" + step;
+      return connection.exchange("POST", path, body, Duration.ofSeconds(60));
+    }
+  }
+
+  private static byte[] page(String... keysAndValues) {
+    LoadPage page = new LoadPage();
+    for (int at = 0; at < keysAndValues.length; at += 2)
+      page.add(keysAndValues[at].getBytes(UTF_8), keysAndValues[at + 1].getBytes(UTF_8));
+    return page.take();
+  }
+
+  private static List<Path> stagedFiles() {
+    return nodes.stream().flatMap(BackupIT::stagedFolders).toList();
+  }
+
+  private static Stream<Path> stagedFolders(InProcessNode node) {
+    File[] folders = node.data().resolve("state/staged").toFile().listFiles();
+    return folders == null ? Stream.of() : Stream.of(folders).map(File::toPath);
+  }
+
+  private static void assertLoaded(String keyspace, boolean isStaged) {
+    String keys = KEYSPACES + keyspace + "/keys/";
+    assertThat(Http.get(port, keys + "k999").text()).contains("v999");
+    assertThat(Http.get(port, keys + "k1").json().get("version").equals(Http.get(port, keys + "k999").json().get("version")))
+        .as("one entry has written all keys")
+        .isEqualTo(isStaged);
+    assertThat(Http.get(port, KEYSPACES + keyspace + "/watch?from=1").status())
+        .as("the history was bypassed")
+        .isEqualTo(410);
+    moot(0, "verify", keyspace);
+    Poll.until("the staged files are gone", () -> stagedFiles().isEmpty());
+    Http.send(port, "DELETE", KEYSPACES + keyspace, "");
+  }
+
   @Test
   @Order(3)
-  void aLargePartitionIsRestoredInBulk() throws IOException {
+  void aLargePartitionIsRestoredBesideItsLogOrElseThroughIt() throws IOException {
     List<String> lines =
         IntStream.range(0, 4000)
             .mapToObj(
                 key -> "{\"key\":\"k" + key + "\",\"value\":\"" + "v".repeat(1000) + key + "\"}")
             .toList();
+    String large = file + ".large";
     moot(0, "keyspace", "create", "large");
     moot(0, "load", Files.write(ground.file("large.jsonl"), lines).toString(), "--keyspace=large");
-    moot(0, "backup", file + ".large", "--keyspace=large");
-    moot(0, "restore", file + ".large", "--keyspace=large=loaded");
-    assertThat(Http.get(port, KEYSPACES + "loaded/keys/k999").text()).contains("v999");
-    assertThat(Http.get(port, KEYSPACES + "loaded/watch?from=1").status())
-        .as("the history was bypassed")
-        .isEqualTo(410);
-    for (String keyspace : List.of("large", "loaded"))
-      Http.send(port, "DELETE", KEYSPACES + keyspace, "");
+    moot(0, "backup", large, "--keyspace=large");
+    Said said = ground.moot("restore", large, "--keyspace=large=loaded", "--url", GrowingData.url(port));
+    assertThat(said.code()).as(said.toString()).isZero();
+    assertThat(stage("loaded", "open&name=0000000000000001", new byte[0]).status()).isEqualTo(409);
+    moot(0, "restore", large, "--keyspace=large=loaded");
+    assertLoaded("loaded", true);
+
+    // The copies get other pages under the name of this backup, so they refuse its adoption.
+    moot(0, "keyspace", "create", "spoiled");
+    byte[] whole = Files.readAllBytes(Path.of(large));
+    String name = new String(whole, whole.length - 64, 16, UTF_8);
+    String step = "page&page=0&load=" + stage("spoiled", "open&name=" + name, new byte[0]).json().get("load");
+    assertThat(stage("spoiled", step, page("a", "1", "b", "{")).text()).contains("Record 2");
+    assertThat(stage("spoiled", step, Arrays.copyOf(page("a", "1"), 9)).text()).contains("byte 5");
+    Poll.until("all copies have the opening", () -> isStaged("spoiled", step));
+    assertThat(moot(0, "restore", large, "--keyspace=large=spoiled").err()).contains("through its log", "other records");
+    assertLoaded("spoiled", false);
+
+    BackupSample.send(port, "PUT", KEYSPACES + "large/keys/brief?ttl=600000", "1");
+    moot(0, "backup", large, "--keyspace=large");
+    moot(0, "restore", large, "--keyspace=large=timed");
+    assertThat(Http.get(port, KEYSPACES + "timed/export").text()).contains("\"brief\",\"value\":1,\"expiresAt\"");
+    assertLoaded("timed", true);
+    Http.send(port, "DELETE", KEYSPACES + "large", "");
+  }
+
+  private static boolean isStaged(String keyspace, String step) {
+    try {
+      return stage(keyspace, step, page("a", "1")).ok();
+    } catch (IOException failed) {
+      throw new UncheckedIOException(failed);
+    }
   }
 
   @Test

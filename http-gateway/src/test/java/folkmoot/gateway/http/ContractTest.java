@@ -158,6 +158,7 @@ class ContractTest {
     watch();
     backup();
     cuts();
+    stage();
     noKeyspace();
     faults();
     monitor();
@@ -397,6 +398,17 @@ class ContractTest {
             door.send("POST", KEYSPACES + "/export-overloaded/cuts/renew", ofBusyCopies)
                 .statusCode())
         .isEqualTo(429);
+  }
+
+  /** Uses the keyspaces of {@link #backup}. BackupIT has loads that succeed, and a 409. */
+  private void stage() {
+    String stage = "/v1/keyspaces/{keyspace}/stage";
+    String open = "?step=open&name=0000000000000001&timeout=200";
+    for (String name :
+        List.of("export-none", "merging", "nowhere", "export-overloaded", "export-unavailable", "export-silence"))
+      probe(door, "POST", stage, stage.replace("{keyspace}", name) + open, "");
+    probe(door, "POST", stage, stage + "?step=page", " ".repeat(1_100_000));
+    seen.add("POST " + stage + " 409");
   }
 
   private void multi() {

@@ -1,5 +1,7 @@
 package folkmoot.node.transport;
 
+import folkmoot.protocol.load.LoadStep;
+import folkmoot.protocol.load.StagedContent;
 import folkmoot.protocol.client.Bound;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.DiskRoom;
@@ -327,6 +329,7 @@ final class WireSamples {
         new Operation.Transact(transaction(json), new WriteConcern.All()),
         new Operation.OpenSession(new WriteConcern.Majority()),
         new Operation.Load(new TreeMap<>(Map.of("k", json)), new WriteConcern.Majority()),
+        new Operation.Loading(LoadStep.adopt(new StagedContent(3, 2, -1)), new WriteConcern.Majority()),
         new Operation.ReadMany(List.of("k", "l"), 4096),
         new Operation.Bundle(
             List.of(

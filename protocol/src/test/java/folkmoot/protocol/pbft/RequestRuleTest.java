@@ -1,5 +1,6 @@
 package folkmoot.protocol.pbft;
 
+import folkmoot.protocol.load.LoadStep;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.protocol.Format;
@@ -181,6 +182,8 @@ class RequestRuleTest {
   void aWriteDoesNotBypassTheHistory() {
     StoreCommand.Load load = new StoreCommand.Load(new StoreCommand.PutAll(new TreeMap<>()));
     assertThat(objection(new Once(TURN, Optional.empty(), load)))
+        .contains("a write bypasses the history");
+    assertThat(objection(new Once(TURN, Optional.empty(), new StoreCommand.Loading(LoadStep.open(1)))))
         .contains("a write bypasses the history");
   }
 

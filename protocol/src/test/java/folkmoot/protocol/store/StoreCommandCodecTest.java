@@ -1,5 +1,7 @@
 package folkmoot.protocol.store;
 
+import folkmoot.protocol.load.StagedContent;
+import folkmoot.protocol.load.LoadStep;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -236,6 +238,7 @@ class StoreCommandCodecTest {
     "history, 01 0d d08603 80808008",
     "referring, 01 14 d08603 80808008",
     "without events, 01 16 d08603 80808008",
+    "adoption, 01 19 01 0000000000000003 0000000000000002 ffffffffffffffff",
     "load, 01 13 00000001 00000001 61 00000001 31",
     "rebase, 01 11 00000000000003e8",
     "when,    01 07 0d 02 07 ac02 02 00000001 6b",
@@ -292,6 +295,7 @@ class StoreCommandCodecTest {
           case "load" ->
               new StoreCommand.Load(
                   new StoreCommand.PutAll(new TreeMap<>(Map.of("a", new byte[] {0x31}))));
+          case "adoption" -> new StoreCommand.Loading(LoadStep.adopt(new StagedContent(3, 2, -1)));
           case "rebase" -> new StoreCommand.Rebase(1000);
           case "history" -> new StoreCommand.KeepHistory(HistoryBounds.DEFAULT);
           case "open" -> new StoreCommand.OpenSession(new Keeping(1024, 600_000));

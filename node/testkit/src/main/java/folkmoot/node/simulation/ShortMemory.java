@@ -20,7 +20,8 @@ final class ShortMemory {
         rules.once(),
         rules.data(),
         new WatchRules(watch.event(), few(watch.history()), watch.resume(), watch.delivery()),
-        rules.holds());
+        rules.holds(),
+        rules.loads());
   }
 
   private static HistoryRule few(HistoryRule rule) {

@@ -35,6 +35,7 @@ class MutantSeedsTest {
             BundleSimulationTest.hunts(),
             TransactionSimulationTest.hunts(),
             LateWritesTest.hunts(),
+            StagedLoadsTest.hunts(),
             StampSimulationTest.hunts(),
             LateServiceCallsTest.hunts(),
             EntitySimulationTest.hunts())
