@@ -1,10 +1,10 @@
 package folkmoot.node;
 
-import folkmoot.protocol.load.LoadRule;
 import folkmoot.node.journal.JournalRule;
 import folkmoot.protocol.Rules;
 import folkmoot.protocol.catalog.CatalogRule;
 import folkmoot.protocol.hold.HoldRules;
+import folkmoot.protocol.load.LoadRule;
 import folkmoot.protocol.pbft.PbftRules;
 import folkmoot.protocol.placement.RemovalRule;
 import folkmoot.protocol.quorum.QuorumRules;

@@ -1,8 +1,7 @@
 package folkmoot.node;
 
-import folkmoot.protocol.store.StoreCommandCodec;
-import folkmoot.node.store.MissingLoadException;
 import folkmoot.node.journal.SalvagedLogs;
+import folkmoot.node.store.MissingLoadException;
 import folkmoot.node.store.RocksSettings;
 import folkmoot.node.store.RocksStores;
 import folkmoot.node.store.StateStore;
@@ -13,6 +12,7 @@ import folkmoot.protocol.backup.ExportRequest;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.raft.LogEntry;
 import folkmoot.protocol.store.StateRules;
+import folkmoot.protocol.store.StoreCommandCodec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -92,7 +92,8 @@ final class SalvagedStates implements AutoCloseable {
           unapplied(
               SalvagedLogs.read(journalFolder, name -> name.equals(storage) ? 0 : Long.MAX_VALUE),
               storage);
-      if (!all.isEmpty() && all.size() >= storedIndex(storage) + entries.size()
+      if (!all.isEmpty()
+          && all.size() >= storedIndex(storage) + entries.size()
           && all.stream().noneMatch(entry -> StoreCommandCodec.isAdoption(entry.command()))) {
         latest.remove(storage);
         entries = all;

@@ -1,8 +1,5 @@
 package folkmoot.deploy.backup;
 
-import java.nio.ByteBuffer;
-import folkmoot.protocol.store.ContentHash;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import folkmoot.deploy.client.HttpAnswer;
@@ -12,6 +9,8 @@ import folkmoot.deploy.terminal.Failure;
 import folkmoot.gateway.json.BackupLine;
 import folkmoot.protocol.backup.DamagedCopy;
 import folkmoot.protocol.backup.ExportKind;
+import folkmoot.protocol.store.ContentHash;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;

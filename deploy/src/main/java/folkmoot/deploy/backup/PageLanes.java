@@ -1,21 +1,22 @@
 package folkmoot.deploy.backup;
 
-import java.util.Deque;
-import java.util.ArrayList;
-import java.util.ArrayDeque;
-import folkmoot.deploy.client.RetryingClient;
+import com.fasterxml.jackson.databind.JsonNode;
 import folkmoot.deploy.client.HttpAnswer;
-import java.util.concurrent.ExecutorService;
 import folkmoot.deploy.client.KeyPath;
+import folkmoot.deploy.client.RetryingClient;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+
 /**
- * Sends the pages of a load to all copies, each in a lane with a thread of its own. Without an address
- * of each copy, there is one lane, and its node passes the pages on.
+ * Sends the pages of a load to all copies, each in a lane with a thread of its own. Without an
+ * address of each copy, there is one lane, and its node passes the pages on.
  */
 final class PageLanes implements AutoCloseable {
   /** The fastest lane is at most so many pages ahead of the slowest. */
@@ -61,12 +62,14 @@ final class PageLanes implements AutoCloseable {
 
   /** The path has all parameters except for the page and the node. */
   PageLanes(ClusterAccess cluster, String path, List<String> copies) {
-    if (!cluster.reaches(copies)) lanes.add(new Lane(cluster.impatientClient(Optional.empty()), path));
+    if (!cluster.reaches(copies))
+      lanes.add(new Lane(cluster.impatientClient(Optional.empty()), path));
     else
       for (String node : copies)
         lanes.add(
             new Lane(
-                cluster.impatientClient(Optional.of(node)), path + "&" + KeyPath.query("node", node)));
+                cluster.impatientClient(Optional.of(node)),
+                path + "&" + KeyPath.query("node", node)));
   }
 
   /** Returns the answer to a step, or throws {@link Refused}. */

@@ -1,20 +1,21 @@
 package folkmoot.deploy.backup;
 
-import java.util.concurrent.TimeUnit;
-import java.util.List;
-import java.util.Optional;
 import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import folkmoot.deploy.terminal.Terminal;
-import folkmoot.protocol.load.LoadStep;
-import folkmoot.protocol.load.LoadPage;
-import folkmoot.protocol.backup.ExportKind;
-import java.util.ArrayList;
-import java.util.Locale;
-import folkmoot.protocol.backup.BackupRecord;
 import folkmoot.deploy.client.HttpAnswer;
 import folkmoot.deploy.client.RetryingClient;
+import folkmoot.deploy.terminal.Terminal;
+import folkmoot.protocol.backup.BackupRecord;
+import folkmoot.protocol.backup.ExportKind;
+import folkmoot.protocol.load.LoadPage;
+import folkmoot.protocol.load.LoadStep;
 import folkmoot.protocol.store.ContentHash;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Restores large, empty Raft partitions beside their logs: all copies stage the records, and one
@@ -148,7 +149,8 @@ final class StagedRestore {
     private void giveUp(String reason) {
       hasGivenUp = true;
       terminal.complain(
-          Terminal.plain(partition.keyspace() + " is restored through its log, which is slower: " + reason));
+          Terminal.plain(
+              partition.keyspace() + " is restored through its log, which is slower: " + reason));
       ClusterAccess.requireOk(
           partition.keyspace(),
           cluster.post(partition.keyspace(), path(partition, "abort&load=" + id)));
@@ -156,7 +158,8 @@ final class StagedRestore {
 
     private void show(String progress) {
       terminal.progress(
-          "restoring " + partition.keyspace(), "partition " + partition.partition() + ": " + progress);
+          "restoring " + partition.keyspace(),
+          "partition " + partition.partition() + ": " + progress);
     }
   }
 }

@@ -1,24 +1,23 @@
 package folkmoot.deploy.endtoend;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-import java.time.Duration;
-import folkmoot.protocol.load.LoadPage;
-import folkmoot.deploy.client.HttpAnswer;
-import folkmoot.deploy.client.HttpConnection;
-import java.io.File;
-
 import static folkmoot.deploy.endtoend.BackupSample.KEYSPACES;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import folkmoot.deploy.StubNode;
+import folkmoot.deploy.client.HttpAnswer;
+import folkmoot.deploy.client.HttpConnection;
 import folkmoot.deploy.endtoend.LocalClusterExtension.Said;
 import folkmoot.node.InProcessNode;
 import folkmoot.node.Poll;
+import folkmoot.protocol.load.LoadPage;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
@@ -200,7 +199,11 @@ class BackupIT {
   private static void assertLoaded(String keyspace, boolean isStaged) {
     String keys = KEYSPACES + keyspace + "/keys/";
     assertThat(Http.get(port, keys + "k999").text()).contains("v999");
-    assertThat(Http.get(port, keys + "k1").json().get("version").equals(Http.get(port, keys + "k999").json().get("version")))
+    assertThat(
+            Http.get(port, keys + "k1")
+                .json()
+                .get("version")
+                .equals(Http.get(port, keys + "k999").json().get("version")))
         .as("one entry has written all keys")
         .isEqualTo(isStaged);
     assertThat(Http.get(port, KEYSPACES + keyspace + "/watch?from=1").status())
@@ -223,7 +226,8 @@ class BackupIT {
     moot(0, "keyspace", "create", "large");
     moot(0, "load", Files.write(ground.file("large.jsonl"), lines).toString(), "--keyspace=large");
     moot(0, "backup", large, "--keyspace=large");
-    Said said = ground.moot("restore", large, "--keyspace=large=loaded", "--url", GrowingData.url(port));
+    Said said =
+        ground.moot("restore", large, "--keyspace=large=loaded", "--url", GrowingData.url(port));
     assertThat(said.code()).as(said.toString()).isZero();
     assertThat(stage("loaded", "open&name=0000000000000001", new byte[0]).status()).isEqualTo(409);
     moot(0, "restore", large, "--keyspace=large=loaded");
@@ -233,17 +237,20 @@ class BackupIT {
     moot(0, "keyspace", "create", "spoiled");
     byte[] whole = Files.readAllBytes(Path.of(large));
     String name = new String(whole, whole.length - 64, 16, UTF_8);
-    String step = "page&page=0&load=" + stage("spoiled", "open&name=" + name, new byte[0]).json().get("load");
+    String step =
+        "page&page=0&load=" + stage("spoiled", "open&name=" + name, new byte[0]).json().get("load");
     assertThat(stage("spoiled", step, page("a", "1", "b", "{")).text()).contains("Record 2");
     assertThat(stage("spoiled", step, Arrays.copyOf(page("a", "1"), 9)).text()).contains("byte 5");
     Poll.until("all copies have the opening", () -> isStaged("spoiled", step));
-    assertThat(moot(0, "restore", large, "--keyspace=large=spoiled").err()).contains("through its log", "other records");
+    assertThat(moot(0, "restore", large, "--keyspace=large=spoiled").err())
+        .contains("through its log", "other records");
     assertLoaded("spoiled", false);
 
     BackupSample.send(port, "PUT", KEYSPACES + "large/keys/brief?ttl=600000", "1");
     moot(0, "backup", large, "--keyspace=large");
     moot(0, "restore", large, "--keyspace=large=timed");
-    assertThat(Http.get(port, KEYSPACES + "timed/export").text()).contains("\"brief\",\"value\":1,\"expiresAt\"");
+    assertThat(Http.get(port, KEYSPACES + "timed/export").text())
+        .contains("\"brief\",\"value\":1,\"expiresAt\"");
     assertLoaded("timed", true);
     Http.send(port, "DELETE", KEYSPACES + "large", "");
   }

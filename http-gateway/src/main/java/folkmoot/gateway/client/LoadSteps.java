@@ -1,22 +1,22 @@
 package folkmoot.gateway.client;
 
-import java.util.Collection;
-import java.time.Duration;
-import folkmoot.protocol.client.LoadCall;
-import folkmoot.protocol.load.LoadRule;
-import folkmoot.protocol.client.WriteConcern;
-import java.util.List;
-import folkmoot.protocol.load.LoadStep;
-import folkmoot.protocol.load.LoadAnswer;
-import folkmoot.protocol.load.StagedContent;
-import java.util.Optional;
-import folkmoot.protocol.catalog.Keyspace;
-import java.util.concurrent.CompletableFuture;
-import folkmoot.protocol.client.ClientReply;
-import java.util.stream.Collectors;
-import folkmoot.protocol.load.LoadAnswer.Status;
 import folkmoot.gateway.Answer;
+import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.client.LoadCall;
 import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.client.WriteConcern;
+import folkmoot.protocol.load.LoadAnswer;
+import folkmoot.protocol.load.LoadAnswer.Status;
+import folkmoot.protocol.load.LoadRule;
+import folkmoot.protocol.load.LoadStep;
+import folkmoot.protocol.load.StagedContent;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -132,7 +132,8 @@ public record LoadSteps(StoreClient store, Keyspace.Group group, LoadRule rule, 
   private static Result obstacle(List<Told> all) {
     Result worst = new Refused("The voters of the partition are changing");
     for (Told told : all) {
-      if (told.answer().isEmpty()) worst = new Later("The copy at " + told.node() + " does not answer");
+      if (told.answer().isEmpty())
+        worst = new Later("The copy at " + told.node() + " does not answer");
       else if (told.is(Status.BUSY)) worst = new Later(Status.BUSY.at(told.node()));
       else if (told.is(Status.CHECKING)) worst = worst instanceof Later ? worst : new Checking();
       else if (!told.is(Status.DONE))

@@ -405,7 +405,13 @@ class ContractTest {
     String stage = "/v1/keyspaces/{keyspace}/stage";
     String open = "?step=open&name=0000000000000001&timeout=200";
     for (String name :
-        List.of("export-none", "merging", "nowhere", "export-overloaded", "export-unavailable", "export-silence"))
+        List.of(
+            "export-none",
+            "merging",
+            "nowhere",
+            "export-overloaded",
+            "export-unavailable",
+            "export-silence"))
       probe(door, "POST", stage, stage.replace("{keyspace}", name) + open, "");
     probe(door, "POST", stage, stage + "?step=page", " ".repeat(1_100_000));
     seen.add("POST " + stage + " 409");

@@ -90,8 +90,7 @@ final class Applier {
       // Other groups must not count on this room while the batch is read again.
       if (refusedBytes > 0) unapplied.set(handedBytes + refusedBytes);
       long ofRun = run;
-      log.read(
-          handedIndex + 1, limit, batchBytes, entries -> hand(ofRun, firstBatch(entries)));
+      log.read(handedIndex + 1, limit, batchBytes, entries -> hand(ofRun, firstBatch(entries)));
     }
   }
 

@@ -1,6 +1,5 @@
 package folkmoot.node.raft;
 
-import folkmoot.protocol.store.StoreCommandCodec;
 import folkmoot.protocol.Invariants;
 import folkmoot.protocol.client.Role;
 import folkmoot.protocol.raft.AppendRule;
@@ -8,6 +7,7 @@ import folkmoot.protocol.raft.LogEntry;
 import folkmoot.protocol.raft.RaftMessage;
 import folkmoot.protocol.raft.RevealRule.Revealed;
 import folkmoot.protocol.raft.Voter;
+import folkmoot.protocol.store.StoreCommandCodec;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

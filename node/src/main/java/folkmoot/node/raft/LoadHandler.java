@@ -1,19 +1,19 @@
 package folkmoot.node.raft;
 
-import folkmoot.protocol.raft.Voter;
-import folkmoot.protocol.client.LoadCall;
-import folkmoot.protocol.load.LoadAnswer;
-import java.util.List;
-import java.util.Optional;
 import folkmoot.node.journal.FreeSpace;
+import folkmoot.node.statemachine.StateMachine;
+import folkmoot.node.statemachine.StateMachineRef;
 import folkmoot.node.store.GroupAccount;
 import folkmoot.protocol.client.ClientReply;
-import folkmoot.node.statemachine.StateMachine;
 import folkmoot.protocol.client.ClientRequest;
-import java.util.TreeMap;
-import folkmoot.node.statemachine.StateMachineRef;
-import org.apache.pekko.actor.typed.ActorRef;
+import folkmoot.protocol.client.LoadCall;
 import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.load.LoadAnswer;
+import folkmoot.protocol.raft.Voter;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.apache.pekko.actor.typed.ActorRef;
 
 /**
  * Passes the calls of a load to the state machine, one at a time. So a slow disk keeps at most one

@@ -144,7 +144,11 @@ final class Replica {
     this.snapshotMeters = new SnapshotMeters(dependencies.meters(), settings.group());
     this.intake = new SnapshotInstaller(this, stateMachine, dependencies.heap(), snapshotMeters);
     this.rebuild = new StateRebuild(this, stateMachine, state);
-    this.loads = new LoadHandler(this, stateMachine, new GroupAccount(dependencies.heap().account(Share.UNSYNCED_WRITES)));
+    this.loads =
+        new LoadHandler(
+            this,
+            stateMachine,
+            new GroupAccount(dependencies.heap().account(Share.UNSYNCED_WRITES)));
     this.catalogCatchUp = new CatalogCatchUp(this);
     this.flushedAtStart = state.flushedIndex();
     this.storageEventHandler = new StorageEventHandler(this, applier, compaction, stateMachine);

@@ -1,11 +1,11 @@
 package folkmoot.node.raft;
 
-import folkmoot.protocol.client.LoadCall;
 import folkmoot.node.raft.RaftMeters.Reason;
 import folkmoot.node.store.GroupAccount;
 import folkmoot.protocol.client.Bound;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ClientRequest;
+import folkmoot.protocol.client.LoadCall;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.client.Renewal;

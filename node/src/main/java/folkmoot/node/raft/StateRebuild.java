@@ -82,7 +82,9 @@ final class StateRebuild {
 
   /** Whether the log goes on from a snapshot that has come, just as it is. */
   boolean takes(LogPosition snapshot) {
-    return lacks && snapshot.index() >= adoptionIndex && replica.rules().rebuild().continues(replica.log().terms(), snapshot);
+    return lacks
+        && snapshot.index() >= adoptionIndex
+        && replica.rules().rebuild().continues(replica.log().terms(), snapshot);
   }
 
   /** Whoever leads keeps its log: a snapshot that is not of it is of another leader's. */
@@ -99,7 +101,8 @@ final class StateRebuild {
     Voter source = others.get(asked % others.size());
     asked++;
     askedNanos = now;
-    long least = Math.max(adoptionIndex, replica.rules().rebuild().leastIndex(replica.log().terms()));
+    long least =
+        Math.max(adoptionIndex, replica.rules().rebuild().leastIndex(replica.log().terms()));
     replica.snapshots().fetch(source, least, "the state here is lost");
   }
 

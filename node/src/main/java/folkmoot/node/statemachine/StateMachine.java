@@ -1,7 +1,5 @@
 package folkmoot.node.statemachine;
 
-import folkmoot.protocol.load.LoadAnswer;
-import folkmoot.protocol.client.LoadCall;
 import folkmoot.node.store.BatchEnd;
 import folkmoot.node.store.ReadBudget;
 import folkmoot.node.store.StateSnapshot;
@@ -9,8 +7,10 @@ import folkmoot.node.store.StateStore;
 import folkmoot.node.store.StateStore.Versioned;
 import folkmoot.node.store.StateStores;
 import folkmoot.protocol.Internal;
+import folkmoot.protocol.client.LoadCall;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.hold.HoldState;
+import folkmoot.protocol.load.LoadAnswer;
 import folkmoot.protocol.once.Outcome;
 import folkmoot.protocol.raft.ConfigurationEntry;
 import folkmoot.protocol.raft.LogEntry;

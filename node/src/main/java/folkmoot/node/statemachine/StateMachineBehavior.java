@@ -1,6 +1,5 @@
 package folkmoot.node.statemachine;
 
-import folkmoot.node.store.MissingLoadException;
 import folkmoot.node.statemachine.StateMachine.Apply;
 import folkmoot.node.statemachine.StateMachine.Close;
 import folkmoot.node.statemachine.StateMachine.Closed;
@@ -20,6 +19,7 @@ import folkmoot.node.statemachine.StateMachine.Stage;
 import folkmoot.node.statemachine.StateMachine.Summarize;
 import folkmoot.node.statemachine.StateMachine.TryAgain;
 import folkmoot.node.statemachine.StateMachine.Unstage;
+import folkmoot.node.store.MissingLoadException;
 import folkmoot.node.store.ReadBudget;
 import folkmoot.node.store.StateStore;
 import folkmoot.node.store.StateStore.Change;
@@ -217,7 +217,11 @@ final class StateMachineBehavior {
     if (reads.isPresent())
       reads
           .get()
-          .add(() -> lacksLoad ? refuse(token) : StoreFailedException.unlessDamaged(read::getAsLong, () -> refuse(token)));
+          .add(
+              () ->
+                  lacksLoad
+                      ? refuse(token)
+                      : StoreFailedException.unlessDamaged(read::getAsLong, () -> refuse(token)));
     else read.getAsLong();
     return Behaviors.same();
   }

@@ -1,13 +1,12 @@
 package folkmoot.node.store;
 
-import folkmoot.protocol.store.ContentHash;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import folkmoot.protocol.backup.BackupRecord;
 import folkmoot.protocol.backup.ExportPage;
 import folkmoot.protocol.backup.ExportRequest;
 import folkmoot.protocol.data.Counters;
+import folkmoot.protocol.store.ContentHash;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;

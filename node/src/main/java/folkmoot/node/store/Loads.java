@@ -1,13 +1,13 @@
 package folkmoot.node.store;
 
-import folkmoot.protocol.load.LoadRule;
+import folkmoot.node.store.StateStore.Change;
 import folkmoot.protocol.hold.HoldState;
+import folkmoot.protocol.load.LoadRule;
+import folkmoot.protocol.load.LoadStep;
+import folkmoot.protocol.once.Outcome;
 import folkmoot.protocol.store.Growth;
 import folkmoot.protocol.store.StoreCommand;
-import folkmoot.protocol.load.LoadStep;
 import java.nio.ByteBuffer;
-import folkmoot.node.store.StateStore.Change;
-import folkmoot.protocol.once.Outcome;
 
 /**
  * Applies the steps of loads beside the log. It is a function of the entries, so it is the same at

@@ -1,9 +1,10 @@
 package folkmoot.node.store;
 
 import folkmoot.protocol.Internal;
+
 /**
- * An entry adopts records that this copy lacks, or whose files are damaged. Nothing was applied, and
- * only a snapshot takes the state past that entry.
+ * An entry adopts records that this copy lacks, or whose files are damaged. Nothing was applied,
+ * and only a snapshot takes the state past that entry.
  */
 @Internal
 public final class MissingLoadException extends RuntimeException {

@@ -1,7 +1,6 @@
 package folkmoot.node.store;
 
 import folkmoot.protocol.store.ContentHash;
-
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;

@@ -1,8 +1,8 @@
 package folkmoot.node.store;
 
-import folkmoot.protocol.backup.ExportRequest;
 import folkmoot.node.store.RecordLayout.Progress;
 import folkmoot.protocol.backup.ExportPage;
+import folkmoot.protocol.backup.ExportRequest;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Optional;
@@ -64,7 +64,8 @@ final class RecordSnapshot implements StateSnapshot {
   public synchronized ExportPage export(String from, long logTime, int pageBytes) {
     return closed
         ? ExportPage.empty(ExportPage.Status.LOST, 0)
-        : ExportReader.page(records, point.index(), from, new ExportReader.Bounds(logTime, pageBytes));
+        : ExportReader.page(
+            records, point.index(), from, new ExportReader.Bounds(logTime, pageBytes));
   }
 
   @Override
@@ -76,7 +77,8 @@ final class RecordSnapshot implements StateSnapshot {
   public synchronized ExportPage hash(String from, long logTime, int pageBytes) {
     return closed
         ? ExportPage.empty(ExportPage.Status.LOST, 0)
-        : ExportReader.hash(records, point.index(), from, new ExportReader.Bounds(logTime, pageBytes));
+        : ExportReader.hash(
+            records, point.index(), from, new ExportReader.Bounds(logTime, pageBytes));
   }
 
   private boolean hasMore() {

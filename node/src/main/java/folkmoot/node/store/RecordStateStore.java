@@ -1,11 +1,11 @@
 package folkmoot.node.store;
 
-import folkmoot.protocol.client.LoadCall;
-import folkmoot.protocol.load.LoadAnswer;
 import folkmoot.node.store.RecordLayout.Progress;
 import folkmoot.protocol.Invariants;
+import folkmoot.protocol.client.LoadCall;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.hold.HoldState;
+import folkmoot.protocol.load.LoadAnswer;
 import folkmoot.protocol.once.Outcome;
 import folkmoot.protocol.raft.ConfigurationEntry;
 import folkmoot.protocol.store.StateRules;

@@ -1,10 +1,9 @@
 package folkmoot.node.store;
 
-import folkmoot.protocol.load.StagedContent;
-import folkmoot.protocol.store.ContentHash;
-
 import folkmoot.node.store.RecordLayout.Progress;
 import folkmoot.protocol.Invariants;
+import folkmoot.protocol.load.StagedContent;
+import folkmoot.protocol.store.ContentHash;
 import folkmoot.protocol.store.StateRules;
 import folkmoot.protocol.watch.HistoryBounds;
 import java.nio.ByteBuffer;

@@ -1,9 +1,6 @@
 package folkmoot.node.store;
 
 import folkmoot.protocol.load.LoadRule;
-import java.util.concurrent.Semaphore;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,8 +9,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.EnvOptions;
 import org.rocksdb.IngestExternalFileOptions;
@@ -106,7 +106,8 @@ final class SortedFiles {
         files.add(file);
         write(part, complete, file);
       }
-      List<String> all = Stream.concat(files.stream(), staged.stream()).map(Path::toString).toList();
+      List<String> all =
+          Stream.concat(files.stream(), staged.stream()).map(Path::toString).toList();
       database.ingestExternalFile(family, all, moving);
     } finally {
       files.forEach(SortedFiles::delete);

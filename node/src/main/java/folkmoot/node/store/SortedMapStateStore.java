@@ -1,7 +1,7 @@
 package folkmoot.node.store;
 
-import folkmoot.protocol.Internal;
 import folkmoot.node.store.RecordLayout.Progress;
+import folkmoot.protocol.Internal;
 import folkmoot.protocol.Invariants;
 import folkmoot.protocol.store.StateRules;
 import java.io.IOException;
@@ -29,7 +29,8 @@ public final class SortedMapStateStore extends RecordStateStore {
     super(rules);
     this.medium = medium;
     this.state = state;
-    this.load = new StagedTree(rules.loads(), medium.load, this::keepLoad, () -> requireRoom("stage"));
+    this.load =
+        new StagedTree(rules.loads(), medium.load, this::keepLoad, () -> requireRoom("stage"));
     become(state.progress());
   }
 

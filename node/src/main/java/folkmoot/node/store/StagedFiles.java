@@ -1,27 +1,27 @@
 package folkmoot.node.store;
 
-import java.util.ArrayList;
-import java.util.Locale;
-import java.util.concurrent.Semaphore;
-import java.nio.file.Path;
-import java.nio.channels.FileChannel;
-import java.util.regex.Pattern;
 import folkmoot.protocol.load.LoadRule;
-import java.io.IOException;
-import java.util.List;
-import org.rocksdb.RocksDBException;
 import folkmoot.protocol.load.StagedContent;
-import java.util.Optional;
-import java.util.HexFormat;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.rocksdb.EnvOptions;
 import org.rocksdb.Options;
+import org.rocksdb.RocksDBException;
 import org.rocksdb.SstFileReader;
 import org.rocksdb.SstFileWriter;
-import org.rocksdb.EnvOptions;
-import java.util.stream.Stream;
-import java.util.regex.Matcher;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the records of a load as table files, in a folder of their own. The seal is an empty file
@@ -29,7 +29,8 @@ import java.util.regex.Matcher;
  */
 final class StagedFiles extends StagedRecords {
   private static final Logger LOG = LoggerFactory.getLogger(StagedFiles.class);
-  private static final Pattern SEAL = Pattern.compile("sealed-(\\d{1,18})-(\\d{1,18})-(\\p{XDigit}{16})");
+  private static final Pattern SEAL =
+      Pattern.compile("sealed-(\\d{1,18})-(\\d{1,18})-(\\p{XDigit}{16})");
   private static final String TABLE = ".table";
 
   // A writer keeps the index and the filter of its file in memory.

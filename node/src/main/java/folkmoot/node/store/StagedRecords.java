@@ -1,19 +1,19 @@
 package folkmoot.node.store;
 
-import folkmoot.protocol.load.LoadAnswer;
-import folkmoot.protocol.load.StagedContent;
-import folkmoot.protocol.load.LoadPage;
-import java.util.Arrays;
-import org.slf4j.LoggerFactory;
-import folkmoot.protocol.load.LoadRule;
 import folkmoot.protocol.client.LoadCall;
+import folkmoot.protocol.load.LoadAnswer;
 import folkmoot.protocol.load.LoadAnswer.Status;
-import org.slf4j.Logger;
+import folkmoot.protocol.load.LoadPage;
+import folkmoot.protocol.load.LoadRule;
+import folkmoot.protocol.load.StagedContent;
 import folkmoot.protocol.store.ContentHash;
+import java.util.Arrays;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Takes the pages of one load beside a state, on the thread of its store. Records that are not sealed
- * may be dropped at any time. Sealed ones survive a crash, since an entry may count on them.
+ * Takes the pages of one load beside a state, on the thread of its store. Records that are not
+ * sealed may be dropped at any time. Sealed ones survive a crash, since an entry may count on them.
  */
 abstract class StagedRecords {
   private static final Logger LOG = LoggerFactory.getLogger(StagedRecords.class);

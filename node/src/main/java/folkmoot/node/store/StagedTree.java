@@ -1,10 +1,13 @@
 package folkmoot.node.store;
 
 import folkmoot.protocol.load.LoadRule;
-import java.util.Optional;
 import folkmoot.protocol.load.StagedContent;
+import java.util.Optional;
 import java.util.function.Consumer;
-/** Keeps the records of a load for a {@link SortedMapStateStore}. Only sealed ones reach its medium. */
+
+/**
+ * Keeps the records of a load for a {@link SortedMapStateStore}. Only sealed ones reach its medium.
+ */
 final class StagedTree extends StagedRecords {
   /** Stands for the files on a disk. */
   static final class Sealed {
@@ -32,7 +35,10 @@ final class StagedTree extends StagedRecords {
   private Optional<Sealed> sealed;
 
   StagedTree(
-      LoadRule rule, Optional<Sealed> found, Consumer<Optional<Sealed>> medium, Runnable requireRoom) {
+      LoadRule rule,
+      Optional<Sealed> found,
+      Consumer<Optional<Sealed>> medium,
+      Runnable requireRoom) {
     super(rule);
     this.sealed = found;
     this.medium = medium;

@@ -1,10 +1,10 @@
 package folkmoot.node.store;
 
-import folkmoot.protocol.load.StagedContent;
 import folkmoot.protocol.data.DataRules;
 import folkmoot.protocol.data.IncrementRule;
 import folkmoot.protocol.data.Told;
 import folkmoot.protocol.data.VersionRule;
+import folkmoot.protocol.load.StagedContent;
 import folkmoot.protocol.membership.FormationRule;
 import folkmoot.protocol.once.Outcome;
 import folkmoot.protocol.store.StoreCommand;

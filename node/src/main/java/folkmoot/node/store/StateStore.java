@@ -1,12 +1,12 @@
 package folkmoot.node.store;
 
-import folkmoot.protocol.client.LoadCall;
-import folkmoot.protocol.load.LoadAnswer;
 import folkmoot.protocol.Internal;
 import folkmoot.protocol.Invariants;
+import folkmoot.protocol.client.LoadCall;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.data.VersionRule;
 import folkmoot.protocol.hold.HoldState;
+import folkmoot.protocol.load.LoadAnswer;
 import folkmoot.protocol.once.Outcome;
 import folkmoot.protocol.raft.ConfigurationEntry;
 import folkmoot.protocol.raft.LogEntry;
@@ -244,8 +244,8 @@ public interface StateStore extends AutoCloseable {
   }
 
   /**
-   * Stages records beside the state. The entry that adopts them must be applied alone, and fails with
-   * a {@link MissingLoadException} if they are not sealed here.
+   * Stages records beside the state. The entry that adopts them must be applied alone, and fails
+   * with a {@link MissingLoadException} if they are not sealed here.
    */
   @Internal
   default LoadAnswer load(LoadCall call, boolean isAboveReserve) {

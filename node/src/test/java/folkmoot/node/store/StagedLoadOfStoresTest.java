@@ -1,32 +1,33 @@
 package folkmoot.node.store;
 
-import folkmoot.protocol.store.StoreCommand;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.ValueSource;
-import java.util.ArrayList;
-import java.util.Optional;
-import folkmoot.protocol.load.LoadAnswer;
-import static org.assertj.core.api.Assertions.assertThat;
-import folkmoot.protocol.client.LoadCall;
-import java.util.List;
-import folkmoot.protocol.load.LoadPage;
-import java.util.function.Consumer;
-import java.util.Arrays;
 import static java.nio.charset.StandardCharsets.UTF_8;
-import org.junit.jupiter.api.Test;
-import java.io.IOException;
-import folkmoot.protocol.load.LoadStep;
-import folkmoot.protocol.store.StateRules;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import folkmoot.protocol.load.StagedContent;
-import org.junit.jupiter.params.ParameterizedTest;
+
+import folkmoot.protocol.client.LoadCall;
+import folkmoot.protocol.load.LoadAnswer;
 import folkmoot.protocol.load.LoadAnswer.Status;
+import folkmoot.protocol.load.LoadPage;
+import folkmoot.protocol.load.LoadStep;
+import folkmoot.protocol.load.StagedContent;
 import folkmoot.protocol.once.Outcome;
 import folkmoot.protocol.store.ContentHash;
+import folkmoot.protocol.store.StateRules;
+import folkmoot.protocol.store.StoreCommand;
 import folkmoot.protocol.watch.Position;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Both stores adopt staged records whole, or not at all. */
 class StagedLoadOfStoresTest extends BothStores {
@@ -50,7 +51,9 @@ class StagedLoadOfStoresTest extends BothStores {
     return new StagedContent(
         load,
         keys.length,
-        Stream.of(keys).mapToLong(key -> ContentHash.ofKey(key.getBytes(UTF_8), load, VALUE)).sum());
+        Stream.of(keys)
+            .mapToLong(key -> ContentHash.ofKey(key.getBytes(UTF_8), load, VALUE))
+            .sum());
   }
 
   private Status seal(StagedContent content) {
@@ -129,9 +132,11 @@ class StagedLoadOfStoresTest extends BothStores {
     assertThat(page(load, 1, "b").status()).isEqualTo(Status.MALFORMED);
     assertThat(stagedFiles()).isEmpty();
     page(load, 0, "b");
-    assertThat(store.load(new LoadCall.Page(load, 1, new byte[0]), false).status()).isEqualTo(Status.NO_ROOM);
+    assertThat(store.load(new LoadCall.Page(load, 1, new byte[0]), false).status())
+        .isEqualTo(Status.NO_ROOM);
     assertThat(stagedFiles()).isEmpty();
-    assertThatThrownBy(() -> step(LoadStep.adopt(content(load, "b")))).isInstanceOf(MissingLoadException.class);
+    assertThatThrownBy(() -> step(LoadStep.adopt(content(load, "b"))))
+        .isInstanceOf(MissingLoadException.class);
   }
 
   @Test
@@ -162,7 +167,8 @@ class StagedLoadOfStoresTest extends BothStores {
     if (damage.equals("cut")) Files.write(file, Arrays.copyOf(bytes, bytes.length - 1));
     if (damage.equals("flipped")) reopen();
 
-    assertThatThrownBy(() -> step(LoadStep.adopt(content))).isInstanceOf(MissingLoadException.class);
+    assertThatThrownBy(() -> step(LoadStep.adopt(content)))
+        .isInstanceOf(MissingLoadException.class);
 
     assertThat(store.appliedIndex()).isEqualTo(1);
     assertThat(store.firstKeys(9)).isEmpty();
@@ -185,7 +191,8 @@ class StagedLoadOfStoresTest extends BothStores {
     store = own;
     stores.forget(group -> group.startsWith("other-"));
 
-    assertThat(answers).containsExactly(Status.DONE, Status.DONE, Status.DONE, Status.DONE, Status.TOO_MANY);
+    assertThat(answers)
+        .containsExactly(Status.DONE, Status.DONE, Status.DONE, Status.DONE, Status.TOO_MANY);
     assertThat(folder.resolve("staged")).isEmptyDirectory();
     assertThat(page(openLoad(), 0, "a").status()).isEqualTo(Status.DONE);
   }

@@ -1,7 +1,5 @@
 package folkmoot.node.transport;
 
-import folkmoot.protocol.load.LoadStep;
-import folkmoot.protocol.load.StagedContent;
 import folkmoot.protocol.client.Bound;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.DiskRoom;
@@ -31,6 +29,8 @@ import folkmoot.protocol.hold.Branch;
 import folkmoot.protocol.hold.HoldCommand;
 import folkmoot.protocol.hold.HoldId;
 import folkmoot.protocol.hold.HoldRef;
+import folkmoot.protocol.load.LoadStep;
+import folkmoot.protocol.load.StagedContent;
 import folkmoot.protocol.membership.DiskAssignments;
 import folkmoot.protocol.membership.FoundingRule;
 import folkmoot.protocol.membership.Hello;
@@ -329,7 +329,8 @@ final class WireSamples {
         new Operation.Transact(transaction(json), new WriteConcern.All()),
         new Operation.OpenSession(new WriteConcern.Majority()),
         new Operation.Load(new TreeMap<>(Map.of("k", json)), new WriteConcern.Majority()),
-        new Operation.Loading(LoadStep.adopt(new StagedContent(3, 2, -1)), new WriteConcern.Majority()),
+        new Operation.Loading(
+            LoadStep.adopt(new StagedContent(3, 2, -1)), new WriteConcern.Majority()),
         new Operation.ReadMany(List.of("k", "l"), 4096),
         new Operation.Bundle(
             List.of(

@@ -1,11 +1,11 @@
 package folkmoot.protocol.client;
 
-import java.util.TreeMap;
-import java.util.Optional;
 import folkmoot.protocol.Internal;
+import folkmoot.protocol.load.LoadPage;
 import folkmoot.protocol.load.StagedContent;
 import java.util.Arrays;
-import folkmoot.protocol.load.LoadPage;
+import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * Asks one copy of a Raft partition to stage records. It makes no entry, travels as a call to the

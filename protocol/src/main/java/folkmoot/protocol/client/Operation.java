@@ -1,6 +1,5 @@
 package folkmoot.protocol.client;
 
-import folkmoot.protocol.load.LoadStep;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
@@ -10,6 +9,7 @@ import folkmoot.protocol.data.Precondition;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.hold.HoldCommand;
+import folkmoot.protocol.load.LoadStep;
 import folkmoot.protocol.merge.Breadth;
 import folkmoot.protocol.merge.Update;
 import java.util.Collections;

@@ -1,8 +1,9 @@
 package folkmoot.protocol.load;
 
-import java.util.List;
 import folkmoot.protocol.ByteReader;
 import folkmoot.protocol.ByteWriter;
+import java.util.List;
+
 /**
  * Tells what a copy has done with a call about a load.
  *

@@ -2,6 +2,7 @@ package folkmoot.protocol.load;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+
 /** Writes and reads a page of a load: keys and values, each after its length in four bytes. */
 public final class LoadPage {
   /** The largest key and the largest value fit. */

@@ -1,7 +1,8 @@
 package folkmoot.protocol.load;
 
-import java.util.Set;
 import folkmoot.protocol.Format;
+import java.util.Set;
+
 /**
  * Decides when staged records are taken, kept and adopted. The log does not have them, so these
  * rules stand in for its copies.

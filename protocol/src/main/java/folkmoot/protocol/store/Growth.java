@@ -1,9 +1,9 @@
 package folkmoot.protocol.store;
 
-import folkmoot.protocol.load.LoadStep;
 import folkmoot.protocol.Internal;
 import folkmoot.protocol.data.Transaction.Step;
 import folkmoot.protocol.hold.HoldCommand;
+import folkmoot.protocol.load.LoadStep;
 import java.util.Optional;
 import java.util.stream.Stream;
 

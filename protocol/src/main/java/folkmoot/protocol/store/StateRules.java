@@ -1,15 +1,19 @@
 package folkmoot.protocol.store;
 
-import folkmoot.protocol.load.LoadRule;
 import folkmoot.protocol.Internal;
 import folkmoot.protocol.data.DataRules;
 import folkmoot.protocol.hold.HoldRules;
+import folkmoot.protocol.load.LoadRule;
 import folkmoot.protocol.once.OnceRules;
 import folkmoot.protocol.watch.WatchRules;
 
 /** The rules by which a state machine applies commands. */
 public record StateRules(
-    OnceRules once, DataRules data, WatchRules watch, @Internal HoldRules holds, @Internal LoadRule loads) {
+    OnceRules once,
+    DataRules data,
+    WatchRules watch,
+    @Internal HoldRules holds,
+    @Internal LoadRule loads) {
   @Internal
   public StateRules {}
 

@@ -1,11 +1,11 @@
 package folkmoot.protocol.store;
 
 import folkmoot.protocol.Internal;
-import folkmoot.protocol.load.LoadStep;
 import folkmoot.protocol.data.Precondition;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.data.VersionRule;
 import folkmoot.protocol.hold.HoldCommand;
+import folkmoot.protocol.load.LoadStep;
 import folkmoot.protocol.once.Keeping;
 import folkmoot.protocol.once.Keyed;
 import folkmoot.protocol.once.Turn;

@@ -1,11 +1,11 @@
 package folkmoot.protocol.store;
 
 import folkmoot.protocol.Internal;
-import folkmoot.protocol.load.LoadStep;
-import folkmoot.protocol.load.StagedContent;
 import folkmoot.protocol.VarInt;
 import folkmoot.protocol.data.TimeWindow;
 import folkmoot.protocol.hold.HoldCommand;
+import folkmoot.protocol.load.LoadStep;
+import folkmoot.protocol.load.StagedContent;
 import folkmoot.protocol.once.Digest;
 import folkmoot.protocol.once.Keeping;
 import folkmoot.protocol.once.Keyed;

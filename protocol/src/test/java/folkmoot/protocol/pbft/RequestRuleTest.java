@@ -1,6 +1,5 @@
 package folkmoot.protocol.pbft;
 
-import folkmoot.protocol.load.LoadStep;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.protocol.Format;
@@ -8,6 +7,7 @@ import folkmoot.protocol.backup.ExportRequest;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.hold.HoldCommand;
+import folkmoot.protocol.load.LoadStep;
 import folkmoot.protocol.once.Digest;
 import folkmoot.protocol.once.Keeping;
 import folkmoot.protocol.once.Keyed;
@@ -183,7 +183,8 @@ class RequestRuleTest {
     StoreCommand.Load load = new StoreCommand.Load(new StoreCommand.PutAll(new TreeMap<>()));
     assertThat(objection(new Once(TURN, Optional.empty(), load)))
         .contains("a write bypasses the history");
-    assertThat(objection(new Once(TURN, Optional.empty(), new StoreCommand.Loading(LoadStep.open(1)))))
+    assertThat(
+            objection(new Once(TURN, Optional.empty(), new StoreCommand.Loading(LoadStep.open(1)))))
         .contains("a write bypasses the history");
   }
 

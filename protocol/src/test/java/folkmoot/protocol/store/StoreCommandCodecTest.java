@@ -1,7 +1,5 @@
 package folkmoot.protocol.store;
 
-import folkmoot.protocol.load.StagedContent;
-import folkmoot.protocol.load.LoadStep;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,6 +9,8 @@ import folkmoot.protocol.data.Precondition;
 import folkmoot.protocol.data.Precondition.Tags;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.data.Transaction.Step;
+import folkmoot.protocol.load.LoadStep;
+import folkmoot.protocol.load.StagedContent;
 import folkmoot.protocol.once.Digest;
 import folkmoot.protocol.once.Keeping;
 import folkmoot.protocol.once.Keyed;

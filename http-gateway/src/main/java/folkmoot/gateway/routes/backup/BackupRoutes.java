@@ -1,9 +1,5 @@
 package folkmoot.gateway.routes.backup;
 
-import folkmoot.protocol.load.LoadPage;
-import folkmoot.protocol.heap.Share;
-import folkmoot.protocol.heap.HeapAccount;
-import folkmoot.protocol.backup.ExportRequest;
 import folkmoot.gateway.routes.admin.KeyspaceRoute;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Body;
@@ -15,7 +11,11 @@ import folkmoot.gateway.routes.common.RouteDependencies;
 import folkmoot.gateway.routes.common.ServiceQuery;
 import folkmoot.gateway.routes.common.StepGate;
 import folkmoot.protocol.backup.ExportKind;
+import folkmoot.protocol.backup.ExportRequest;
 import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.heap.HeapAccount;
+import folkmoot.protocol.heap.Share;
+import folkmoot.protocol.load.LoadPage;
 import folkmoot.protocol.store.StoreCommand;
 import java.time.Duration;
 import java.util.List;
@@ -154,7 +154,8 @@ public final class BackupRoutes {
     byte[] page = body.bytes(LoadPage.MAX_BYTES, "Page");
     return withKeyspace(
         request,
-        keyspace -> new StageRoute(PartitionRequest.of(shared, request, keyspace)).serve(page, gate));
+        keyspace ->
+            new StageRoute(PartitionRequest.of(shared, request, keyspace)).serve(page, gate));
   }
 
   /** Takes, renews or closes a cut. */

@@ -127,10 +127,10 @@ final class StageRoute {
             steps
                 .seal(content)
                 .thenCompose(
-                    sealed ->
-                        sealed instanceof LoadSteps.Done
+                    seal ->
+                        seal instanceof LoadSteps.Done
                             ? steps.adopt(content)
-                            : CompletableFuture.completedFuture(sealed)),
+                            : CompletableFuture.completedFuture(seal)),
             index -> adopted(true));
   }
 

@@ -152,7 +152,12 @@ public enum Route {
       "POST",
       Right.KEYSPACE_ADMIN,
       Trait.OPERATES_CLUSTER),
-  STAGE("/v1/keyspaces/{keyspace}/stage", Subject.BULK, "POST", Right.KEYSPACE_ADMIN, Trait.OPERATES_CLUSTER),
+  STAGE(
+      "/v1/keyspaces/{keyspace}/stage",
+      Subject.BULK,
+      "POST",
+      Right.KEYSPACE_ADMIN,
+      Trait.OPERATES_CLUSTER),
 
   STATUS("/status", Subject.SYSTEM, "GET", Right.ANY_TOKEN),
   KEYSPACES("/v1/keyspaces", Subject.SYSTEM, "GET, POST", Right.KEYSPACE_CREATION),

@@ -1,8 +1,8 @@
 package folkmoot.node.simulation;
 
-import folkmoot.protocol.client.LoadCall;
 import folkmoot.node.store.SortedMapStateStore;
 import folkmoot.node.store.StateStore;
+import folkmoot.protocol.client.LoadCall;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.hold.HoldState;
 import folkmoot.protocol.once.Outcome;

@@ -1,17 +1,18 @@
 package folkmoot.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.params.provider.MethodSource;
-import folkmoot.protocol.load.LoadRule;
-import folkmoot.protocol.raft.ParticipationRule;
-import folkmoot.protocol.load.StagedContent;
-import org.junit.jupiter.params.ParameterizedTest;
+
 import folkmoot.node.NodeRules;
-import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.api.Tag;
 import folkmoot.node.simulation.StagedLoads.Story;
+import folkmoot.protocol.load.LoadRule;
+import folkmoot.protocol.load.StagedContent;
+import folkmoot.protocol.raft.ParticipationRule;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** A restore beside the log keeps its promises, and each rule of it is needed. */
 @Tag("long")
