@@ -60,14 +60,17 @@ public final class Backup {
   /** A node of an earlier release, or one that holds the format, has refused a cut. */
   private boolean lacksFormat;
 
-  private Backup(ClusterAccess cluster, BackupWriter writer, Optional<FileChannel> spool, Terminal terminal) {
+  private Backup(
+      ClusterAccess cluster, BackupWriter writer, Optional<FileChannel> spool, Terminal terminal) {
     this.cluster = cluster;
     this.writer = writer;
     this.spool = spool;
     this.terminal = terminal;
   }
 
-  /** Makes a backup, and reads it back. It begins the file again if a cut or a partition is lost. */
+  /**
+   * Makes a backup, and reads it back. It begins the file again if a cut or a partition is lost.
+   */
   public static Manifest write(ClusterAccess cluster, Options options, Path file, Terminal terminal)
       throws IOException {
     boolean spools = false;
@@ -95,7 +98,12 @@ public final class Backup {
   }
 
   private static Manifest writeOnce(
-      ClusterAccess cluster, Options options, Path file, Optional<FileChannel> spool, Terminal terminal) throws IOException {
+      ClusterAccess cluster,
+      Options options,
+      Path file,
+      Optional<FileChannel> spool,
+      Terminal terminal)
+      throws IOException {
     try (BackupWriter writer = new BackupWriter(file, options.compresses())) {
       Backup backup = new Backup(cluster, writer, spool, terminal);
       Manifest manifest = backup.all(options);
@@ -198,8 +206,7 @@ public final class Backup {
   }
 
   /** Asks each node for an intact copy, and then takes what is intact of the latest one. */
-  private Optional<Manifest.Entry> readBestCopy(
-      String name, int partition, Optional<OpenCut> cut) {
+  private Optional<Manifest.Entry> readBestCopy(String name, int partition, Optional<OpenCut> cut) {
     cluster.turnTo(name, partition);
     for (int tried = 0; tried < cluster.size(); tried++) {
       try {
@@ -220,7 +227,8 @@ public final class Backup {
       String name, int partition, boolean skipsDamage, Optional<OpenCut> cut) {
     if (hasPart) throw new NeedsSpool();
     try (SideThread writing = new SideThread()) {
-      OutputStream out = spool.isPresent() ? Channels.newOutputStream(spool.get().truncate(0)) : null;
+      OutputStream out =
+          spool.isPresent() ? Channels.newOutputStream(spool.get().truncate(0)) : null;
       Export export = Export.forBackup(cluster, name, partition, skipsDamage, cut);
       if (export.isRefused("not_offered")) return Optional.empty();
       if (name.equals(Keyspace.SERVICES) && export.isRefused("keyspace_not_found"))

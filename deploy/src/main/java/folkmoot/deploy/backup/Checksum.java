@@ -1,22 +1,21 @@
 package folkmoot.deploy.backup;
 
-import java.util.zip.ZipInputStream;
-import java.util.zip.ZipException;
-
-import java.io.InputStream;
-import java.io.BufferedInputStream;
-import java.io.EOFException;
-import java.nio.file.Files;
-import java.util.zip.ZipEntry;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import folkmoot.protocol.pbft.Hash;
+import java.io.BufferedInputStream;
+import java.io.EOFException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.RandomAccessFile;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.Optional;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipException;
+import java.util.zip.ZipInputStream;
 
 /**
  * Covers every byte of a backup: the last 64 bytes, which are the comment of the zip file, are the

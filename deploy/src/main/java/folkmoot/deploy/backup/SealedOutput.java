@@ -1,16 +1,19 @@
 package folkmoot.deploy.backup;
 
-import java.io.FileOutputStream;
-import java.io.OutputStream;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import folkmoot.protocol.pbft.Hash;
+import java.io.FileOutputStream;
 import java.io.IOException;
-import java.util.HexFormat;
+import java.io.OutputStream;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import static java.nio.charset.StandardCharsets.UTF_8;
+import java.util.HexFormat;
+
 /**
- * Writes the file of a backup, and computes its {@link Checksum} on the way. It keeps the last bytes
- * back, since the checksum takes their place. The disk syncs meanwhile, so little is left at the end.
+ * Writes the file of a backup, and computes its {@link Checksum} on the way. It keeps the last
+ * bytes back, since the checksum takes their place. The disk syncs meanwhile, so little is left at
+ * the end.
  */
 final class SealedOutput extends OutputStream {
   private static final int BLOCK_BYTES = 256 << 10;

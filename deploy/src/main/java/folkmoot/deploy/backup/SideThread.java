@@ -1,10 +1,11 @@
 package folkmoot.deploy.backup;
 
 import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
+
 /** Runs one task at a time beside its caller, and throws the failure of a task at the next call. */
 final class SideThread implements AutoCloseable {
   interface Task {

@@ -1,6 +1,5 @@
 package folkmoot.deploy.backup;
 
-import java.util.function.Supplier;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -19,6 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,7 +36,8 @@ class BackupFileTest {
     return backup(lines.toByteArray(), format, listed, true);
   }
 
-  private byte[] backup(byte[] lines, int format, int listed, boolean compresses) throws IOException {
+  private byte[] backup(byte[] lines, int format, int listed, boolean compresses)
+      throws IOException {
     Manifest.Entry entry =
         new Manifest.Entry(
             "shop",
@@ -98,7 +99,8 @@ class BackupFileTest {
   @Test
   void aBadRecordIsNamedByItsLine() throws IOException {
     String lines = "{\"key\":\"a\",\"value\":1}\n{\"key\":\"b\",\"value\":1,}\n";
-    assertRefused(backup(lines.getBytes(UTF_8), Manifest.FORMAT, 2, false), "line 2 of shop/0.jsonl");
+    assertRefused(
+        backup(lines.getBytes(UTF_8), Manifest.FORMAT, 2, false), "line 2 of shop/0.jsonl");
   }
 
   @Test

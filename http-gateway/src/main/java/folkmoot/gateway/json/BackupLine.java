@@ -1,6 +1,7 @@
 package folkmoot.gateway.json;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+
 import folkmoot.protocol.backup.BackupRecord;
 import folkmoot.protocol.data.Counters;
 import java.io.ByteArrayOutputStream;

@@ -66,7 +66,8 @@ final class OpenExports {
     unread.remove(request.id());
     timers.startSingleTimer(new StateMachine.ExportIdle(request.id()), PATIENCE);
     return switch (request.purpose()) {
-      case EXPORT, SALVAGE -> export(found, request, Math.min(pageBytes, ExportRequest.LARGE_PAGE_BYTES));
+      case EXPORT, SALVAGE ->
+          export(found, request, Math.min(pageBytes, ExportRequest.LARGE_PAGE_BYTES));
       case CHECK -> check(found, request);
       case HASH -> hash(found, request);
       case DISCARD -> {

@@ -1,8 +1,8 @@
 package folkmoot.node.store;
 
-import folkmoot.protocol.backup.ExportRequest;
 import folkmoot.node.store.RecordLayout.Progress;
 import folkmoot.protocol.backup.ExportPage;
+import folkmoot.protocol.backup.ExportRequest;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Optional;
@@ -64,14 +64,19 @@ final class RecordSnapshot implements StateSnapshot {
   public synchronized ExportPage export(String from, long logTime, int pageBytes) {
     return closed
         ? ExportPage.empty(ExportPage.Status.LOST, 0)
-        : ExportReader.page(records, point.index(), from, new ExportReader.Bounds(logTime, pageBytes));
+        : ExportReader.page(
+            records, point.index(), from, new ExportReader.Bounds(logTime, pageBytes));
   }
 
   @Override
   public synchronized ExportPage hash(String from, long logTime) {
     return closed
         ? ExportPage.empty(ExportPage.Status.LOST, 0)
-        : ExportReader.hash(records, point.index(), from, new ExportReader.Bounds(logTime, ExportRequest.PAGE_BYTES));
+        : ExportReader.hash(
+            records,
+            point.index(),
+            from,
+            new ExportReader.Bounds(logTime, ExportRequest.PAGE_BYTES));
   }
 
   private boolean hasMore() {

@@ -1,8 +1,8 @@
 package folkmoot.node.store;
 
-import folkmoot.protocol.backup.ExportRequest;
 import folkmoot.node.store.RecordLayout.Progress;
 import folkmoot.protocol.backup.ExportPage;
+import folkmoot.protocol.backup.ExportRequest;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Function;
@@ -77,7 +77,8 @@ final class Salvage implements RecordCursor {
    * Expired records are part of it, since the log time may be damaged; a restore leaves them out.
    */
   ExportPage page(String start) {
-    return ExportReader.page(this, storedIndex(), start, new ExportReader.Bounds(0, ExportRequest.PAGE_BYTES));
+    return ExportReader.page(
+        this, storedIndex(), start, new ExportReader.Bounds(0, ExportRequest.PAGE_BYTES));
   }
 
   @Override

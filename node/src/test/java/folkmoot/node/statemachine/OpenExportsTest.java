@@ -1,6 +1,5 @@
 package folkmoot.node.statemachine;
 
-import folkmoot.protocol.data.ScanRange;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.node.store.SortedMapStateStore;
@@ -9,6 +8,7 @@ import folkmoot.node.store.StoreFailedException;
 import folkmoot.protocol.backup.BackupRecord;
 import folkmoot.protocol.backup.ExportPage;
 import folkmoot.protocol.backup.ExportRequest;
+import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.raft.LogEntry;
 import folkmoot.protocol.store.StoreCommand;

@@ -1,8 +1,8 @@
 package folkmoot.protocol.backup;
 
-import folkmoot.protocol.Internal;
 import folkmoot.protocol.ByteReader;
 import folkmoot.protocol.ByteWriter;
+import folkmoot.protocol.Internal;
 import folkmoot.protocol.data.ScanRange;
 import java.nio.ByteBuffer;
 import java.util.List;

@@ -1,8 +1,5 @@
 package folkmoot.gateway.routes.backup;
 
-import folkmoot.protocol.heap.Share;
-import folkmoot.protocol.heap.HeapAccount;
-import folkmoot.protocol.backup.ExportRequest;
 import folkmoot.gateway.routes.admin.KeyspaceRoute;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Body;
@@ -14,7 +11,10 @@ import folkmoot.gateway.routes.common.RouteDependencies;
 import folkmoot.gateway.routes.common.ServiceQuery;
 import folkmoot.gateway.routes.common.StepGate;
 import folkmoot.protocol.backup.ExportKind;
+import folkmoot.protocol.backup.ExportRequest;
 import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.heap.HeapAccount;
+import folkmoot.protocol.heap.Share;
 import folkmoot.protocol.store.StoreCommand;
 import java.time.Duration;
 import java.util.List;

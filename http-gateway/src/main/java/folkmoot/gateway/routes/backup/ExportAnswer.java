@@ -1,7 +1,5 @@
 package folkmoot.gateway.routes.backup;
 
-import folkmoot.protocol.backup.ExportRequest;
-import folkmoot.protocol.backup.ExportPage;
 import folkmoot.gateway.json.BackupLine;
 import folkmoot.gateway.json.JsonWriter;
 import folkmoot.gateway.routes.common.BadRequest;
@@ -10,6 +8,8 @@ import folkmoot.gateway.routes.common.Responses;
 import folkmoot.protocol.ByteReader;
 import folkmoot.protocol.ByteWriter;
 import folkmoot.protocol.backup.BackupRecord;
+import folkmoot.protocol.backup.ExportPage;
+import folkmoot.protocol.backup.ExportRequest;
 import folkmoot.protocol.catalog.KeyspaceSettings;
 import java.io.ByteArrayOutputStream;
 import java.util.Base64;
