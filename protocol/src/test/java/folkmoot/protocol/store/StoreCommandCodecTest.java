@@ -21,6 +21,7 @@ import folkmoot.protocol.watch.HistoryBounds;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -322,6 +323,26 @@ class StoreCommandCodecTest {
       StoreCommand read = StoreCommandCodec.decode(StoreCommandCodec.encode(command));
       assertThat(said(read)).as("seed %s", seed).isEqualTo(said(command));
     }
+  }
+
+  @Test
+  void onlyABundleStandsForSeveralCalls() {
+    StoreCommand.Change bundle =
+        new StoreCommand.Bundle(Collections.nCopies(7, new StoreCommand.Delete("k")));
+    StoreCommand.Change after =
+        new StoreCommand.After(SessionToken.EMPTY.and("g", new Point(1, 1)), bundle);
+    for (long seed = 1; seed <= 200; seed++) {
+      StoreCommand command = draw(new SplittableRandom(seed));
+      assertThat(StoreCommandCodec.calls(StoreCommandCodec.encode(command))).isOne();
+      if (command instanceof StoreCommand.Once once)
+        for (StoreCommand.Change change : List.of(bundle, after))
+          assertThat(
+                  StoreCommandCodec.calls(
+                      StoreCommandCodec.encode(
+                          new StoreCommand.Once(once.turn(), once.keyed(), change))))
+              .isEqualTo(7);
+    }
+    assertThat(StoreCommandCodec.calls(new byte[0])).isOne();
   }
 
   @Test
