@@ -1,30 +1,31 @@
 package folkmoot.gateway.routes.backup;
 
-import folkmoot.protocol.load.LoadRule;
-import java.util.Collection;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import folkmoot.gateway.client.LoadSteps;
+import folkmoot.gateway.json.InvalidJson;
+import folkmoot.gateway.json.JsonWriter;
+import folkmoot.gateway.routes.common.BadRequest;
+import folkmoot.gateway.routes.common.Continuation;
+import folkmoot.gateway.routes.common.Keys;
+import folkmoot.gateway.routes.common.RequestInfo;
+import folkmoot.gateway.routes.common.ServiceQuery;
 import folkmoot.gateway.routes.common.StepGate;
+import folkmoot.protocol.Format;
 import folkmoot.protocol.client.LoadCall;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.CompletionStage;
+import folkmoot.protocol.load.LoadPage;
+import folkmoot.protocol.load.LoadRule;
+import folkmoot.protocol.load.StagedContent;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
-import folkmoot.gateway.client.LoadSteps;
 import java.util.concurrent.CompletableFuture;
-import folkmoot.gateway.routes.common.ServiceQuery;
-import folkmoot.gateway.routes.common.BadRequest;
-import folkmoot.protocol.load.StagedContent;
-import static java.nio.charset.StandardCharsets.UTF_8;
-import java.util.HexFormat;
-import folkmoot.protocol.load.LoadPage;
-import folkmoot.gateway.routes.common.Continuation;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongFunction;
-import java.util.Arrays;
-import folkmoot.gateway.json.JsonWriter;
-import folkmoot.gateway.json.InvalidJson;
-import folkmoot.gateway.routes.common.RequestInfo;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
-import folkmoot.gateway.routes.common.Keys;
-import folkmoot.protocol.Format;
 
 /** Serves the steps of a load beside the log: {@code POST /v1/keyspaces/{name}/stage}. */
 final class StageRoute {
@@ -121,7 +122,8 @@ final class StageRoute {
   private Continuation<RequestInfo> adopt() throws BadRequest {
     query.allow("partition", "step", "load", "records", "hash");
     StagedContent content =
-        new StagedContent(load(), query.number("records", 1, ServiceQuery.MAX_NUMBER), bits("hash"));
+        new StagedContent(
+            load(), query.number("records", 1, ServiceQuery.MAX_NUMBER), bits("hash"));
     return passed ->
         answer(
             steps
