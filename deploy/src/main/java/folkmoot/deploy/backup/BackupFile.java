@@ -15,7 +15,6 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Comparator;
-import java.util.Optional;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
@@ -52,14 +51,33 @@ public final class BackupFile implements Closeable {
    * @throws Failure if it cannot be restored
    */
   public static BackupFile open(Path path, String name) throws IOException {
-    Optional<String> checksum = Checksum.verify(path);
-    if (checksum.isEmpty())
+    try (SideThread hashing = new SideThread()) {
+      hashing.start(() -> requireChecksum(path, name));
+      BackupFile file = null;
+      try {
+        file = read(path, name);
+        hashing.await();
+        return file;
+      } catch (Throwable failed) {
+        if (file != null) file.close();
+        // A wrong checksum explains all other faults, so it comes first.
+        hashing.await();
+        throw failed;
+      }
+    }
+  }
+
+  private static void requireChecksum(Path path, String name) throws IOException {
+    if (!Checksum.isRight(path))
       throw Failure.usage(
           name
               + " is damaged, cut short or no backup: its checksum is wrong, and "
               + Terminal.plain(Checksum.placeOfDamage(path)));
+  }
+
+  private static BackupFile read(Path path, String name) {
     try {
-      return new BackupFile(path, name, checksum.get());
+      return new BackupFile(path, name, Checksum.stored(path));
     } catch (IOException | UncheckedIOException | IllegalArgumentException malformed) {
       throw Failure.usage(
           name + " is no valid backup: " + Terminal.plain(String.valueOf(malformed.getMessage())));

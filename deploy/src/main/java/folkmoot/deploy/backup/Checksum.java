@@ -12,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.HexFormat;
-import java.util.Optional;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipInputStream;
@@ -27,14 +26,19 @@ final class Checksum {
 
   private Checksum() {}
 
-  /** Returns the checksum if it is right. */
-  static Optional<String> verify(Path path) throws IOException {
+  static boolean isRight(Path path) throws IOException {
     try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "r")) {
-      if (file.length() < BYTES) return Optional.empty();
-      String computed = hashContent(file);
+      return file.length() >= BYTES && hashContent(file).equals(stored(path));
+    }
+  }
+
+  /** Returns the checksum that a file claims. */
+  static String stored(Path path) throws IOException {
+    try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "r")) {
       byte[] stored = new byte[BYTES];
+      file.seek(file.length() - BYTES);
       file.readFully(stored);
-      return Optional.of(computed).filter(new String(stored, UTF_8)::equals);
+      return new String(stored, UTF_8);
     }
   }
 

@@ -39,7 +39,7 @@ final class SideThread implements AutoCloseable {
       last.join();
     } catch (CompletionException failed) {
       if (failed.getCause() instanceof IOException cause) throw cause;
-      throw failed;
+      throw failed.getCause() instanceof RuntimeException cause ? cause : failed;
     }
   }
 
