@@ -51,14 +51,33 @@ public final class BackupFile implements Closeable {
    * @throws Failure if it cannot be restored
    */
   public static BackupFile open(Path path, String name) throws IOException {
-    String checksum =
-        Checksum.verify(path)
-            .orElseThrow(
-                () ->
-                    Failure.usage(
-                        name + " is damaged, cut short or no backup: its checksum is wrong"));
+    try (SideThread hashing = new SideThread()) {
+      hashing.start(() -> requireChecksum(path, name));
+      BackupFile file = null;
+      try {
+        file = read(path, name);
+        hashing.await();
+        return file;
+      } catch (Throwable failed) {
+        if (file != null) file.close();
+        // A wrong checksum explains all other faults, so it comes first.
+        hashing.await();
+        throw failed;
+      }
+    }
+  }
+
+  private static void requireChecksum(Path path, String name) throws IOException {
+    if (!Checksum.isRight(path))
+      throw Failure.usage(
+          name
+              + " is damaged, cut short or no backup: its checksum is wrong, and "
+              + Terminal.plain(Checksum.placeOfDamage(path)));
+  }
+
+  private static BackupFile read(Path path, String name) {
     try {
-      return new BackupFile(path, name, checksum);
+      return new BackupFile(path, name, Checksum.stored(path));
     } catch (IOException | UncheckedIOException | IllegalArgumentException malformed) {
       throw Failure.usage(
           name + " is no valid backup: " + Terminal.plain(String.valueOf(malformed.getMessage())));
@@ -86,11 +105,16 @@ public final class BackupFile implements Closeable {
     Records records = records(keyspace, partition);
     long count = 0;
     BackupRecord last = null;
-    for (BackupRecord record = records.next(); record != null; record = records.next()) {
-      if (last != null && order.compare(last, record) > 0)
-        throw new IllegalArgumentException("the keys of " + file + " are not in order");
-      last = record;
-      count++;
+    try {
+      for (BackupRecord record = records.next(); record != null; record = records.next()) {
+        if (last != null && order.compare(last, record) > 0)
+          throw new IllegalArgumentException("the keys are not in order");
+        last = record;
+        count++;
+      }
+    } catch (IllegalArgumentException malformed) {
+      throw new IllegalArgumentException(
+          "line " + (count + 1) + " of " + file + ": " + malformed.getMessage(), malformed);
     }
     long listed = keyspace.partitions().get(partition).records();
     if (count != listed)

@@ -9,6 +9,8 @@ import folkmoot.deploy.terminal.Failure;
 import folkmoot.gateway.json.BackupLine;
 import folkmoot.protocol.backup.DamagedCopy;
 import folkmoot.protocol.backup.ExportKind;
+import folkmoot.protocol.store.ContentHash;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -80,6 +82,17 @@ final class Export {
       }
       return lines.isEmpty() ? null : BackupLine.read(lines.remove());
     };
+  }
+
+  /** Returns the sum of the {@link ContentHash} of all records, as one copy reads them. */
+  static long hash(ClusterAccess cluster, String keyspace, int partition) {
+    cluster.turnTo(keyspace, partition);
+    Export export = new Export(cluster, keyspace, partition, "hash", Optional.empty());
+    long sum = 0;
+    while (export.hasPage())
+      for (byte[] line : BackupLine.split(export.nextPage(), Integer.MAX_VALUE))
+        sum += ByteBuffer.wrap(BackupLine.read(line).value()).getLong();
+    return sum;
   }
 
   /** A counter that only an absent copy has would be counted twice. */

@@ -5,6 +5,7 @@ import folkmoot.node.store.GroupAccount;
 import folkmoot.protocol.client.Bound;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ClientRequest;
+import folkmoot.protocol.client.LoadCall;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.client.Renewal;
@@ -45,6 +46,9 @@ final class RequestHandler {
     } else if (request.operation() instanceof Operation.EngineCall call
         && call.verb().equals(Renewal.VERB)) {
       replica.role().onRenewal(request, Renewal.of(call));
+    } else if (request.operation() instanceof Operation.EngineCall call
+        && LoadCall.of(call).isPresent()) {
+      replica.loads().take(request, call);
     } else {
       request.replyTo().tell(notOffered(request));
     }

@@ -2,6 +2,7 @@ package folkmoot.node.store;
 
 import folkmoot.node.store.RecordLayout.Progress;
 import folkmoot.protocol.backup.ExportPage;
+import folkmoot.protocol.backup.ExportRequest;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Optional;
@@ -55,17 +56,29 @@ final class RecordSnapshot implements StateSnapshot {
   }
 
   @Override
-  public synchronized ExportPage export(String from, long logTime) {
-    return closed
-        ? ExportPage.empty(ExportPage.Status.LOST, 0)
-        : ExportReader.page(records, point.index(), from, logTime);
+  public ExportPage export(String from, long logTime) {
+    return export(from, logTime, ExportRequest.PAGE_BYTES);
   }
 
   @Override
-  public synchronized ExportPage hash(String from, long logTime) {
+  public synchronized ExportPage export(String from, long logTime, int pageBytes) {
     return closed
         ? ExportPage.empty(ExportPage.Status.LOST, 0)
-        : ExportReader.hash(records, point.index(), from, logTime);
+        : ExportReader.page(
+            records, point.index(), from, new ExportReader.Bounds(logTime, pageBytes));
+  }
+
+  @Override
+  public ExportPage hash(String from, long logTime) {
+    return hash(from, logTime, ExportRequest.PAGE_BYTES);
+  }
+
+  @Override
+  public synchronized ExportPage hash(String from, long logTime, int pageBytes) {
+    return closed
+        ? ExportPage.empty(ExportPage.Status.LOST, 0)
+        : ExportReader.hash(
+            records, point.index(), from, new ExportReader.Bounds(logTime, pageBytes));
   }
 
   private boolean hasMore() {

@@ -2,6 +2,8 @@ package folkmoot.node.store;
 
 import folkmoot.node.store.RecordLayout.Progress;
 import folkmoot.protocol.Invariants;
+import folkmoot.protocol.load.StagedContent;
+import folkmoot.protocol.store.ContentHash;
 import folkmoot.protocol.store.StateRules;
 import folkmoot.protocol.watch.HistoryBounds;
 import java.nio.ByteBuffer;
@@ -50,6 +52,7 @@ final class RocksStateStore extends RecordStateStore {
 
   private final ExistingKeyCache known;
   private final SmallRecordCache small;
+  private final StagedFiles stagedFiles;
   private final byte[] firstBytes = new byte[RecordLayout.HEAD_BYTES];
   private final WriteBuffer buffer = new WriteBuffer();
   private final EmptyRanges empty = new EmptyRanges();
@@ -80,6 +83,7 @@ final class RocksStateStore extends RecordStateStore {
     this.stores = stores;
     this.database = database;
     this.families = families;
+    this.stagedFiles = stores.sortedFiles().staged(group, rules.loads());
     use(families.current(group));
     this.known = new ExistingKeyCache(stores.existingKeys());
     this.small = new SmallRecordCache(stores.smallRecords(), group.hashCode());
@@ -88,6 +92,7 @@ final class RocksStateStore extends RecordStateStore {
       Optional<RocksFamily> left = families.staged(group);
       staged = left.isPresent() ? whole(left.get()) : Optional.empty();
       if (staged.isEmpty()) families.dropOthers(group);
+      dropEndedLoad();
     } catch (RocksDBException failed) {
       StoreFailedException why = readFailure("cannot open the store of " + group, failed);
       letGo();
@@ -153,8 +158,9 @@ final class RocksStateStore extends RecordStateStore {
     Map<ByteBuffer, Optional<byte[]>> changed = batch.changed();
     changed.put(ByteBuffer.wrap(RecordLayout.PROGRESS_KEY), Optional.of(next.encoded()));
     try {
+      if (batch.adoption().isPresent()) adopt(changed, batch.adoption().get());
       // A file takes one value after the other, while a memtable needs all of them in memory twice.
-      if (!batch.borrowers().isEmpty()) writeToFiles(changed, batch::complete);
+      else if (!batch.borrowers().isEmpty()) writeToFiles(changed, batch::complete);
       else if (!buffer.offer(changed, collects)) writeThrough(changed);
     } catch (RocksDBException failed) {
       throw writeFailure("cannot apply through entry " + next.applied().index(), failed);
@@ -162,6 +168,35 @@ final class RocksStateStore extends RecordStateStore {
     if (batch.hasEvents()) own.markEvents();
     unwritten = unwritten.plus(remember(batch));
     if (buffer.records().isEmpty()) countGarbage();
+  }
+
+  @Override
+  StagedRecords stagedRecords() {
+    return stagedFiles;
+  }
+
+  /** One ingestion has the staged files and the applied index. */
+  private void adopt(Map<ByteBuffer, Optional<byte[]>> changed, StagedContent content)
+      throws RocksDBException {
+    // The buffer may have deletions of the same keys.
+    writeToMemtable(new LinkedHashMap<>());
+    stores.damage().requireRoomToWait();
+    try {
+      stores
+          .sortedFiles()
+          .ingest(family, buffer.sortedWith(changed), (key, record) -> record, stagedFiles.files());
+    } catch (RocksDBException failed) {
+      if (RocksFailure.of("cannot adopt", failed).isForDamage()) stagedFiles.requireAgain(content);
+      throw failed;
+    }
+    forgetCaches();
+  }
+
+  /** The family has got records that no batch has shown. */
+  private void forgetCaches() {
+    known.clear();
+    small.clear();
+    empty.clear();
   }
 
   /**
@@ -229,7 +264,7 @@ final class RocksStateStore extends RecordStateStore {
       Map<ByteBuffer, Optional<byte[]>> changed, BinaryOperator<byte[]> complete)
       throws RocksDBException {
     stores.damage().requireRoomToWait();
-    stores.sortedFiles().ingest(family, buffer.sortedWith(changed), complete);
+    stores.sortedFiles().ingest(family, buffer.sortedWith(changed), complete, List.of());
     empty.clear();
     clearBuffer();
   }
@@ -482,11 +517,9 @@ final class RocksStateStore extends RecordStateStore {
       RocksFamily former = own;
       use(next);
       former.leave();
-      known.clear();
-      small.clear();
+      forgetCaches();
       stores.damage().remove(group);
       clearBuffer();
-      empty.clear();
       unwritten = Garbage.Amount.NONE;
       flushStartedAt = 0;
       return progress(family, reading);
@@ -520,6 +553,7 @@ final class RocksStateStore extends RecordStateStore {
   @Override
   void release() {
     abandonStaging();
+    stagedFiles.close();
     clearBuffer();
     letGo();
     stores.giveBack(group);

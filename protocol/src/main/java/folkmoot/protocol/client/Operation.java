@@ -9,6 +9,7 @@ import folkmoot.protocol.data.Precondition;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.hold.HoldCommand;
+import folkmoot.protocol.load.LoadStep;
 import folkmoot.protocol.merge.Breadth;
 import folkmoot.protocol.merge.Update;
 import java.util.Collections;
@@ -38,6 +39,7 @@ import java.util.TreeMap;
   @JsonSubTypes.Type(value = Operation.Checkpoint.class, name = "checkpoint"),
   @JsonSubTypes.Type(value = Operation.Holding.class, name = "holding"),
   @JsonSubTypes.Type(value = Operation.Load.class, name = "load"),
+  @JsonSubTypes.Type(value = Operation.Loading.class, name = "loading"),
   @JsonSubTypes.Type(value = Operation.Rebase.class, name = "rebase"),
   @JsonSubTypes.Type(value = Operation.OpenSession.class, name = "open-session"),
   @JsonSubTypes.Type(value = Operation.Merge.class, name = "merge"),
@@ -228,6 +230,14 @@ public sealed interface Operation {
     @Override
     public Load awaiting(WriteConcern other) {
       return new Load(updates, other);
+    }
+  }
+
+  /** Takes a step of a load beside the log of a Raft group. It needs format level 18. */
+  record Loading(LoadStep step, WriteConcern concern) implements Write {
+    @Override
+    public Loading awaiting(WriteConcern other) {
+      return new Loading(step, other);
     }
   }
 

@@ -11,7 +11,11 @@ import folkmoot.gateway.routes.common.RouteDependencies;
 import folkmoot.gateway.routes.common.ServiceQuery;
 import folkmoot.gateway.routes.common.StepGate;
 import folkmoot.protocol.backup.ExportKind;
+import folkmoot.protocol.backup.ExportRequest;
 import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.heap.HeapAccount;
+import folkmoot.protocol.heap.Share;
+import folkmoot.protocol.load.LoadPage;
 import folkmoot.protocol.store.StoreCommand;
 import java.time.Duration;
 import java.util.List;
@@ -28,17 +32,22 @@ public final class BackupRoutes {
   /** A page takes a few MiB until it is answered. */
   private static final int MOST_PAGES = 4;
 
+  /** A large page is encoded, decoded and written as lines, and base64 makes values longer. */
+  private static final int LARGE_PAGE_HEAP_BYTES = 4 * ExportRequest.LARGE_PAGE_BYTES;
+
   private final RouteDependencies shared;
   private final KeyspaceRoute keyspaces;
   private final StepGate gate;
   private final ExportMeters meters;
   private final VerifyRoute verifications;
+  private final HeapAccount largePages;
   private final Semaphore pages = new Semaphore(MOST_PAGES);
 
   public BackupRoutes(RouteDependencies shared, KeyspaceRoute keyspaces, StepGate gate) {
     this.shared = shared;
     this.keyspaces = keyspaces;
     this.gate = gate;
+    this.largePages = shared.behind().heap().account(Share.EXPORT_PAGES);
     this.verifications = new VerifyRoute(shared, gate);
     this.meters = new ExportMeters(shared.behind().meters(), gate.keyspaces());
   }
@@ -47,12 +56,12 @@ public final class BackupRoutes {
     ServiceQuery query = new ServiceQuery(request.target().parameters());
     query.allow("partition", "cursor", "purpose", "cut");
     String purpose = query.text("purpose").orElse("backup");
-    if (!List.of("backup", "comparison", "salvage").contains(purpose))
+    if (!List.of("backup", "comparison", "salvage", "hash").contains(purpose))
       throw BadRequest.bad(
-          "The parameter purpose must be backup, comparison or salvage", "invalid_parameter");
-    if (purpose.equals("salvage") && query.text("cut").isPresent())
+          "The parameter purpose must be backup, comparison, salvage or hash", "invalid_parameter");
+    if (List.of("salvage", "hash").contains(purpose) && query.text("cut").isPresent())
       throw BadRequest.bad(
-          "purpose=salvage reads the present state, and takes no cut", "invalid_parameter");
+          "purpose=" + purpose + " reads the present state, and takes no cut", "invalid_parameter");
     Optional<ExportMeters> counted =
         purpose.equals("backup") ? Optional.of(meters) : Optional.empty();
     return withKeyspace(
@@ -61,7 +70,11 @@ public final class BackupRoutes {
 
   private CompletionStage<HttpResponse> page(
       PartitionRequest request, Optional<ExportMeters> counted) throws BadRequest {
-    ExportAnswer answer = new ExportAnswer(request, counted);
+    if (request.isFor("hash") && !request.type().hasBulkStorage())
+      throw BadRequest.bad("purpose=hash needs a Raft keyspace", "not_offered");
+    boolean isLarge =
+        request.kind() == ExportKind.SNAPSHOT && largePages.free() >= LARGE_PAGE_HEAP_BYTES;
+    ExportAnswer answer = new ExportAnswer(request, counted, isLarge);
     Optional<String> cut = request.query().text("cut");
     Continuation<List<String>> read;
     if (cut.isPresent()) read = new CutExport(request, answer, cut.get())::page;
@@ -72,9 +85,15 @@ public final class BackupRoutes {
               : new CopiesExport(request, answer)::page;
     List<String> cursor = answer.cursor();
     if (!pages.tryAcquire()) return answer.busy();
+    int heapBytes = isLarge ? LARGE_PAGE_HEAP_BYTES : 0;
+    largePages.add(heapBytes);
     return request
         .after(CompletableFuture.completedFuture(cursor), read)
-        .whenComplete((response, failure) -> pages.release());
+        .whenComplete(
+            (response, failure) -> {
+              largePages.add(-heapBytes);
+              pages.release();
+            });
   }
 
   public CompletionStage<HttpResponse> load(RequestInfo request, Body body) throws BadRequest {
@@ -126,6 +145,17 @@ public final class BackupRoutes {
         request,
         keyspace ->
             new ImportRoute(PartitionRequest.of(shared, request, keyspace)).renewVersions(gate));
+  }
+
+  /** Takes a step of a load beside the log. */
+  public CompletionStage<HttpResponse> stage(RequestInfo request, Body body) throws BadRequest {
+    request.route().requireMethod(request.method());
+    request.conditions().requireNone();
+    byte[] page = body.bytes(LoadPage.MAX_BYTES, "Page");
+    return withKeyspace(
+        request,
+        keyspace ->
+            new StageRoute(PartitionRequest.of(shared, request, keyspace)).serve(page, gate));
   }
 
   /** Takes, renews or closes a cut. */
