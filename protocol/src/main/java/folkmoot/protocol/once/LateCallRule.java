@@ -1,6 +1,5 @@
 package folkmoot.protocol.once;
 
-import folkmoot.protocol.client.IdempotencyKey;
 import folkmoot.protocol.data.Transaction;
 import java.time.Duration;
 import java.util.Optional;
@@ -32,7 +31,7 @@ public interface LateCallRule {
    * Tells whether a deletion that one partition has failed is of unknown outcome. A success would
    * end the call while an attempt may still be on its way to that partition.
    */
-  default boolean mustBeRepeated(IdempotencyKey key, boolean isFailureUnknown) {
-    return key.stamp().isPresent() && (key.ageMillis().isPresent() || isFailureUnknown);
+  default boolean mustBeRepeated(boolean hasStamp, boolean isRetry, boolean isFailureUnknown) {
+    return hasStamp && (isRetry || isFailureUnknown);
   }
 }

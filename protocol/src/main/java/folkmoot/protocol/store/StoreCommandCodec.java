@@ -96,6 +96,7 @@ public final class StoreCommandCodec {
   }
 
   /** Returns how many calls a command stands for. It reads only up to the size of a bundle. */
+  @Internal
   public static int calls(byte[] command) {
     ByteBuffer from = ByteBuffer.wrap(command);
     try {

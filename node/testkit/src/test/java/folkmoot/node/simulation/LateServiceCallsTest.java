@@ -3,7 +3,6 @@ package folkmoot.node.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.node.simulation.LateServiceCalls.Story;
-import folkmoot.protocol.client.IdempotencyKey;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.lock.GrantRule;
 import folkmoot.protocol.once.LateCallRule;
@@ -58,7 +57,8 @@ class LateServiceCallsTest {
             "a deletion succeeds although a partition lacks its key",
             new LateCallRule() {
               @Override
-              public boolean mustBeRepeated(IdempotencyKey key, boolean isFailureUnknown) {
+              public boolean mustBeRepeated(
+                  boolean hasStamp, boolean isRetry, boolean isFailureUnknown) {
                 return false;
               }
             }),
