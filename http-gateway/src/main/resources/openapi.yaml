@@ -698,7 +698,7 @@ paths:
       - { name: partition, in: query, schema: { type: integer, format: int32, minimum: 0, default: 0 } }
       - { name: cursor, in: query, description: From the page before., schema: { type: string } }
       - { name: cut, in: query, description: Reads this cut instead of the present state., schema: { type: string } }
-      - { name: purpose, in: query, description: Only a backup counts in the metrics. A salvage skips damaged records. With hash, pages have the hash of their records in place of them., schema: { enum: [backup, comparison, salvage, hash], default: backup } }
+      - { name: purpose, in: query, description: "Only a backup counts in the metrics. A salvage skips damaged records. With hash, pages have the hash of their records in place of them.", schema: { enum: [backup, comparison, salvage, hash], default: backup } }
     get:
       summary: A page of one partition, for a backup. The keyspace may be _services.
       operationId: exportPage
