@@ -48,6 +48,7 @@ public record LoadAnswer(Status status, long pages, String copy, List<String> vo
     return new LoadAnswer(status, pages, self, known);
   }
 
+  @SuppressWarnings("EnumOrdinal") // New statuses are added at the end.
   public byte[] encode() {
     ByteWriter into = new ByteWriter().code(status.ordinal()).number(pages).text(copy);
     return into.list(voters, into::text).toBytes();
