@@ -69,6 +69,6 @@ final class SmallRecordCache {
   private int slotOf(byte[] key) {
     long hash = salt;
     for (byte each : key) hash = (hash + each) * 0x9E3779B97F4A7C15L;
-    return (int) ((hash >>> 32) * slots.length() >>> 32);
+    return (int) (((hash >>> 32) * slots.length()) >>> 32);
   }
 }
