@@ -36,15 +36,15 @@ public final class LoadPage {
    */
   public static <E extends Exception> void read(byte[] page, Visitor<E> visitor) throws E {
     ByteBuffer from = ByteBuffer.wrap(page);
-    while (from.hasRemaining()) visitor.visit(block(from), block(from));
+    while (from.hasRemaining()) visitor.visit(block(page, from), block(page, from));
   }
 
-  private static byte[] block(ByteBuffer from) {
+  private static byte[] block(byte[] page, ByteBuffer from) {
     int at = from.position();
     int length = from.remaining() < Integer.BYTES ? -1 : from.getInt();
     if (length < 0 || length > from.remaining())
       throw new IllegalArgumentException("the length at byte " + at + " exceeds the page");
     from.position(from.position() + length);
-    return Arrays.copyOfRange(from.array(), from.position() - length, from.position());
+    return Arrays.copyOfRange(page, from.position() - length, from.position());
   }
 }

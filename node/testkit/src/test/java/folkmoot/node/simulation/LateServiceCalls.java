@@ -213,10 +213,10 @@ public final class LateServiceCalls implements AutoCloseable {
     submit(0, steps(new Step.Get(NAME)), OPTIONS.withKey(Optional.of(other)));
     expectNoChange(
         NAME,
-        () ->
-            LateCalls.refusal(attempt.get())
-                .filter(refusal -> rules.client().repeats(ofCall, refusal, true))
-                .ifPresent(refusal -> attempt.get()));
+        () -> {
+          ClientReply.Conflict refusal = LateCalls.refusal(attempt.get()).orElseThrow();
+          if (rules.client().repeats(ofCall, refusal, true)) requireSuccess(attempt.get());
+        });
   }
 
   private Transaction once(Transaction transaction, Duration kept) {
