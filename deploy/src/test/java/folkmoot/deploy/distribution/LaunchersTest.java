@@ -45,7 +45,7 @@ class LaunchersTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "''                               | InitialHeapSize = 83886080 | MaxHeapSize = 402653184",
+        "''                               | InitialHeapSize = 159383552 | MaxHeapSize = 402653184",
         "-Xmx1g                           | MaxHeapSize = 1073741824 | UseSerialGC = true",
         "-Xmx48m                          | MaxHeapSize = 50331648 | UseSerialGC = true",
         "-Xms300m -Xmx300m                | InitialHeapSize = 314572800 | UseSerialGC = true",
