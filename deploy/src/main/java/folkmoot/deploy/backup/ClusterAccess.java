@@ -27,6 +27,8 @@ import java.util.function.Supplier;
 /** Sends the requests of a backup or a restore, and repeats them at other nodes. For one thread. */
 public final class ClusterAccess implements Closeable {
   private static final int ATTEMPTS = 5;
+
+  /** If a copy is silent for longer, the restore says so and writes through the log. */
   private static final Duration BRIEF = Duration.ofSeconds(15);
 
   private final List<ClusterNode> nodes;

@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Restores large, empty Raft partitions beside their logs: all copies stage the records, and one
- * entry adopts them. Whatever it leaves undone, {@link PartitionRestore} writes through the log.
+ * entry adopts them. {@link PartitionRestore} writes all other records through the log.
  */
 final class StagedRestore {
   /** A load ends watches and needs format 18, so a small partition does without it. */

@@ -20,7 +20,7 @@ abstract class StagedRecords {
 
   private final LoadRule rule;
 
-  /** What has been staged; the load is 0 if there is nothing. */
+  /** This copy has staged records for this load. It is 0 if the copy has none. */
   private long load;
 
   private long records;
