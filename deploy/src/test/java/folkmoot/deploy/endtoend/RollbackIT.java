@@ -125,6 +125,7 @@ class RollbackIT {
 
     restartFirst(NODES - 1, PRESENT, NO_HOLD);
     assertNothingCrossesPartitions("a newer release on node-4");
+    assertALargeRestoreReachesTheOlderNode();
     // The writers of this release have stamps, which would raise the format past the next test.
     restart(PRESENT, NODES, Map.of("MAX_FORMAT", "" + previousFormat));
     assertAllRun(PRESENT);
@@ -188,6 +189,23 @@ class RollbackIT {
     requireSuccess(backup);
     assertThat(backup.err()).contains(reason, "parts is not of one instant");
     return file;
+  }
+
+  /** The last node cannot stage files, so the records must reach it through the log. */
+  private void assertALargeRestoreReachesTheOlderNode() {
+    awaitAnswer("POST", "/v1/keyspaces", "{\"name\":\"large\",\"replicas\":4}", "keyspace_exists");
+    String value = '"' + "v".repeat(800_000) + '"';
+    for (String key : List.of("a", "b", "c"))
+      awaitAnswer("PUT", "/v1/keyspaces/large/keys/" + key, value, "\"success\":true");
+    String file = ground.file("large.zip").toString();
+    requireSuccess(ground.moot("backup", file, "--keyspace", "large"));
+    requireSuccess(ground.moot("restore", file, "--keyspace", "large=loaded"));
+    String restored = "/v1/keyspaces/loaded/keys/c?consistency=eventual";
+    Poll.until(
+        "the older node has the restored value",
+        () -> Http.get(ground.port(NODES), restored).text().contains(value));
+    for (String keyspace : List.of("large", "loaded"))
+      awaitAnswer("DELETE", "/v1/keyspaces/" + keyspace, "", "keyspace_not_found");
   }
 
   private void start(Path release) {
