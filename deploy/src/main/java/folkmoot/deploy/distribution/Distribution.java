@@ -130,6 +130,8 @@ public final class Distribution {
     Path target = installation.libraries().resolve(name);
     if (name.startsWith("rocksdbjni-")) {
       RocksLibrary.split(jar, target, installation.nativeLibraries());
+    } else if (name.startsWith("bcprov-")) {
+      UnsignedJar.copy(jar, target);
     } else {
       Changed.copy(jar, target);
     }

@@ -45,7 +45,7 @@ class LaunchersTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "''                               | InitialHeapSize = 159383552 | MaxHeapSize = 402653184",
+        "''                               | InitialHeapSize = 100663296 | MaxHeapSize = 402653184",
         "-Xmx1g                           | MaxHeapSize = 1073741824 | UseSerialGC = true",
         "-Xmx48m                          | MaxHeapSize = 50331648 | UseSerialGC = true",
         "-Xms300m -Xmx300m                | InitialHeapSize = 314572800 | UseSerialGC = true",
@@ -54,7 +54,7 @@ class LaunchersTest {
         "-XX:MaxRAM=64g                   | MaxHeapSize = 17179869184 | UseG1GC = true",
         "-XX:+UseG1GC                     | MaxHeapSize = 402653184 | UseG1GC = true",
         "-XX:+UseParallelGC -Xmx200m      | MaxHeapSize = 209715200 | UseParallelGC = true",
-        "-XX:Tier3InvocationThreshold=200 | Tier3InvocationThreshold = 200 | UseSerialGC = true",
+        "-XX:MaxHeapFreeRatio=50          | MaxHeapFreeRatio = 50 | UseSerialGC = true",
       })
   void optionsOfTheUserWinAndTheJvmStartsWithoutAWarning(String users, String first, String second)
       throws IOException {

@@ -42,17 +42,10 @@ final class LocalClusterExtension implements BeforeAllCallback, AfterAllCallback
   private static final ObjectMapper JSON = new ObjectMapper();
 
   /**
-   * Optimizing takes longer than most nodes live here: of what a start costs, it is 40 %. Without
-   * it, compiling early saves a quarter of what they cost afterwards. A class that is about load or
-   * memory says {@link #AS_SHIPPED}.
+   * Optimizing takes longer than most nodes live here: of what a start costs, it is 40 %. A class
+   * that is about load or memory says {@link #AS_SHIPPED}.
    */
-  private static final List<String> SHORT_LIVED =
-      List.of(
-          "-XX:TieredStopAtLevel=1",
-          "-XX:Tier3InvocationThreshold=200",
-          "-XX:Tier3MinInvocationThreshold=100",
-          "-XX:Tier3CompileThreshold=2000",
-          "-XX:Tier3BackEdgeThreshold=60000");
+  private static final List<String> SHORT_LIVED = List.of("-XX:TieredStopAtLevel=1");
 
   /**
    * A start takes a quarter less processor time with these than with the collector of a large heap.
