@@ -2778,6 +2778,19 @@ components:
                     address: { type: string, description: "`host:remotePort`; empty if the node was not heard yet." }
                     region: { type: string }
                     datacenter: { type: string }
+              spares:
+                type: array
+                description: The spares that the asked node hears. A member hears all of them.
+                items:
+                  type: object
+                  required: [id, disk, state, address, region, datacenter]
+                  properties:
+                    id: { type: string }
+                    disk: { type: string }
+                    state: { enum: [spare] }
+                    address: { type: string }
+                    region: { type: string }
+                    datacenter: { type: string }
               moves:
                 type: array
                 items:
@@ -3741,9 +3754,18 @@ components:
         summary: { $ref: "#/components/schemas/Headline" }
         nodes: { type: array, items: { $ref: "#/components/schemas/NodeView" } }
         moves: { type: array, items: { $ref: "#/components/schemas/MoveView" }, description: "The lost ones first, the waiting ones last." }
+        repairs: { type: array, items: { $ref: "#/components/schemas/Repair" } }
         keyspaces: { type: array, items: { $ref: "#/components/schemas/Availability" }, description: "As the observer serves them." }
         conflicts: { type: array, items: { $ref: "#/components/schemas/ConflictReport" } }
         alerts: { type: array, items: { $ref: "#/components/schemas/Alert" } }
+    Repair:
+      type: object
+      required: [node, volunteer, phase, text]
+      properties:
+        node: { type: string, description: "The member whose disk is silent." }
+        volunteer: { type: string, description: "A spare, or the same node on a new disk." }
+        phase: { type: string, description: "`waiting`, `checking`, `blocked` or `moving`." }
+        text: { type: string, description: "What happens, or why nothing does." }
     MoveView:
       type: object
       required: [group, add, remove, phase, lag]
@@ -3775,7 +3797,7 @@ components:
         disk: { type: string }
         region: { type: string }
         datacenter: { type: string }
-        state: { enum: [joining, member, leaving, lost], description: "A joining node waits to be added." }
+        state: { enum: [joining, member, leaving, lost, spare], description: "A joining node waits to be added." }
         copies: { type: integer, format: int32, description: "The groups that it keeps; `system` counts if it votes there." }
         leads: { type: integer, format: int32, description: "The groups that it leads; 0 if it cannot be reached." }
         reachable: { type: boolean, description: "Heartbeats go both ways." }
@@ -3806,6 +3828,7 @@ components:
         consensus: { $ref: "#/components/schemas/Latencies", description: "From proposal to commit." }
         stuckSagas: { type: [integer, "null"], format: int32, description: "0 unless this node coordinates the sagas." }
         crdtPercent: { type: [integer, "null"], format: int32, description: "How much of their memory budget the CRDT values take." }
+        repairs: { type: [array, "null"], items: { $ref: "#/components/schemas/Repair" }, description: "Those that this node leads." }
         entities:
           anyOf:
             - type: "null"

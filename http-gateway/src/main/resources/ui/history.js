@@ -52,6 +52,7 @@ export function receive(view, events = []) {
     // A node of an older release names no moves.
     moves: view.moves?.slice(0, MAX_MOVES) ?? [],
     moveCount: view.moves?.length ?? 0,
+    repairs: view.repairs ?? [],
   };
   observer.viewAt = now;
   if (events.length) observer.events = [...observer.events, ...events].slice(-MAX_EVENTS);

@@ -29,7 +29,8 @@ const shownKeyspace = () => tourKeyspace() || 'default';
 const memberOf = (node, view) => view.nodes.find(({ id }) => id === node.id) ?? {};
 
 function roleOf(node, view) {
-  if (memberOf(node, view).state === 'joining') return 'joining';
+  const { state } = memberOf(node, view);
+  if (state === 'joining' || state === 'spare') return state;
   const replica = Object.values(node.report?.groups.replicas ?? {}).find(({ group }) =>
     group.startsWith(`${shownKeyspace()}.`),
   );
@@ -39,7 +40,7 @@ function roleOf(node, view) {
 
 function circle(node, view) {
   const role = node.fresh ? roleOf(node, view) : 'unknown';
-  const byRole = { leader: 'ok', follower: 'ok', unknown: 'unknown' }[role] ?? 'warning';
+  const byRole = { leader: 'ok', follower: 'ok', spare: 'ok', unknown: 'unknown' }[role] ?? 'warning';
   const tone = toneOf(node.direct && node.view.summary.state === 'critical' ? 'critical' : byRole);
   const marks = [tone, role === 'leader' ? 'leader' : '', chosenNodes().includes(node.id) ? 'chosen' : ''];
   return svg`<g class=${marks.join(' ')} data-node=${node.id} transform="translate(${node.x} ${node.y}) scale(${node.scale})">

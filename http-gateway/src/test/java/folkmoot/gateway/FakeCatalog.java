@@ -212,6 +212,7 @@ public final class FakeCatalog {
             new NodeLocation(SITES.first().voter(), "eu", "a"), "h:1", NodeEntry.State.MEMBER);
     Keyspace.Group system =
         new Keyspace.Group(Keyspace.SYSTEM, new TreeSet<>(List.of(first.disk())));
-    return new CatalogReply.Nodes(new Topology(6, new TreeMap<>(), system).with(first), moves);
+    return new CatalogReply.Nodes(
+        new Topology(6, new TreeMap<>(), system).with(first), moves, List.of());
   }
 }

@@ -10,6 +10,7 @@ import folkmoot.gateway.hold.HoldResolver;
 import folkmoot.gateway.outgoing.ParticipantClient;
 import folkmoot.gateway.services.ServiceClient;
 import folkmoot.node.catalog.Keyspaces;
+import folkmoot.node.catalog.RepairStatus;
 import folkmoot.node.engine.Engine;
 import folkmoot.node.engine.EngineContext;
 import folkmoot.node.engine.EngineRouter;
@@ -45,6 +46,7 @@ import folkmoot.protocol.heap.HeapShares;
 import folkmoot.protocol.heap.Share;
 import folkmoot.protocol.hold.HoldRule;
 import folkmoot.protocol.membership.Hello;
+import folkmoot.protocol.membership.RepairOffer;
 import folkmoot.protocol.membership.Speaks;
 import folkmoot.protocol.raft.Voter;
 import java.util.ArrayList;
@@ -92,6 +94,7 @@ public final class NodeActors {
   public final KeyspaceCache keyspaces;
   public final EngineRouter engines;
   public final StoreClient client;
+  public final RepairStatus repair;
   final PeerDirectory peers;
   final HeartbeatTable heartbeatTable;
   final ActorRef<Gateway.Command> gateway;
@@ -117,6 +120,12 @@ public final class NodeActors {
     this.environment = environment;
     NodeEnvironment.Settings settings = environment.settings();
     NodeLocation location = environment.location();
+    repair =
+        new RepairStatus(
+            environment.rules().repair(),
+            environment.self(),
+            environment.repairOffer(),
+            environment.incarnation() == 1);
     heartbeatTable = new HeartbeatTable(environment.clock(), environment.incarnation());
     peers =
         new PeerDirectory(
@@ -195,9 +204,11 @@ public final class NodeActors {
     return keyspaces.group(group).map(Keyspace.Group::nodes);
   }
 
-  /** The routes call this from any thread. */
-  private String notReady() {
-    return engines.notReady();
+  /** Says what keeps the node from being ready; empty text if nothing does. Any thread may ask. */
+  public String notReady() {
+    if (repair.isSpare()) return "";
+    String notCounting = repair.notCounting();
+    return notCounting.isEmpty() ? engines.notReady() : notCounting;
   }
 
   private EngineRouter startEngines(List<Engine> all) {
@@ -276,6 +287,7 @@ public final class NodeActors {
             request -> tellCatalog(new Keyspaces.Asked(request)),
             participants,
             guardian,
+            this::isSpare,
             settings.gateway().limits().maxAsks(),
             settings.presence(),
             environment.clock(),
@@ -325,6 +337,7 @@ public final class NodeActors {
             peers,
             environment.rules().catalog(),
             environment.rules().removal(),
+            repair,
             environment.settings().placement(),
             new CopyLimit(environment.heap().shares().heapBytes()),
             environment.settings().presence(),
@@ -336,14 +349,21 @@ public final class NodeActors {
 
   /** Returns the holds that count, which are those of members. Any thread may ask. */
   FormatHolds formatHolds() {
-    return peers
-        .holds()
-        .among(
-            keyspaces
-                .catalog()
-                .flatMap(Catalog::topology)
-                .map(topology -> topology.nodes().keySet())
-                .orElse(founderIds));
+    return peers.holds().among(memberIds());
+  }
+
+  private Set<String> memberIds() {
+    return keyspaces
+        .catalog()
+        .flatMap(Catalog::topology)
+        .map(topology -> topology.nodes().keySet())
+        .orElse(founderIds);
+  }
+
+  /** Any thread may ask. */
+  boolean isSpare(String nodeId) {
+    RepairOffer offer = nodeId.equals(self()) ? environment.repairOffer() : peers.offerOf(nodeId);
+    return offer.offersSpare() && !memberIds().contains(nodeId);
   }
 
   private void onCatalog() {
@@ -414,6 +434,8 @@ public final class NodeActors {
   public void onPeerSeen(Hello hello, Optional<Speaks> speaks) {
     peers.heard(hello.self(), hello.incarnation(), hello.mergingSince());
     peers.stands(hello.self().nodeId(), hello.region(), hello.datacenter());
+    // The hosts of entities must know whether the node is a spare.
+    speaks.ifPresent(told -> peers.speaks(hello.self().nodeId(), told));
     entities.ifPresent(
         hosts ->
             hosts.onOffer(
@@ -434,7 +456,8 @@ public final class NodeActors {
             hello.self(),
             hello.founding().isEmpty(),
             peers.publicKey(hello.self()),
-            speaks.flatMap(Speaks::plugins).orElse(List.of())));
+            speaks.flatMap(Speaks::plugins).orElse(List.of()),
+            speaks.flatMap(Speaks::repair).orElse(RepairOffer.NONE)));
   }
 
   /** These are all other nodes that were heard. */
@@ -455,6 +478,7 @@ public final class NodeActors {
   /** A peer is no member any more. */
   void onPeerGone(String nodeId) {
     peers.forget(nodeId);
+    if (isSpare(nodeId)) peers.forgetSpare(nodeId);
     entities.ifPresent(hosts -> hosts.onPeerDown(nodeId));
     gateway.tell(new Gateway.PeerDown(nodeId));
   }

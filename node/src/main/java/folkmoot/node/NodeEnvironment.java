@@ -28,6 +28,7 @@ import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.NodeLocation;
 import folkmoot.protocol.catalog.PlacementSettings;
 import folkmoot.protocol.heap.Heap;
+import folkmoot.protocol.membership.RepairOffer;
 import folkmoot.protocol.metrics.Meters;
 import folkmoot.protocol.pbft.Members;
 import folkmoot.protocol.raft.Voter;
@@ -144,6 +145,10 @@ public interface NodeEnvironment {
   /** Tells whether this node leaves the leadership of Raft groups to the others. */
   default boolean avoidsLeading() {
     return false;
+  }
+
+  default RepairOffer repairOffer() {
+    return RepairOffer.NONE;
   }
 
   default ReplicaObserver raftObserver(Keyspace.Group group) {

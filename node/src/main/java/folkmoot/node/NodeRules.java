@@ -6,6 +6,7 @@ import folkmoot.protocol.catalog.CatalogRule;
 import folkmoot.protocol.hold.HoldRules;
 import folkmoot.protocol.load.LoadRule;
 import folkmoot.protocol.pbft.PbftRules;
+import folkmoot.protocol.placement.DiskRepairRule;
 import folkmoot.protocol.placement.RemovalRule;
 import folkmoot.protocol.quorum.QuorumRules;
 import folkmoot.protocol.raft.BackOffRule;
@@ -27,7 +28,8 @@ public record NodeRules(
     PbftRules pbft,
     QuorumRules quorum,
     HoldRules holds,
-    LoadRule loads) {
+    LoadRule loads,
+    DiskRepairRule repair) {
   public static final NodeRules STANDARD =
       new NodeRules(
           RaftRules.paper(),
@@ -41,7 +43,8 @@ public record NodeRules(
           PbftRules.paper(),
           QuorumRules.standard(),
           HoldRules.STANDARD,
-          LoadRule.STANDARD);
+          LoadRule.STANDARD,
+          DiskRepairRule.STRICT);
 
   /** Returns these rules with one component replaced; its type says which. */
   public NodeRules with(Object rules) {

@@ -10,6 +10,7 @@ import folkmoot.node.raft.RaftReplica;
 import folkmoot.node.time.Clock;
 import folkmoot.protocol.FormatHolds;
 import folkmoot.protocol.Release;
+import folkmoot.protocol.membership.RepairOffer;
 import folkmoot.protocol.membership.Speaks;
 import folkmoot.protocol.raft.Voter;
 import java.time.Duration;
@@ -153,6 +154,16 @@ final class PeerDirectory implements RaftReplica.NodeFacts, PeerLocations, Keysp
   void forget(String nodeId) {
     onProcessEnded(nodeId);
     lives.remove(nodeId);
+  }
+
+  /** Spares come and go under ever new ids, so nothing of them is kept. */
+  void forgetSpare(String nodeId) {
+    spoken.remove(nodeId);
+    places.remove(nodeId);
+  }
+
+  RepairOffer offerOf(String nodeId) {
+    return Optional.ofNullable(spoken.get(nodeId)).flatMap(Speaks::repair).orElse(RepairOffer.NONE);
   }
 
   /** The public key of a node on this disk, in hexadecimal, once it has said it. */

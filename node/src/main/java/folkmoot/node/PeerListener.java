@@ -55,7 +55,7 @@ final class PeerListener {
 
   /** Says how to add this node if it is no member of its cluster; any thread may ask. */
   Optional<String> notMember() {
-    return notMember;
+    return notMember.filter(any -> !actors.node.isSpare(self));
   }
 
   void onMembers(NodeRoster roster) {
@@ -117,7 +117,7 @@ final class PeerListener {
   }
 
   Behavior<Node.Command> onLevel(Node.HeardLevel heard) {
-    if (spoken.size() > KnownPeers.MOST_ADDRESSES) spoken.clear();
+    if (spoken.size() > KnownPeers.MOST_ADDRESSES) spoken.keySet().retainAll(peers.all().stream().map(PeerEntry::address).toList());
     if (heard.received().message() instanceof Speaks speaks) {
       spoken.put(heard.received().fromAddress(), speaks);
       speaks.heard().map(Bootstrap.HeardAs::new).ifPresent(actors.bootstrap::tell);

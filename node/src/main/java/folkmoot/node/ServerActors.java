@@ -192,7 +192,8 @@ final class ServerActors implements NodeActors.Guardian {
                 entities().table()::own,
                 entities().table()::ownDetails,
                 node.peers::withOwnHold,
-                environment.avoidsLeading()),
+                environment.avoidsLeading(),
+                environment.repairOffer()),
             data.identity(),
             node.transport,
             BootstrapRule.STRICT,
@@ -224,6 +225,8 @@ final class ServerActors implements NodeActors.Guardian {
                 node.sagaMeters::stuck,
                 entities()::report,
                 findings::first,
+                node.repair::reports,
+                node::isSpare,
                 environment.clock(),
                 environment.meters())),
         "monitor",
@@ -300,7 +303,11 @@ final class ServerActors implements NodeActors.Guardian {
     node.tellCatalog(new Keyspaces.Seen(environment.location(), settings.where().address()));
     node.tellCatalog(
         new Keyspaces.Heard(
-            environment.self(), false, Optional.of(environment.publicKey()), pluginStrategies));
+            environment.self(),
+            false,
+            Optional.of(environment.publicKey()),
+            pluginStrategies,
+            environment.repairOffer()));
     Behavior<Membership.Command> behavior =
         Membership.create(
             new MembershipSettings(

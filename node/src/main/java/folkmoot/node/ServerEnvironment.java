@@ -26,6 +26,7 @@ import folkmoot.protocol.call.Participants;
 import folkmoot.protocol.catalog.NodeLocation;
 import folkmoot.protocol.entity.EntityRules;
 import folkmoot.protocol.heap.Heap;
+import folkmoot.protocol.membership.RepairOffer;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.Locale;
@@ -86,6 +87,11 @@ record ServerEnvironment(
   @Override
   public Optional<Integer> maxFormat() {
     return node.maxFormat();
+  }
+
+  @Override
+  public RepairOffer repairOffer() {
+    return node.repair();
   }
 
   @Override

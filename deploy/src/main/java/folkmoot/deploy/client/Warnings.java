@@ -20,16 +20,19 @@ import java.util.TreeMap;
  * @param faults those of the lab that are in force, by their ids: as a node shows them, and {@code
  *     on}, the nodes that do
  * @param clusters the ids of the nodes by the id of their cluster
+ * @param repairs by the id of the member whose disk is silent
  */
 public record Warnings(
     SortedMap<String, String> notReady,
     SortedMap<String, ObjectNode> faults,
-    SortedMap<String, List<String>> clusters) {
+    SortedMap<String, List<String>> clusters,
+    SortedMap<String, JsonNode> repairs) {
   private static final Duration PATIENCE = Duration.ofSeconds(2);
 
   /** Asks every node that answered. */
   public static Warnings of(ClusterSnapshot clusterSnapshot) {
-    Warnings found = new Warnings(new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
+    Warnings found =
+        new Warnings(new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
     clusterSnapshot.findings().stream()
         .filter(Finding::answers)
         .forEach(each -> found.ask(each.node()));
@@ -44,6 +47,9 @@ public record Warnings(
       HttpAnswer lab = ClusterClient.ask(node, "/v1/faults", PATIENCE);
       if (lab.ok()) lab.json().path("faults").forEach(fault -> add(node, fault));
       HttpAnswer cluster = ClusterClient.ask(node, "/v1/cluster", PATIENCE);
+      if (cluster.ok())
+        for (JsonNode repair : cluster.json().path("repairs"))
+          repairs.put(repair.path("node").asText(), repair);
       String id = cluster.ok() ? cluster.json().path("clusterId").asText() : "";
       if (!id.isEmpty()) clusters.computeIfAbsent(id, first -> new ArrayList<>()).add(node.id());
     } catch (IOException gone) {

@@ -69,8 +69,9 @@ record MemberList(JsonNode body) {
 
   List<String> lines() {
     Table nodes = new Table("NODE", "STATE", "ADDRESS", "REGION", "DATACENTER", "DISK");
-    for (JsonNode node : body.path("nodes"))
-      nodes.row(cells(node, "id", "state", "address", "region", "datacenter", "disk"));
+    for (String list : List.of("nodes", "spares"))
+      for (JsonNode node : body.path(list))
+        nodes.row(cells(node, "id", "state", "address", "region", "datacenter", "disk"));
     List<String> lines = new ArrayList<>(nodes.lines());
     if (body.path("moves").isEmpty()) return lines;
     Table moves = new Table("GROUP", "ADD", "REMOVE", "PHASE");

@@ -29,7 +29,7 @@ final class SimulateCommand extends MootCommand {
       names = "--strategy",
       paramLabel = "STRATEGY",
       description =
-          "raft, pbft with members that lie, quorum, merge, services, locks, membership, alter,"
+          "raft, pbft with members that lie, quorum, merge, services, locks, membership, repair, alter,"
               + " bundles, ranges, transactions, entities, that of a plug-in, or all (raft).")
   String strategy = "raft";
 

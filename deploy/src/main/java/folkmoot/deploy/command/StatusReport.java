@@ -129,10 +129,14 @@ final class StatusReport {
         format.path("wayBackOpen").asBoolean() ? "open" : "closed");
   }
 
-  /** A line for each node that is not ready, and for each fault in force. */
+  /** A line for each node that is not ready, for each repair, and for each fault in force. */
   static List<String> lines(Warnings warnings) {
     List<String> lines = new ArrayList<>();
     warnings.notReady().forEach((id, reason) -> lines.add(id + " is not ready: " + reason));
+    warnings
+        .repairs()
+        .values()
+        .forEach(repair -> lines.add(Terminal.plain(repair.path("text").asText())));
     warnings.faults().values().forEach(fault -> lines.add(line(fault)));
     if (warnings.clusters().size() > 1) {
       lines.add("these nodes are not one cluster:");
@@ -174,6 +178,7 @@ final class StatusReport {
     }
     warnings.clusters().keySet().forEach(root.putArray("clusterIds")::add);
     root.set("format", format(clusterSnapshot).orElse(null));
+    root.putArray("repairs").addAll(warnings.repairs().values());
     root.putArray("faults").addAll(warnings.faults().values());
     return root;
   }

@@ -120,6 +120,7 @@ final class Training {
     ProcessBuilder builder = process(command, node.log());
     builder.environment().remove("HOST");
     builder.environment().remove("MAX_FORMAT");
+    builder.environment().remove("SPARE_AFTER");
     builder.environment().putAll(NodeProcess.settings(cluster, node));
     return builder.start();
   }

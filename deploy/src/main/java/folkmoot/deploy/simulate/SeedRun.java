@@ -157,6 +157,7 @@ public final class SeedRun {
     all.put("services", () -> groups(GroupsSimulation.Plan.withServices()));
     all.put("locks", () -> groups(GroupsSimulation.Plan.withLockQueue()));
     all.put("membership", () -> groups(GroupsSimulation.Plan.withMembershipChanges()));
+    all.put("repair", () -> groups(GroupsSimulation.Plan.withRepairs()));
     all.put("alter", () -> groups(GroupsSimulation.Plan.withAlteredKeyspaces()));
     all.put("bundles", () -> groups(GroupsSimulation.Plan.withBundles()));
     all.put("ranges", () -> groups(GroupsSimulation.Plan.withRanges()));

@@ -20,6 +20,7 @@ import folkmoot.protocol.monitor.Layout;
 import folkmoot.protocol.monitor.NodeReport;
 import folkmoot.protocol.monitor.NodeView;
 import folkmoot.protocol.monitor.Observation;
+import folkmoot.protocol.monitor.RepairReport;
 import folkmoot.protocol.monitor.ReplicaReport;
 import folkmoot.protocol.monitor.Thresholds;
 import folkmoot.protocol.monitor.Traffic;
@@ -147,7 +148,11 @@ final class FakeMonitor implements Consumer<MonitorRequest> {
             fast,
             Optional.of(0),
             Optional.empty(),
-            Optional.empty()),
+            Optional.empty(),
+            Optional.of(
+                List.of(
+                    new RepairReport(
+                        "node-3", "node-4", RepairReport.WAITING, "It is due in 5 s.")))),
         new NodeReport.Links(
             new TreeSet<>(),
             new TreeSet<>(),

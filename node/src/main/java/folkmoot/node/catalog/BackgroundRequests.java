@@ -14,6 +14,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 
@@ -26,7 +27,7 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
  * may be one of them.
  */
 final class BackgroundRequests {
-  private static final Duration PATIENCE = Duration.ofSeconds(5);
+  static final Duration PATIENCE = Duration.ofSeconds(5);
 
   private final ActorContext<Keyspaces.Command> context;
   private final Consumer<CatalogRequest> requests;
@@ -92,6 +93,11 @@ final class BackgroundRequests {
         idle = inputs;
       else ask(new CatalogRequest.Advance(List.of(), PATIENCE, replyTo()));
     }
+  }
+
+  /** Asks for a repair, unless another change is under way, which would outdate its checks. */
+  void repair(Predicate<Catalog> isValid, Catalog next) {
+    if (!waiting) ask(new CatalogRequest.Repair(isValid, next, PATIENCE, replyTo()));
   }
 
   private void ask(CatalogRequest request) {

@@ -78,6 +78,8 @@ record CatalogPlanner(
       return membership.remove(remove.nodeId(), catalog, hasListened);
     if (request instanceof CatalogRequest.Advance advance)
       return membership.advance(advance.steps(), catalog);
+    if (request instanceof CatalogRequest.Repair repair)
+      return repair.isValid().test(catalog) ? new Write(repair.next()) : new Unchanged();
     if (request instanceof CatalogRequest.RecordRecovery recovery)
       return new Write(
           new RecoveryPlanner(membership, recovery.lost(), catalog)
@@ -218,11 +220,15 @@ record CatalogPlanner(
     return nodeIds;
   }
 
-  /** With the public keys of all nodes that were heard. */
+  /**
+   * Adds the public keys of the nodes that were heard. Spares come and go, and keys stay for good.
+   */
   private Catalog withKeys(Catalog catalog) {
+    List<Voter> spares = membership.nodes().spares(catalog);
     Catalog next = catalog;
     for (Keyspaces.Heard each : membership.nodes().heard().values()) {
-      if (each.publicKey().isPresent()) next = next.withKey(each.node(), each.publicKey().get());
+      if (each.publicKey().isPresent() && !spares.contains(each.node()))
+        next = next.withKey(each.node(), each.publicKey().get());
     }
     return next;
   }

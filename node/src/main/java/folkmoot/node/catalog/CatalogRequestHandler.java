@@ -243,7 +243,8 @@ final class CatalogRequestHandler {
     if (request instanceof CatalogRequest.EnableSteps
         || request instanceof CatalogRequest.RaiseLevel)
       return end(new CatalogReply.Shown(List.of()));
-    if (request instanceof CatalogRequest.Advance) return end(new CatalogReply.Advanced());
+    if (request instanceof CatalogRequest.Advance || request instanceof CatalogRequest.Repair)
+      return end(new CatalogReply.Advanced());
     if (!(request instanceof CatalogRequest.Create create))
       return end(planner.membership().show(known.catalog()));
     return known
@@ -297,7 +298,7 @@ final class CatalogRequestHandler {
     return Behaviors.same();
   }
 
-  private static boolean serves(Answer answer) {
+  static boolean serves(Answer answer) {
     return reply(answer) instanceof ClientReply.Found
         || reply(answer) instanceof ClientReply.Merged
         || reply(answer) instanceof ClientReply.EngineAnswer

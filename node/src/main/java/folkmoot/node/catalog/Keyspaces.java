@@ -20,6 +20,7 @@ import folkmoot.protocol.catalog.PlacementSettings;
 import folkmoot.protocol.client.CatalogReply;
 import folkmoot.protocol.client.CatalogRequest;
 import folkmoot.protocol.data.VersionRule;
+import folkmoot.protocol.membership.RepairOffer;
 import folkmoot.protocol.placement.PlacementRule;
 import folkmoot.protocol.placement.RemovalRule;
 import folkmoot.protocol.raft.SurvivorRule;
@@ -85,8 +86,18 @@ public final class Keyspaces {
    * @param publicKey of the node on this disk, in hexadecimal, once it has said it
    * @param plugins the strategies that plug-ins add to the node
    */
-  public record Heard(Voter node, boolean isNew, Optional<String> publicKey, List<String> plugins)
-      implements Command {}
+  public record Heard(
+      Voter node,
+      boolean isNew,
+      Optional<String> publicKey,
+      List<String> plugins,
+      RepairOffer offer)
+      implements Command {
+    /** Creates that of a node that offers no repair. */
+    public Heard(Voter node, boolean isNew, Optional<String> publicKey, List<String> plugins) {
+      this(node, isNew, publicKey, plugins, RepairOffer.NONE);
+    }
+  }
 
   /** A request of this node's gateway. */
   public record Asked(CatalogRequest request) implements Command {}
@@ -104,6 +115,9 @@ public final class Keyspaces {
   public record Silent(String nodeId) implements Command {}
 
   private record Look() implements Command {}
+
+  /** A {@link MajorityCheck} has ended, and names the first group that has not answered. */
+  record Checked(Optional<String> silentGroup) implements Command {}
 
   /** The catalog has answered one of the {@link BackgroundRequests}. */
   record Replied(CatalogReply reply) implements Command {}
@@ -146,6 +160,7 @@ public final class Keyspaces {
       Levels levels,
       CatalogRule rule,
       RemovalRule removal,
+      RepairStatus repair,
       PlacementSettings placement,
       CopyLimit copies,
       Duration presence,
@@ -162,10 +177,11 @@ public final class Keyspaces {
   private final SortedMap<String, Heard> heard = new TreeMap<>();
   private final LocalGroups groups;
   private final BackgroundRequests background;
+  private final DiskWatch disks;
+  private final Repairs repairs;
   private final List<Waiting> waiting = new ArrayList<>();
   private Catalog catalog = Catalog.EMPTY;
   private long version;
-  private Duration listened = Duration.ZERO;
 
   private Keyspaces(
       ActorContext<Command> context, TimerScheduler<Command> timers, Dependencies dependencies) {
@@ -174,6 +190,9 @@ public final class Keyspaces {
     this.dependencies = dependencies;
     this.groups = new LocalGroups(dependencies);
     this.background = new BackgroundRequests(context, this::inquire);
+    this.disks =
+        new DiskWatch(dependencies.repair().rule(), dependencies.self(), dependencies.presence());
+    this.repairs = new Repairs(context, dependencies, disks, background);
   }
 
   public static Behavior<Command> create(Dependencies dependencies) {
@@ -184,6 +203,7 @@ public final class Keyspaces {
 
   private Behavior<Command> start() {
     timers.startTimerWithFixedDelay(new Look(), LOOK);
+    updateRepairStatus();
     groups.setGroups();
     return Behaviors.receive(Command.class)
         .onMessage(Announced.class, this::onAnnounced)
@@ -199,6 +219,7 @@ public final class Keyspaces {
         .onMessage(WhenKnown.class, this::onWhenKnown)
         .onMessage(PlannerNow.class, this::onPlannerNow)
         .onMessage(Look.class, look -> onLook())
+        .onMessage(Checked.class, this::onChecked)
         .onMessage(Replied.class, this::onReplied)
         .build();
   }
@@ -214,6 +235,8 @@ public final class Keyspaces {
         .info("keyspaces as of {}: {}", version, String.join(", ", catalog.keyspaces().keySet()));
     groups.apply(catalog, version);
     dependencies.keyspaces().become(catalog);
+    updateRepairStatus();
+    repairs.onCatalog(catalog);
     dependencies.listener().accept(catalog);
     tellWhatChanged(before);
     warnOfMissingEngines(before);
@@ -223,6 +246,14 @@ public final class Keyspaces {
     }
     waiting.removeIf(each -> each.version() <= version);
     return catalog.topology().isPresent() ? askForNext() : Behaviors.same();
+  }
+
+  private void updateRepairStatus() {
+    Runnable awaitCopies =
+        () -> dependencies.engines().awaitNewCopies(dependencies.self().nodeId());
+    dependencies
+        .repair()
+        .onCatalog(catalog, nodes(), dependencies.keyspaces().types(), awaitCopies);
   }
 
   private Behavior<Command> onCaughtUp() {
@@ -294,12 +325,14 @@ public final class Keyspaces {
 
   private Behavior<Command> onSeen(Seen now) {
     seen.put(now.site().voter(), now);
+    disks.onHello(now.site().voter());
     return Behaviors.same();
   }
 
   private Behavior<Command> onHeard(Heard now) {
     String nodeId = now.node().nodeId();
     heard.put(nodeId, now);
+    disks.onHeard(now);
     if (!nodeId.equals(dependencies.self().nodeId()))
       timers.startSingleTimer(nodeId, new Silent(nodeId), dependencies.presence());
     return Behaviors.same();
@@ -307,6 +340,8 @@ public final class Keyspaces {
 
   private Behavior<Command> onSilent(Silent silent) {
     heard.remove(silent.nodeId());
+    disks.onSilent(silent.nodeId());
+
     return Behaviors.same();
   }
 
@@ -340,17 +375,19 @@ public final class Keyspaces {
     return Behaviors.same();
   }
 
+  private KnownNodes nodes() {
+    return new KnownNodes(dependencies.founders(), new TreeMap<>(seen), new TreeMap<>(heard));
+  }
+
   private CatalogPlanner planner() {
-    KnownNodes nodes =
-        new KnownNodes(dependencies.founders(), new TreeMap<>(seen), new TreeMap<>(heard));
     PlacementRule placement =
         new PlacementRule(
             dependencies.keyspaces().types(),
             dependencies.rule(),
             dependencies.placement().moves());
     return new CatalogPlanner(
-        new NodePlanner(nodes, dependencies.levels(), placement, dependencies.removal()),
-        listened.compareTo(dependencies.presence()) >= 0,
+        new NodePlanner(nodes(), dependencies.levels(), placement, dependencies.removal()),
+        disks.now().compareTo(dependencies.presence()) >= 0,
         this::drawSeal,
         dependencies.copies(),
         VersionRule.baseAt(dependencies.clock().wallMillis()));
@@ -367,12 +404,25 @@ public final class Keyspaces {
 
   private Behavior<Command> onLeader(LeaderIs leader) {
     background.setLeader(leader.self());
+    disks.setLeader(leader.self());
     return askForNext();
   }
 
   private Behavior<Command> onLook() {
-    listened = listened.plus(LOOK);
+    disks.tick(LOOK, nodes().topology(catalog));
+    seen.keySet()
+        .removeIf(
+            disk ->
+                !disks.remembers(disk)
+                    && !heard.containsKey(disk.nodeId())
+                    && !dependencies.founders().contains(disk));
+    repairs.look(catalog, planner());
     return askForNext();
+  }
+
+  private Behavior<Command> onChecked(Checked checked) {
+    repairs.onChecked(checked.silentGroup(), catalog, nodes());
+    return Behaviors.same();
   }
 
   private Behavior<Command> askForNext() {

@@ -6,6 +6,8 @@ import folkmoot.protocol.catalog.NodeEntry;
 import folkmoot.protocol.catalog.NodeLocation;
 import folkmoot.protocol.catalog.Topology;
 import folkmoot.protocol.raft.Voter;
+import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -51,5 +53,14 @@ record KnownNodes(
     SortedSet<Voter> live = new TreeSet<>();
     heard.values().forEach(each -> live.add(each.node()));
     return live;
+  }
+
+  /** Returns the disks that answer now, and wait to take the place of any member. */
+  List<Voter> spares(Catalog catalog) {
+    Set<String> members = topology(catalog).nodes().keySet();
+    return heard.values().stream()
+        .filter(each -> each.offer().offersSpare() && !members.contains(each.node().nodeId()))
+        .map(Keyspaces.Heard::node)
+        .toList();
   }
 }

@@ -167,7 +167,9 @@ record NodePlanner(
 
   CatalogReply show(Catalog catalog) {
     return new CatalogReply.Nodes(
-        nodes.topology(catalog), PlacementRule.pending(catalog, placement.types()));
+        nodes.topology(catalog),
+        PlacementRule.pending(catalog, placement.types()),
+        nodes.spares(catalog).stream().map(nodes::entry).toList());
   }
 
   /**

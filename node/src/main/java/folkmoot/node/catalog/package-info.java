@@ -23,6 +23,8 @@
  * <tr><td>Gateway.Submit</td><td>CatalogRequestHandler</td><td>Gateway</td>
  *     <td>read the catalog; replace it if it has not changed; test whether a new group
  *     serves</td></tr>
+ * <tr><td>Checked</td><td>MajorityCheck</td><td>Keyspaces</td>
+ *     <td>whether all groups of a silent disk can do without it</td></tr>
  * <tr><td>WhenKnown → Known</td><td>CatalogRequestHandler</td><td>Keyspaces</td>
  *     <td>wait until this node has applied a version of the catalog</td></tr>
  * <tr><td>PlannerNow → CatalogPlanner</td><td>CatalogRequestHandler</td><td>Keyspaces</td>

@@ -20,16 +20,22 @@ final class AwaitedCopies {
   private final List<Engine> engines;
   private final SortedMap<String, Engine> awaited = new TreeMap<>();
 
-  /** The id of this node; empty until its catalog is up to date. */
   private String self = "";
+  private boolean hasCatalog;
 
   AwaitedCopies(KeyspaceCache keyspaces, List<Engine> engines) {
     this.keyspaces = keyspaces;
     this.engines = engines;
   }
 
-  /** Awaits the copies that the catalog places on this node now. */
+  /** The catalog is up to date. */
   synchronized void begin(String nodeId) {
+    hasCatalog = true;
+    await(nodeId);
+  }
+
+  /** Awaits the copies that the catalog places on this node now. */
+  synchronized void await(String nodeId) {
     self = nodeId;
     for (Keyspace keyspace : keyspaces.all())
       for (Engine engine : engines)
@@ -45,7 +51,7 @@ final class AwaitedCopies {
 
   /** Says what the node waits for; empty if it waits no more. */
   synchronized String reason() {
-    if (self.isEmpty()) return "the catalog of keyspaces is catching up";
+    if (!hasCatalog) return "the catalog of keyspaces is catching up";
     awaited.entrySet().removeIf(copy -> !isBehind(copy.getKey(), copy.getValue()));
     if (awaited.isEmpty()) return "";
     String named = String.join(", ", awaited.keySet().stream().limit(NAMED).toList());

@@ -99,4 +99,9 @@ public final class EngineRouter implements Consumer<ClientRequest> {
   public void awaitCopies(String self) {
     awaited.begin(self);
   }
+
+  /** A new disk has become a member: the node is ready when its engines have filled its copies. */
+  public void awaitNewCopies(String self) {
+    awaited.await(self);
+  }
 }

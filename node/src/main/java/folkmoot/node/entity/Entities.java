@@ -36,6 +36,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -77,6 +78,7 @@ public final class Entities implements Consumer<ClientRequest> {
       Consumer<CatalogRequest> catalog,
       Participants participants,
       ParticipantClient.Spawner spawner,
+      Predicate<String> isSpare,
       int maxCommands,
       Duration presence,
       Clock clock,
@@ -96,7 +98,11 @@ public final class Entities implements Consumer<ClientRequest> {
     maxCommands = parts.maxCommands();
     HostTable table =
         new HostTable(
-            parts.client().self(), parts.client().keyspaces(), parts.clock(), parts.presence());
+            parts.client().self(),
+            parts.client().keyspaces(),
+            parts.clock(),
+            parts.presence(),
+            parts.isSpare());
     node =
         new EntityNode(
             setup,

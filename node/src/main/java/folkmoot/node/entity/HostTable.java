@@ -10,6 +10,7 @@ import folkmoot.protocol.entity.IndexList;
 import folkmoot.protocol.entity.OfferedCode;
 import folkmoot.protocol.membership.TypeDetails;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -17,6 +18,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Predicate;
 
 /**
  * Knows which nodes have which types of entities, and who leads the partitions. Any thread may use
@@ -33,6 +35,7 @@ public final class HostTable {
   private final KeyspaceCache keyspaces;
   private final Clock clock;
   private final Duration presence;
+  private final Predicate<String> isSpare;
   private final LateCode late = new LateCode();
   private final long startedNanos;
   private final SortedMap<String, Integer> own = new ConcurrentSkipListMap<>();
@@ -40,7 +43,13 @@ public final class HostTable {
   private final SortedMap<String, Offer> offers = new ConcurrentSkipListMap<>();
   private final SortedMap<String, String> leaders = new ConcurrentSkipListMap<>();
 
-  HostTable(String self, KeyspaceCache keyspaces, Clock clock, Duration presence) {
+  HostTable(
+      String self,
+      KeyspaceCache keyspaces,
+      Clock clock,
+      Duration presence,
+      Predicate<String> isSpare) {
+    this.isSpare = isSpare;
     this.self = self;
     this.keyspaces = keyspaces;
     this.clock = clock;
@@ -129,6 +138,7 @@ public final class HostTable {
     return code;
   }
 
+  /** Spares do not reach each other, so their code counts only if no other node runs the type. */
   private SortedMap<String, Integer> versions(String type) {
     SortedMap<String, Integer> versions = new TreeMap<>();
     offers.forEach(
@@ -137,6 +147,11 @@ public final class HostTable {
             versions.put(nodeId, offer.versions().get(type));
         });
     if (own.containsKey(type)) versions.put(self, ownVersion(type));
+    boolean runsAtMember = false;
+    for (Map.Entry<String, Integer> node : versions.entrySet())
+      runsAtMember =
+          runsAtMember || (node.getValue() != HostRule.STUCK && !isSpare.test(node.getKey()));
+    if (runsAtMember) versions.keySet().removeIf(isSpare);
     return versions;
   }
 

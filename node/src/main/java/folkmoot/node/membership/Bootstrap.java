@@ -371,7 +371,9 @@ public final class Bootstrap {
       if (book.roster().isFromCatalog()) parent.tell(new MembersChanged(book.roster()));
       return settled(join.founding());
     }
-    await(((BootstrapRule.Wait) decision).reason());
+    // A disk that waits to be admitted has said so, and hears none of its configured peers.
+    if (reason.isEmpty() || book.disks().objectionTo(identity.voter()).isEmpty())
+      await(((BootstrapRule.Wait) decision).reason());
     return otherwise;
   }
 

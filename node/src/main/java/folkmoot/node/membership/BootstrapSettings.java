@@ -1,6 +1,7 @@
 package folkmoot.node.membership;
 
 import folkmoot.protocol.membership.DiskAssignments;
+import folkmoot.protocol.membership.RepairOffer;
 import folkmoot.protocol.membership.Speaks;
 import folkmoot.protocol.membership.TypeDetails;
 import java.time.Duration;
@@ -51,7 +52,8 @@ public record BootstrapSettings(
     Supplier<SortedMap<String, Integer>> entities,
     Supplier<SortedMap<String, TypeDetails>> entityDetails,
     UnaryOperator<Speaks> hold,
-    boolean avoidsLeading) {
+    boolean avoidsLeading,
+    RepairOffer repair) {
   public BootstrapSettings {
     configured = Collections.unmodifiableSortedSet(new TreeSet<>(configured));
     expectedIds = Collections.unmodifiableSortedMap(new TreeMap<>(expectedIds));

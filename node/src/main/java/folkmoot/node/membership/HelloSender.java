@@ -129,7 +129,8 @@ final class HelloSender {
                 Optional.of(settings.entities().get()),
                 Optional.empty(),
                 Optional.of(settings.entityDetails().get()),
-                Optional.of(settings.avoidsLeading())));
+                Optional.of(settings.avoidsLeading()),
+                Optional.of(settings.repair())));
   }
 
   private Hello hello(KnownPeers heard, boolean answer) {

@@ -23,6 +23,7 @@ import folkmoot.protocol.monitor.EngineReport;
 import folkmoot.protocol.monitor.Latencies;
 import folkmoot.protocol.monitor.NodeReport;
 import folkmoot.protocol.monitor.Observation;
+import folkmoot.protocol.monitor.RepairReport;
 import folkmoot.protocol.monitor.Thresholds;
 import folkmoot.protocol.raft.Voter;
 import java.time.Duration;
@@ -34,6 +35,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -109,6 +111,8 @@ public final class Monitor {
       IntSupplier stuckSagas,
       Supplier<NodeReport.Entities> entities,
       Supplier<Optional<String>> damage,
+      Supplier<List<RepairReport>> repairs,
+      Predicate<String> isSpare,
       Clock clock,
       Meters meters) {}
 
@@ -189,7 +193,11 @@ public final class Monitor {
   }
 
   private boolean isInDemand() {
-    return watchedTicks > 0 || nodes.isAnyPeerWatched() || alerts.anyActive() || nodes.isChanging();
+    return watchedTicks > 0
+        || nodes.isAnyPeerWatched()
+        || alerts.anyActive()
+        || nodes.isChanging()
+        || !node.repairs().get().isEmpty();
   }
 
   private void onLeaderChanged(LeaderChanged changed) {

@@ -10,7 +10,9 @@ import folkmoot.protocol.monitor.Alerts;
 import folkmoot.protocol.monitor.NodeReport;
 import folkmoot.protocol.monitor.NodeView;
 import folkmoot.protocol.monitor.Observation;
+import folkmoot.protocol.monitor.RepairReport;
 import folkmoot.protocol.monitor.Traffic;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +25,7 @@ final class MonitorMeters {
   private final Map<AlertType, AlertGauges> alerts = new EnumMap<>(AlertType.class);
   private final Map<NodeView.State, Gauge> nodes = new EnumMap<>(NodeView.State.class);
   private final Map<String, Gauge> moves = new TreeMap<>();
+  private final Map<String, Gauge> repairs = new TreeMap<>();
   private final Counter strongAnswers;
   private final Counter violations;
   private final Counter weakReads;
@@ -46,6 +49,10 @@ final class MonitorMeters {
     for (String phase : List.of("waiting", "moving", "lost"))
       moves.put(
           phase, cluster.with("phase", phase).gauge("moves", "Groups that have yet to move."));
+    for (String phase : RepairReport.PHASES)
+      repairs.put(
+          phase,
+          cluster.with("phase", phase).gauge("repairs", "Silent disks that have a volunteer."));
     MeterFamily family = MeterFamily.of(meters, "folkmoot_monitor_");
     strongAnswers =
         family.counter("strong_answers", "Strong answers that were checked for real-time order.");
@@ -82,6 +89,8 @@ final class MonitorMeters {
         (state, gauge) ->
             gauge.set(
                 seen.nodes().values().stream().filter(node -> node.state() == state).count()));
+    List<String> phases = seen.repairs().stream().map(RepairReport::phase).toList();
+    repairs.forEach((phase, gauge) -> gauge.set(Collections.frequency(phases, phase)));
     moves.forEach(
         (phase, gauge) ->
             gauge.set(

@@ -223,7 +223,9 @@ final class NodeTable {
         voter.map(Voter::diskId).orElse(""),
         known.location.map(NodeLocation::region).orElse(""),
         known.location.map(NodeLocation::datacenter).orElse(""),
-        layout.stateOf(known.id, voter.isPresent()),
+        node.isSpare().test(known.id)
+            ? NodeView.State.SPARE
+            : layout.stateOf(known.id, voter.isPresent()),
         layout.copies().getOrDefault(known.id, 0),
         isReachable
             ? known.latest.map(latest -> latest.report().groups().leaderCount()).orElse(0)

@@ -119,7 +119,8 @@ final class ReportBuilder {
             Latencies.sum(commits),
             Optional.of(node.stuckSagas().getAsInt()),
             crdtPercent,
-            Optional.of(node.entities().get()));
+            Optional.of(node.entities().get()),
+            Optional.of(node.repairs().get()));
     commits.clear();
     return new NodeReport(
         ++sequence,

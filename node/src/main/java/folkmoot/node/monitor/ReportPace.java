@@ -47,6 +47,7 @@ final class ReportPace {
         host.disk(),
         host.stuckSagas(),
         host.crdtPercent(),
-        host.entities());
+        host.entities(),
+        host.repairs());
   }
 }

@@ -10,7 +10,9 @@ import folkmoot.protocol.heap.Heap;
 import folkmoot.protocol.quorum.QuorumRules;
 import folkmoot.protocol.raft.Voter;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -50,6 +52,7 @@ public final class QuorumEngine implements Engine {
   public static final int PART_BYTES = 1 << 20;
 
   private final Dependencies dependencies;
+  private final Set<String> filled = ConcurrentHashMap.newKeySet();
 
   public QuorumEngine(Dependencies dependencies) {
     this.dependencies = dependencies;
@@ -66,7 +69,12 @@ public final class QuorumEngine implements Engine {
   }
 
   @Override
+  public boolean isCatchingUp(String group) {
+    return !filled.contains(group);
+  }
+
+  @Override
   public Behavior<Command> create(EngineContext context) {
-    return QuorumGroups.create(context, dependencies);
+    return QuorumGroups.create(context, dependencies, filled);
   }
 }

@@ -66,6 +66,9 @@ final class QuorumGroups {
   /** The storage names of the replicas that damage has stopped. */
   private final SortedSet<String> damaged = new TreeSet<>();
 
+  /** The groups that do not keep the node from being ready; other threads use it, too. */
+  private final Set<String> filled;
+
   /** Damage keeps the database from being opened or written, so no replica runs. */
   private boolean isAllDamaged;
 
@@ -75,9 +78,11 @@ final class QuorumGroups {
   private QuorumGroups(
       ActorContext<Engine.Command> context,
       EngineContext engine,
-      QuorumEngine.Dependencies dependencies) {
+      QuorumEngine.Dependencies dependencies,
+      Set<String> filled) {
     this.context = context;
     this.engine = engine;
+    this.filled = filled;
     this.dependencies = dependencies;
     this.catchUps = new CatchUpPlaces(dependencies.heap());
     this.budget = new ValueBudget(engine.clock()::nanos, dependencies.reads(), dependencies.heap());
@@ -88,8 +93,9 @@ final class QuorumGroups {
   }
 
   static Behavior<Engine.Command> create(
-      EngineContext engine, QuorumEngine.Dependencies dependencies) {
-    return Behaviors.setup(context -> new QuorumGroups(context, engine, dependencies).serving());
+      EngineContext engine, QuorumEngine.Dependencies dependencies, Set<String> filled) {
+    return Behaviors.setup(
+        context -> new QuorumGroups(context, engine, dependencies, filled).serving());
   }
 
   private Behavior<Engine.Command> serving() {
@@ -164,6 +170,7 @@ final class QuorumGroups {
   private Behavior<Engine.Command> onSetGroups(Engine.SetGroups next) {
     Engine.SetGroups before = wanted;
     wanted = next;
+    filled.retainAll(next.groups().keySet());
     for (String id : before.groups().keySet()) {
       Keyspace.Group group = next.groups().get(id);
       boolean stays = group != null && group.storageOn(engine.self()).equals(storages.get(id));
@@ -180,8 +187,13 @@ final class QuorumGroups {
    */
   private void open(Keyspace.Group group) {
     Roster roster = roster(group);
-    if (!roster.has(writer(group)) || !canOpenStore() || isDamaged(group)) return;
     String id = group.id();
+    if (!roster.has(writer(group))) return;
+    if (!canOpenStore() || isDamaged(group)) {
+      // Nothing fills a damaged copy, and it must not take the other groups out of service.
+      filled.add(id);
+      return;
+    }
     if (storages.putIfAbsent(id, group.storageOn(engine.self())) == null)
       replicas.put(id, start(group, wanted.settings().get(id), roster));
     if (replicas.containsKey(id))
@@ -251,7 +263,8 @@ final class QuorumGroups {
             new Inbox(dependencies.heap().account(Share.UNSYNCED_WRITES)),
             catchUps,
             new ConflictCounter(Keyspace.nameOf(group.id()), engine.meters(), monitor),
-            dependencies.observer()));
+            dependencies.observer(),
+            () -> filled.add(group.id())));
   }
 
   private ActorRef<QuorumDisk.Command> disk() {

@@ -235,6 +235,7 @@ final class QuorumReplica {
                     received -> new Received((ReplicaMessage) received.message())),
                 dependencies.inbox()::admits));
     timers.startTimerWithFixedDelay(Timer.LOOK, LOOK);
+    tellIfFilled();
     onMove();
     flush();
     return Behaviors.receive(Command.class)
@@ -501,7 +502,13 @@ final class QuorumReplica {
     return Behaviors.same();
   }
 
+  /** The catalog knows how far a newcomer is, since a move fills it. */
+  private void tellIfFilled() {
+    if (partition.counts() || partition.durable().isNewcomer()) dependencies.onFilled().run();
+  }
+
   private Behavior<Command> onLook() {
+    tellIfFilled();
     members.locate();
     catchUpIfThereIsRoom();
     partition.learn(announced);

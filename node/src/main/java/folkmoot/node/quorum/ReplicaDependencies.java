@@ -30,6 +30,7 @@ import org.apache.pekko.actor.typed.ActorRef;
  * @param partBytes most bytes of states that a member that catches up gets at once
  * @param unsynced counts the values of this replica that wait for the disk
  * @param inbox counts the messages of other members that wait for this replica
+ * @param onFilled is run whenever the replica finds that it lacks nothing that a lost disk had
  */
 record ReplicaDependencies(
     String group,
@@ -54,4 +55,5 @@ record ReplicaDependencies(
     Inbox inbox,
     CatchUpPlaces catchUps,
     ConflictCounter conflicts,
-    QuorumObserver observer) {}
+    QuorumObserver observer,
+    Runnable onFilled) {}

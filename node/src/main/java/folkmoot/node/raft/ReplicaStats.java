@@ -253,7 +253,8 @@ final class ReplicaStats {
       return "the log on this disk was damaged: the node has no vote until it has all of it again";
     }
     if (replica.rebuild().isOn()) return StateRebuild.REASON;
-    if (view.role() == Role.LEARNER) {
+    // Spares and some members keep the catalog without a vote.
+    if (view.role() == Role.LEARNER && !replica.settings().group().equals(Keyspace.SYSTEM)) {
       return "this disk has no vote in the cluster: the node observes until it is made a member";
     }
     return view.leaderId().isEmpty() ? "no leader is known" : facts.notReady();

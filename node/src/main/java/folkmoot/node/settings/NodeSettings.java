@@ -16,6 +16,7 @@ import folkmoot.protocol.client.QuorumSize;
 import folkmoot.protocol.client.WriteConcern;
 import folkmoot.protocol.heap.Share;
 import folkmoot.protocol.membership.KnownPeers;
+import folkmoot.protocol.membership.RepairOffer;
 import folkmoot.protocol.monitor.Thresholds;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -62,7 +63,8 @@ public record NodeSettings(
     OpenNetwork openNetwork,
     LogFormat logFormat,
     Optional<Integer> maxFormat,
-    boolean avoidsLeading) {
+    boolean avoidsLeading,
+    RepairOffer repair) {
   /** Stands where the JVM found bytes that are not in the encoding of the locale. */
   private static final char UNREADABLE = '\uFFFD';
 
@@ -105,7 +107,24 @@ public record NodeSettings(
         OpenNetwork.of(Setting.of(folkmoot, "insecure", "INSECURE")),
         logFormat(folkmoot),
         maxFormat(Setting.of(folkmoot, "max-format", "MAX_FORMAT")),
-        Setting.of(folkmoot, "avoid-leading", "AVOID_LEADING").flag());
+        Setting.of(folkmoot, "avoid-leading", "AVOID_LEADING").flag(),
+        repair(folkmoot, where));
+  }
+
+  private static RepairOffer repair(Config folkmoot, NodeAddresses where) {
+    Setting replace = Setting.of(folkmoot, "repair.replace-after", "REPLACE_AFTER");
+    Setting spare = Setting.of(folkmoot, "repair.spare-after", "SPARE_AFTER");
+    RepairOffer offer = new RepairOffer(waitMillis(replace), waitMillis(spare));
+    if (offer.offersSpare() && !where.joins())
+      throw spare.refused("a spare needs JOIN, with the addresses of some members");
+    return offer;
+  }
+
+  private static Optional<Long> waitMillis(Setting setting) {
+    if (!setting.isGiven()) return Optional.empty();
+    return setting
+        .durationOrOff(RepairOffer.SHORTEST_WAIT, Duration.ofDays(7))
+        .map(Duration::toMillis);
   }
 
   /** A format that this release does not know is allowed: the setting outlasts a rollback. */

@@ -33,6 +33,8 @@ import folkmoot.protocol.engine.EngineTypes;
 import folkmoot.protocol.engine.raft.RaftStrategy;
 import folkmoot.protocol.heap.HeapShares;
 import folkmoot.protocol.hold.HoldRules;
+import folkmoot.protocol.membership.RepairOffer;
+import folkmoot.protocol.placement.DiskRepairRule;
 import folkmoot.protocol.placement.RemovalRule;
 import folkmoot.protocol.raft.Voter;
 import java.time.Duration;
@@ -85,6 +87,7 @@ class KeyspacesTest {
                 (level, nodeIds) -> new TreeSet<>(),
                 CatalogRule.strict(),
                 RemovalRule.STRICT,
+                new RepairStatus(DiskRepairRule.STRICT, SELF, RepairOffer.NONE, true),
                 PlacementSettings.DEFAULT,
                 new CopyLimit(HeapShares.SMALLEST.heapBytes()),
                 Duration.ofMinutes(1),

@@ -33,6 +33,7 @@ class ReportPaceTest {
             Latencies.NONE,
             Optional.empty(),
             Optional.empty(),
+            Optional.empty(),
             Optional.empty());
     return new NodeReport(
         sequence,

@@ -17,6 +17,7 @@ import folkmoot.node.raft.RaftSettings.Timing;
 import folkmoot.node.scrub.ScrubSettings;
 import folkmoot.node.watch.WatchSettings;
 import folkmoot.protocol.catalog.PlacementSettings;
+import folkmoot.protocol.membership.RepairOffer;
 import folkmoot.protocol.monitor.Thresholds;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -106,7 +107,18 @@ class NodeSettingsTest {
                 OpenNetwork.WARNED,
                 LogFormat.TEXT,
                 Optional.empty(),
-                false));
+                false,
+                RepairOffer.NONE));
+  }
+
+  @Test
+  void aRepairNeedsAWaitOfHalfAMinuteAndASpareNeedsJoin() {
+    assertThat(settings("REPLACE_AFTER", "2m").repair().replaceAfterMs()).contains(120_000L);
+    assertThat(settings("REPLACE_AFTER", "").repair()).isEqualTo(RepairOffer.NONE);
+    for (String name : List.of("REPLACE_AFTER", "SPARE_AFTER"))
+      assertThatThrownBy(() -> settings(name, "29s")).hasMessageContainingAll(name, "from 30s");
+    assertThatThrownBy(() -> settings("SPARE_AFTER", "30s"))
+        .hasMessageContainingAll("SPARE_AFTER", "JOIN");
   }
 
   @Test

@@ -35,6 +35,7 @@ import folkmoot.protocol.membership.DiskAssignments;
 import folkmoot.protocol.membership.FoundingRule;
 import folkmoot.protocol.membership.Hello;
 import folkmoot.protocol.membership.JoinBlocked;
+import folkmoot.protocol.membership.RepairOffer;
 import folkmoot.protocol.membership.Speaks;
 import folkmoot.protocol.membership.Start;
 import folkmoot.protocol.membership.Successions;
@@ -47,6 +48,7 @@ import folkmoot.protocol.monitor.ConflictReport;
 import folkmoot.protocol.monitor.EngineReport;
 import folkmoot.protocol.monitor.Latencies;
 import folkmoot.protocol.monitor.NodeReport;
+import folkmoot.protocol.monitor.RepairReport;
 import folkmoot.protocol.monitor.ReplicaReport;
 import folkmoot.protocol.monitor.Traffic;
 import folkmoot.protocol.once.Digest;
@@ -126,7 +128,8 @@ final class WireSamples {
             Optional.of(new TreeMap<>(Map.of("account", 2))),
             Optional.of(new Speaks.Hold(6, 12)),
             Optional.of(new TreeMap<>(Map.of("account", new TypeDetails(1, List.of("owner"))))),
-            Optional.of(true)));
+            Optional.of(true),
+            Optional.of(new RepairOffer(Optional.of(30_000L), Optional.empty()))));
     operations().forEach(it -> all.add(request(it)));
     faults().forEach(all::add);
     all.add(nodeReport());
@@ -547,7 +550,11 @@ final class WireSamples {
             Latencies.NONE,
             Optional.of(2),
             Optional.of(81),
-            Optional.of(new NodeReport.Entities(3, List.of("account")))),
+            Optional.of(new NodeReport.Entities(3, List.of("account"))),
+            Optional.of(
+                List.of(
+                    new RepairReport(
+                        "node-3", "node-4", RepairReport.WAITING, "It is due in 5 s.")))),
         new NodeReport.Links(
             new TreeSet<>(List.of("n2")),
             new TreeSet<>(),

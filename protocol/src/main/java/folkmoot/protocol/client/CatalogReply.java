@@ -1,6 +1,7 @@
 package folkmoot.protocol.client;
 
 import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.catalog.NodeEntry;
 import folkmoot.protocol.catalog.PlannedMove;
 import folkmoot.protocol.catalog.Topology;
 import folkmoot.protocol.raft.Voter;
@@ -74,8 +75,11 @@ public sealed interface CatalogReply {
   /**
    * The nodes, and all moves that are still to be made. It also answers a node's addition or
    * removal.
+   *
+   * @param spares those that this node hears
    */
-  record Nodes(Topology topology, List<PlannedMove> moves) implements CatalogReply {}
+  record Nodes(Topology topology, List<PlannedMove> moves, List<NodeEntry> spares)
+      implements CatalogReply {}
 
   /**
    * A node cannot be added, removed or given a keyspace; {@code message} says why, and what to do.

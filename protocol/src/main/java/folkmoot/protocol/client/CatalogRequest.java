@@ -1,11 +1,13 @@
 package folkmoot.protocol.client;
 
+import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.KeyspaceChange;
 import folkmoot.protocol.catalog.KeyspaceSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
@@ -67,6 +69,16 @@ public sealed interface CatalogRequest {
    * moves. No client asks for it.
    */
   record Advance(List<Step> steps, Duration timeLeft, ActorRef<CatalogReply> replyTo)
+      implements CatalogRequest {}
+
+  /**
+   * Exchanges a silent disk for a volunteer. No client asks for it, and {@code Advanced} answers
+   * it.
+   *
+   * @param isValid tells whether {@code next} may replace the catalog as it is now
+   */
+  record Repair(
+      Predicate<Catalog> isValid, Catalog next, Duration timeLeft, ActorRef<CatalogReply> replyTo)
       implements CatalogRequest {}
 
   /** A moving group has done what this revision asks for. The last step ends the move. */

@@ -146,6 +146,15 @@ public interface EngineType {
   /** A read that succeeds as soon as a new group of this strategy serves. */
   Operation probe();
 
+  /**
+   * Returns a read that succeeds only if a majority of a group's copies has its data and answers.
+   * Without one, no disk of the group is replaced without an operator.
+   */
+  @Internal
+  default Optional<Operation> majorityRead() {
+    return Optional.empty();
+  }
+
   /** Whether each group has a leader, of which {@code describe} tells. */
   boolean hasLeaders();
 

@@ -27,6 +27,7 @@ import java.util.regex.Pattern;
  * @param hold is present if the sender holds the format
  * @param entityDetails of its types of entities, by their names
  * @param avoidsLeading is true if the sender has the setting {@code avoid-leading}
+ * @param repair says whose place the sender offers to take
  */
 public record Speaks(
     String diskId,
@@ -41,7 +42,8 @@ public record Speaks(
     Optional<SortedMap<String, Integer>> entities,
     Optional<Hold> hold,
     Optional<SortedMap<String, TypeDetails>> entityDetails,
-    Optional<Boolean> avoidsLeading)
+    Optional<Boolean> avoidsLeading,
+    Optional<RepairOffer> repair)
     implements WireMessage {
   /** The channel on which a node expects it. */
   public static final String CHANNEL = "speaks";
@@ -111,6 +113,7 @@ public record Speaks(
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -133,7 +136,8 @@ public record Speaks(
         entities,
         hold,
         entityDetails,
-        avoidsLeading);
+        avoidsLeading,
+        repair);
   }
 
   /** Returns this as a node says it that holds the format. */
@@ -151,7 +155,8 @@ public record Speaks(
         entities,
         Optional.of(held),
         entityDetails,
-        avoidsLeading);
+        avoidsLeading,
+        repair);
   }
 
   /** Returns the level of the messages that the sender reads. A hold does not lower it. */

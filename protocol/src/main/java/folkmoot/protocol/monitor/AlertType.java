@@ -12,6 +12,7 @@ public enum AlertType {
   NO_LEADER(3, "", Runbook.SPLIT_BRAIN),
   DISK_LOW(0, "", Runbook.REPLICATION_LAG),
   NO_REDUNDANCY(10, "", Runbook.REPLICATION_LAG),
+  REPAIR_BLOCKED(0, "", Runbook.REPLICATION_LAG),
   CRDT_MEMORY(0, "", Runbook.CAPACITY),
   HOLD_STUCK(0, "ms", Runbook.CONTENTION),
   SAGA_STUCK(0, "", Runbook.STUCK_SAGAS),

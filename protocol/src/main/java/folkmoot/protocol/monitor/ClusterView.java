@@ -13,6 +13,7 @@ public record ClusterView(
     Headline summary,
     List<NodeView> nodes,
     List<MoveView> moves,
+    List<RepairReport> repairs,
     List<Availability> keyspaces,
     List<ConflictReport> conflicts,
     List<Alert> alerts) {
@@ -30,6 +31,7 @@ public record ClusterView(
         Headline.of(seen, assessment.keyspaces(), assessment.alerts()),
         List.copyOf(nodes),
         MoveView.of(seen),
+        seen.repairs(),
         assessment.keyspaces(),
         seen.conflicts(),
         assessment.alerts().all());

@@ -129,7 +129,7 @@ final class Diagnosis {
           "Moves wait for " + Phrases.list(awaited) + ".",
           Remedy.advice("Start the node again, or give it up with `moot node remove`."));
     SortedSet<String> joining = seen.reachable();
-    joining.removeAll(seen.members());
+    joining.removeIf(id -> seen.nodes().get(id).state() != NodeView.State.JOINING);
     if (!joining.isEmpty())
       return RunbookStep.found(
           "members",
@@ -137,6 +137,13 @@ final class Diagnosis {
           Remedy.command("Add them, or stop them.", "moot node add " + joining.first()));
     int moves = seen.layout().moves().size();
     return clear("members", moves == 0 ? "No group has to move." : Phrases.yetToMove(moves));
+  }
+
+  RunbookStep repairs() {
+    return ofAlert(
+        "repairs",
+        AlertType.REPAIR_BLOCKED,
+        "The repair goes on by itself once the cause is gone. To give the disk up anyway, run `moot node replace` or `moot node remove`.");
   }
 
   RunbookStep diskSpace() {

@@ -63,6 +63,7 @@ final class Measurements {
               Problem.NO_REDUNDANCY,
               "The next failure stops ",
               "No keyspace is served by its last quorum.");
+      case REPAIR_BLOCKED -> blockedRepairs();
       case DISK_LOW -> disks();
       case CRDT_MEMORY -> crdtMemory();
       case REPLICATION_LAG -> lag();
@@ -156,6 +157,16 @@ final class Measurements {
         high,
         "CRDT values cannot grow beyond their memory budget, and take most or all of it at ",
         "CRDT values take less than " + CRDT_PERCENT + " % of their memory budget.");
+  }
+
+  private Measurement blockedRepairs() {
+    List<String> blocked =
+        seen.repairs().stream()
+            .filter(repair -> repair.phase().equals(RepairReport.BLOCKED))
+            .map(RepairReport::text)
+            .toList();
+    return new Measurement(
+        blocked.size(), blocked.isEmpty() ? "No repair is blocked." : String.join(" ", blocked));
   }
 
   private Measurement slowLinks() {

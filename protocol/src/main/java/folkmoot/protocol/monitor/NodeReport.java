@@ -52,6 +52,7 @@ public record NodeReport(
    * @param stuckSagas 0 unless this node coordinates the sagas; empty below level 6
    * @param crdtPercent of their memory budget that the CRDT values take; empty below level 7
    * @param entities empty below level 11
+   * @param repairs those that this node leads; empty below level 18
    */
   public record Host(
       long uptimeMs,
@@ -60,7 +61,8 @@ public record NodeReport(
       Latencies consensus,
       Optional<Integer> stuckSagas,
       Optional<Integer> crdtPercent,
-      Optional<Entities> entities) {}
+      Optional<Entities> entities,
+      Optional<List<RepairReport>> repairs) {}
 
   /**
    * Describes what is wrong with entities.

@@ -37,7 +37,9 @@ public record NodeView(
     MEMBER,
     LEAVING,
     /** It is leaving, and did not answer when that was decided. */
-    LOST;
+    LOST,
+    /** It waits to take the place of a silent member. */
+    SPARE;
 
     public String label() {
       return name().toLowerCase(Locale.ROOT);

@@ -49,7 +49,8 @@ public record Observation(
   SortedSet<String> members() {
     SortedSet<String> members = new TreeSet<>();
     for (NodeView node : nodes.values())
-      if (node.state() != NodeView.State.JOINING) members.add(node.id());
+      if (node.state() != NodeView.State.JOINING && node.state() != NodeView.State.SPARE)
+        members.add(node.id());
     return members;
   }
 
@@ -77,6 +78,14 @@ public record Observation(
         missing.add(node.id());
     missing.retainAll(members());
     return missing;
+  }
+
+  /** Returns the repairs that are due or under way. */
+  public List<RepairReport> repairs() {
+    return reports().values().stream()
+        .flatMap(report -> report.host().repairs().orElse(List.of()).stream())
+        .distinct()
+        .toList();
   }
 
   /** Returns the conflicts of all nodes together, by keyspace and operation. */

@@ -61,7 +61,8 @@ public enum Runbook {
               check.transfers(),
               check.latency(),
               check.staleReads(),
-              check.bandwidth());
+              check.bandwidth(),
+              check.repairs());
       case SPLIT_BRAIN ->
           List.of(
               check.leaders(),

@@ -26,6 +26,7 @@ public record Thresholds(
           ENTITY_INDEX_FAILED,
           ACTIVITY_STUCK,
           CRDT_MEMORY,
+          REPAIR_BLOCKED,
           SLOW_LINK ->
           0;
       case HOLD_STUCK -> Duration.ofSeconds(30).toMillis();

@@ -146,7 +146,7 @@ public record PlacementRule(EngineTypes types, CatalogRule rule, int moves) {
   }
 
   /** A move that waits for a node causes no work, and must not hold up the others. */
-  private static boolean isWorking(Target target, Keyspace.Group group, SortedSet<Voter> heard) {
+  static boolean isWorking(Target target, Keyspace.Group group, SortedSet<Voter> heard) {
     if (group.move().isEmpty() || target.type().mobility() == Mobility.EVERY_DISK) return false;
     // Without a leader, a leaving copy may have writes that no other has.
     boolean awaitsLeaving =

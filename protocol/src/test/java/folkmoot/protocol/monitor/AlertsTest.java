@@ -96,6 +96,9 @@ class AlertsTest {
                       Optional.empty(),
                       Optional.of(List.of("pay"))));
       case CRDT_MEMORY -> cluster.node(2).crdtPercent = Optional.of(80);
+      case REPAIR_BLOCKED ->
+          cluster.node(2).repairs =
+              List.of(new RepairReport("node-3", "node-3", RepairReport.BLOCKED, "It waits."));
       case SLOW_LINK -> cluster.node(2).slow = ObservedCluster.ids(4);
       case DISK_LOW -> cluster.node(2).room = DiskRoom.LOW;
       case NO_REDUNDANCY -> cluster.cut(4, 5);

@@ -67,6 +67,7 @@ final class ObservedCluster {
     Optional<Integer> crdtPercent = Optional.of(79);
     Optional<NodeReport.Entities> entities = Optional.empty();
     List<EngineReport.Moving> moving = List.of();
+    List<RepairReport> repairs = List.of();
 
     NodeReport report() {
       return new NodeReport(
@@ -80,7 +81,8 @@ final class ObservedCluster {
                   consensus,
                   stuckSagas,
                   crdtPercent,
-                  entities),
+                  entities,
+                  Optional.of(repairs)),
               new NodeReport.Links(reaches, reaches, faults, Optional.of(slow)),
               NodeReport.Groups.of(replicas, silentReplicas, moving),
               traffic,

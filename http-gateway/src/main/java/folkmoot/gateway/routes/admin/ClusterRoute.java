@@ -150,15 +150,19 @@ public final class ClusterRoute {
     return new JsonWriter(1024)
         .field("revision", nodes.topology().revision())
         .objects(
-            "nodes", nodes.topology().nodes().values().stream().map(ClusterRoute::shown).toList())
+            "nodes",
+            nodes.topology().nodes().values().stream()
+                .map(node -> shown(node, node.state().label()))
+                .toList())
+        .objects("spares", nodes.spares().stream().map(node -> shown(node, "spare")).toList())
         .objects("moves", nodes.moves().stream().map(ClusterRoute::shown).toList());
   }
 
-  private static JsonWriter shown(NodeEntry node) {
+  private static JsonWriter shown(NodeEntry node, String state) {
     return new JsonWriter(200)
         .field("id", node.nodeId())
         .field("disk", node.diskId())
-        .field("state", node.state().label())
+        .field("state", state)
         .field("address", node.address())
         .field("region", node.location().region())
         .field("datacenter", node.location().datacenter());

@@ -98,7 +98,7 @@ public final class NodeRoutes {
         .orElse(Keyspace.DEFAULT);
   }
 
-  /** A new node counts as a keeper while it waits for its copy of a keyspace of all nodes. */
+  /** A new member counts as a keeper while it waits for its copy of a keyspace of all nodes. */
   private boolean keepsDefault(RequestInfo request) {
     return request
         .keyspace()
@@ -106,8 +106,19 @@ public final class NodeRoutes {
             keyspace ->
                 keyspace.groups().get(0).settledNodes().contains(responses.self())
                     || (keyspace.sizing() == Keyspace.Sizing.EVERY_NODE
-                        && keyspace.settings().members().isEmpty()))
+                        && keyspace.settings().members().isEmpty()
+                        && !isOutsider()))
         .orElse(true);
+  }
+
+  /** Until the nodes first change, all members have a copy of a keyspace of all nodes. */
+  private boolean isOutsider() {
+    return backends
+        .keyspaces()
+        .catalog()
+        .flatMap(Catalog::topology)
+        .filter(topology -> topology.nodes().containsKey(responses.self()))
+        .isEmpty();
   }
 
   private HttpResponse ready(RequestInfo request, Optional<String> against) {

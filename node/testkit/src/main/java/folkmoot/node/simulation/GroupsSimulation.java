@@ -66,7 +66,9 @@ public final class GroupsSimulation extends SimulationDriver {
     /** Users send bundles, lose answers, and repeat them at other nodes. */
     BUNDLES,
     /** Users run transactions across partitions, and take cuts. */
-    TRANSACTIONS
+    TRANSACTIONS,
+    /** Disks are lost, and volunteers replace them without an operator. */
+    REPAIRS
   }
 
   /**
@@ -106,6 +108,10 @@ public final class GroupsSimulation extends SimulationDriver {
     /** The same, with users of locks, streams and sagas. */
     public static Plan withServices() {
       return of(1, Duration.ofSeconds(10), false, true, Extra.NONE);
+    }
+
+    public static Plan withRepairs() {
+      return of(3, Duration.ofSeconds(15), true, false, Extra.REPAIRS);
     }
 
     public static Plan withLockQueue() {
@@ -160,6 +166,7 @@ public final class GroupsSimulation extends SimulationDriver {
   private final Optional<SimulatedOperator.Scene> scene;
   private final Optional<LateCalls> late;
   private Optional<TransactionJudge> transactions = Optional.empty();
+  private Optional<DiskLosses> losses = Optional.empty();
   private Optional<SimulatedOperator> operator = Optional.empty();
 
   GroupsSimulation(long seed, Plan plan, Optional<Consumer<String>> trace) {
@@ -167,8 +174,14 @@ public final class GroupsSimulation extends SimulationDriver {
     this.plan = plan;
     conditions = draw(lots, plan);
     Random random = lots.of("membership", 0);
-    List<SimulatedOperator.Scene> scenes = List.of(SimulatedOperator.Scene.values());
-    scene = plan.changesNodes() ? Optional.of(scenes.get(random.nextInt(3))) : Optional.empty();
+    List<SimulatedOperator.Scene> scenes =
+        plan.extra() == Extra.REPAIRS
+            ? List.of(SimulatedOperator.Scene.LOSSES)
+            : List.of(SimulatedOperator.Scene.values());
+    scene =
+        plan.changesNodes()
+            ? Optional.of(scenes.get(random.nextInt(scenes.size())))
+            : Optional.empty();
     int founders =
         scene.map(each -> each.fewestNodes() + random.nextInt(3)).orElse(conditions.nodes());
     IntFunction<RaftInvariants> ofVoters =
@@ -204,6 +217,7 @@ public final class GroupsSimulation extends SimulationDriver {
             invariants,
             RaftCluster.withDrawnBackOff(rules, lots),
             Optional.of(hosting));
+    if (plan.extra() == Extra.REPAIRS) cluster.offerRepairs(DiskLosses.drawOffer(random));
     faults = new RaftFaults(world, cluster, conditions, Selection.ALL, RaftFault::strike);
     late =
         hasLateCalls(lots, plan)
@@ -240,7 +254,7 @@ public final class GroupsSimulation extends SimulationDriver {
     }
     start(new CatalogClient(cluster, groups, plan.extra() == Extra.ALTER));
     faults.begin(invariants.find(Keyspace.SYSTEM).orElseThrow());
-    operator = scene.map(this::startOperator);
+    scene.ifPresent(this::changeNodes);
     hosting
         .services()
         .ifPresent(
@@ -285,13 +299,15 @@ public final class GroupsSimulation extends SimulationDriver {
     return judge;
   }
 
-  private SimulatedOperator startOperator(SimulatedOperator.Scene kind) {
+  private void changeNodes(SimulatedOperator.Scene kind) {
     log.note("%s, founded by %s, %s", kind, hosting.founders(), hosting.placement());
     if (kind != SimulatedOperator.Scene.DAMAGE) cluster.spareDisks();
     catalogs.onStep(faults::onStep);
-    SimulatedOperator started = new SimulatedOperator(world, cluster, hosting, kind);
-    started.begin();
-    return started;
+    if (plan.extra() == Extra.REPAIRS)
+      losses = Optional.of(new DiskLosses(world, cluster, hosting));
+    else operator = Optional.of(new SimulatedOperator(world, cluster, hosting, kind));
+    losses.ifPresent(DiskLosses::look);
+    operator.ifPresent(SimulatedOperator::begin);
   }
 
   @Override
@@ -302,6 +318,11 @@ public final class GroupsSimulation extends SimulationDriver {
             awaitBalance(
                 () ->
                     each.isDone() ? settled.unfinished() : List.of("the operator has no answer")));
+    losses.ifPresent(
+        each ->
+            awaitBalance(
+                () ->
+                    each.isDone() ? settled.unfinished() : List.of("a lost disk is not repaired")));
     if (plan.extra() == Extra.ALTER) awaitBalance(settled::unfinished);
     hosting.services().ifPresent(services -> await(services::unfinished));
     transactions.ifPresent(judge -> await(judge::unfinished));

@@ -11,6 +11,7 @@ import folkmoot.protocol.call.Participants;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.PlacementSettings;
 import folkmoot.protocol.membership.DiskAssignments;
+import folkmoot.protocol.membership.RepairOffer;
 import folkmoot.protocol.raft.BackOff;
 import folkmoot.protocol.raft.BackOffRule;
 import folkmoot.protocol.raft.Configuration;
@@ -44,6 +45,7 @@ final class RaftCluster extends SimulatedCluster {
   private final Optional<Hosting> hosting;
 
   private boolean damagesDisks = true;
+  private RepairOffer repairOffer = RepairOffer.NONE;
 
   /** The parts of a simulation whose nodes keep the groups of the real catalog. */
   record Hosting(
@@ -212,6 +214,11 @@ final class RaftCluster extends SimulatedCluster {
       return invariants.find(group.id()).orElseThrow();
     }
 
+    @Override
+    public RepairOffer repairOffer() {
+      return repairOffer;
+    }
+
     /** Simulated clients are slow, so some seeds batch as under load whatever comes. */
     @Override
     public WriteLoad writeLoad() {
@@ -280,6 +287,11 @@ final class RaftCluster extends SimulatedCluster {
       return false;
     invariants.rots(machine.voter);
     return true;
+  }
+
+  /** All nodes that start from now on make this offer. */
+  void offerRepairs(RepairOffer offer) {
+    repairOffer = offer;
   }
 
   /** From now on nothing rots. */

@@ -11,6 +11,8 @@ import java.util.Random;
 
 /** One node of a cluster over all its lives: its disk, its clock, and who it is just now. */
 final class SimulatedMachine implements Clock {
+  private record FormerDisk(Voter voter, MachineDisk disk, long startsBefore) {}
+
   /** Its node id and its present disk. */
   Voter voter;
 
@@ -25,6 +27,7 @@ final class SimulatedMachine implements Clock {
   private double pace;
   private long incarnation;
   private long startsOnLostDisks;
+  private FormerDisk former;
   private VirtualTime.Life life;
   private boolean alive;
   private long endedNanos;
@@ -131,10 +134,21 @@ final class SimulatedMachine implements Clock {
 
   /** It gets an empty disk while it is down. */
   void wipe() {
+    former = new FormerDisk(voter, disk, startsOnLostDisks);
     voter = new Voter(voter.nodeId(), "disk-after-" + incarnation);
     disk = new MachineDisk(voter.nodeId(), world);
     lost = false;
     startsOnLostDisks = incarnation;
+  }
+
+  /** It gets its former disk back while it is down, and the present one becomes the former. */
+  void mountFormerDisk() {
+    FormerDisk mounted = former;
+    former = new FormerDisk(voter, disk, startsOnLostDisks);
+    voter = mounted.voter();
+    disk = mounted.disk();
+    startsOnLostDisks = mounted.startsBefore();
+    if (machines.isHealed()) disk.heal();
   }
 
   void staysDown() {

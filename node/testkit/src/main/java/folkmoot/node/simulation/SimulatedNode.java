@@ -120,7 +120,8 @@ final class SimulatedNode implements NodeActors.Guardian {
         actors.entities().map(entities -> entities.table().own()),
         Optional.empty(),
         actors.entities().map(entities -> entities.table().ownDetails()),
-        Optional.of(environment.avoidsLeading()));
+        Optional.of(environment.avoidsLeading()),
+        Optional.of(environment.repairOffer()));
   }
 
   @Override

@@ -7,6 +7,7 @@ import folkmoot.node.transport.Transport;
 import folkmoot.protocol.membership.BootstrapRule;
 import folkmoot.protocol.membership.DiskAssignments;
 import folkmoot.protocol.membership.Hello;
+import folkmoot.protocol.membership.RepairOffer;
 import folkmoot.protocol.raft.Voter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -99,7 +100,8 @@ final class BootstrapFixture {
               TreeMap::new,
               TreeMap::new,
               speaks -> speaks,
-              false);
+              false,
+              RepairOffer.NONE);
       bootstrap =
           testKit.spawn(
               Bootstrap.create(

@@ -8,6 +8,7 @@ import folkmoot.node.transport.Transport;
 import folkmoot.protocol.membership.BootstrapRule;
 import folkmoot.protocol.membership.DiskAssignments;
 import folkmoot.protocol.membership.Hello;
+import folkmoot.protocol.membership.RepairOffer;
 import folkmoot.protocol.membership.Speaks;
 import folkmoot.protocol.membership.Successions;
 import folkmoot.protocol.raft.Voter;
@@ -60,7 +61,8 @@ class HelloTimingTest {
             TreeMap::new,
             TreeMap::new,
             speaks -> speaks,
-            false);
+            false,
+            RepairOffer.NONE);
     testKit.spawn(
         Bootstrap.create(settings, identity, transport.ref(), BootstrapRule.STRICT, parent.ref()));
     Transport.Register register = transport.expectMessageClass(Transport.Register.class);

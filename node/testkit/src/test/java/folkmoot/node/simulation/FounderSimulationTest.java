@@ -18,6 +18,7 @@ import folkmoot.protocol.membership.Hello;
 import folkmoot.protocol.membership.KnownPeers;
 import folkmoot.protocol.membership.LocalNode;
 import folkmoot.protocol.membership.NodeRoster;
+import folkmoot.protocol.membership.RepairOffer;
 import folkmoot.protocol.metrics.Meters;
 import folkmoot.protocol.raft.Voter;
 import java.io.IOException;
@@ -177,7 +178,8 @@ class FounderSimulationTest {
               TreeMap::new,
               TreeMap::new,
               speaks -> speaks,
-              false);
+              false,
+              RepairOffer.NONE);
       String name = id + "-" + ++starts;
       system.spawn(
           Behaviors.<Bootstrap.Outcome>setup(context -> node(context, name, settings, identity)),

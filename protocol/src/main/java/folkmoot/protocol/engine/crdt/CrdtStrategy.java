@@ -110,6 +110,11 @@ public enum CrdtStrategy implements EngineType {
   }
 
   @Override
+  public Optional<Operation> majorityRead() {
+    return Optional.of(new Operation.ReadMerged("-", new Breadth.Majority()));
+  }
+
+  @Override
   public boolean hasLeaders() {
     return false;
   }

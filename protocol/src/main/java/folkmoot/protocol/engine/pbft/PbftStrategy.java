@@ -143,6 +143,11 @@ public enum PbftStrategy implements EngineType {
   }
 
   @Override
+  public Optional<Operation> majorityRead() {
+    return Optional.of(probe());
+  }
+
+  @Override
   public boolean hasLeaders() {
     return true;
   }

@@ -294,6 +294,13 @@ public enum QuorumStrategy implements EngineType {
   }
 
   @Override
+  public Optional<Operation> majorityRead() {
+    return Optional.of(
+        new Operation.EngineCall(
+            Feature.READ.label(), "-", new TreeMap<>(Map.of("r", "quorum")), new byte[0], false));
+  }
+
+  @Override
   public boolean hasLeaders() {
     return false;
   }

@@ -127,6 +127,11 @@ public enum RaftStrategy implements EngineType {
   }
 
   @Override
+  public Optional<Operation> majorityRead() {
+    return Optional.of(probe());
+  }
+
+  @Override
   public boolean hasLeaders() {
     return true;
   }

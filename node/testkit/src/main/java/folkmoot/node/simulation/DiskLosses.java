@@ -1,0 +1,159 @@
+package folkmoot.node.simulation;
+
+import folkmoot.protocol.catalog.Catalog;
+import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.catalog.NodeEntry;
+import folkmoot.protocol.membership.DiskAssignments;
+import folkmoot.protocol.membership.RepairOffer;
+import folkmoot.protocol.raft.Configuration;
+import folkmoot.protocol.raft.Voter;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.SortedSet;
+import java.util.stream.Stream;
+
+/**
+ * Takes disks and machines from a cluster that has volunteers and no operator, and judges its
+ * repairs. It takes the next disk as soon as all members are ready, as a rolling update would.
+ */
+final class DiskLosses {
+  /**
+   * A repair that was checked while a disk was away may still be written so long after its return.
+   */
+  private static final int LATE_REPAIR_MILLIS = 7000;
+
+  private final Machines.World world;
+  private final RaftCluster cluster;
+  private final Machines machines;
+  private final CatalogJudge catalogs;
+  private final SortedSet<Voter> founders;
+  private final Random chance;
+  private SortedSet<Voter> members;
+
+  /** The machine whose former disk still exists. */
+  private Optional<SimulatedMachine> unmounted = Optional.empty();
+
+  DiskLosses(Machines.World world, RaftCluster cluster, RaftCluster.Hosting hosting) {
+    this.world = world;
+    this.cluster = cluster;
+    this.machines = cluster.machines();
+    this.catalogs = hosting.judge();
+    this.founders = hosting.founders();
+    this.members = founders;
+    this.chance = world.lots().of("disk losses", 0);
+  }
+
+  /** Draws waits that many of the other faults outlast, so that living nodes are replaced, too. */
+  static RepairOffer drawOffer(Random chance) {
+    return new RepairOffer(
+        Optional.of(1500L + chance.nextInt(1500)), Optional.of(1500L + chance.nextInt(3000)));
+  }
+
+  void look() {
+    judgeRepairs();
+    machines.members().forEach(this::restartIfShutOut);
+    if (isDone() && !machines.isHealed() && chance.nextInt(4) == 0)
+      takeDisk(machines.member(List.copyOf(members).get(chance.nextInt(members.size()))));
+    world.after(50, this::look);
+  }
+
+  /** Tells whether all members have their disks, and these count in all their groups. */
+  boolean isDone() {
+    Catalog catalog = catalogs.latest();
+    return unmounted.isEmpty()
+        && catalog.find(Keyspace.DEFAULT).isPresent()
+        && catalog.topology().stream()
+            .allMatch(nodes -> nodes.disksIn(NodeEntry.State.LOST).isEmpty())
+        && members.stream().allMatch(disk -> exists(disk) && counts(disk));
+  }
+
+  private boolean counts(Voter disk) {
+    return founders.contains(disk)
+        || cluster
+            .node(machines.member(disk))
+            .filter(
+                node ->
+                    node.actors.keyspaces.isKnown() && node.actors.repair.notCounting().isEmpty())
+            .isPresent();
+  }
+
+  private boolean exists(Voter copy) {
+    SimulatedMachine machine = machines.member(copy);
+    return machine.voter.equals(copy.disk()) && !machine.isLost();
+  }
+
+  private void takeDisk(SimulatedMachine machine) {
+    Voter disk = machine.voter;
+    machines.count("disk_lost");
+    machines.crash(machine);
+    if (chance.nextInt(4) == 0) {
+      unmounted = Optional.of(machine);
+      machines.wipe(machine);
+      world.after(1000 + chance.nextInt(3000), () -> mountAgain(machine, disk));
+      return;
+    }
+    machine.staysDown();
+    world.after(
+        chance.nextInt(chance.nextBoolean() ? 500 : 8000),
+        () -> {
+          if (machine.voter.equals(disk)) machines.wipe(machine);
+        });
+  }
+
+  private void mountAgain(SimulatedMachine machine, Voter disk) {
+    judgeRepairs();
+    boolean isAdmitted = members.contains(disk);
+    if (isAdmitted) {
+      machines.count("disk_returned");
+      exchangeDisks(machine);
+    }
+    world.after(isAdmitted ? LATE_REPAIR_MILLIS : 0, () -> unmounted = Optional.empty());
+  }
+
+  private void exchangeDisks(SimulatedMachine machine) {
+    machines.crash(machine);
+    machine.mountFormerDisk();
+    world.findings().note("%s is mounted again", machine.voter);
+    machines.start(machine);
+  }
+
+  /** A server ends on such a disk. A removed node then comes back as a spare. */
+  private void restartIfShutOut(SimulatedMachine machine) {
+    DiskAssignments disks = catalogs.latest().disks();
+    if (disks.objectionTo(machine.voter).isEmpty() || !catalogs.wasMember(machine.voter, founders))
+      return;
+    if (disks.isRemoved(machine.voter.nodeId())) machines.wipe(machine);
+    else exchangeDisks(machine);
+  }
+
+  private void judgeRepairs() {
+    Catalog catalog = catalogs.latest();
+    SortedSet<Voter> now =
+        catalog.topology().map(nodes -> nodes.disksIn(NodeEntry.State.MEMBER)).orElse(founders);
+    if (now.equals(members)) return;
+    boolean hasSameNodes =
+        now.stream()
+            .map(Voter::nodeId)
+            .toList()
+            .equals(members.stream().map(Voter::nodeId).toList());
+    machines.count(hasSameNodes ? "disk_replaced" : "spare_used");
+    world
+        .findings()
+        .check(now.size() == members.size(), "repair: the members %s became %s", members, now);
+    members = now;
+    for (Keyspace.Group group : catalog.groups())
+      world
+          .findings()
+          .check(
+              Stream.of(group.settled(), group.members())
+                  .anyMatch(copies -> hasMajority(copies, catalog)),
+              "repair: it has taken the majority of %s",
+              group);
+  }
+
+  private boolean hasMajority(SortedSet<Voter> copies, Catalog catalog) {
+    return Configuration.of(copies)
+        .isQuorum(copy -> exists(copy) && catalog.disks().objectionTo(copy.disk()).isEmpty());
+  }
+}

@@ -1,0 +1,364 @@
+package folkmoot.node.simulation;
+
+import folkmoot.node.NodeRules;
+import folkmoot.node.catalog.CatalogCodec;
+import folkmoot.node.raft.RaftReplica;
+import folkmoot.protocol.catalog.Catalog;
+import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.catalog.KeyspaceChange;
+import folkmoot.protocol.catalog.KeyspaceSettings;
+import folkmoot.protocol.catalog.NodeEntry;
+import folkmoot.protocol.catalog.PlannedMove;
+import folkmoot.protocol.catalog.Topology;
+import folkmoot.protocol.client.CatalogRequest;
+import folkmoot.protocol.membership.RepairOffer;
+import folkmoot.protocol.monitor.RepairReport;
+import folkmoot.protocol.placement.PlacementRule;
+import folkmoot.protocol.raft.Voter;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/**
+ * Plays the situations in which a repair must wait, or must not. The nodes run the real catalog
+ * with the Raft, PBFT and quorum engines. All of them volunteer.
+ */
+final class RepairStories extends SimulatedCluster {
+  enum Story {
+    NEW_DISK(3, 0, RepairStories::newDisk),
+    MINORITY(3, 1, RepairStories::minority),
+    MINORITY_WITH_THE_CATALOG(7, 1, RepairStories::minorityWithTheCatalog),
+    NEW_LEADER(3, 1, RepairStories::newLeader),
+    PAUSED_LEADER(3, 1, RepairStories::pausedLeader),
+    OTHER_CHANGE(3, 0, RepairStories::otherChange),
+    RESTARTING_VOLUNTEER(3, 0, RepairStories::restartingVolunteer),
+    EMPTY_QUORUM_COPY(5, 0, RepairStories::emptyQuorumCopy),
+    UNHEARD_BY_THE_LEADER(5, 1, RepairStories::unheardByTheLeader),
+    NAMED_MEMBERS(3, 1, RepairStories::namedMembers),
+    TWO_DEAD_NODES(5, 2, RepairStories::twoDeadNodes),
+    DYING_SPARE(3, 2, RepairStories::dyingSpare),
+    PBFT_MEMBER(4, 1, RepairStories::pbftMember),
+    HELD_FORMAT(3, 0, RepairStories::heldFormat);
+
+    private final int founders;
+    private final int spares;
+
+    @SuppressWarnings("ImmutableEnumChecker") // It is a method reference.
+    private final Consumer<RepairStories> script;
+
+    Story(int founders, int spares, Consumer<RepairStories> script) {
+      this.founders = founders;
+      this.spares = spares;
+      this.script = script;
+    }
+
+    /** Returns the violations. */
+    List<String> run(long seed, NodeRules rules) {
+      try (RepairStories cluster = new RepairStories(this, seed, rules)) {
+        cluster.startAll();
+        cluster.until("it is founded", () -> cluster.catalog.find(Keyspace.DEFAULT).isPresent());
+        cluster.pass(2000);
+        script.accept(cluster);
+        return cluster.world.findings().violations();
+      }
+    }
+  }
+
+  private static final int WAIT = 4000;
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+  private final Story story;
+  private final NodeRules rules;
+  private final SortedSet<Voter> founders;
+  private Catalog catalog = Catalog.EMPTY;
+  private List<PlannedMove> pending = List.of();
+  private long version;
+  private SimulatedMachine leader;
+
+  private RepairStories(Story story, long seed, NodeRules rules) {
+    super(
+        Machines.World.of(seed, Optional.empty()),
+        new Machines.Settings(
+            story.founders + story.spares, 0, 0, SimulatedConnections.Kind.values()[0]));
+    this.story = story;
+    this.rules = rules;
+    this.founders = Machines.first(story.founders);
+  }
+
+  // ---- the stories
+
+  private void newDisk() {
+    create("many", "raft", 6, List.of());
+    create("stock", "quorum", 1, List.of());
+    for (SimulatedMachine machine : members()) {
+      machines().wipe(machine);
+      pass(WAIT - 1000);
+      require(!isMember(machine.voter), "the repair waits for its time");
+      run(11_000, () -> isMember(machine.voter));
+      require(isMember(machine.voter), "the repair begins within 10 s after the wait");
+      until("the new disk is ready", () -> running(machine).actors.notReady().isEmpty());
+      require(pending.isEmpty(), "a ready disk votes in all its groups");
+    }
+  }
+
+  private void minority() {
+    for (SimulatedMachine follower : followers()) machines().crash(follower);
+    pass(4 * WAIT);
+    members().forEach(machines()::start);
+    pass(4 * WAIT);
+    requireNoRepair();
+  }
+
+  /** Three of seven members have the majority of the catalog, and all copies of its keyspace. */
+  private void minorityWithTheCatalog() {
+    SortedSet<String> three = new TreeSet<>(Set.of("node-1", "node-2", "node-3"));
+    KeyspaceChange change =
+        new KeyspaceChange(Optional.of(3), Optional.of(three), Optional.empty(), new TreeMap<>());
+    askCatalog(
+        leader,
+        to -> new CatalogRequest.Alter(Keyspace.DEFAULT, change, TIMEOUT, to),
+        TIMEOUT,
+        reply -> {});
+    until("the groups have moved", () -> catalog.topology().isPresent() && pending.isEmpty());
+    members().subList(3, 7).forEach(machines()::crash);
+    pass(4 * WAIT);
+    require(founders.stream().allMatch(this::isMember), "a minority repairs nothing");
+  }
+
+  /** The two followers do not hear each other until one of them leads. */
+  private void newLeader() {
+    cut(followers().get(0), followers().get(1));
+    pass(2 * WAIT);
+    SimulatedMachine former = leader;
+    machines().prepareStop(former);
+    until("another node leads", () -> leader != former);
+    pass(WAIT / 2);
+    world.network().healAll();
+    pass(WAIT);
+    requireNoRepair();
+  }
+
+  /** The disk comes back just before its time, while the leader does not run. */
+  private void pausedLeader() {
+    SimulatedMachine away = followers().get(0);
+    machines().crash(away);
+    pass(WAIT - 1000);
+    machines().pause(leader, 3000);
+    machines().start(away);
+    pass(3 * WAIT);
+    requireNoRepair();
+  }
+
+  private void otherChange() {
+    SimulatedMachine lost = followers().get(0);
+    machines().wipe(lost);
+    until("the repair is checked", () -> reports().contains(RepairReport.CHECKING));
+    create("late", "raft", 1, List.of());
+    awaitRepairBy(lost);
+    require(catalog.find("late").isPresent(), "a repair undoes no other change");
+  }
+
+  private void restartingVolunteer() {
+    SimulatedMachine lost = followers().get(0);
+    machines().wipe(lost);
+    for (int round = 0; round < 4; round++) {
+      pass(WAIT / 2);
+      machines().crash(lost);
+      pass(WAIT / 2);
+      machines().start(lost);
+    }
+    requireNoRepair();
+    awaitRepairBy(lost);
+  }
+
+  /** A new copy cannot fetch from the second of three, which then falls silent. */
+  private void emptyQuorumCopy() {
+    List<SimulatedMachine> copies = followers().subList(0, 3);
+    create("stock", "quorum", 1, copies);
+    cut(copies.get(0), copies.get(1));
+    machines().wipe(copies.get(0));
+    until("the first disk is replaced", () -> isMember(copies.get(0).voter));
+    machines().prepareStop(copies.get(1));
+    until("its moves end", () -> pending.isEmpty());
+    pass(1000);
+    require(
+        running(copies.get(0)).actors.notReady().contains("stock"), "an empty copy is not ready");
+    requireBlocked(copies.get(1), machines()::wipe, "does not answer a majority read");
+  }
+
+  /** The leader does not hear two of three copies, which serve with the third. */
+  private void unheardByTheLeader() {
+    create("stock", "quorum", 1, followers());
+    List<SimulatedMachine> unheard =
+        catalog.find("stock").orElseThrow().groups().get(0).members().stream()
+            .map(this::member)
+            .toList();
+    cut(leader, unheard.get(1));
+    cut(leader, unheard.get(0));
+    pass(4 * WAIT);
+    requireNoRepair();
+  }
+
+  private void namedMembers() {
+    create("named", "raft", 1, members().subList(0, 3));
+    requireBlocked(followers().get(0), machines()::crash, "would lose a copy: named");
+  }
+
+  /** Each group has all five members. The network is slow, so that the moves take a while. */
+  private void twoDeadNodes() {
+    create("many", "raft", 12, 5, List.of());
+    List<SimulatedMachine> dead = followers().subList(0, 2);
+    world.network().weather(new SimulatedNetwork.Weather(0, 0, 0, 50));
+    dead.forEach(machines()::crash);
+    until("both are replaced", () -> dead.stream().noneMatch(each -> isMember(each.voter)));
+    require(
+        catalog.groups().stream()
+            .allMatch(group -> dead.stream().anyMatch(each -> !group.isAt(each.voter.nodeId()))),
+        "the second repair waits for the moves of the first");
+    until("all moves end", () -> pending.isEmpty());
+  }
+
+  /** The moves to the first spare can never end. */
+  private void dyingSpare() {
+    create("many", "raft", 6, List.of());
+    machines().crash(members().get(4));
+    machines().crash(followers().get(0));
+    until("the first spare is a member", () -> isMember(members().get(3).voter));
+    machines().crash(members().get(3));
+    machines().start(members().get(4));
+    awaitRepairBy(members().get(4));
+  }
+
+  private void pbftMember() {
+    SimulatedMachine spare = members().get(4);
+    create("ledger", "pbft", 1, List.of());
+    require(!catalog.keys().containsKey(spare.voter.nodeId()), "a spare leaves no key behind");
+    machines().crash(spare);
+    requireBlocked(followers().get(0), machines()::wipe, "need a spare: ledger");
+    machines().start(spare);
+    awaitRepairBy(spare);
+  }
+
+  private void heldFormat() {
+    requireBlocked(followers().get(0), machines()::wipe, "allow the needed format");
+  }
+
+  // ---- their steps
+
+  private void create(String name, String strategy, int partitions, List<SimulatedMachine> at) {
+    create(name, strategy, partitions, KeyspaceSettings.USUAL, at);
+  }
+
+  private void create(
+      String name, String strategy, int partitions, int replicas, List<SimulatedMachine> at) {
+    SortedSet<String> nodeIds =
+        new TreeSet<>(at.stream().map(each -> each.voter.nodeId()).toList());
+    KeyspaceSettings settings = new KeyspaceSettings(strategy, replicas, partitions, nodeIds);
+    askCatalog(
+        leader, to -> new CatalogRequest.Create(name, settings, TIMEOUT, to), TIMEOUT, reply -> {});
+    until(name + " is created", () -> catalog.find(name).isPresent());
+    pass(2000);
+  }
+
+  private void cut(SimulatedMachine one, SimulatedMachine other) {
+    world.network().cut(one.address(), other.address());
+    world.network().cut(other.address(), one.address());
+  }
+
+  private void awaitRepairBy(SimulatedMachine volunteer) {
+    until(
+        volunteer + " has taken over",
+        () ->
+            isMember(volunteer.voter)
+                && pending.isEmpty()
+                && running(volunteer).actors.notReady().isEmpty());
+  }
+
+  private void requireBlocked(
+      SimulatedMachine machine, Consumer<SimulatedMachine> loss, String reason) {
+    Voter disk = machine.voter;
+    loss.accept(machine);
+    pass(4 * WAIT);
+    require(isMember(disk), "the disk stays a member");
+    require(reports().contains(reason), "the leader says why, unlike in " + reports());
+  }
+
+  private void requireNoRepair() {
+    require(catalog.topology().isEmpty(), "all founders stay members");
+  }
+
+  private String reports() {
+    return running(leader).actors.repair.reports().toString();
+  }
+
+  private List<SimulatedMachine> followers() {
+    return members().stream().limit(story.founders).filter(each -> each != leader).toList();
+  }
+
+  private boolean isMember(Voter disk) {
+    return catalog
+        .topology()
+        .map(nodes -> nodes.disksIn(NodeEntry.State.MEMBER))
+        .orElse(founders)
+        .contains(disk);
+  }
+
+  private void until(String what, BooleanSupplier holds) {
+    run(90_000, holds);
+    if (world.findings().none()) require(holds.getAsBoolean(), what);
+  }
+
+  private void require(boolean holds, String what) {
+    if (world.findings().none())
+      world.findings().check(holds, "repair: it is not so that %s", what);
+  }
+
+  private void pass(int millis) {
+    run(millis, () -> false);
+  }
+
+  private void run(int millis, BooleanSupplier isDone) {
+    long end = world.time().nowNanos() + millis * 1_000_000L;
+    world.time().runUntil(end, () -> world.findings().none() && !isDone.getAsBoolean());
+  }
+
+  // ---- the cluster
+
+  @Override
+  SimulatedEnvironment environment(SimulatedMachine machine) {
+    return new SimulatedEnvironment(machine, world, rules, false) {
+      @Override
+      public RepairOffer repairOffer() {
+        return new RepairOffer(Optional.of((long) WAIT), Optional.of((long) WAIT));
+      }
+
+      @Override
+      public Optional<Integer> maxFormat() {
+        return Optional.of(Topology.LEVEL - 1).filter(any -> story == Story.HELD_FORMAT);
+      }
+    };
+  }
+
+  @Override
+  void onStarted(SimulatedNode node) {
+    node.startCatalog(founders);
+  }
+
+  @Override
+  void onRaftNotice(SimulatedNode node, RaftReplica.Notice notice) {
+    if (notice instanceof RaftReplica.Leads leads && leads.group().equals(Keyspace.SYSTEM))
+      leader = node.machine;
+    if (notice instanceof RaftReplica.Announced told && told.value().version() > version) {
+      version = told.value().version();
+      catalog = CatalogCodec.decode(told.value().value());
+      pending = PlacementRule.pending(catalog, node.actors.keyspaces.types());
+    }
+    super.onRaftNotice(node, notice);
+  }
+}

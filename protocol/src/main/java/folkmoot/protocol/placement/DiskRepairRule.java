@@ -1,0 +1,132 @@
+package folkmoot.protocol.placement;
+
+import folkmoot.protocol.catalog.Catalog;
+import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.catalog.KeyspaceSettings;
+import folkmoot.protocol.catalog.PlannedMove;
+import folkmoot.protocol.catalog.Topology;
+import folkmoot.protocol.engine.EngineType;
+import folkmoot.protocol.engine.EngineTypes;
+import folkmoot.protocol.membership.RepairOffer;
+import folkmoot.protocol.raft.Configuration;
+import folkmoot.protocol.raft.Voter;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/**
+ * Decides when the cluster may exchange a silent disk for a volunteer, and when a new disk is
+ * ready. A repair is permanent, so in doubt it waits. All catalogs must have a topology.
+ */
+public interface DiskRepairRule {
+  DiskRepairRule STRICT = new DiskRepairRule() {};
+
+  /** Returns the silence that counts. Before a node led, it may have been cut off itself. */
+  default Duration silence(Duration sinceHeard, Duration sinceLeading) {
+    return Collections.min(List.of(sinceHeard, sinceLeading));
+  }
+
+  /** Tells whether a Hello ends the silence of a disk. That of its node's next disk does not. */
+  default boolean endsSilence(Voter speaker, Voter disk) {
+    return speaker.equals(disk);
+  }
+
+  /** Returns for how long a volunteer must have answered without a gap. */
+  default Duration probation(Duration wait) {
+    return Collections.min(List.of(wait, RepairOffer.SHORTEST_WAIT));
+  }
+
+  /** Returns the format that all nodes must allow. Below it, a new disk gets no vote. */
+  default int neededFormat() {
+    return Topology.LEVEL;
+  }
+
+  /** The catalog has at most five voters, so its majority may be a minority of the members. */
+  default boolean hearsMajority(SortedSet<Voter> members, SortedSet<Voter> heard) {
+    return Configuration.of(members).isQuorum(heard::contains);
+  }
+
+  /**
+   * Returns the groups whose moves must end first. A move that waits for a silent disk is not among
+   * them, since only a repair can end it.
+   *
+   * @param heard the disks of the cluster that answer
+   */
+  default SortedSet<String> awaitedMoves(
+      Catalog catalog, EngineTypes types, SortedSet<Voter> heard) {
+    return groups(catalog, types, target -> PlacementRule.isWorking(target, target.group(), heard));
+  }
+
+  /**
+   * Returns the groups of a node of which too few other copies answer the leader. They may still
+   * serve with the help of that node, if only the leader does not hear it.
+   */
+  default SortedSet<String> withoutMajority(
+      Catalog catalog, String nodeId, EngineTypes types, SortedSet<Voter> heard) {
+    return groups(
+        catalog,
+        types,
+        target -> target.group().isAt(nodeId) && !target.canMove(target.group().settled(), heard));
+  }
+
+  /**
+   * Tells whether a group must answer a majority read before one of its disks is given up. The
+   * catalog also counts copies that are damaged or still empty.
+   */
+  default boolean mustAnswer(Keyspace.Group group, String nodeId) {
+    return group.isAt(nodeId);
+  }
+
+  /** Returns the groups for which a repair would leave fewer disks. */
+  default SortedSet<String> losingCopies(Catalog before, Catalog after, EngineTypes types) {
+    SortedMap<String, Integer> copies = new TreeMap<>();
+    for (Target target : Target.all(before, types))
+      copies.put(target.group().id(), target.disks().size());
+    return groups(after, types, target -> target.disks().size() < copies.get(target.group().id()));
+  }
+
+  /**
+   * Tells whether only another node can take over a copy. A PBFT member on a new disk has forgotten
+   * its votes, whereas another member begins a new epoch.
+   */
+  default boolean needsSpare(EngineType type, KeyspaceSettings settings) {
+    return type.maxFaultyNodes(settings) > 0;
+  }
+
+  /**
+   * Tells whether the checks of a repair still hold for the catalog that is about to be replaced.
+   */
+  default boolean isStillValid(Catalog checked, Catalog present) {
+    return checked.equals(present);
+  }
+
+  /**
+   * Tells whether a move keeps a disk that has not founded the cluster from being ready. After a
+   * restart only its own part of a repair does: otherwise a restart during any change of the nodes
+   * would take a disk out of service that has long had its data.
+   *
+   * @param isNew is true if the disk has become a member since its node started
+   * @param lostNodes those whose place it may have taken as a spare
+   */
+  default boolean delaysReadiness(PlannedMove move, String nodeId, boolean isNew, Set<String> lostNodes) {
+    if (move.isLost()) return false;
+    boolean replacesLostNode = !Collections.disjoint(move.remove(), lostNodes);
+    return move.add().contains(nodeId)
+        ? isNew || replacesLostNode || move.remove().contains(nodeId)
+        : isNew && replacesLostNode;
+  }
+
+  private static SortedSet<String> groups(
+      Catalog catalog, EngineTypes types, Predicate<Target> wanted) {
+    SortedSet<String> groups = new TreeSet<>();
+    for (Target target : Target.all(catalog, types))
+      if (wanted.test(target)) groups.add(target.group().id());
+    return groups;
+  }
+}
