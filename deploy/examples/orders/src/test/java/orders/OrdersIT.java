@@ -37,11 +37,15 @@ class OrdersIT {
   private static final int NODES = 14_610;
   private static final int PIECES = 10_000;
 
+  /** Three are members, and the others spares. */
+  private static final int INSTANCES = 5;
+
   private final HttpClient http =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private final Map<Integer, Process> instances = new TreeMap<>();
   private final Set<String> placed = new ConcurrentSkipListSet<>();
   private volatile boolean isOver;
+  private volatile int mostOrders = 200;
 
   @TempDir private Path folder;
 
@@ -77,7 +81,7 @@ class OrdersIT {
   }
 
   @Test
-  void noOrderIsLostOrChargedTwiceWhenAnInstanceIsKilled() throws Exception {
+  void noOrderIsLostOrChargedTwiceWhileInstancesComeAndGo() throws Exception {
     try (Provider provider = new Provider()) {
       String peers =
           "127.0.0.1:%d,127.0.0.1:%d,127.0.0.1:%d".formatted(NODES, NODES + 1, NODES + 2);
@@ -99,7 +103,22 @@ class OrdersIT {
                       CompletableFuture.runAsync(
                           () -> buy(customer), task -> new Thread(task).start()))
               .toList();
+      for (int spare = 3; spare < INSTANCES; spare++)
+        start(
+            spare,
+            "--folkmoot.join=" + peers,
+            "--folkmoot.repair.spare-after=10m",
+            "--orders.provider=" + provider.url());
+      for (int spare = 3; spare < INSTANCES; spare++) {
+        send(spare, "GET", "/actuator/health/readiness", "");
+        send(spare, "PUT", "/orders/spare-" + spare, "{\"sku\":\"tea\",\"count\":1}");
+        placed.add("spare-" + spare);
+        send(spare, "GET", "/orders/spare-" + spare + "/result", "");
+      }
       awaitMoreOrders();
+      instances.get(3).destroyForcibly().waitFor();
+      awaitMoreOrders();
+      instances.get(4).destroy();
       instances.get(2).destroyForcibly().waitFor();
       awaitMoreOrders();
       isOver = true;
@@ -126,7 +145,11 @@ class OrdersIT {
   }
 
   private void buy(int customer) {
-    for (int number = 0; !isOver; number++) place(customer + number, customer + "-" + number);
+    for (int number = 0; !isOver; number++) {
+      // An instance that starts needs its share of the cores.
+      await("room for an order", () -> isOver || placed.size() < mostOrders);
+      place(customer + number, customer + "-" + number);
+    }
   }
 
   /** Repeats the order at the next instance until one has taken it. */
@@ -136,7 +159,7 @@ class OrdersIT {
         id,
         () ->
             attempt(
-                    next.getAndIncrement() % 3,
+                    next.getAndIncrement() % INSTANCES,
                     "PUT",
                     "/orders/" + id,
                     "{\"sku\":\"tea\",\"count\":1}")
@@ -146,7 +169,8 @@ class OrdersIT {
 
   private void awaitMoreOrders() {
     int before = placed.size();
-    await("more orders", () -> placed.size() >= before + 100);
+    mostOrders = before + 200;
+    await("more orders", () -> placed.size() >= before + 60);
   }
 
   private void start(int instance, String... more) throws IOException {
