@@ -335,6 +335,17 @@ class RefusalsTest {
     assertThat(json(response).path("code").asText()).isEqualTo(code);
   }
 
+  @Test
+  void aPageTakesNoRecordThatIsTooLargeForAnImport() {
+    // Each byte of this length is an ASCII character, so the page can be sent as text.
+    int valueBytes = 0x100300;
+    String page = "\0\0\0\1a" + "\0\20\3\0" + '"' + "x".repeat(valueBytes - 2) + '"';
+    HttpResponse<String> response =
+        door.send("POST", "/v1/keyspaces/default/stage?step=page&load=1&page=0", page);
+    assertThat(json(response).path("error").asText()).contains("Record 1", "at most 1049088 bytes");
+    assertThat(response.statusCode()).isEqualTo(413);
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

@@ -51,7 +51,7 @@ public record ImportRoute(PartitionRequest request) {
   public static final int MAX_BODY_BYTES = 2 << 20;
 
   private static final int MAX_RECORDS = 1000;
-  private static final int MAX_ENTRY_BYTES = (1 << 20) + Keys.MAX_BYTES;
+  static final int MAX_ENTRY_BYTES = (1 << 20) + Keys.MAX_BYTES;
   private static final WriteConcern MAJORITY = new WriteConcern.Majority();
 
   /**

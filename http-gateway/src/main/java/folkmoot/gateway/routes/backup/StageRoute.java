@@ -105,6 +105,9 @@ final class StageRoute {
             number.incrementAndGet();
             if (!Arrays.equals(key, text.getBytes(UTF_8)))
               throw ImportRoute.invalid("a key is not UTF-8");
+            // A later restore may have to write this record through the log.
+            if (key.length + value.length > ImportRoute.MAX_ENTRY_BYTES)
+              throw BadRequest.tooLarge("Key and value", ImportRoute.MAX_ENTRY_BYTES);
             try {
               rules.checkOfKeys(Keys.require(text), value);
             } catch (InvalidJson malformed) {
