@@ -30,7 +30,7 @@ abstract class StagedRecords {
   private boolean hasAllPages;
   private boolean isSealed;
 
-  /** This process has read all files back. */
+  /** This process has read all files back since the last page came. */
   private boolean isChecked;
 
   StagedRecords(LoadRule rule) {
@@ -101,6 +101,8 @@ abstract class StagedRecords {
   }
 
   private Status add(LoadCall.Page page, boolean isAboveReserve) {
+    // A repeated restore begins with a page, and the last check may be minutes old by then.
+    isChecked = false;
     if (hasAllPages || page.number() < pages) return Status.DONE;
     if (page.number() > pages) return Status.LOST;
     if (!rule.takesPage(isAboveReserve)) {

@@ -177,6 +177,22 @@ class StagedLoadOfStoresTest extends BothStores {
   }
 
   @Test
+  void aRepeatedRestoreChecksSealedFilesAgain() throws IOException {
+    open(Ground.DISK);
+    StagedContent content = sealed("a", "b");
+    assertThat(sealed("a", "b")).isEqualTo(content);
+    Path file = stagedFiles().get(0);
+    byte[] bytes = Files.readAllBytes(file);
+    bytes[5] ^= 1;
+    Files.write(file, bytes);
+
+    page(openLoad(), 0, "a", "b");
+
+    assertThat(seal(content)).isEqualTo(Status.LOST);
+    assertThat(stagedFiles()).isEmpty();
+  }
+
+  @Test
   void aNodeWritesFourLoadsAtATimeAndDeletesThoseOfDroppedGroups() {
     open(Ground.DISK);
     StateStore own = store;
