@@ -12,12 +12,14 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Loads Folkmoot through its Java client, with the answers of JraftLoad. */
 @SuppressWarnings({"DefaultPackage", "FutureReturnValueIgnored"})
 public final class LibraryLoad {
+  private static final String PACED = "paced-put";
   private static final int VALUES = 500;
   private static final int STEP_MICROS = 10;
   private static final int LONGEST_MICROS = 10_000_000;
@@ -51,14 +53,24 @@ public final class LibraryLoad {
     }
   }
 
+  /** Keeps so many calls open. A paced load instead begins so many a second, without waiting for answers. */
   private String run(String verb, int requests, int seconds) throws InterruptedException {
-    CountDownLatch done = new CountDownLatch(requests);
+    boolean isPaced = verb.equals(PACED);
+    int calls = isPaced ? requests * seconds : requests;
+    CountDownLatch done = new CountDownLatch(calls);
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
-    for (int request = 0; request < requests; request++) ask(verb, end, done);
+    for (int request = 0; request < calls; request++) {
+      if (isPaced) sleepUntil(end - TimeUnit.SECONDS.toNanos(calls - request) / requests);
+      ask(verb, end, done);
+    }
     if (!done.await(seconds + 60L, TimeUnit.SECONDS)) throw new IllegalStateException("a call got no answer");
     return IntStream.range(0, latencies.length()).filter(step -> latencies.get(step) > 0)
         .mapToObj(step -> "[" + step * STEP_MICROS + "," + latencies.get(step) + "]")
         .collect(Collectors.joining(",", "{\"failed\":" + failed + ",\"micros\":[", "]}"));
+  }
+
+  private static void sleepUntil(long nanos) {
+    while (nanos - System.nanoTime() > 0) LockSupport.parkNanos(nanos - System.nanoTime());
   }
 
   private void ask(String verb, long end, CountDownLatch done) {
@@ -68,7 +80,7 @@ public final class LibraryLoad {
     long begun = System.nanoTime();
     // The client never joins the requests of `call`.
     CompletableFuture<?> answer = switch (verb) {
-      case "put" -> store.put(key, value);
+      case "put", PACED -> store.put(key, value);
       case "get" -> store.get(key, String.class).thenApply(Optional::orElseThrow);
       case "plain-put" -> client.call("PUT", "/v1/keyspaces/default/keys/" + key, '"' + value + '"');
       default -> client.call("GET", "/v1/keyspaces/default/keys/" + key, "");
@@ -81,7 +93,8 @@ public final class LibraryLoad {
       }
       if (failure != null) failed.increment();
       latencies.incrementAndGet((int) (Math.min((now - begun) / 1000, LONGEST_MICROS - 1) / STEP_MICROS));
-      ask(verb, end, done);
+      if (verb.equals(PACED)) done.countDown();
+      else ask(verb, end, done);
     });
   }
 }
