@@ -1,5 +1,8 @@
 package folkmoot.deploy.backup;
 
+import folkmoot.deploy.terminal.ExitCode;
+import java.util.zip.CRC32;
+import java.util.zip.CheckedInputStream;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.databind.DeserializationFeature;
@@ -137,7 +140,7 @@ public final class BackupFile implements Closeable {
     ZipEntry entry = zip.getEntry(file);
     if (entry == null) throw new IllegalArgumentException(file + " is missing");
     try {
-      return zip.getInputStream(entry);
+      return new CheckedEntry(zip.getInputStream(entry), entry);
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }
@@ -146,5 +149,27 @@ public final class BackupFile implements Closeable {
   @Override
   public void close() throws IOException {
     zip.close();
+  }
+
+  /** A restore reads the file again after its check, and {@link ZipFile} compares no checksums. */
+  private static final class CheckedEntry extends CheckedInputStream {
+    private final ZipEntry entry;
+
+    CheckedEntry(InputStream in, ZipEntry entry) {
+      super(in, new CRC32());
+      this.entry = entry;
+    }
+
+    @Override
+    public int read(byte[] into, int offset, int length) throws IOException {
+      int count = super.read(into, offset, length);
+      if (count < 0 && getChecksum().getValue() != entry.getCrc())
+        throw Failure.of(
+            ExitCode.VIOLATION,
+            Terminal.plain(entry.getName())
+                + " of the backup has changed since its check: drop that keyspace, and restore it"
+                + " from an intact file");
+      return count;
+    }
   }
 }

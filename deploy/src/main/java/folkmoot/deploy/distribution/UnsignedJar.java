@@ -44,6 +44,9 @@ final class UnsignedJar {
           if (entry.getName().equals(JarFile.MANIFEST_NAME)) withoutDigests(in).write(out);
           else in.transferTo(out);
         }
+        // The JDK takes an entry as unsigned if the signature omits it or cannot be read.
+        if (entry.getName().endsWith(".class") && entry.getCodeSigners() == null)
+          throw new IOException(jar + " has no valid signature for " + entry.getName());
       }
     }
     Changed.replace(next, target);

@@ -1,5 +1,6 @@
 package folkmoot.deploy.backup;
 
+import java.nio.charset.StandardCharsets;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -94,6 +95,17 @@ class BackupFileTest {
         "no fault comes before the part after manifest.json");
     whole[60] ^= 1;
     assertRefused(whole, "the first fault is in shop/0.jsonl");
+  }
+
+  @Test
+  void aChangeAfterTheCheckIsNoticedBeforeTheLastRecordEnds() throws IOException {
+    byte[] whole = backup("{\"key\":\"a\",\"value\":1234}\n".getBytes(UTF_8), Manifest.FORMAT, 1, false);
+    try (BackupFile file = open(whole)) {
+      whole[new String(whole, StandardCharsets.ISO_8859_1).indexOf("1234")] = '9';
+      Files.write(folder.resolve("copy"), whole);
+      Records records = file.records(file.manifest().keyspaces().get(0), 0);
+      assertThatThrownBy(() -> records.forEach(record -> {})).hasMessageContaining("shop/0.jsonl of the backup has changed");
+    }
   }
 
   @Test
