@@ -63,6 +63,14 @@ class LaunchersTest {
     assertThat(lines).noneMatch(line -> line.contains("warning"));
   }
 
+  @ParameterizedTest
+  @CsvSource({"1073741824, 268435456", "536870912, 159383552"})
+  void theHeapIsAQuarterOfAGivenMemoryLimitButNotTooSmall(long limit, long heap)
+      throws IOException {
+    assertThat(finalFlags(Map.of("JAVA_OPTS", "-XX:MaxRAM=" + limit)))
+        .contains("MaxHeapSize = " + heap);
+  }
+
   @Test
   void argumentsWinOverTheEnvironment() throws IOException {
     assertThat(finalFlags(Map.of("JAVA_OPTS", "-Xmx100m"), "-Xmx200m"))
