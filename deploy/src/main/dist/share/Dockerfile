@@ -8,6 +8,7 @@ COPY etc /opt/folkmoot/etc
 COPY lib /opt/folkmoot/lib
 RUN mkdir -p /var/lib/folkmoot && chown 10001:10001 /var/lib/folkmoot
 ENV DATA_DIR=/var/lib/folkmoot
+ENV PATH=/opt/folkmoot/bin:$PATH
 VOLUME /var/lib/folkmoot
 EXPOSE 4000 14000
 USER 10001:10001

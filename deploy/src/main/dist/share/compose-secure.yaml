@@ -4,6 +4,8 @@ x-environment: &environment
   - TLS_DIR=/etc/folkmoot/tls
   - ACCESS_FILE=/etc/folkmoot/tokens/access
   - INSECURE=false
+  - MOOT_URL=https://node1:4000,https://node2:4000,https://node3:4000
+  - MOOT_CA=/etc/folkmoot/tls/ca.crt
 
 # Folders are mounted, because a container does not see that a single file was replaced.
 services:

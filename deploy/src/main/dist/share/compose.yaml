@@ -1,6 +1,8 @@
 # Three nodes on this machine: docker compose -f share/compose.yaml up --build, then curl localhost:4001/status
 # Their ports are published on the loopback interface only, since these nodes authenticate nobody.
 # compose-secure.yaml adds TLS and tokens.
+name: folkmoot
+
 x-node: &node
   image: folkmoot
   pull_policy: never # node1 builds it for all.
@@ -23,6 +25,7 @@ services:
       - WRITE_QUORUM=2
       - READ_QUORUM=1
       - INSECURE=true
+      - MOOT_URL=http://node1:4000,http://node2:4000,http://node3:4000
     volumes:
       - node1:/var/lib/folkmoot
 
@@ -38,6 +41,7 @@ services:
       - WRITE_QUORUM=2
       - READ_QUORUM=1
       - INSECURE=true
+      - MOOT_URL=http://node1:4000,http://node2:4000,http://node3:4000
     volumes:
       - node2:/var/lib/folkmoot
 
@@ -53,10 +57,12 @@ services:
       - WRITE_QUORUM=2
       - READ_QUORUM=1
       - INSECURE=true
+      - MOOT_URL=http://node1:4000,http://node2:4000,http://node3:4000
     volumes:
       - node3:/var/lib/folkmoot
 
+# Earlier releases made these volumes under the project name "share". With -p NAME, also set VOLUME_PREFIX=NAME.
 volumes:
-  node1:
-  node2:
-  node3:
+  node1: { name: "${VOLUME_PREFIX:-share}_node1" }
+  node2: { name: "${VOLUME_PREFIX:-share}_node2" }
+  node3: { name: "${VOLUME_PREFIX:-share}_node3" }

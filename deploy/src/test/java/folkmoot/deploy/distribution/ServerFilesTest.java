@@ -106,7 +106,27 @@ class ServerFilesTest {
             DistributionFiles.said(
                 "env", "SECRETS=/certs", "docker-compose", "-f", file, "-f", secure, "config"))
         .contains("TLS_DIR: /etc/folkmoot/tls", "/certs/node3", "NODE_ID: node-3")
+        .doesNotContain("MOOT_URL: http:")
         .doesNotContainPattern("INSECURE: .true");
+  }
+
+  @Test
+  void composeKeepsTheVolumesOfEarlierReleases() throws IOException, InterruptedException {
+    String file = FOLDER.resolve("share/compose.yaml").toString();
+    assertThat(DistributionFiles.said("docker-compose", "-f", file, "config").lines())
+        .map(String::strip)
+        .contains("name: folkmoot", "name: share_node1", "name: share_node2", "name: share_node3");
+    assertThat(
+            DistributionFiles.said(
+                "env", "VOLUME_PREFIX=own", "docker-compose", "-f", file, "config"))
+        .contains("name: own_node1")
+        .doesNotContain("share_node");
+  }
+
+  @Test
+  void theImageHasMootOnItsPath() throws IOException {
+    assertThat(Files.readAllLines(FOLDER.resolve("share/Dockerfile")))
+        .contains("COPY bin /opt/folkmoot/bin", "ENV PATH=/opt/folkmoot/bin:$PATH");
   }
 
   @Test
@@ -123,6 +143,8 @@ class ServerFilesTest {
       assertThat(service.get("ports")).isEqualTo(List.of("127.0.0.1:400" + number + ":4000"));
       assertThat((List<?>) service.get("environment"))
           .map(setting -> setting.toString().split("=")[0])
+          .contains("MOOT_URL")
+          .filteredOn(name -> !name.equals("MOOT_URL"))
           .isSubsetOf(DistributionFiles.variables());
     }
   }
