@@ -1,5 +1,5 @@
 # Three nodes in one namespace: set the image, then kubectl apply -f kubernetes.yaml. Clients use http://folkmoot:4000.
-# kustomization.yaml adds TLS and tokens.
+# kustomization.yaml adds TLS and tokens. After you have applied a change, rollout.sh restarts the pods.
 
 # Names of the nodes: folkmoot-0.folkmoot-nodes and so on.
 apiVersion: v1
@@ -27,6 +27,18 @@ spec:
   ports:
     - { name: http, port: 4000 }
 ---
+# For clients of CRDT and quorum keyspaces: any node. Without a Raft majority no node is ready, but these still serve.
+apiVersion: v1
+kind: Service
+metadata:
+  name: folkmoot-all
+  labels: { app: folkmoot }
+spec:
+  publishNotReadyAddresses: true
+  selector: { app: folkmoot }
+  ports:
+    - { name: http, port: 4000 }
+---
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -34,9 +46,13 @@ metadata:
   labels: { app: folkmoot }
 spec:
   serviceName: folkmoot-nodes
+  # This number alone adds or removes no member: docs/install.md has the steps.
   replicas: 3
   # A node is ready when a majority runs, so the first one must not wait alone.
   podManagementPolicy: Parallel
+  # A rolling update would stop a pod while one with a lower number is not ready, and so take the majority.
+  # The null removes a default that an existing StatefulSet may have.
+  updateStrategy: { type: OnDelete, rollingUpdate: null }
   selector:
     matchLabels: { app: folkmoot }
   template:
@@ -50,6 +66,7 @@ spec:
         runAsGroup: 10001
         fsGroup: 10001
         fsGroupChangePolicy: OnRootMismatch
+        seccompProfile: { type: RuntimeDefault }
       topologySpreadConstraints:
         - maxSkew: 1
           topologyKey: kubernetes.io/hostname
@@ -58,7 +75,12 @@ spec:
             matchLabels: { app: folkmoot }
       containers:
         - name: node
+          # Give each build a tag of its own, since a machine pulls a tag only once.
           image: folkmoot:latest
+          imagePullPolicy: IfNotPresent
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities: { drop: [ALL] }
           ports:
             - { name: http, containerPort: 4000 }
             - { name: remoting, containerPort: 14000 }
@@ -66,15 +88,23 @@ spec:
             - name: NODE_ID
               valueFrom: { fieldRef: { fieldPath: metadata.name } }
             - { name: HOST, value: $(NODE_ID).folkmoot-nodes }
-            # The same for all: each node ignores its own address.
+            # The founders. Each ignores its own address, and further pods find the cluster through them.
             - name: PEERS
               value: "http://folkmoot-0.folkmoot-nodes:4000,http://folkmoot-1.folkmoot-nodes:4000,\
                 http://folkmoot-2.folkmoot-nodes:4000"
             # The NetworkPolicy below protects the ports, if the network of the cluster enforces it.
             - { name: INSECURE, value: "true" }
             - { name: LOG_FORMAT, value: json }
+            # A pod on an empty volume replaces its old disk when that has been silent for so long.
+            - { name: REPLACE_AFTER, value: 2m }
+            # From Linux 6.12 on, an older JVM may miss the limit, and size its heap for the whole machine.
+            - name: MEMORY_LIMIT
+              valueFrom: { resourceFieldRef: { resource: limits.memory } }
+            - { name: JAVA_OPTS, value: "-XX:MaxRAM=$(MEMORY_LIMIT)" }
+            - { name: MOOT_URL, value: $(PEERS) }
+          # A machine that lacks memory first evicts the pods that use more than they have requested.
           resources:
-            requests: { cpu: 500m, memory: 512Mi }
+            requests: { cpu: 500m, memory: 1Gi }
             limits: { memory: 1Gi }
           # The Service sends requests to a pod for a moment after it is told to stop.
           lifecycle:
@@ -128,6 +158,9 @@ spec:
   ingress:
     - from:
         - podSelector: {}
+        # Add an entry like this for Prometheus or clients in another namespace. Without tokens, they can change all data.
+        # - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: monitoring } }
+        #   podSelector: { matchLabels: { app.kubernetes.io/name: prometheus } }
       ports:
         - { port: 4000 }
     - from:

@@ -18,6 +18,10 @@ patches:
                   - { name: TLS_DIR, value: /etc/folkmoot/tls }
                   - { name: ACCESS_FILE, value: /etc/folkmoot/tokens/access }
                   - { name: INSECURE, value: "false" }
+                  - { name: MOOT_CA, value: /etc/folkmoot/tls/ca.crt }
+                  - name: MOOT_URL
+                    value: "https://folkmoot-0.folkmoot-nodes:4000,https://folkmoot-1.folkmoot-nodes:4000,\
+                      https://folkmoot-2.folkmoot-nodes:4000"
                 startupProbe: { httpGet: { scheme: HTTPS } }
                 livenessProbe: { httpGet: { scheme: HTTPS } }
                 readinessProbe: { httpGet: { scheme: HTTPS } }

@@ -69,9 +69,40 @@ class KubernetesFileTest {
     return found.get(0);
   }
 
+  /** Resolves the variables as the kubelet does: each may refer only to those before it. */
+  private static Map<String, String> environment(Container node, String pod) {
+    String limit =
+        node.getResources().getLimits().get("memory").getNumericalAmount().toPlainString();
+    Map<String, String> fields = Map.of("metadata.name", pod, "limits.memory", limit);
+    Map<String, String> environment = new TreeMap<>();
+    for (EnvVar variable : node.getEnv()) {
+      String value =
+          variable.getValueFrom() == null ? variable.getValue() : fields.get(field(variable));
+      for (Map.Entry<String, String> earlier : environment.entrySet())
+        value = value.replace("$(" + earlier.getKey() + ")", earlier.getValue());
+      environment.put(variable.getName(), value);
+    }
+    return environment;
+  }
+
+  private static String field(EnvVar variable) {
+    return variable.getValueFrom().getFieldRef() == null
+        ? variable.getValueFrom().getResourceFieldRef().getResource()
+        : variable.getValueFrom().getFieldRef().getFieldPath();
+  }
+
+  @Test
+  void theMemoryLimitIsRequestedAndPassedToTheJvm() throws IOException {
+    Container node =
+        only(StatefulSet.class).getSpec().getTemplate().getSpec().getContainers().get(0);
+    assertThat(node.getResources().getRequests())
+        .containsAllEntriesOf(node.getResources().getLimits());
+    assertThat(environment(node, "folkmoot-0")).containsEntry("JAVA_OPTS", "-XX:MaxRAM=1073741824");
+  }
+
   @Test
   void everyFieldIsKnown() throws IOException {
-    assertThat(manifests()).hasSize(5);
+    assertThat(manifests()).hasSize(6);
     Map<String, Object> wrong =
         Map.of("apiVersion", "v1", "kind", "Service", "spec", Map.of("clusterIp", "None"));
     assertThatThrownBy(() -> parsed(wrong)).hasMessageContaining("clusterIp");
@@ -85,11 +116,9 @@ class KubernetesFileTest {
     int replicas = set.getSpec().getReplicas();
     for (int number = 0; number < replicas; number++) {
       String name = set.getMetadata().getName() + "-" + number;
-      Map<String, String> environment = new TreeMap<>();
-      for (EnvVar variable : node.getEnv()) {
-        String value = variable.getValueFrom() == null ? variable.getValue() : name;
-        environment.put(variable.getName(), value.replace("$(NODE_ID)", name));
-      }
+      Map<String, String> environment = environment(node, name);
+      assertThat(environment).containsEntry("MOOT_URL", environment.get("PEERS"));
+      environment.keySet().removeAll(List.of("MOOT_URL", "MEMORY_LIMIT", "JAVA_OPTS"));
       assertThat(DistributionFiles.variables()).containsAll(environment.keySet());
       NodeSettings settings = DistributionFiles.settings(environment);
       assertThat(settings.where().host()).isEqualTo(name + "." + set.getSpec().getServiceName());
@@ -117,6 +146,8 @@ class KubernetesFileTest {
   @Test
   void aMajorityStaysDuringMaintenance() throws IOException {
     assertThat(only(PodDisruptionBudget.class).getSpec().getMaxUnavailable().getIntVal()).isOne();
+    assertThat(only(StatefulSet.class).getSpec().getUpdateStrategy().getType())
+        .isEqualTo("OnDelete");
     assertThat(
             only(StatefulSet.class)
                 .getSpec()
@@ -150,11 +181,15 @@ class KubernetesFileTest {
                 .getContainers()
                 .get(0)
                 .getName());
-    assertThat(node.getEnv()).map(EnvVar::getName).isSubsetOf(DistributionFiles.variables());
+    assertThat(node.getEnv())
+        .map(EnvVar::getName)
+        .contains("MOOT_URL", "MOOT_CA")
+        .filteredOn(name -> !name.startsWith("MOOT_"))
+        .isSubsetOf(DistributionFiles.variables());
     assertThat(node.getEnv())
         .map(EnvVar::getValue)
         .filteredOn(value -> value.startsWith("/"))
-        .hasSize(2)
+        .hasSize(3)
         .allMatch(
             path ->
                 node.getVolumeMounts().stream()
