@@ -217,6 +217,7 @@ final class Node {
   /** The members ignore a new disk at a new address until it is made the replacement. */
   private UnavailableEngine withoutCatalog() {
     UnavailableEngine learner = UnavailableEngine.ofObserver(environment.self());
+    if (environment.repairOffer().offersSpare()) return learner;
     return new UnavailableEngine(
         learner.self(),
         learner.role(),

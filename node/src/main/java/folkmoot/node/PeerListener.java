@@ -117,7 +117,8 @@ final class PeerListener {
   }
 
   Behavior<Node.Command> onLevel(Node.HeardLevel heard) {
-    if (spoken.size() > KnownPeers.MOST_ADDRESSES) spoken.keySet().retainAll(peers.all().stream().map(PeerEntry::address).toList());
+    if (spoken.size() > KnownPeers.MOST_ADDRESSES)
+      spoken.keySet().retainAll(peers.all().stream().map(PeerEntry::address).toList());
     if (heard.received().message() instanceof Speaks speaks) {
       spoken.put(heard.received().fromAddress(), speaks);
       speaks.heard().map(Bootstrap.HeardAs::new).ifPresent(actors.bootstrap::tell);

@@ -1,6 +1,5 @@
 package folkmoot.deploy.backup;
 
-import java.nio.charset.StandardCharsets;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -14,6 +13,7 @@ import folkmoot.protocol.backup.ExportKind;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -99,12 +99,14 @@ class BackupFileTest {
 
   @Test
   void aChangeAfterTheCheckIsNoticedBeforeTheLastRecordEnds() throws IOException {
-    byte[] whole = backup("{\"key\":\"a\",\"value\":1234}\n".getBytes(UTF_8), Manifest.FORMAT, 1, false);
+    byte[] whole =
+        backup("{\"key\":\"a\",\"value\":1234}\n".getBytes(UTF_8), Manifest.FORMAT, 1, false);
     try (BackupFile file = open(whole)) {
       whole[new String(whole, StandardCharsets.ISO_8859_1).indexOf("1234")] = '9';
       Files.write(folder.resolve("copy"), whole);
       Records records = file.records(file.manifest().keyspaces().get(0), 0);
-      assertThatThrownBy(() -> records.forEach(record -> {})).hasMessageContaining("shop/0.jsonl of the backup has changed");
+      assertThatThrownBy(() -> records.forEach(record -> {}))
+          .hasMessageContaining("shop/0.jsonl of the backup has changed");
     }
   }
 

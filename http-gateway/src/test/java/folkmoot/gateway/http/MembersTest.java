@@ -32,7 +32,7 @@ class MembersTest {
   @Test
   void allAnswersShowTheMembersAndTheMoves() {
     String members =
-        "{'revision':7,'nodes':[{'id':'node-1','disk':'disk-1','state':'member','address':'h:1','region':'eu','datacenter':'a'}],'moves':";
+        "{'revision':7,'nodes':[{'id':'node-1','disk':'disk-1','state':'member','address':'h:1','region':'eu','datacenter':'a'}],'spares':[],'moves':";
     assertThat(answer("GET", NODES, "")).isEqualTo("200 " + members + "[]}");
     assertThat(answer("POST", NODES, "{'nodeId':'n4'}"))
         .isEqualTo(

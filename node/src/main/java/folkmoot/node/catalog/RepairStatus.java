@@ -14,7 +14,6 @@ import folkmoot.protocol.placement.DiskRepairRule;
 import folkmoot.protocol.placement.PlacementRule;
 import folkmoot.protocol.raft.Voter;
 import java.util.List;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -27,12 +26,12 @@ public final class RepairStatus {
   private final DiskRepairRule rule;
   private final Voter self;
   private final RepairOffer offer;
-  
+
   private volatile boolean isSpare;
   private volatile String notCounting = "";
   private volatile List<RepairReport> reports = List.of();
   private boolean isNew;
-private boolean counts;
+  private boolean counts;
 
   public RepairStatus(DiskRepairRule rule, Voter self, RepairOffer offer, boolean isFirstStart) {
     this.rule = rule;
@@ -77,9 +76,10 @@ private boolean counts;
     counts = reason.isEmpty();
     if (counts) awaitCopies.run();
     notCounting = reason;
-    boolean isOutsider = catalog.find(Keyspace.DEFAULT).isPresent() && !topology.nodes().containsKey(self.nodeId());
-isNew |= isOutsider;
-isSpare = isOutsider && offer.offersSpare();
+    boolean isOutsider =
+        catalog.find(Keyspace.DEFAULT).isPresent() && !topology.nodes().containsKey(self.nodeId());
+    isNew |= isOutsider;
+    isSpare = isOutsider && offer.offersSpare();
   }
 
   private String missingCopies(Catalog catalog, Topology topology, EngineTypes types) {
@@ -88,8 +88,7 @@ isSpare = isOutsider && offer.offersSpare();
       topology.disksIn(NodeEntry.State.LOST).forEach(disk -> lostNodes.add(disk.nodeId()));
     SortedSet<String> groups = new TreeSet<>();
     for (PlannedMove move : PlacementRule.pending(catalog, types))
-      if (rule.delaysReadiness(move, self.nodeId(), isNew, lostNodes))
-        groups.add(move.group());
+      if (rule.delaysReadiness(move, self.nodeId(), isNew, lostNodes)) groups.add(move.group());
     NodeKey key = catalog.keys().get(self.nodeId());
     if (key == null || !key.diskId().equals(self.diskId()))
       for (Keyspace keyspace : catalog.keyspaces().values())

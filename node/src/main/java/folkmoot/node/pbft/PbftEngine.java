@@ -68,7 +68,7 @@ public final class PbftEngine implements Engine {
   public static final long KEPT_BYTES = 4 << 20;
 
   private final Dependencies dependencies;
-  private final Set<String> catchingUp = ConcurrentHashMap.newKeySet();
+  private final Set<String> upToDate = ConcurrentHashMap.newKeySet();
 
   public PbftEngine(Dependencies dependencies) {
     this.dependencies = dependencies;
@@ -86,11 +86,11 @@ public final class PbftEngine implements Engine {
 
   @Override
   public boolean isCatchingUp(String group) {
-    return catchingUp.contains(group);
+    return !upToDate.contains(group);
   }
 
   @Override
   public Behavior<Command> create(EngineContext context) {
-    return PbftGroups.create(context, dependencies, catchingUp);
+    return PbftGroups.create(context, dependencies, upToDate);
   }
 }

@@ -57,8 +57,8 @@ final class PbftGroups {
   /** The replicas read it on their own threads. */
   private final AtomicInteger groupCount = new AtomicInteger();
 
-  /** The members that keep the node from being ready; other threads use it, too. */
-  private final Set<String> catchingUp;
+  /** The groups that do not keep the node from being ready; other threads use it, too. */
+  private final Set<String> upToDate;
 
   private boolean isStopping;
 
@@ -66,10 +66,10 @@ final class PbftGroups {
       ActorContext<Engine.Command> context,
       EngineContext engine,
       PbftEngine.Dependencies dependencies,
-      Set<String> catchingUp) {
+      Set<String> upToDate) {
     this.context = context;
     this.engine = engine;
-    this.catchingUp = catchingUp;
+    this.upToDate = upToDate;
     this.publicKey = HexFormat.of().formatHex(engine.signatures().publicKey());
     this.replicas =
         new LocalReplicas(engine.self(), group -> watched(replicaOf(group), REPLICA + group.id()));
@@ -79,9 +79,9 @@ final class PbftGroups {
   }
 
   static Behavior<Engine.Command> create(
-      EngineContext engine, PbftEngine.Dependencies dependencies, Set<String> catchingUp) {
+      EngineContext engine, PbftEngine.Dependencies dependencies, Set<String> upToDate) {
     return Behaviors.setup(
-        context -> new PbftGroups(context, engine, dependencies, catchingUp).serving());
+        context -> new PbftGroups(context, engine, dependencies, upToDate).serving());
   }
 
   private Behavior<Engine.Command> serving() {
@@ -241,7 +241,7 @@ final class PbftGroups {
   private Behavior<PbftReplica.Command> replicaOf(Keyspace.Group group) {
     Epoch epoch = Epoch.of(group);
     String storage = group.storageOn(engine.self());
-    if (epoch.members().contains(engine.self().nodeId())) catchingUp.add(group.id());
+    if (!epoch.members().contains(engine.self().nodeId())) upToDate.add(group.id());
     return PbftReplica.create(
         new PbftReplica.Dependencies(
             epoch,
@@ -267,14 +267,14 @@ final class PbftGroups {
             new LargeAnswers(dependencies.reads()),
             engine.directory()::level,
             dependencies.observers().of(engine, settled(group)),
-            () -> catchingUp.remove(group.id())));
+            () -> upToDate.add(group.id())));
   }
 
   private Behavior<Engine.Command> onStopped(Terminated stopped) {
     String name = stopped.getRef().path().name();
     if (!name.startsWith(REPLICA)) return Behaviors.same();
     String group = name.substring(REPLICA.length());
-    catchingUp.remove(group);
+    upToDate.remove(group);
     replicas.stopped(group).forEach(this::onExecute);
     if (isStopping) return stopIfDone();
     if (replicas.has(group)) return Behaviors.same();

@@ -114,7 +114,8 @@ public interface DiskRepairRule {
    * @param isNew is true if the disk has become a member since its node started
    * @param lostNodes those whose place it may have taken as a spare
    */
-  default boolean delaysReadiness(PlannedMove move, String nodeId, boolean isNew, Set<String> lostNodes) {
+  default boolean delaysReadiness(
+      PlannedMove move, String nodeId, boolean isNew, Set<String> lostNodes) {
     if (move.isLost()) return false;
     boolean replacesLostNode = !Collections.disjoint(move.remove(), lostNodes);
     return move.add().contains(nodeId)
