@@ -53,9 +53,11 @@ final class PeerListener {
     return urls;
   }
 
-  /** Says how to add this node if it is no member of its cluster; any thread may ask. */
+  /** Says why this node is no full member of its cluster, unless it is a spare; any thread may ask. */
   Optional<String> notMember() {
-    return notMember.filter(any -> !actors.node.isSpare(self));
+    if (actors.node.isSpare(self)) return Optional.empty();
+    // A new member may have no copy yet that could give this reason.
+    return notMember.or(actors.node.repair::missingVotes);
   }
 
   void onMembers(NodeRoster roster) {

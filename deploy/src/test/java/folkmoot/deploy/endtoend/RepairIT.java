@@ -107,7 +107,9 @@ class RepairIT {
                 .equals(List.of("node-2", "node-3", "node-4", "node-5")));
     spare.awaitReady();
 
-    writers.forEach(KeyWriter::awaitMoreWrites);
+    lost.stop();
+Poll.until("the metrics of the closed link are gone", () -> !Http.get(fourth.port(), "/metrics").text().contains('"' + lost.address() + '"'));
+writers.forEach(KeyWriter::awaitMoreWrites);
     writers.forEach(writer -> writer.assertNothingLost(List.of(spare.port(), fourth.port())));
   }
 

@@ -100,7 +100,11 @@ final class BackgroundRequests {
     if (!waiting) ask(new CatalogRequest.Repair(isValid, next, PATIENCE, replyTo()));
   }
 
-  private void ask(CatalogRequest request) {
+  void raiseFormat(int format) {
+if (!waiting) ask(new CatalogRequest.RaiseLevel(format, PATIENCE, replyTo()));
+}
+
+private void ask(CatalogRequest request) {
     waiting = true;
     requests.accept(request);
   }

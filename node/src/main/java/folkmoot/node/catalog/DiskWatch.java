@@ -72,7 +72,12 @@ final class DiskWatch {
     return now.minus(lastHeard.get(disk)).compareTo(presence) > 0;
   }
 
-  void setLeader(boolean leads) {
+  /** Tells whether this node leads, and hears a volunteer. */
+boolean expectsRepairs() {
+return leadsSince.isPresent() && !volunteers.isEmpty();
+}
+
+void setLeader(boolean leads) {
     leadsSince = leads ? Optional.of(now) : Optional.empty();
   }
 
@@ -100,7 +105,7 @@ final class DiskWatch {
   /** Returns the offers for all silent members, the earliest first; none unless this node leads. */
   List<Candidate> candidates(Catalog catalog, KnownNodes nodes) {
     List<Candidate> candidates = new ArrayList<>();
-    if (leadsSince.isEmpty() || volunteers.isEmpty()) return candidates;
+    if (!expectsRepairs()) return candidates;
     Topology topology = nodes.topology(catalog);
     for (NodeLocation member : topology.sites()) {
       Voter disk = member.voter();
@@ -134,8 +139,9 @@ final class DiskWatch {
   }
 
   private Duration timeLeft(Duration wait, Voter lost, Volunteer volunteer) {
-    Duration silence =
-        rule.silence(now.minus(lastHeard.get(lost)), now.minus(leadsSince.orElseThrow()));
+    // The node may have run until its next Hello was due.
+Duration sinceHeard = now.minus(lastHeard.get(lost)).minus(presence.dividedBy(2));
+Duration silence = rule.silence(sinceHeard, now.minus(leadsSince.orElseThrow()));
     return Collections.max(
         List.of(wait.minus(silence), rule.probation(wait).minus(now.minus(volunteer.since()))));
   }

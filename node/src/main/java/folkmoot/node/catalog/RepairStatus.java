@@ -1,5 +1,6 @@
 package folkmoot.node.catalog;
 
+import java.util.Optional;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.NodeEntry;
@@ -23,7 +24,9 @@ import java.util.TreeSet;
  * may read it.
  */
 public final class RepairStatus {
-  private final DiskRepairRule rule;
+  private static final String NO_MEMBER = "this disk has no vote in the cluster: the node observes until it is made a member";
+
+private final DiskRepairRule rule;
   private final Voter self;
   private final RepairOffer offer;
 
@@ -49,7 +52,12 @@ public final class RepairStatus {
     return notCounting;
   }
 
-  public List<RepairReport> reports() {
+  /** Names the groups that this disk waits for, once it is a member. */
+public Optional<String> missingVotes() {
+return Optional.of(notCounting).filter(reason -> !reason.isEmpty() && !reason.equals(NO_MEMBER));
+}
+
+public List<RepairReport> reports() {
     return reports;
   }
 
@@ -72,7 +80,7 @@ public final class RepairStatus {
     String reason =
         topology.disksIn(NodeEntry.State.values()).contains(self)
             ? missingCopies(catalog, topology, types)
-            : "this disk has no vote in the cluster: the node observes until it is made a member";
+            : NO_MEMBER;
     counts = reason.isEmpty();
     if (counts) awaitCopies.run();
     notCounting = reason;

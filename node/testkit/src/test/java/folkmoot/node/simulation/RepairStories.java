@@ -42,7 +42,8 @@ final class RepairStories extends SimulatedCluster {
     UNHEARD_BY_THE_LEADER(5, 1, RepairStories::unheardByTheLeader),
     NAMED_MEMBERS(3, 1, RepairStories::namedMembers),
     TWO_DEAD_NODES(5, 2, RepairStories::twoDeadNodes),
-    DYING_SPARE(3, 2, RepairStories::dyingSpare),
+    TWO_DEAD_NODES_AND_A_RESTART(5, 2, RepairStories::twoDeadNodesAndARestart),
+DYING_SPARE(3, 2, RepairStories::dyingSpare),
     PBFT_MEMBER(4, 1, RepairStories::pbftMember),
     HELD_FORMAT(3, 0, RepairStories::heldFormat);
 
@@ -222,6 +223,13 @@ final class RepairStories extends SimulatedCluster {
             .allMatch(group -> dead.stream().anyMatch(each -> !group.isAt(each.voter.nodeId()))),
         "the second repair waits for the moves of the first");
     until("all moves end", () -> pending.isEmpty());
+  }
+
+  /** No living node remembers which formats the dead ones allow. */
+  private void twoDeadNodesAndARestart() {
+    members().forEach(machines()::crash);
+    members().subList(2, 7).forEach(machines()::start);
+    members().subList(5, 7).forEach(this::awaitRepairBy);
   }
 
   /** The moves to the first spare can never end. */
