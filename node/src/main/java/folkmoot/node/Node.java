@@ -217,11 +217,11 @@ final class Node {
   /** The members ignore a new disk at a new address until it is made the replacement. */
   private UnavailableEngine withoutCatalog() {
     UnavailableEngine learner = UnavailableEngine.ofObserver(environment.self());
-    String advice = environment.repairOffer().offersSpare() ? "a spare needs a majority of the members, and an id that no other node has" : Admission.howToReplace(learner.self().nodeId());
-    return new UnavailableEngine(
-        learner.self(),
-        learner.role(),
-        learner.reason() + "; " + advice);
+    String advice =
+        environment.repairOffer().offersSpare()
+            ? "a spare needs a majority of the members, and an id that no other node has"
+            : Admission.howToReplace(learner.self().nodeId());
+    return new UnavailableEngine(learner.self(), learner.role(), learner.reason() + "; " + advice);
   }
 
   private Behavior<Command> onRequest(Membership.Request request) {

@@ -53,7 +53,9 @@ final class PeerListener {
     return urls;
   }
 
-  /** Says why this node is no full member of its cluster, unless it is a spare; any thread may ask. */
+  /**
+   * Says why this node is no full member of its cluster, unless it is a spare; any thread may ask.
+   */
   Optional<String> notMember() {
     if (actors.node.isSpare(self)) return Optional.empty();
     // A new member may have no copy yet that could give this reason.

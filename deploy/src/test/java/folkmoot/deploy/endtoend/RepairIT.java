@@ -108,8 +108,10 @@ class RepairIT {
     spare.awaitReady();
 
     lost.stop();
-Poll.until("the metrics of the closed link are gone", () -> !Http.get(fourth.port(), "/metrics").text().contains('"' + lost.address() + '"'));
-writers.forEach(KeyWriter::awaitMoreWrites);
+    Poll.until(
+        "the metrics of the closed link are gone",
+        () -> !Http.get(fourth.port(), "/metrics").text().contains('"' + lost.address() + '"'));
+    writers.forEach(KeyWriter::awaitMoreWrites);
     writers.forEach(writer -> writer.assertNothingLost(List.of(spare.port(), fourth.port())));
   }
 

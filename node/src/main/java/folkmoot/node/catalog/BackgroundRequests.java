@@ -101,10 +101,10 @@ final class BackgroundRequests {
   }
 
   void raiseFormat(int format) {
-if (!waiting) ask(new CatalogRequest.RaiseLevel(format, PATIENCE, replyTo()));
-}
+    if (!waiting) ask(new CatalogRequest.RaiseLevel(format, PATIENCE, replyTo()));
+  }
 
-private void ask(CatalogRequest request) {
+  private void ask(CatalogRequest request) {
     waiting = true;
     requests.accept(request);
   }

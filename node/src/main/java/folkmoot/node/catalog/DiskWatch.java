@@ -73,11 +73,11 @@ final class DiskWatch {
   }
 
   /** Tells whether this node leads, and hears a volunteer. */
-boolean expectsRepairs() {
-return leadsSince.isPresent() && !volunteers.isEmpty();
-}
+  boolean expectsRepairs() {
+    return leadsSince.isPresent() && !volunteers.isEmpty();
+  }
 
-void setLeader(boolean leads) {
+  void setLeader(boolean leads) {
     leadsSince = leads ? Optional.of(now) : Optional.empty();
   }
 
@@ -140,8 +140,8 @@ void setLeader(boolean leads) {
 
   private Duration timeLeft(Duration wait, Voter lost, Volunteer volunteer) {
     // The node may have run until its next Hello was due.
-Duration sinceHeard = now.minus(lastHeard.get(lost)).minus(presence.dividedBy(2));
-Duration silence = rule.silence(sinceHeard, now.minus(leadsSince.orElseThrow()));
+    Duration sinceHeard = now.minus(lastHeard.get(lost)).minus(presence.dividedBy(2));
+    Duration silence = rule.silence(sinceHeard, now.minus(leadsSince.orElseThrow()));
     return Collections.max(
         List.of(wait.minus(silence), rule.probation(wait).minus(now.minus(volunteer.since()))));
   }

@@ -1,6 +1,5 @@
 package folkmoot.node.catalog;
 
-import java.util.Optional;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.NodeEntry;
@@ -15,6 +14,7 @@ import folkmoot.protocol.placement.DiskRepairRule;
 import folkmoot.protocol.placement.PlacementRule;
 import folkmoot.protocol.raft.Voter;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -24,9 +24,10 @@ import java.util.TreeSet;
  * may read it.
  */
 public final class RepairStatus {
-  private static final String NO_MEMBER = "this disk has no vote in the cluster: the node observes until it is made a member";
+  private static final String NO_MEMBER =
+      "this disk has no vote in the cluster: the node observes until it is made a member";
 
-private final DiskRepairRule rule;
+  private final DiskRepairRule rule;
   private final Voter self;
   private final RepairOffer offer;
 
@@ -53,11 +54,12 @@ private final DiskRepairRule rule;
   }
 
   /** Names the groups that this disk waits for, once it is a member. */
-public Optional<String> missingVotes() {
-return Optional.of(notCounting).filter(reason -> !reason.isEmpty() && !reason.equals(NO_MEMBER));
-}
+  public Optional<String> missingVotes() {
+    return Optional.of(notCounting)
+        .filter(reason -> !reason.isEmpty() && !reason.equals(NO_MEMBER));
+  }
 
-public List<RepairReport> reports() {
+  public List<RepairReport> reports() {
     return reports;
   }
 

@@ -1,8 +1,8 @@
 package folkmoot.node.catalog;
 
-import folkmoot.protocol.catalog.Topology;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.catalog.Topology;
 import folkmoot.protocol.monitor.RepairReport;
 import folkmoot.protocol.placement.DiskRepairRule;
 import folkmoot.protocol.placement.PlacementRule;
@@ -47,7 +47,7 @@ final class Repairs {
 
   /** Tries the overdue repair whose last attempt is the oldest, and reports on all repairs. */
   void look(Catalog catalog, CatalogPlanner planner) {
-raiseFormat(catalog, planner);
+    raiseFormat(catalog, planner);
     List<DiskWatch.Candidate> candidates = disks.candidates(catalog, planner.membership().nodes());
     List<DiskWatch.Candidate> due = candidates.stream().filter(DiskWatch.Candidate::isDue).toList();
     attempts.keySet().retainAll(due.stream().map(Repairs::key).toList());
@@ -71,8 +71,10 @@ raiseFormat(catalog, planner);
    * at a leader that has never heard them.
    */
   private void raiseFormat(Catalog catalog, CatalogPlanner planner) {
-    if (disks.expectsRepairs() && catalog.level() < Topology.LEVEL && catalog.find(Keyspace.DEFAULT).isPresent() && planner.below(Topology.LEVEL, catalog).isEmpty())
-      requests.raiseFormat(Topology.LEVEL);
+    if (disks.expectsRepairs()
+        && catalog.level() < Topology.LEVEL
+        && catalog.find(Keyspace.DEFAULT).isPresent()
+        && planner.below(Topology.LEVEL, catalog).isEmpty()) requests.raiseFormat(Topology.LEVEL);
   }
 
   private Duration nextAttempt(DiskWatch.Candidate candidate) {

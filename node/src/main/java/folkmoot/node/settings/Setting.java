@@ -133,7 +133,11 @@ final class Setting {
     String allowed =
         alternative
             + String.format(
-                Locale.ROOT, "a time from %s to %s, such as %s", time(least), time(most), least.toSeconds() < 30 ? "50ms or 2s" : "90s or 5m");
+                Locale.ROOT,
+                "a time from %s to %s, such as %s",
+                time(least),
+                time(most),
+                least.toSeconds() < 30 ? "50ms or 2s" : "90s or 5m");
     try {
       Duration duration = asConfig().getDuration("it");
       if (duration.compareTo(least) >= 0 && duration.compareTo(most) <= 0) return duration;

@@ -262,8 +262,8 @@ public final class Transport {
     if (link != null) {
       context.unwatch(link);
       context.stop(link);
-shared.meters().forget("peer", close.address());
-closedLinks++;
+      shared.meters().forget("peer", close.address());
+      closedLinks++;
     }
     return Behaviors.same();
   }

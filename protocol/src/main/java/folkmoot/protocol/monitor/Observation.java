@@ -83,10 +83,14 @@ public record Observation(
   /** Returns the repairs that are due or under way. */
   public List<RepairReport> repairs() {
     // For a moment, a former leader may report the same repair.
-SortedMap<String, RepairReport> byNode = new TreeMap<>();
-for (NodeReport report : reports().values())
-  report.host().repairs().orElse(List.of()).forEach(repair -> byNode.put(repair.node(), repair));
-return List.copyOf(byNode.values());
+    SortedMap<String, RepairReport> byNode = new TreeMap<>();
+    for (NodeReport report : reports().values())
+      report
+          .host()
+          .repairs()
+          .orElse(List.of())
+          .forEach(repair -> byNode.put(repair.node(), repair));
+    return List.copyOf(byNode.values());
   }
 
   /** Returns the conflicts of all nodes together, by keyspace and operation. */

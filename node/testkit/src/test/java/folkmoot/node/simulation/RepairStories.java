@@ -43,7 +43,7 @@ final class RepairStories extends SimulatedCluster {
     NAMED_MEMBERS(3, 1, RepairStories::namedMembers),
     TWO_DEAD_NODES(5, 2, RepairStories::twoDeadNodes),
     TWO_DEAD_NODES_AND_A_RESTART(5, 2, RepairStories::twoDeadNodesAndARestart),
-DYING_SPARE(3, 2, RepairStories::dyingSpare),
+    DYING_SPARE(3, 2, RepairStories::dyingSpare),
     PBFT_MEMBER(4, 1, RepairStories::pbftMember),
     HELD_FORMAT(3, 0, RepairStories::heldFormat);
 
