@@ -48,7 +48,7 @@ public interface DiskRepairRule {
   }
 
   /** The catalog has at most five voters, so its majority may be a minority of the members. */
-  default boolean hearsMajority(SortedSet<Voter> members, SortedSet<Voter> heard) {
+  default boolean hearsMajority(SortedSet<Voter> members, Set<Voter> heard) {
     return Configuration.of(members).isQuorum(heard::contains);
   }
 

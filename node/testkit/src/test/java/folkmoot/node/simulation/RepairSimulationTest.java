@@ -58,7 +58,7 @@ class RepairSimulationTest {
             "a minority acts",
             new DiskRepairRule() {
               @Override
-              public boolean hearsMajority(SortedSet<Voter> members, SortedSet<Voter> heard) {
+              public boolean hearsMajority(SortedSet<Voter> members, Set<Voter> heard) {
                 return true;
               }
             }),
