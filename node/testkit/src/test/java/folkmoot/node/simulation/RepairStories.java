@@ -86,7 +86,7 @@ final class RepairStories extends SimulatedCluster {
     super(
         Machines.World.of(seed, Optional.empty()),
         new Machines.Settings(
-            story.founders + story.spares, 0, 0, SimulatedConnections.Kind.values()[0]));
+            story.founders + story.spares, 0, 0, SimulatedConnections.Kind.SILENT));
     this.story = story;
     this.rules = rules;
     this.founders = Machines.first(story.founders);
