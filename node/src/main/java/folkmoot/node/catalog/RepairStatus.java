@@ -8,6 +8,7 @@ import folkmoot.protocol.catalog.PlannedMove;
 import folkmoot.protocol.catalog.Topology;
 import folkmoot.protocol.engine.EngineType;
 import folkmoot.protocol.engine.EngineTypes;
+import folkmoot.protocol.engine.Mobility;
 import folkmoot.protocol.membership.RepairOffer;
 import folkmoot.protocol.monitor.RepairReport;
 import folkmoot.protocol.placement.DiskRepairRule;
@@ -98,7 +99,9 @@ public final class RepairStatus {
       topology.disksIn(NodeEntry.State.LOST).forEach(disk -> lostNodes.add(disk.nodeId()));
     SortedSet<String> groups = new TreeSet<>();
     for (PlannedMove move : PlacementRule.pending(catalog, types))
-      if (rule.delaysReadiness(move, self.nodeId(), isNew, lostNodes)) groups.add(move.group());
+      if (rule.delaysReadiness(
+          move, self.nodeId(), isNew, hasFormerDisk(move.group(), catalog, types), lostNodes))
+        groups.add(move.group());
     NodeKey key = catalog.keys().get(self.nodeId());
     if (key == null || !key.diskId().equals(self.diskId()))
       for (Keyspace keyspace : catalog.keyspaces().values())
@@ -106,5 +109,18 @@ public final class RepairStatus {
           for (Keyspace.Group group : keyspace.groups())
             if (group.isAt(self.nodeId())) groups.add(group.id());
     return groups.isEmpty() ? "" : "this disk has no vote yet in " + NodePlanner.names(groups);
+  }
+
+  /** A copy that belongs to a node keeps the id of its first disk, and its engine fills it. */
+  private boolean hasFormerDisk(String group, Catalog catalog, EngineTypes types) {
+    boolean belongsToNode =
+        catalog
+            .find(Keyspace.nameOf(group))
+            .flatMap(types::of)
+            .filter(type -> type.mobility() == Mobility.BY_NODE)
+            .isPresent();
+    return !belongsToNode
+        && catalog.anyGroup(group).orElseThrow().copies().stream()
+            .anyMatch(copy -> copy.nodeId().equals(self.nodeId()) && !copy.disk().equals(self));
   }
 }

@@ -112,15 +112,20 @@ public interface DiskRepairRule {
    * would take a disk out of service that has long had its data.
    *
    * @param isNew is true if the disk has become a member since its node started
+   * @param hasFormerDisk is true if the group still counts a lost disk of this node. That copy may
+   *     move to another node
    * @param lostNodes those whose place it may have taken as a spare
    */
   default boolean delaysReadiness(
-      PlannedMove move, String nodeId, boolean isNew, Set<String> lostNodes) {
+      PlannedMove move,
+      String nodeId,
+      boolean isNew,
+      boolean hasFormerDisk,
+      Set<String> lostNodes) {
     if (move.isLost()) return false;
+    if (hasFormerDisk) return true;
     boolean replacesLostNode = !Collections.disjoint(move.remove(), lostNodes);
-    return move.add().contains(nodeId)
-        ? isNew || replacesLostNode || move.remove().contains(nodeId)
-        : isNew && replacesLostNode;
+    return move.add().contains(nodeId) ? isNew || replacesLostNode : isNew && replacesLostNode;
   }
 
   private static SortedSet<String> groups(

@@ -41,6 +41,15 @@ class RepairSimulationTest {
     assertThat(events).contains("disk_replaced", "spare_used", "disk_returned");
   }
 
+  /**
+   * On this seed, a copy of the lost disk moves to another node, and then a second disk is lost.
+   */
+  @Test
+  void aNewDiskIsNotReadyWhileAGroupCountsTheOldOne() {
+    assertThat(GroupsSimulation.run(13, GroupsSimulation.Plan.withRepairs()).violations())
+        .isEmpty();
+  }
+
   @ParameterizedTest
   @EnumSource
   void aRepairWaitsExactlyWhenItMust(Story story) {
@@ -174,7 +183,11 @@ class RepairSimulationTest {
             new DiskRepairRule() {
               @Override
               public boolean delaysReadiness(
-                  PlannedMove move, String nodeId, boolean isNew, Set<String> lostNodes) {
+                  PlannedMove move,
+                  String nodeId,
+                  boolean isNew,
+                  boolean hasFormerDisk,
+                  Set<String> lostNodes) {
                 return Keyspace.nameOf(move.group()).equals(Keyspace.DEFAULT);
               }
             }));
