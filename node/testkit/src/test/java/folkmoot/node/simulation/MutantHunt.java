@@ -69,6 +69,8 @@ record MutantHunt(
                         "none of %d seeds finds the mutant \"%s\"; see \"Add a mutant\" in docs/simulator.md"
                             .formatted(MOST_SEEDS, mutant)));
     System.out.printf("| %s | %d | %s |%n", mutant, found.seed(), found.violation());
+    if (!MutantSeeds.of(mutant).equals(Optional.of(found.seed())))
+      MutantSeeds.propose(mutant, found.seed());
     return found;
   }
 

@@ -1,5 +1,8 @@
 package folkmoot.node.simulation;
 
+import static java.nio.file.StandardOpenOption.APPEND;
+import static java.nio.file.StandardOpenOption.CREATE;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -11,10 +14,14 @@ import java.util.stream.Collectors;
 
 /**
  * The file that saves a build the search: each line has a seed and the name of the mutant that it
- * found. A line that is missing or out of date costs only time.
+ * found. A line that is missing or out of date costs only time. If a mutant has several lines, the
+ * last one counts.
  */
 final class MutantSeeds {
   private static final Path FILE = Path.of("src", "test", "resources", "mutant-seeds.txt");
+
+  /** Gets the lines that a build has missed. {@code .ci/reports} prints how to add them. */
+  private static final Path PROPOSED = Path.of("target", "new-mutant-seeds.txt");
 
   private MutantSeeds() {}
 
@@ -34,6 +41,14 @@ final class MutantSeeds {
       throw new UncheckedIOException(e);
     }
     return seeds;
+  }
+
+  static synchronized void propose(String mutant, long seed) {
+    try {
+      Files.writeString(PROPOSED, seed + " " + mutant + "\n", CREATE, APPEND);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   static void write(Map<String, Long> seeds) throws IOException {

@@ -36,7 +36,7 @@ class ShrinkerTest {
 
   @Test
   void aBoundOnTheRunsIsKept() {
-    Simulation.Report failed = firstWithFaults(3, 1);
+    Simulation.Report failed = firstWithFaults(3, 6);
     Shrinker.Shrunk shrunk = Shrinker.shrink(failed, BROKEN, runs(5));
     assertThat(shrunk.runs()).isLessThanOrEqualTo(5);
     assertThat(shrunk.report().kind()).isEqualTo(failed.kind());
