@@ -19,10 +19,8 @@ final class LivelockInvariant {
 
   /** True if no invariant is violated so far, this one among them. */
   boolean allIsWell() {
-    log.check(
-        time.stepsOfThisSecond() <= MOST_STEPS,
-        "no storm: more than %s steps within a second",
-        MOST_STEPS);
+    if (time.stepsOfThisSecond() > MOST_STEPS)
+      log.violated("no storm: more than %s steps within a second", MOST_STEPS);
     return log.none();
   }
 }

@@ -10,10 +10,26 @@ import java.util.function.LongSupplier;
 
 /** What was found broken, and what happened lately: the end of the story that led there. */
 final class ViolationLog {
-  private record Happening(long atNanos, String what, Object[] facts) {
+  private static final class Happening {
+    private final long atNanos;
+    private final String what;
+    private final Object[] facts;
+
+    /** Is written once, because a scenario may read the trace after every step. */
+    private String line = "";
+
+    Happening(long atNanos, String what, Object[] facts) {
+      this.atNanos = atNanos;
+      this.what = what;
+      this.facts = facts;
+    }
+
     String line() {
-      return String.format(
-          Locale.ROOT, "%10.3f ms  %s", atNanos / 1e6, String.format(Locale.ROOT, what, facts));
+      if (line.isEmpty()) {
+        String text = String.format(Locale.ROOT, what, facts);
+        line = String.format(Locale.ROOT, "%10.3f ms  %s", atNanos / 1e6, text);
+      }
+      return line;
     }
   }
 
