@@ -125,6 +125,22 @@ class LaunchersTest {
     assertThat(argumentsOf(25, "bin/moot", "simulate")).contains(unsafe);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "--seeds 17 --trace,1",
+    "--seeds=1..10,1",
+    "--seeds 08..09,1",
+    "--seeds 1..11,4",
+    "--seeds 1 --shrink,4",
+    "--strategy all --seeds 1..2,4",
+    "--seeds many,4",
+    "--for 30m,4"
+  })
+  void onlyALongSimulationGetsTheOptimizingCompiler(String options, int level) throws IOException {
+    assertThat(argumentsOf(17, "bin/moot", ("simulate " + options).split(" ", -1)))
+        .contains("-XX:TieredStopAtLevel=" + level);
+  }
+
   @Test
   void theAotCacheIsUsedOnlyWhereTheJvmTakesIt() throws IOException {
     String cache = "-XX:AOTCache=" + Files.createFile(home.resolve("folkmoot.aot")).toRealPath();
