@@ -183,6 +183,7 @@ class OrdersIT {
                 "-XX:TieredStopAtLevel=1",
                 "-jar",
                 "target/orders.jar",
+                "--spring.config.import=file:src/test/resources/shared-cores.properties",
                 "--server.port=" + (WEB + instance),
                 "--folkmoot.node-id=node-" + (instance + 1),
                 "--folkmoot.http-port=" + (NODES + instance),

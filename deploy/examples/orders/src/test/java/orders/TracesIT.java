@@ -235,6 +235,7 @@ class TracesIT {
           log(instance),
           "-jar",
           "target/orders.jar",
+          "--spring.config.import=file:src/test/resources/shared-cores.properties",
           "--server.port=" + (WEB + instance),
           "--folkmoot.node-id=node-" + (instance + 1),
           "--folkmoot.http-port=" + (NODES + instance),

@@ -37,6 +37,7 @@ class ShopTest {
 
   private final Map<String, Process> processes = new HashMap<>();
   private final Set<String> confirmed = ConcurrentHashMap.newKeySet();
+  private final Map<Integer, Long> wanted = new ConcurrentHashMap<>();
   private final String[] urls =
       IntStream.range(0, 3)
           .mapToObj(node -> "http://127.0.0.1:" + (STORE + node))
@@ -174,15 +175,18 @@ class ShopTest {
       } catch (IOException down) {
         LockSupport.parkNanos(10_000_000);
       }
+      // A cart that is far ahead leaves the cores to the node that takes over the other carts.
+      if (bought(writer) > wanted.getOrDefault(writer, 0L) + 25)
+        LockSupport.parkNanos(1_000_000_000);
     }
   }
 
   /** Waits until each cart has taken more items than lie between two snapshots. */
   private void awaitAllWriters() throws Exception {
-    List<Long> before = IntStream.range(0, 16).mapToObj(this::bought).toList();
+    for (int writer = 0; writer < 16; writer++) wanted.put(writer, bought(writer) + 25);
     await(
         "more items in all carts",
-        () -> IntStream.range(0, 16).allMatch(writer -> bought(writer) > before.get(writer) + 25));
+        () -> IntStream.range(0, 16).allMatch(writer -> bought(writer) > wanted.get(writer)));
   }
 
   private long bought(int writer) {
