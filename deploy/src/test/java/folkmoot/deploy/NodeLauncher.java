@@ -17,7 +17,8 @@ public final class NodeLauncher {
   /**
    * Writes the launcher of nodes, changed for that class, to the folder.
    *
-   * @param jars class path behind the classes of the tests; may be empty
+   * @param jars class path before the classes of the tests, so that an archive of it fits; may be
+   *     empty
    */
   public static Installation install(Path folder, String nodeMain, String jars)
       throws IOException, URISyntaxException {
@@ -30,7 +31,8 @@ public final class NodeLauncher {
         Path.of(NodeLauncher.class.getProtectionDomain().getCodeSource().getLocation().toURI());
     String launcher = Files.readString(SOURCES.resolve("bin/folkmoot"));
     if (!launcher.contains(START)) throw new IllegalStateException("it does not run " + START);
-    String start = "-cp '" + classes + ":" + jars + "' '" + nodeMain + "'";
+    String path = jars.isEmpty() ? classes.toString() : jars + ":" + classes;
+    String start = "-cp '" + path + "' '" + nodeMain + "'";
     Files.writeString(installation.nodeLauncher(), launcher.replace(START, start));
     Files.setPosixFilePermissions(
         installation.nodeLauncher(), PosixFilePermissions.fromString("rwxr-xr-x"));

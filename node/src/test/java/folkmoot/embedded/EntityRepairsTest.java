@@ -12,6 +12,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import com.typesafe.config.ConfigFactory;
 import folkmoot.entity.Activity;
 import folkmoot.entity.ActivityRejected;
 import folkmoot.entity.Effect;
@@ -19,6 +20,7 @@ import folkmoot.entity.EntityContext;
 import folkmoot.entity.EntityType;
 import folkmoot.node.FreePorts;
 import folkmoot.node.Poll;
+import folkmoot.node.Unhurried;
 import folkmoot.protocol.access.AccessTokens;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -166,11 +168,13 @@ class EntityRepairsTest {
         """
         folkmoot.gateway.access.file = "%s"
         folkmoot.placement.balance-after = off
+        folkmoot.raft.slow-disk-timeout = 10m
         folkmoot.participants { %s.url = "%s", model.url = "%3$s" }
         """
             .formatted(
                 folder.resolve("access"), payer, Nodes.url(participant.getAddress().getPort()));
     return Nodes.builder(folder.resolve("n" + node), settings)
+        .settings(ConfigFactory.parseMap(Unhurried.SETTINGS))
         .nodeId("n" + node)
         .ports(PORTS[node], PORTS[NODES + node])
         .peers(

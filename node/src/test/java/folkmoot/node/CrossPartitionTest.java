@@ -58,21 +58,23 @@ class CrossPartitionTest {
         new LocalNodes(
             3,
             folder,
-            Map.of(
-                "folkmoot.raft.batch-delay",
-                "1ms",
-                // A reader whose outcome is uncertain keeps its place, so nothing is sent twice and
-                // leaders stay.
-                "folkmoot.gateway.write-retry-after",
-                "30s",
-                "folkmoot.raft.election-timeout-min",
-                "1s",
-                "folkmoot.raft.election-timeout-max",
-                "2s",
-                "folkmoot.raft.check-quorum-window",
-                "1m",
-                "folkmoot.placement.balance-after",
-                "off"));
+            Unhurried.with(
+                Map.of(
+                    "folkmoot.raft.batch-delay",
+                    "1ms",
+                    // A reader whose outcome is uncertain keeps its place, so nothing is sent twice
+                    // and
+                    // leaders stay.
+                    "folkmoot.gateway.write-retry-after",
+                    "30s",
+                    "folkmoot.raft.election-timeout-min",
+                    "1s",
+                    "folkmoot.raft.election-timeout-max",
+                    "2s",
+                    "folkmoot.raft.check-quorum-window",
+                    "1m",
+                    "folkmoot.placement.balance-after",
+                    "off")));
     http = new JsonCalls(nodes, 0);
   }
 

@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,8 +37,18 @@ class KeyspaceRoutesTest {
 
   @BeforeAll
   static void start(@TempDir Path folder) throws IOException {
-    nodes = new LocalNodes(5, folder);
+    nodes = new LocalNodes(5, folder, Unhurried.SETTINGS);
     http = new JsonCalls(nodes, 1);
+  }
+
+  /** Even idle groups cost processor time. */
+  @AfterEach
+  void dropKeyspaces() {
+    for (JsonNode keyspace : http.get("/v1/keyspaces").get("keyspaces")) {
+      String name = keyspace.get("name").asText();
+      if (!name.equals("default") && !name.equals("_services"))
+        http.send(200, "DELETE /v1/keyspaces/" + name, "");
+    }
   }
 
   @AfterAll

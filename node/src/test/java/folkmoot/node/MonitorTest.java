@@ -78,11 +78,12 @@ class MonitorTest {
             4,
             folder,
             // The leader stays until the test cuts it off.
-            Map.of(
-                "folkmoot.raft.election-timeout-min", "3s",
-                "folkmoot.raft.election-timeout-max", "4s",
-                "folkmoot.raft.check-quorum-window", "4s",
-                "folkmoot.placement.balance-after", "off"),
+            Unhurried.with(
+                Map.of(
+                    "folkmoot.raft.election-timeout-min", "3s",
+                    "folkmoot.raft.election-timeout-max", "4s",
+                    "folkmoot.raft.check-quorum-window", "4s",
+                    "folkmoot.placement.balance-after", "off")),
             RaftRules.paper().with(always).with(never).with(new ReadsAlone()));
     succeed(
         "POST",

@@ -63,7 +63,7 @@ class ScrubTest {
 
   @Test
   void nodesWithOtherCopiesRepairTheirLogAndTheirState() throws IOException {
-    try (LocalNodes nodes = new LocalNodes(3, folder, OFTEN)) {
+    try (LocalNodes nodes = new LocalNodes(3, folder, Unhurried.with(OFTEN))) {
       send(nodes, "PUT", "/key/cold?w=all", VALUE);
       String equal = "folkmoot_verify_groups_total{outcome=\"equal\"}";
       for (int node = 0; node < 3; node++) {

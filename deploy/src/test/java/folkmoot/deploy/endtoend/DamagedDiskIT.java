@@ -273,7 +273,8 @@ class DamagedDiskIT {
     // would.
     for (Path segment : files(damaged, "journal", "journal-\\d+\\.log")) {
       byte[] bytes = Files.readAllBytes(segment);
-      for (int at = 0; at < end(bytes); at += 16) bytes[at] ^= 0x04;
+      int end = end(bytes);
+      for (int at = 0; at < end; at += 16) bytes[at] ^= 0x04;
       Files.write(segment, bytes);
     }
     Path mark = damaged.data().resolve("journal").resolve("journal.mark");

@@ -12,6 +12,7 @@ import folkmoot.deploy.command.Shell;
 import folkmoot.node.InProcessNode;
 import folkmoot.node.LocalNodes;
 import folkmoot.node.Poll;
+import folkmoot.node.Unhurried;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -60,7 +61,7 @@ final class FilledNodes {
     this.image = root.resolve("image");
     this.folder = root.resolve("nodes");
     this.count = count;
-    LocalNodes cluster = LocalNodes.unstarted(count, folder, SETTINGS);
+    LocalNodes cluster = LocalNodes.unstarted(count, folder, Unhurried.with(SETTINGS));
     nodes = IntStream.range(0, count).mapToObj(cluster::node).toList();
     firstPort = nodes.get(0).port();
     startAll(SHORT_LOGS);

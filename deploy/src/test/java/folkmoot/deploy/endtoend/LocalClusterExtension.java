@@ -14,6 +14,7 @@ import folkmoot.deploy.command.Shell;
 import folkmoot.node.FreePorts;
 import folkmoot.node.InProcessNode;
 import folkmoot.node.Poll;
+import folkmoot.node.Unhurried;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -44,7 +45,8 @@ final class LocalClusterExtension implements BeforeAllCallback, AfterAllCallback
   /**
    * Optimizing takes longer than most nodes live here: of what a start costs, it is 40 %. A class
    * that is about load or memory says {@link #AS_SHIPPED}. The thresholds are those of the JVM,
-   * which the launchers of old releases would raise.
+   * which the launchers of old releases would raise. The other options save what pays only in a
+   * long life, and the verification of classes, which the nodes of {@link #AS_SHIPPED} still do.
    */
   private static final List<String> SHORT_LIVED =
       List.of(
@@ -52,7 +54,11 @@ final class LocalClusterExtension implements BeforeAllCallback, AfterAllCallback
           "-XX:Tier3InvocationThreshold=200",
           "-XX:Tier3MinInvocationThreshold=100",
           "-XX:Tier3CompileThreshold=2000",
-          "-XX:Tier3BackEdgeThreshold=60000");
+          "-XX:Tier3BackEdgeThreshold=60000",
+          "-XX:+UnlockDiagnosticVMOptions",
+          "-XX:-BytecodeVerificationRemote",
+          "-XX:-UsePerfData",
+          "-Dsun.reflect.inflationThreshold=2000");
 
   /**
    * A start takes a quarter less processor time with these than with the collector of a large heap.
@@ -97,21 +103,15 @@ final class LocalClusterExtension implements BeforeAllCallback, AfterAllCallback
     return new LocalClusterExtension(nodes, nodeOptions);
   }
 
-  /**
-   * Room for nodes whose heartbeats and elections are three times as slow as shipped. On few cores,
-   * many nodes with many groups spend much of their time on those. It is for tests that are not
-   * about timing.
-   */
+  /** Room for {@link Unhurried} nodes. */
   static LocalClusterExtension unhurried(int nodes, String... nodeOptions) {
     Stream<String> slower =
-        Stream.of(
-            "-Dfolkmoot.raft.heartbeat-interval=150ms",
-            "-Dfolkmoot.raft.election-timeout-min=450ms",
-            "-Dfolkmoot.raft.election-timeout-max=900ms",
-            "-Dfolkmoot.raft.check-quorum-window=1800ms",
-            "-Dfolkmoot.raft.disk-patience=3600ms",
-            "-Dfolkmoot.gateway.leader-wait=4s",
-            "-Dpekko.scheduler.tick-duration=20ms");
+        Unhurried.with(
+                Map.of(
+                    "folkmoot.raft.disk-patience", "3600ms", "folkmoot.gateway.leader-wait", "4s"))
+            .entrySet()
+            .stream()
+            .map(setting -> "-D" + setting.getKey() + "=" + setting.getValue());
     return forNodes(nodes, Stream.concat(slower, Stream.of(nodeOptions)).toArray(String[]::new));
   }
 
@@ -120,6 +120,7 @@ final class LocalClusterExtension implements BeforeAllCallback, AfterAllCallback
     Stream<String> patient =
         Stream.of(
             PATIENT,
+            "-Dfolkmoot.raft.heartbeat-interval=150ms",
             "-Dfolkmoot.raft.election-timeout-min=" + seconds + "s",
             "-Dfolkmoot.raft.election-timeout-max=" + (seconds + 1) + "s",
             "-Dfolkmoot.raft.check-quorum-window=" + (seconds + 1) + "s",

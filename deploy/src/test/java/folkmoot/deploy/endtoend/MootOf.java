@@ -44,6 +44,7 @@ public final class MootOf {
     if (Files.exists(other.nodeLauncher())) return other;
     NodeLauncher.install(folder, nodeMain, shipped.classPath(shipped.nodeClassPath()));
     Files.createSymbolicLink(other.nativeLibraries(), shipped.nativeLibraries());
+    Files.createSymbolicLink(other.nodeArchive(), shipped.nodeArchive());
     return other;
   }
 }

@@ -139,6 +139,8 @@ class RepairIT {
           assertThat(client.keyspace("raft").increment("count", 1))
               .succeedsWithin(Poll.PATIENCE)
               .isEqualTo(++count);
+          // A repair waits for half a minute, so two calls a second are enough.
+          for (int pause = 0; pause < 4; pause++) Poll.pause();
           return condition.getAsBoolean();
         });
   }

@@ -5,12 +5,12 @@ import static folkmoot.pekko.Fixture.within;
 import folkmoot.client.FolkmootClient;
 import folkmoot.node.InProcessNode;
 import folkmoot.node.LocalNodes;
+import folkmoot.node.Unhurried;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.BootstrapSetup;
@@ -26,7 +26,7 @@ final class LinkedApplication implements AutoCloseable {
   private final FolkmootClient client;
 
   LinkedApplication(Path folder) throws IOException {
-    nodes = new LocalNodes(3, folder, Map.of());
+    nodes = new LocalNodes(3, folder, Unhurried.SETTINGS);
     for (int node = 0; node < 3; node++) links.add(new Link(nodes.node(node).port()));
     client =
         FolkmootClient.builder(links.stream().map(Link::url).toArray(String[]::new))
