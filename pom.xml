@@ -620,7 +620,7 @@
       <properties>
         <!-- Long simulations gain from the optimizing compiler. Mutants make it compile the same code again and again,
              so it inlines less and begins later than usual, which saves two fifths of their processor time. -->
-        <computing.argLine>${lean.jvm} -XX:MaxInlineLevel=6 -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000 -XX:Tier4InvocationThreshold=30000 -XX:Tier4MinInvocationThreshold=3000 -XX:Tier4CompileThreshold=60000 -XX:Tier4BackEdgeThreshold=120000</computing.argLine>
+        <computing.argLine>${lean.jvm} -XX:NewSize=400m -XX:MaxInlineLevel=6 -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000 -XX:Tier4InvocationThreshold=30000 -XX:Tier4MinInvocationThreshold=3000 -XX:Tier4CompileThreshold=60000 -XX:Tier4BackEdgeThreshold=120000</computing.argLine>
         <not.quick>slow</not.quick>
         <not.verified/>
         <format.check.phase>prepare-package</format.check.phase>

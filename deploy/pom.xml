@@ -104,6 +104,7 @@
     <build.began>${maven.build.timestamp}</build.began>
     <!-- A command is no library. -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
+    <end-to-end.forks>2</end-to-end.forks>
     <example.classes>${project.build.directory}/plugin-classes</example.classes>
     <bank.classes>${project.build.directory}/bank-classes</bank.classes>
   </properties>
@@ -324,7 +325,7 @@
             </goals>
             <configuration>
               <groups>!alone</groups>
-              <forkCount>2</forkCount>
+              <forkCount>${end-to-end.forks}</forkCount>
               <!-- The longest classes come first in this order, so no fork is left alone at the end. -->
               <runOrder>reversealphabetical</runOrder>
             </configuration>
