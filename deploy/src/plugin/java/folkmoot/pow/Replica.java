@@ -14,6 +14,7 @@ import folkmoot.protocol.monitor.ReplicaReport;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -49,6 +50,13 @@ final class Replica {
     GATHERED
   }
 
+  /** Tells which write was the first in the pool at a tick, and where the chain ended then. */
+  private record FirstWrite(UUID id, Header tip) {
+    boolean wasLeftOutSince(FirstWrite earlier) {
+      return id.equals(earlier.id) && !tip.equals(earlier.tip);
+    }
+  }
+
   private final TimerScheduler<Command> timers;
   private final Member member;
   private final ActorRef<Miner.Command> miner;
@@ -59,6 +67,7 @@ final class Replica {
   private final CatchUp catchUp;
   private final Requests requests;
   private final PowMeters meters;
+  private Optional<FirstWrite> firstWrite = Optional.empty();
   private long tipSinceNanos;
   private boolean isDiskFull;
 
@@ -170,12 +179,25 @@ final class Replica {
     timers.startSingleTimer(Timer.TICK, TICK);
     sendStatus();
     requests.answerLate();
-    // A member that mines gets its pool into a block by itself.
-    if (!member.engine().budget().mines() && peers.anyoneMines()) {
-      List<Write> writes = pool.next();
-      if (!writes.isEmpty()) peers.offer(new Gossip.Writes(writes));
-    }
+    if (peers.anyoneMines()) passOnWrites();
     return mine();
+  }
+
+  /**
+   * Sends the first writes of the pool to the others, who may lack them: a message can be lost, and
+   * only the members of the losing branch know its undone writes.
+   *
+   * <p>A member that mines sends them only after a block has left them out. It cannot count on a
+   * block of its own. If that takes 150 ms to store and send, and the others find an empty one
+   * every 100 ms, it loses every race.
+   */
+  private void passOnWrites() {
+    List<Write> writes = pool.next();
+    if (writes.isEmpty()) return;
+    FirstWrite first = new FirstWrite(writes.get(0).id(), chain.tip());
+    boolean wasLeftOut = firstWrite.filter(first::wasLeftOutSince).isPresent();
+    firstWrite = Optional.of(first);
+    if (wasLeftOut || !member.engine().budget().mines()) peers.offer(new Gossip.Writes(writes));
   }
 
   private void sendStatus() {
