@@ -20,13 +20,16 @@ import org.junit.jupiter.api.io.TempDir;
 class ProofOfWorkIT {
   private static final String MINING = "folkmoot.engines.proof_of_work.cpu-share = 0.02";
   private static final String KEYS = "/v1/keyspaces/chain/keys/";
-  private static final String PATIENT = "?timeout=30000";
+
+  /** A busy machine is no reason to refuse a request. */
+  private static final String PATIENT =
+      "folkmoot.gateway { default-timeout = 30s, leader-wait = 30s }\n";
 
   @TempDir Path folder;
   private PluginCluster nodes;
 
   private void start(int count, String settings) throws IOException {
-    nodes = new PluginCluster(count, folder, settings, List.of(new ProofOfWork()));
+    nodes = new PluginCluster(count, folder, PATIENT + settings, List.of(new ProofOfWork()));
     assertThat(create("chain", "\"blockMillis\":100,\"difficulty\":16")).startsWith("201 ");
     for (int node = 0; node < count; node++) await(node, KEYS + "a", "key_not_found");
   }
@@ -58,8 +61,7 @@ class ProofOfWorkIT {
   private String write(String method, int node, String key, String value) {
     String[] answer = {""};
     PluginCluster.await(
-        "a write",
-        () -> !(answer[0] = send(method, node, KEYS + key + PATIENT, value)).startsWith("503 "));
+        "a write", () -> !(answer[0] = send(method, node, KEYS + key, value)).startsWith("503 "));
     assertThat(answer[0]).startsWith("200 ");
     return answer[0];
   }
@@ -105,14 +107,14 @@ class ProofOfWorkIT {
     String cut =
         "{\"kind\":\"partition\",\"groups\":[[\"node-1\"],[\"node-2\",\"node-3\"]],\"durationSeconds\":300}";
     assertThat(send("POST", 0, "/v1/faults", cut)).startsWith("20");
-    PluginCluster.await(
-        "the cut", () -> write("PUT", 0, "minority", "2").contains("\"undoChance\":1.0}"));
+    assertThat(write("PUT", 0, "minority", "2")).contains("\"undoChance\":1.0}");
     String large = "\"" + "x".repeat((1 << 20) - 2) + "\"";
     write("PUT", 1, "majority", large);
     write("DELETE", 1, "a", "");
     await(1, KEYS + "majority", "\"rivalShare\":0.333");
 
-    for (int node = 0; node < 3; node++) send("DELETE", node, "/v1/faults", "");
+    for (int node = 0; node < 3; node++)
+      assertThat(send("DELETE", node, "/v1/faults", "")).startsWith("200 ");
     for (int node = 0; node < 3; node++) {
       await(node, KEYS + "minority?confirmations=6", "\"value\":2");
       await(node, KEYS + "majority", large);
