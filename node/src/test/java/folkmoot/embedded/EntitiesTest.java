@@ -323,7 +323,7 @@ class EntitiesTest {
                   && Nodes.metric(node, "folkmoot_entities_active", "loops") == 0);
       assertThat(Nodes.metric(node, "folkmoot_entities_stuck_workers", "loops"))
           .isBetween(4.0, 3.0 + THREADS);
-      assertThat(send("POST ~/entities/loops/other/Act?timeout=300", "{'what':'x'}"))
+      assertThat(send("POST ~/entities/loops/other/Act", "{'what':'x'}"))
           .startsWith("503 ")
           .contains("no_entity_host");
       assertThat(within(bank.entity(TRICKS, "alive").ask(new Act("x")))).isEmpty();

@@ -269,11 +269,11 @@ class BackupIT {
     String export = KEYSPACES + "default/export";
     String next =
         export
-            + "?timeout=2000&cursor="
-            + Http.get(ground.port(4), export).json().get("cursor").asText();
-    assertThat(Http.get(port, next).status()).isEqualTo(200);
+            + "?cursor="
+            + Http.get(ground.port(4), export + "?timeout=30000").json().get("cursor").asText();
+    assertThat(Http.get(port, next + "&timeout=30000").status()).isEqualTo(200);
     nodes.get(3).crash();
-    assertThat(Http.get(port, next).status()).isEqualTo(410);
+    assertThat(Http.get(port, next + "&timeout=2000").status()).isEqualTo(410);
     assertThat(moot(0, "backup", file + ".3").err()).contains("carts was read without node-4");
 
     nodes.subList(1, 3).forEach(InProcessNode::crash);

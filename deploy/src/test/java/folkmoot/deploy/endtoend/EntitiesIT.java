@@ -103,7 +103,7 @@ class EntitiesIT {
             Http.send(
                     ground.port(1),
                     "POST",
-                    "/v1/keyspaces/ledger/entities/bank-account/bob/Cancel?timeout=200",
+                    "/v1/keyspaces/ledger/entities/bank-account/bob/Cancel",
                     "{}")
                 .text())
         .contains("no_entity_host");

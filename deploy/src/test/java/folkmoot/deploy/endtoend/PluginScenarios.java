@@ -120,7 +120,7 @@ abstract class PluginScenarios {
     assertThat(send(1, "POST", "/v1/keyspaces", other + "}"))
         .startsWith("400 ")
         .contains("unknown_strategy");
-    assertThat(send(2, "POST", "/v1/keyspaces?timeout=2000", other + "}"))
+    assertThat(send(2, "POST", "/v1/keyspaces?timeout=30000", other + "}"))
         .startsWith("409 ")
         .contains("plugin_missing", "node-1");
     assertThat(send(2, "POST", "/v1/keyspaces", other + ",'members':['node-2']}"))

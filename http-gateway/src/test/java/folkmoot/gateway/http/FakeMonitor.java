@@ -1,5 +1,8 @@
 package folkmoot.gateway.http;
 
+import static folkmoot.gateway.TestSettings.PATIENCE;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import folkmoot.gateway.KeyspaceCache;
 import folkmoot.gateway.MonitorRequest;
 import folkmoot.protocol.catalog.Catalog;
@@ -62,8 +65,15 @@ final class FakeMonitor implements Consumer<MonitorRequest> {
     events.add(new ClusterEvent(events.size() + 1, 0, ClusterEvent.Kind.NODE, text));
   }
 
-  /** Sends the next view, if a stream asks for one within a second. */
+  /** Waits until a stream asks for the next view, and sends it. */
   void tick() throws InterruptedException {
+    MonitorRequest.Next next = waiting.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+    assertThat(next).as("the request of a stream").isNotNull();
+    next.answer().accept(assessment());
+  }
+
+  /** Sends the next view, if a stream asks for one within a second. */
+  void tickIfAsked() throws InterruptedException {
     MonitorRequest.Next next = waiting.poll(1, TimeUnit.SECONDS);
     if (next != null) next.answer().accept(assessment());
   }

@@ -77,7 +77,8 @@ class MonitorRoutesTest {
       assertThat(server.get("/v1/events").body()).contains("\"viewers\"");
       assertThat(server.get("/v1/cluster").statusCode()).isEqualTo(200);
       for (BufferedReader viewer : viewers) viewer.close();
-      while (server.send("HEAD", "/v1/events", "").statusCode() == 429) server.monitor.tick();
+      while (server.send("HEAD", "/v1/events", "").statusCode() == 429)
+        server.monitor.tickIfAsked();
     }
   }
 

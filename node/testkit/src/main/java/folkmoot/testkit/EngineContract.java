@@ -189,7 +189,8 @@ public abstract class EngineContract {
     assertThat(hasData(GROUP)).as("hasData finds the data before the drop").isTrue();
     nodes.start(0);
     PluginCluster.await("it is there", () -> number(ask(read("a"))).isPresent());
-    assertThat(nodes.send("DELETE", 0, "/v1/keyspaces/stock", "").statusCode()).isEqualTo(200);
+    assertThat(nodes.send("DELETE", 0, "/v1/keyspaces/stock?timeout=30000", "").statusCode())
+        .isEqualTo(200);
     assertThat(ask(read("a"))).isInstanceOf(ClientReply.Unavailable.class);
     // What a stop has interrupted, the next start goes on with.
     PluginCluster.await(

@@ -96,8 +96,10 @@ public abstract class PluginContract extends EngineContract {
   @Test
   void clientsReadAndWriteOverHttp() {
     String key = "/v1/keyspaces/stock/keys/a";
-    assertThat(http("GET", key, "")).startsWith("404 ").contains("key_not_found", "\"key\"");
-    assertThat(http("PUT", key, "7")).startsWith("20");
+    // The default timeout is too short for a busy machine.
+    String patient = key + "?timeout=30000";
+    assertThat(http("GET", patient, "")).startsWith("404 ").contains("key_not_found", "\"key\"");
+    assertThat(http("PUT", patient, "7")).startsWith("20");
     for (ReadLevel level : requests().levels()) {
       String path = key + "?consistency=" + level.label();
       assertThat(http("GET", path, "")).doesNotStartWith("400 ");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
+import folkmoot.node.Poll;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -86,7 +87,7 @@ class ReleasedExamplesTest {
               .redirectErrorStream(true)
               .redirectOutput(ProcessBuilder.Redirect.DISCARD)
               .start();
-      if (git.waitFor(10, TimeUnit.SECONDS)) return git.exitValue() == 0;
+      if (git.waitFor(Poll.PATIENCE.toSeconds(), TimeUnit.SECONDS)) return git.exitValue() == 0;
       git.destroyForcibly();
       return false;
     } catch (IOException noGit) {
