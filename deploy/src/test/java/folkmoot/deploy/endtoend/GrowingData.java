@@ -26,6 +26,13 @@ interface GrowingData {
     return "http://127.0.0.1:" + port;
   }
 
+  static String[] urls(LocalClusterExtension ground, int nodes) {
+    return IntStream.rangeClosed(1, nodes)
+        .map(ground::port)
+        .mapToObj(GrowingData::url)
+        .toArray(String[]::new);
+  }
+
   /** The typed client puts values that are large enough to raise the format. */
   final class LargeValues implements GrowingData {
     private final String keyspace;

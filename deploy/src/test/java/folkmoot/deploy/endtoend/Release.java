@@ -1,9 +1,11 @@
 package folkmoot.deploy.endtoend;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import folkmoot.node.Poll;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.DirectoryStream;
@@ -15,6 +17,14 @@ import java.util.concurrent.TimeUnit;
 
 /** A released version: its sources from the history of this repository, built by its launcher. */
 final class Release {
+  static final String OF_FORMAT_1 = "cd9640c";
+  static final String OF_FORMAT_6 = "bfd700bb";
+  static final String OF_FORMAT_12 = "16ad9c83";
+  static final String OF_FORMAT_17 = "42b165bb";
+
+  /** Maven sets this property for all tests, except in the profile {@code older-releases}. */
+  private static final String ONLY_PREVIOUS = "moot.only-previous-release";
+
   private static final long UNPACKING_SECONDS = Poll.PATIENCE.toSeconds();
 
   /** Longer than a command may take: on a busy machine the build takes minutes. */
@@ -22,12 +32,30 @@ final class Release {
 
   private Release() {}
 
+  /** Returns the launcher of the latest release, which is the only one that CI runs. */
+  static Path previous() throws IOException, InterruptedException {
+    return launcher(previousCommit());
+  }
+
+  private static String previousCommit() throws IOException {
+    try (InputStream file = Release.class.getResourceAsStream("/previous-release")) {
+      return new String(file.readAllBytes(), UTF_8).strip();
+    }
+  }
+
   /**
    * Unpacks and builds the sources of a commit, unless an earlier run has done so.
    *
    * @return its {@code deploy/moot}
+   * @throws IllegalStateException if a test of CI asks for another release than the previous one,
+   *     since CI would then take longer with each release
    */
   static Path launcher(String commit) throws IOException, InterruptedException {
+    if (Boolean.getBoolean(ONLY_PREVIOUS) && !commit.equals(previousCommit()))
+      throw new IllegalStateException(
+          "CI runs only the previous release, not "
+              + commit
+              + ": give the class the tag older-releases, so that deploy/check-release runs it");
     Path root = Path.of(System.getProperty("moot.launcher")).getParent().getParent();
     Path folder = root.resolve("deploy/target/releases").resolve(commit);
     Path launcher = folder.resolve("deploy/moot");
@@ -45,6 +73,11 @@ final class Release {
     try (URLClassLoader released = classes(launcher, "folkmoot-protocol-*.jar")) {
       return released.loadClass("folkmoot.protocol.Release").getField("LEVEL").getInt(null);
     }
+  }
+
+  /** Returns the {@code java.library.path} of the nodes of a launcher, which tells them apart. */
+  static String nativeLibraries(Path launcher) throws IOException {
+    return launcher.resolveSibling("target/folkmoot/lib/native").toRealPath().toString();
   }
 
   /** Loads those jars of a release that match a glob, and the classes of the tests. */

@@ -29,13 +29,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * released version until the format rises. Only when all have this version can nodes be added and
  * removed. That raises the format, so it comes last.
  */
-@Tag("long")
+@Tag("older-releases")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class UpgradeIT {
-  /** It wrote format 1. */
-  private static final String FIRST_RELEASE = "cd9640c";
-
   private static final int NODES = 3;
   private static final int ORDERS = 50;
 
@@ -54,7 +51,7 @@ class UpgradeIT {
 
   @BeforeAll
   void startTheReleasedVersion() throws IOException, InterruptedException {
-    released = Release.launcher(FIRST_RELEASE);
+    released = Release.launcher(Release.OF_FORMAT_1);
     ports = IntStream.rangeClosed(1, NODES).mapToObj(ground::port).toList();
     requireSuccess(ground.mootOfVersion(released, "up", "-n", "" + NODES));
     requireSuccess(ground.mootOfVersion(released, "ks", "create", "orders", "--partitions", "4"));
