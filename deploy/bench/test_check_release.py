@@ -1,0 +1,116 @@
+"""Runs deploy/check-release in a repository of its own, in which scripts play Maven, `moot` and the soak."""
+import os
+import shutil
+import signal
+import subprocess
+import tempfile
+import unittest
+from pathlib import Path
+
+FILES = {
+    ".gitignore": "target/\n/.check-release/\n",
+    "deploy/src/test/java/AIT.java": '@Tag("older-releases")\nclass AIT {}\n',
+    "deploy/src/test/java/BIT.java": '@Tag("older-releases")\nclass BIT {}\n',
+    "deploy/src/test/java/OfCiIT.java": '@Tag("long")\nclass OfCiIT {}\n',
+    "bin/mvn": """#!/bin/sh
+for word; do case $word in -Dit.test=*) name=${word#*=} ;; esac; done
+[ -n "$name" ] && [ "$name" != "$SILENT" ] || exit 0
+mkdir -p deploy/target/failsafe-reports
+[ ! -e deploy/target/failsafe-reports/failsafe-summary.xml ] || exit 1
+touch deploy/target/failsafe-reports/failsafe-summary.xml
+[ "$name" = "$SKIPPED" ] && inner='<skipped/>'
+echo "<testsuite><testcase>$inner</testcase></testsuite>" >"deploy/target/failsafe-reports/TEST-a.$name.xml"
+""",
+    "deploy/moot": """#!/bin/sh
+one="{\\"seeds\\":$((${5#*..} - ${5%..*} + 1 - ${UNFINISHED:-0})),\\"failures\\":[]}"
+echo "{\\"strategies\\":[$one,$one]}"
+exit "${SIMULATE:-0}"
+""",
+    "deploy/bench/soak": """#!/bin/sh
+[ -z "$ENDLESS" ] || exec python3 -c 'import os, signal; print("pid", os.getpid(), flush=True); signal.pause()'
+[ -z "$EDIT" ] || echo more >>.gitignore
+exit "${SOAK:-0}"
+""",
+}
+
+
+class CheckRelease(unittest.TestCase):
+    def setUp(self):
+        self.root = Path(tempfile.mkdtemp())
+        self.addCleanup(shutil.rmtree, self.root)
+        for name, text in FILES.items():
+            (self.root / name).parent.mkdir(parents=True, exist_ok=True)
+            (self.root / name).write_text(text)
+            (self.root / name).chmod(0o755)
+        shutil.copy(Path(__file__).resolve().parent.parent / "check-release", self.root / "deploy")
+        self.git("init")
+        self.commit()
+
+    def git(self, *words):
+        subprocess.run(["git", "-c", "user.name=test", "-c", "user.email=test@localhost", "-c", "commit.gpgsign=false",
+                        *words], cwd=self.root, check=True, capture_output=True)
+
+    def commit(self):
+        self.git("add", ".")
+        self.git("commit", "-m", "Change something")
+
+    def start(self, line, **environment):
+        return subprocess.Popen([self.root / "deploy/check-release", *line.split()], text=True, stdout=subprocess.PIPE,
+                                stderr=subprocess.STDOUT,
+                                env={**os.environ, "PATH": f"{self.root}/bin:{os.environ['PATH']}", **environment})
+
+    def check(self, line, code, **environment):
+        with self.start(line, **environment) as process:
+            said = process.stdout.read()
+        self.assertEqual(process.returncode, code, said)
+        return said
+
+    def test_a_larger_run_goes_on_from_a_smaller_one(self):
+        small = self.check("--seeds 3 --minutes 2", 0)
+        self.assertIn("passed: AIT, BIT\n", small)
+        self.assertIn("passed: 4 seeds", small)
+        self.assertIn("still needs these steps in their full size: seeds, soak.", small)
+        self.check("--status", 1)
+        large = self.check("--seeds 50", 0)
+        self.assertNotIn("== releases", large)
+        self.assertIn("passed: 50 seeds", large)
+        self.assertIn("passed: 2 minutes, 60 minutes", large)
+        ranges = [line.split()[2].split("..") for line in (small + large).splitlines() if line.startswith("== seeds")]
+        seeds = [seed for first, last in ranges for seed in range(int(first), int(last) + 1)]
+        self.assertEqual(seeds, list(range(seeds[0], seeds[0] + 25)))
+
+    def test_a_pass_counts_only_for_its_tree(self):
+        self.check("soak", 0)
+        (self.root / "new").write_text("a")
+        self.assertIn("which does not count here", self.check("soak --status", 1))
+        self.assertIn(" with changes ", self.check("soak", 0))
+        (self.root / "new").write_text("b")
+        self.check("soak --status", 1)
+        self.commit()
+        self.check("soak --status", 1)
+        self.assertIn("is not recorded", self.check("soak", 2, EDIT="yes"))
+
+    def test_a_class_must_run_all_its_tests(self):
+        self.assertIn("passed: BIT; FAILED: AIT", self.check("releases", 1, SKIPPED="AIT"))
+        self.assertIn("passed: BIT, AIT; FAILED: AIT", self.check("releases", 0))
+        # The report of the former run must not stand in for one of this tree.
+        (self.root / "new").write_text("a")
+        self.assertIn("passed: AIT; FAILED: BIT", self.check("releases", 1, SILENT="BIT"))
+
+    def test_failures_of_seeds_and_soak_are_no_passes(self):
+        self.assertEqual(self.check("seeds soak", 1, SIMULATE="7", SOAK="7").count(" FAILED: "), 2)
+        self.assertNotIn("passed:", self.check("seeds", 1, UNFINISHED="1"))
+
+    def test_an_interruption_ends_the_step_and_keeps_what_has_passed(self):
+        with self.start("seeds soak --seeds 2", ENDLESS="yes") as process:
+            pid = next(int(line.split()[1]) for line in process.stdout if line.startswith("pid "))
+            self.assertIn("runs already", self.check("", 2))
+            process.send_signal(signal.SIGINT)
+            self.assertIn("soak      not run", process.stdout.read())
+        self.assertEqual(process.returncode, 130)
+        self.assertRaises(ProcessLookupError, os.kill, pid, 0)
+        self.assertNotIn("== seeds", self.check("seeds soak --seeds 2", 0))
+
+    def test_bad_input_gets_one_line(self):
+        for line in ("sock", "--seeds 0", "--seeds many", "--minutes 1", "--fast"):
+            self.assertEqual(self.check(line, 2).count("\n"), 1, line)
