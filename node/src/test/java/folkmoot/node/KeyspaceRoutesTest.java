@@ -305,6 +305,8 @@ class KeyspaceRoutesTest {
         http.send(200, "POST " + path + "/stage?step=open&name=0000000000000001", "")
             .get("load")
             .asText();
+    // The monitor compares the catalog once a second, so each step waits until it has been told.
+    eventsOfKeyspace("split", 1);
     nodes.stop(4);
     try {
       http.send(202, "PATCH " + moving, "{'members':['node-1','node-2','node-5'],'replicas':3}");
@@ -324,12 +326,15 @@ class KeyspaceRoutesTest {
           .contains("folkmoot_cluster_splits{phase=\"filling\"} 1");
       for (String other : List.of("{'partitions':8}", "{'w':1}"))
         http.refused(409, "splitting", "PATCH " + path, other);
+      eventsOfKeyspace("split", 2);
       JsonNode cancelled = http.send(202, "PATCH " + path, "{'partitions':1}");
       assertThat(cancelled.has("split")).isFalse();
       assertThat(cancelled.get("splitFailure").asText()).contains("cancelled");
       assertThat(http.get("/v1/cluster").get("splits")).isEmpty();
+      eventsOfKeyspace("split", 3);
       assertThat(http.send(202, "PATCH " + path, "{'partitions':2}").has("splitFailure")).isFalse();
       assertThat(http.get("/v1/cluster").get("splits")).hasSize(1);
+      eventsOfKeyspace("split", 4);
     } finally {
       nodes.start(4);
     }
@@ -351,9 +356,12 @@ class KeyspaceRoutesTest {
             "was split into 2 partitions.");
   }
 
+  /** Waits for the first events of a keyspace. The stream has no end, so this has a deadline. */
   private static List<String> eventsOfKeyspace(String name, int count) throws IOException {
+    long deadline = System.nanoTime() + Poll.PATIENCE.toNanos();
     try (Socket socket = http.open("GET /v1/events", "")) {
       return Stream.generate(JsonCalls.events(socket)::next)
+          .takeWhile(event -> System.nanoTime() - deadline < 0)
           .flatMap(
               event ->
                   Pattern.compile("The keyspace " + name + " ([^']*)").matcher(event).results())

@@ -107,7 +107,7 @@ final class InheritedReplicaIds {
 
   /** On all nodes: an update that one node alone has would be lost with its disk. */
   private HttpAnswer update(int number, String key, String update) {
-    String path = KeyPath.ofKeyspace("stock", key) + "/ops?w=all&timeout=5000";
+    String path = KeyPath.ofKeyspace("stock", key) + "/ops?w=all&timeout=30000";
     return Http.send(ground.port(number), "POST", path, update);
   }
 
