@@ -299,13 +299,17 @@ class KeyspaceRoutesTest {
 
   @Test
   void aSplitWaitsForAllReplicasAndExcludesOtherChanges() throws IOException {
+    // The monitor tells only what differs from its last view of the catalog, so it needs a first
+    // view, and each step below waits until it has been told.
+    Poll.until(
+        "the monitor has seen the catalog",
+        () -> !http.get("/v1/cluster").get("keyspaces").isEmpty());
     String path = http.create("split", "'members':['node-1','node-2','node-5']");
     String moving = http.create("moving", "'members':['node-1','node-2'],'replicas':2");
     String load =
         http.send(200, "POST " + path + "/stage?step=open&name=0000000000000001", "")
             .get("load")
             .asText();
-    // The monitor compares the catalog once a second, so each step waits until it has been told.
     eventsOfKeyspace("split", 1);
     nodes.stop(4);
     try {
@@ -360,14 +364,17 @@ class KeyspaceRoutesTest {
   private static List<String> eventsOfKeyspace(String name, int count) throws IOException {
     long deadline = System.nanoTime() + Poll.PATIENCE.toNanos();
     try (Socket socket = http.open("GET /v1/events", "")) {
-      return Stream.generate(JsonCalls.events(socket)::next)
-          .takeWhile(event -> System.nanoTime() - deadline < 0)
-          .flatMap(
-              event ->
-                  Pattern.compile("The keyspace " + name + " ([^']*)").matcher(event).results())
-          .map(found -> found.group(1))
-          .limit(count)
-          .toList();
+      List<String> events =
+          Stream.generate(JsonCalls.events(socket)::next)
+              .takeWhile(event -> System.nanoTime() - deadline < 0)
+              .flatMap(
+                  event ->
+                      Pattern.compile("The keyspace " + name + " ([^']*)").matcher(event).results())
+              .map(found -> found.group(1))
+              .limit(count)
+              .toList();
+      assertThat(events).as("the events of %s", name).hasSize(count);
+      return events;
     }
   }
 
