@@ -9,6 +9,7 @@ import com.typesafe.config.ConfigFactory;
 import folkmoot.embedded.EmbeddedNode;
 import folkmoot.entity.Effect;
 import folkmoot.entity.EntityType;
+import folkmoot.node.Poll;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -256,8 +257,20 @@ class OpenApiDefaultsTest {
     return line.substring(request(line).length()).strip().replace('\'', '"');
   }
 
+  /** A new keyspace or index is not ready at once, and a new node allows no recovery yet. */
+  private String send(String request, String body) {
+    String[] answer = {""};
+    Poll.until(
+        () -> request + ": " + answer[0],
+        () -> {
+          answer[0] = sendOnce(request, body);
+          return !answer[0].startsWith("503 ");
+        });
+    return answer[0];
+  }
+
   /** Returns the status and the body, or the first event of a stream. */
-  private String send(String request, String body) throws IOException, InterruptedException {
+  private String sendOnce(String request, String body) throws IOException, InterruptedException {
     int space = request.indexOf(' ');
     HttpResponse<Stream<String>> answer =
         http.send(
@@ -266,8 +279,6 @@ class OpenApiDefaultsTest {
                 .build(),
             HttpResponse.BodyHandlers.ofLines());
     try (Stream<String> lines = answer.body()) {
-      // A new keyspace or index is not ready at once. The node has waited before it says so.
-      if (answer.statusCode() == 503) return send(request, body);
       boolean isStream =
           answer.headers().firstValue("Content-Type").orElse("").contains("event-stream");
       Stream<String> shown =
