@@ -29,7 +29,7 @@ final class SimulateCommand extends MootCommand {
       names = "--strategy",
       paramLabel = "STRATEGY",
       description =
-          "raft, pbft with members that lie, quorum, merge, services, locks, membership, repair, split,"
+          "raft, combined, pbft with members that lie, quorum, merge, services, locks, membership, repair, split,"
               + " alter, bundles, ranges, transactions, entities, that of a plug-in, or all (raft).")
   String strategy = "raft";
 
@@ -84,6 +84,12 @@ final class SimulateCommand extends MootCommand {
   @Option(names = "--operations", paramLabel = "IDS", description = "Only these; of one seed.")
   String operations;
 
+  @Option(
+      names = "--workloads",
+      paramLabel = "NAMES",
+      description = "With combined: these, such as entities,repairs (drawn).")
+  String workloads;
+
   private final BiFunction<Asked, Terminal, ExitCode> run;
 
   SimulateCommand(Dependencies dependencies) {
@@ -112,6 +118,7 @@ final class SimulateCommand extends MootCommand {
             shrink,
             faults,
             operations,
+            workloads,
             time,
             firstSeed,
             surroundings.installation().commit());

@@ -23,6 +23,7 @@ public record Asked(
     boolean shrink,
     String faults,
     String operations,
+    String workloads,
     String time,
     String firstSeed,
     String commit) {
@@ -40,6 +41,7 @@ public record Asked(
         shrink,
         faults,
         operations,
+        workloads,
         time,
         firstSeed,
         commit);
@@ -48,6 +50,7 @@ public record Asked(
   /** What the runs were made of, apart from the seeds. */
   List<String> options() {
     List<String> words = planOptions();
+    add(words, "--workloads", workloads);
     add(words, "--faults", faults);
     add(words, "--operations", operations);
     return words;

@@ -67,7 +67,9 @@ final class Campaign {
       strategies.forEach(strategy -> strategy.close(elapsedNanos()));
       summarize();
       if (failure.isPresent()) throw failure.get();
-      return violations() == 0 ? ExitCode.OK : ExitCode.VIOLATION;
+      return strategies.stream().allMatch(strategy -> strategy.summary.hasPassed())
+          ? ExitCode.OK
+          : ExitCode.VIOLATION;
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
       throw Failure.of(ExitCode.INTERNAL, "interrupted");
@@ -150,6 +152,7 @@ final class Campaign {
       results.add(strategy.json());
     }
     table.lines().forEach(terminal::say);
+    strategies.forEach(strategy -> strategy.summary.coverageLines().forEach(terminal::say));
     terminal.say(
         String.format(
             Locale.ROOT,

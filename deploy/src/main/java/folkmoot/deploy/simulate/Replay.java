@@ -41,8 +41,8 @@ public final class Replay {
     List<String> words = new ArrayList<>(options);
     words.add("--faults");
     words.add(quoted(shortened.events()));
-    words.add("--operations");
-    words.add(quoted(shortened.asked()));
+    if (!options.contains("--workloads"))
+      words.addAll(List.of("--operations", quoted(shortened.asked())));
     return command(shortened.seed(), words);
   }
 

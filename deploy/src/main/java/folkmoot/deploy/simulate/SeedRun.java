@@ -19,6 +19,8 @@ import folkmoot.node.simulation.Selection;
 import folkmoot.node.simulation.Shrinker;
 import folkmoot.node.simulation.Simulation;
 import folkmoot.node.simulation.SplitSimulation;
+import folkmoot.node.simulation.WorkloadKind;
+import folkmoot.protocol.Rules;
 import folkmoot.protocol.engine.EngineType;
 import folkmoot.protocol.pbft.PbftRules;
 import folkmoot.protocol.raft.RaftRules;
@@ -79,6 +81,8 @@ public final class SeedRun {
   public ExitCode run(Terminal terminal, LongSupplier clock) {
     if (asked.time() == null && asked.firstSeed() != null)
       throw Failure.usage("--first-seed: only with --for; otherwise use --seeds");
+    if (asked.workloads() != null && !isCombined())
+      throw Failure.usage("--workloads: only with --strategy combined");
     if (asked.time() != null || isAll()) return runCampaign(terminal, clock);
     SeedRange range = range();
     requireOne(range, "--trace", asked.trace());
@@ -114,8 +118,10 @@ public final class SeedRun {
     List<StrategyRun> runs = new ArrayList<>();
     for (String name : strategies) {
       Asked one = asked.withStrategy(name);
-      SeedRunner.Run simulation = new SeedRun(one, raftRules, pbftRules).simulation();
-      runs.add(new StrategyRun(name, one.options(), simulation, range));
+      SeedRun alone = new SeedRun(one, raftRules, pbftRules);
+      StrategyRun run = new StrategyRun(name, one.options(), alone.simulation(), range);
+      run.summary.with(alone.coverage());
+      runs.add(run);
     }
     return runs;
   }
@@ -152,6 +158,7 @@ public final class SeedRun {
   private Map<String, Supplier<SeedRunner.Run>> builtIn() {
     Map<String, Supplier<SeedRunner.Run>> all = new LinkedHashMap<>();
     all.put("raft", () -> raft(plan()));
+    all.put("combined", this::combined);
     all.put("pbft", this::pbft);
     all.put("quorum", this::quorum);
     all.put("merge", this::quorum);
@@ -255,6 +262,41 @@ public final class SeedRun {
     return fixed((seed, trace) -> GroupsSimulation.run(seed, plan, trace));
   }
 
+  private boolean isCombined() {
+    return asked.strategy().equals("combined");
+  }
+
+  private SeedRunner.Run combined() {
+    requireRaft("--short", asked.shortPlan());
+    requireRaft("--rate", asked.rate() != null);
+    requireRaft("--operations", asked.operations() != null);
+    requireRaft("--nodes", asked.nodes() != null);
+    requireRaft("--seconds", asked.seconds() != null);
+    Selection selection = selection();
+    Optional<Set<WorkloadKind>> chosen = workloads();
+    return (seed, trace) ->
+        GroupsSimulation.run(
+            seed,
+            combinedPlan(chosen.orElseGet(() -> WorkloadKind.drawnBy(seed)), selection),
+            trace);
+  }
+
+  private GroupsSimulation.Plan combinedPlan(Set<WorkloadKind> workloads, Selection selection) {
+    return Rules.replace(GroupsSimulation.Plan.combined(workloads, selection), raftRules);
+  }
+
+  private Optional<Set<WorkloadKind>> workloads() {
+    try {
+      return Optional.ofNullable(asked.workloads()).map(WorkloadKind::parse);
+    } catch (IllegalArgumentException wrong) {
+      throw Failure.usage("--workloads: " + wrong.getMessage());
+    }
+  }
+
+  private Optional<Coverage> coverage() {
+    return isCombined() ? Optional.of(new Coverage(workloads())) : Optional.empty();
+  }
+
   /** Returns a simulation whose seed decides everything. */
   private SeedRunner.Run fixed(SeedRunner.Run run) {
     requireOnlyCommon();
@@ -291,14 +333,15 @@ public final class SeedRun {
     try {
       Collection<Simulation.Report> reports = seedRunner.await().values();
       requireMet(range, reports);
-      Summary summary = Summary.of(reports);
+      Summary summary = Summary.of(List.of()).with(coverage());
+      reports.forEach(summary::add);
       Duration real = Duration.ofNanos(System.nanoTime() - begun);
       terminal.clear();
       summary.failed().stream().limit(MOST_SHOWN).forEach(failed -> tell(failed, terminal));
       if (!summary.failed().isEmpty()) tellMore(summary.failed().get(0), terminal);
       summary.lines(range, real).forEach(terminal::say);
       terminal.result(summary.json(asked.options()));
-      return summary.failed().isEmpty() ? ExitCode.OK : ExitCode.VIOLATION;
+      return summary.hasPassed() ? ExitCode.OK : ExitCode.VIOLATION;
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
       throw Failure.of(ExitCode.INTERNAL, "interrupted");
@@ -338,9 +381,21 @@ public final class SeedRun {
     if (asked.shrink()) {
       terminal.progress("shrinking seed " + failed.seed(), "");
       Shrinker.Limits limits = new Shrinker.Limits(SHRINK_RUNS, SHRINK_TIME, System::nanoTime);
-      Shrinker.Shrunk shrunk = Shrinker.shrink(failed, plan(), limits);
+      List<String> options = asked.planOptions();
+      Shrinker.Shrunk shrunk =
+          isCombined()
+              ? Shrinker.shrink(
+                  failed,
+                  workloads().orElseGet(() -> WorkloadKind.drawnBy(failed.seed())),
+                  selection(),
+                  (kinds, selected) ->
+                      GroupsSimulation.run(failed.seed(), combinedPlan(kinds, selected)),
+                  limits)
+              : Shrinker.shrink(failed, plan(), limits);
+      if (isCombined())
+        options.addAll(List.of("--workloads", WorkloadKind.words(shrunk.workloads())));
       terminal.clear();
-      Story.shrunk(shrunk, asked.planOptions()).forEach(terminal::say);
+      Story.shrunk(shrunk, options).forEach(terminal::say);
     } else if (!asked.trace()) {
       Story.end(failed).forEach(terminal::say);
     }

@@ -22,7 +22,7 @@ final class StrategyRun {
   private final List<String> options;
   private final SeedRunner.Run simulation;
   private final SeedRange range;
-  private final Summary summary = Summary.of(List.of());
+  final Summary summary = Summary.of(List.of());
 
   /** These reports wait for earlier seeds, since the trace hash depends on their order. */
   private final SortedMap<Long, Simulation.Report> early = new TreeMap<>();

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -17,6 +18,7 @@ public final class Summary {
   private final SortedMap<String, Long> faults = new TreeMap<>();
   private final SortedMap<String, Long> messages = new TreeMap<>();
   private final List<Simulation.Report> failed = new ArrayList<>();
+  private Optional<Coverage> coverage = Optional.empty();
   private int seeds;
   private double virtualSeconds;
   private long events;
@@ -38,8 +40,23 @@ public final class Summary {
     return summary;
   }
 
+  /** Lets the seeds that are added from now on count in this coverage, too. */
+  Summary with(Optional<Coverage> counted) {
+    coverage = counted;
+    return this;
+  }
+
+  List<String> coverageLines() {
+    return coverage.map(Coverage::lines).orElse(List.of());
+  }
+
+  boolean hasPassed() {
+    return failed.isEmpty() && coverage.stream().allMatch(each -> each.gaps().isEmpty());
+  }
+
   /** Adds the next seed. */
   public void add(Simulation.Report report) {
+    coverage.ifPresent(each -> each.add(report));
     seeds++;
     virtualSeconds += seconds(report.virtual());
     events += report.steps();
@@ -100,6 +117,7 @@ public final class Summary {
     Table table = new Table("fault", "times");
     faults.forEach(table::row);
     lines.addAll(table.lines());
+    lines.addAll(coverageLines());
     lines.add("trace hash " + hash());
     return lines;
   }
@@ -128,6 +146,7 @@ public final class Summary {
         .put("undecided", undecided);
     faults.forEach(json.putObject("faults")::put);
     messages.forEach(json.putObject("messages")::put);
+    coverage.ifPresent(each -> each.addTo(json));
     json.put("traceHash", hash());
     ArrayNode failures = json.putArray("failures");
     for (Simulation.Report report : failed) {

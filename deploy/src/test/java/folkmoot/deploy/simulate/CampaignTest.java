@@ -135,17 +135,18 @@ class CampaignTest {
   void allMeansTheBuiltInStrategiesAndThoseOfPlugIns() {
     Asked asked =
         new Asked(
-            "all", null, null, null, null, false, null, false, false, null, null, "1m", null, "");
+            "all", null, null, null, null, false, null, false, false, null, null, null, "1m", null,
+            "");
     SeedRun all = new SeedRun(asked, RaftRules.paper(), PbftRules.paper());
     Plugin plugin = Plugin.of("test", new ProofOfWork(), ConfigFactory.load());
 
     assertThat(String.join(" ", all.strategies(List.of(plugin))))
         .isEqualTo(
-            "raft pbft quorum merge services locks membership repair split alter bundles ranges transactions"
+            "raft combined pbft quorum merge services locks membership repair split alter bundles ranges transactions"
                 + " entities proof_of_work");
     assertThat(all.runs(all.strategies(List.of()), NEW_SEEDS))
         .extracting(StrategyRun::options)
-        .startsWith(List.of(), List.of("--strategy", "pbft"))
+        .startsWith(List.of(), List.of("--strategy", "combined"))
         .doesNotHaveDuplicates();
   }
 

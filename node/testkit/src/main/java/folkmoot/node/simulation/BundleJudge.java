@@ -50,7 +50,7 @@ import java.util.function.Function;
  * a call with a stamp.
  */
 final class BundleJudge {
-  static final List<Integer> UNSPLIT = List.of(2);
+
   static final String KEYSPACE = "bundled";
   private static final Duration TIMEOUT = Duration.ofSeconds(1);
   private static final RequestOptions OPTIONS = RequestOptions.of(TIMEOUT);

@@ -20,7 +20,7 @@ import java.util.function.Function;
 
 /** Checks that each call, each activity and each ask with a deadline has exactly one answer. */
 final class CallJudge {
-  private static final String RERUNS = "rerun/";
+  static final String RERUNS = "rerun/";
 
   /** Holds the idempotency keys of calls, by what has happened to them outside the cluster. */
   record Seen(Set<String> attempted, Set<String> succeeded, Set<String> cancelled) {

@@ -6,6 +6,8 @@ import folkmoot.protocol.client.CatalogReply;
 import folkmoot.protocol.client.CatalogRequest;
 import folkmoot.protocol.engine.raft.RaftStrategy;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -16,12 +18,12 @@ final class CatalogClient extends ClientLoop {
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
   private final GroupsWorld world;
-  private final boolean alters;
+  private final GroupsSimulation.Plan plan;
 
-  CatalogClient(SimulatedCluster cluster, GroupsWorld world, boolean alters) {
+  CatalogClient(SimulatedCluster cluster, GroupsWorld world, GroupsSimulation.Plan plan) {
     super(cluster, "catalog-client", 650);
     this.world = world;
-    this.alters = alters;
+    this.plan = plan;
   }
 
   @Override
@@ -48,18 +50,19 @@ final class CatalogClient extends ClientLoop {
   }
 
   private CatalogRequest draw(ActorRef<CatalogReply> replyTo) {
-    if (alters && !isFinishing && random.nextInt(3) > 0) {
+    if (plan.has(WorkloadKind.ALTER) && !cluster.machines().isCalm && random.nextInt(3) > 0) {
+      int fewest = plan.harmsDisks() ? 3 : 1;
+      List<String> names = new ArrayList<>(KeyspaceClient.NAMES);
+      for (String other : cluster.latestCatalog().keyspaces().keySet())
+        if (!names.contains(other)) names.add(other);
       KeyspaceChange change =
           new KeyspaceChange(
-              Optional.of(1 + random.nextInt(5)),
+              Optional.of(fewest + random.nextInt(6 - fewest)),
               Optional.empty(),
               Optional.empty(),
               new TreeMap<>());
       return new CatalogRequest.Alter(
-          KeyspaceClient.NAMES.get(random.nextInt(KeyspaceClient.NAMES.size())),
-          change,
-          TIMEOUT,
-          replyTo);
+          names.get(random.nextInt(names.size())), change, TIMEOUT, replyTo);
     }
     String keyspace = KeyspaceClient.NAMES.get(1 + random.nextInt(KeyspaceClient.NAMES.size() - 1));
     if (!isFinishing && random.nextInt(world.changesNodes() ? 30 : 5) < 2)

@@ -11,10 +11,12 @@ import folkmoot.protocol.split.Ancestor;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
@@ -38,6 +40,10 @@ final class CatalogJudge {
   private final SortedMap<Voter, SortedMap<String, Voter>> opened = new TreeMap<>();
 
   private Consumer<Voter> onStep = leader -> {};
+  private BiConsumer<Voter, String> onNewCopy = (copy, group) -> {};
+
+  /** The nodes that an operator may have added or removed. */
+  final Set<String> changedByOperator = new TreeSet<>();
 
   /**
    * @param ofVoters makes the invariants of a group that begins with so many voters
@@ -132,7 +138,8 @@ final class CatalogJudge {
   void begins(Voter self, String group, Configuration configuration) {
     String storage = Keyspace.storageOf(group, self);
     log.note("%s keeps %s", self.nodeId(), storage);
-    opened.computeIfAbsent(self.disk(), first -> new TreeMap<>()).put(storage, self);
+    boolean isNew =
+        opened.computeIfAbsent(self.disk(), first -> new TreeMap<>()).put(storage, self) == null;
     log.check(
         !forgotten.getOrDefault(self.disk(), new TreeSet<>()).contains(storage),
         "forgotten: %s begins %s anew, and had forgotten it",
@@ -154,6 +161,12 @@ final class CatalogJudge {
           .orElseThrow()
           .foundedBy(configuration, leader -> onStep.accept(leader));
     if (known == null) inherit(group);
+    if (isNew && !configuration.isVoter(self)) onNewCopy.accept(self, group);
+  }
+
+  /** From now on this is told of each copy that a move creates, and of its group. */
+  void onNewCopy(BiConsumer<Voter, String> listener) {
+    onNewCopy = listener;
   }
 
   private void inherit(String group) {

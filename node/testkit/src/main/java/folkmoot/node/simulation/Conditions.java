@@ -35,7 +35,7 @@ record Conditions(
     RaftSettings.Limits limits,
     JournalSettings journal,
     RaftSettings.Snapshots snapshots,
-    Workload workload,
+    OperationMix workload,
     int rate,
     int clientPauseMillis,
     int faultPauseMillis,
@@ -97,7 +97,7 @@ record Conditions(
     boolean frames = chance.nextBoolean();
     RaftSettings.Limits limits = drawLimits(chance, mood);
     JournalSettings journal = drawJournal(chance);
-    Workload drawn = Workload.draw(chance);
+    OperationMix drawn = OperationMix.draw(chance);
     int[] faultPauses = {400, 1000, 3000};
     int rate = RATES[chance.nextInt(RATES.length)];
     return new Conditions(
@@ -106,7 +106,7 @@ record Conditions(
         limits,
         journal,
         snapshots,
-        plan.keys().isPresent() ? Workload.dense(plan.keys().getAsInt()) : drawn,
+        plan.keys().isPresent() ? OperationMix.dense(plan.keys().getAsInt()) : drawn,
         plan.rate().orElse(plan.keys().isPresent() ? 0 : rate),
         chance.nextBoolean() ? 15 : 60,
         faultPauses[chance.nextInt(plan.keys().isPresent() ? 2 : 3)],
@@ -121,6 +121,35 @@ record Conditions(
         new int[] {0, 2, 20}[chance.nextInt(3)],
         chance.nextInt(3) == 0,
         drawConnections(seededRandom.of("connections", 0)));
+  }
+
+  /** Returns the same with roomy limits, of which a seed keeps only some small. */
+  Conditions withSomeLimits(SeededRandom seed, boolean hasDamage) {
+    RaftSettings.Snapshots largeChunks = inLargeChunks(snapshots);
+    return new Conditions(
+        nodes,
+        seed.sometimes("frames", true, false),
+        seed.sometimes(
+            "small messages",
+            limits,
+            new RaftSettings.Limits(16 << 10, 8, 1 << 20, 1 << 20, 1000, 1 << 20, 64 << 10, 1000)),
+        seed.sometimes("small batches", journal, new JournalSettings(64 << 10, 16 << 10)),
+        seed.sometimes("small chunks", snapshots, largeChunks),
+        workload,
+        rate,
+        clientPauseMillis,
+        faultPauseMillis,
+        maxDrift,
+        wallSkewMillis,
+        hasDamage,
+        mood,
+        memory,
+        tasks,
+        watchers,
+        asks,
+        batchMillis,
+        gateways,
+        connections);
   }
 
   private static SimulatedConnections.Kind drawConnections(Random chance) {

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * <p>Some disks come back. The waits are so short that other faults get living nodes replaced, too.
  * No repair may change the number of members or take the majority of a group, and each must end.
  */
-final class DiskLosses {
+final class DiskLosses implements Workload {
   /**
    * A repair that was checked while a disk was away may still be written so long after its return.
    */
@@ -53,22 +53,28 @@ final class DiskLosses {
         Optional.of(1500L + chance.nextInt(1500)), Optional.of(1500L + chance.nextInt(3000)));
   }
 
-  void look() {
+  @Override
+  public void start() {
     judgeRepairs();
     machines.members().forEach(this::restartIfShutOut);
-    if (isDone() && !machines.isHealed() && chance.nextInt(4) == 0)
+    if (isDone() && !machines.isCalm && cluster.mayLoseDisk() && chance.nextInt(4) == 0)
       takeDisk(machines.member(List.copyOf(members).get(chance.nextInt(members.size()))));
-    world.after(50, this::look);
+    world.after(50, this::start);
+  }
+
+  @Override
+  public List<String> unfinished() {
+    return isDone() ? List.of() : List.of("a lost disk is not repaired");
   }
 
   /** Tells whether all members have their disks, and these count in all their groups. */
-  boolean isDone() {
+  private boolean isDone() {
     Catalog catalog = catalogs.latest();
     return unmounted.isEmpty()
         && catalog.find(Keyspace.DEFAULT).isPresent()
         && catalog.topology().stream()
             .allMatch(nodes -> nodes.disksIn(NodeEntry.State.LOST).isEmpty())
-        && members.stream().allMatch(disk -> exists(disk) && counts(disk));
+        && members.stream().allMatch(disk -> !cluster.isGone(disk) && counts(disk));
   }
 
   private boolean counts(Voter disk) {
@@ -79,11 +85,6 @@ final class DiskLosses {
                 node ->
                     node.actors.keyspaces.isKnown() && node.actors.repair.notCounting().isEmpty())
             .isPresent();
-  }
-
-  private boolean exists(Voter copy) {
-    SimulatedMachine machine = machines.member(copy);
-    return machine.voter.equals(copy.disk()) && !machine.isLost();
   }
 
   private void takeDisk(SimulatedMachine machine) {
@@ -123,6 +124,7 @@ final class DiskLosses {
 
   /** A server ends on such a disk. A removed node then comes back as a spare. */
   private void restartIfShutOut(SimulatedMachine machine) {
+    if (machine.isLost() && machine.disk().isDamaged()) machines.wipe(machine);
     DiskAssignments disks = catalogs.latest().disks();
     if (disks.objectionTo(machine.voter).isEmpty() || !catalogs.wasMember(machine.voter, founders))
       return;
@@ -132,18 +134,23 @@ final class DiskLosses {
 
   private void judgeRepairs() {
     Catalog catalog = catalogs.latest();
-    SortedSet<Voter> now =
-        catalog.topology().map(nodes -> nodes.disksIn(NodeEntry.State.MEMBER)).orElse(founders);
+    SortedSet<Voter> now = cluster.memberDisks();
     if (now.equals(members)) return;
     boolean hasSameNodes =
         now.stream()
             .map(Voter::nodeId)
             .toList()
             .equals(members.stream().map(Voter::nodeId).toList());
-    machines.count(hasSameNodes ? "disk_replaced" : "spare_used");
-    world
-        .findings()
-        .check(now.size() == members.size(), "repair: the members %s became %s", members, now);
+    if (now.size() == members.size()) {
+      machines.count(hasSameNodes ? "disk_replaced" : "spare_used");
+      machines.count("node_repaired");
+    } else {
+      boolean isByOperator =
+          Stream.concat(now.stream(), members.stream())
+              .filter(disk -> now.contains(disk) != members.contains(disk))
+              .anyMatch(disk -> catalogs.changedByOperator.contains(disk.nodeId()));
+      world.findings().check(isByOperator, "repair: the members %s became %s", members, now);
+    }
     members = now;
     for (Keyspace.Group group : catalog.groups())
       world
@@ -157,6 +164,7 @@ final class DiskLosses {
 
   private boolean hasMajority(SortedSet<Voter> copies, Catalog catalog) {
     return Configuration.of(copies)
-        .isQuorum(copy -> exists(copy) && catalog.disks().objectionTo(copy.disk()).isEmpty());
+        .isQuorum(
+            copy -> !cluster.isGone(copy) && catalog.disks().objectionTo(copy.disk()).isEmpty());
   }
 }

@@ -288,8 +288,9 @@ final class EntityCalls {
     }
 
     private void send(int attempt, long ageMillis) {
-      SimulatedMachine machine = nodes.members().get(chance.nextInt(nodes.members().size()));
-      Optional<NodeActors> node = nodes.node(machine).map(running -> running.actors);
+      SimulatedMachine machine =
+          nodes.cluster.members().get(chance.nextInt(nodes.cluster.members().size()));
+      Optional<NodeActors> node = nodes.cluster.node(machine).map(running -> running.actors);
       Optional<Keyspace> keyspace =
           node.flatMap(actors -> actors.keyspaces.find(EntityNodes.KEYSPACE));
       if (keyspace.isEmpty() || (stamp.isPresent() && !LateCalls.knowsStamps(node.get().client))) {
@@ -331,7 +332,7 @@ final class EntityCalls {
           if (has(each.getKey(), own.position())) all.add(own);
         last = told;
       }
-      nodes.machines().count("bundle_divided");
+      nodes.cluster.machines().count("bundle_divided");
       return new Answer.Replied(
           new ClientReply.EntityAnswer(
               0,
@@ -354,7 +355,7 @@ final class EntityCalls {
       Optional<ClientReply.Conflict> refusal = LateCalls.refusal(answer);
       if (refusal.isPresent()) {
         ClientReply.Conflict told = refusal.get();
-        nodes.machines().count(told.code());
+        nodes.cluster.machines().count(told.code());
         mayPass =
             stamp
                 .orElseThrow()

@@ -2,8 +2,6 @@ package folkmoot.node.simulation;
 
 import folkmoot.client.tracing.Tracing;
 import folkmoot.entity.ActivityWorker;
-import folkmoot.gateway.ParticipantSettings;
-import folkmoot.gateway.outgoing.ParticipantClient;
 import folkmoot.node.Engines;
 import folkmoot.node.NodeRules;
 import folkmoot.node.catalog.Keyspaces;
@@ -31,11 +29,9 @@ import folkmoot.protocol.entity.EntityRules;
 import folkmoot.protocol.entity.IndexRule;
 import folkmoot.protocol.entity.OfferedCode;
 import folkmoot.protocol.entity.Parked;
-import folkmoot.protocol.metrics.Meters;
 import folkmoot.protocol.split.AncestorRule;
 import folkmoot.protocol.stream.StreamEvent;
 import folkmoot.protocol.stream.StreamKeys;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -50,12 +46,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.apache.pekko.actor.typed.ActorSystem;
 
-/** Nodes with one keyspace of entities, which is created through the real catalog. */
-final class EntityNodes extends SimulatedCluster {
+/** Gives the nodes of a cluster the code of entities, and one keyspace for them. */
+final class EntityNodes {
   static final String KEYSPACE = "entities";
 
   /**
@@ -73,6 +69,8 @@ final class EntityNodes extends SimulatedCluster {
       EntityRules rules,
       boolean frames) {}
 
+  final SimulatedCluster cluster;
+  final Machines.World world;
   final EntityJudge judge;
   private final Parts parts;
   private List<ActivityWorker<?, ?>> activities = List.of();
@@ -84,8 +82,16 @@ final class EntityNodes extends SimulatedCluster {
   private Optional<Keyspace> created = Optional.empty();
   private final SortedMap<String, List<EntityCode<?, ?, ?>>> installed = new TreeMap<>();
 
+  /** Creates a cluster that runs nothing else. It also has PBFT. */
   EntityNodes(Machines.World world, Machines.Settings settings, Parts parts) {
-    super(world, settings);
+    this(nodes -> nodes.new OwnCluster(world, settings), parts);
+  }
+
+  /** Joins a cluster that has not started. */
+  EntityNodes(Function<EntityNodes, SimulatedCluster> clusterOf, Parts parts) {
+    this.cluster = clusterOf.apply(this);
+    this.world = cluster.world;
+    cluster.entities = Optional.of(this);
     this.parts = parts;
     this.judge = new EntityJudge(world.findings(), world.time()::nowNanos);
   }
@@ -105,11 +111,11 @@ final class EntityNodes extends SimulatedCluster {
   private ActivityThreads simulatedThreads(SimulatedMachine machine, Random chance) {
     if (threads.isPresent()) return threads.get();
     return (request, attempt, then) -> {
-      Optional<SimulatedNode> process = node(machine);
+      Optional<SimulatedNode> process = cluster.node(machine);
       world.after(
           1 + chance.nextInt(20),
           () -> {
-            if (!node(machine).equals(process)) return;
+            if (!cluster.node(machine).equals(process)) return;
             CallResult first = judge.called(request.idempotencyKey(), attempt.get());
             CallResult result = first instanceof CallResult.Succeeded ? attempt.get() : first;
             int millis = delaysJobs && chance.nextInt(8) == 0 ? 3000 : 30;
@@ -136,19 +142,21 @@ final class EntityNodes extends SimulatedCluster {
   /** Raises the format, while all nodes run. */
   void raiseFormat(Format format) {
     for (int attempt = 0; attempt < 50 && !allKnow(format) && world.findings().none(); attempt++) {
-      running(members().get(0))
+      cluster
+          .running(cluster.members().get(0))
           .actors
           .tellCatalog(
               new Keyspaces.Asked(
                   new CatalogRequest.RaiseLevel(
-                      format.level(), Duration.ofSeconds(1), system().nobody())));
+                      format.level(), Duration.ofSeconds(1), cluster.system().nobody())));
       world.time().runUntil(world.time().nowNanos() + 200_000_000L, world.findings()::none);
     }
   }
 
   private boolean allKnow(Format format) {
-    return members().stream()
-        .allMatch(machine -> running(machine).actors.keyspaces.level() >= format.level());
+    return cluster.members().stream()
+        .filter(machine -> !cluster.isNew(machine.voter))
+        .allMatch(machine -> cluster.running(machine).actors.keyspaces.level() >= format.level());
   }
 
   /** Sets the rules of cuts and of gateways, before the nodes start. */
@@ -180,50 +188,63 @@ final class EntityNodes extends SimulatedCluster {
     installed.put(machine.voter.nodeId(), types);
   }
 
-  @Override
-  SimulatedEnvironment environment(SimulatedMachine running) {
-    return new SimulatedEnvironment(running, world, rules, parts.frames()) {
-      @Override
-      List<Engine> engines(Engines factory) {
-        return List.of(factory.raft(), factory.pbft());
-      }
+  private final class OwnCluster extends SimulatedCluster {
+    OwnCluster(Machines.World world, Machines.Settings settings) {
+      super(world, settings);
+    }
 
-      @Override
-      public Optional<Entities.Setup> entities() {
-        return Optional.of(
-            new Entities.Setup(
-                installed.getOrDefault(self().nodeId(), parts.types()),
-                code -> delaysJobs ? delaying(machine.lot("workers")) : handlers,
-                activities,
-                worker ->
-                    simulatedThreads(machine, machine.lot("activity " + worker.activity().name())),
-                parts.participants().keySet(),
-                parts.maxBacklog(),
-                parts.rules(),
-                judge.observerAt(
-                    machine, () -> late.ifPresent(calls -> calls.mayDelayCommit(machine))),
-                Tracing.NONE));
-      }
+    @Override
+    SimulatedEnvironment environment(SimulatedMachine running) {
+      return new SimulatedEnvironment(running, world, rules, parts.frames()) {
+        @Override
+        List<Engine> engines(Engines factory) {
+          return List.of(factory.raft(), factory.pbft());
+        }
 
-      @Override
-      public Participants participants(ActorSystem<?> system, ParticipantClient.Spawner spawner) {
-        Random chance = machine.lot("calls");
-        Participants network =
-            (request, result) ->
-                EntityNodes.this.world.after(
-                    1 + chance.nextInt(50),
-                    () -> result.accept(judge.called(request.idempotencyKey(), answer(request))));
-        List<ParticipantSettings> settings =
-            parts.participants().keySet().stream()
-                .map(
-                    name ->
-                        new ParticipantSettings(
-                            name, URI.create("http://participant"), 32, new TreeMap<>()))
-                .toList();
-        return new ParticipantClient(
-            settings, each -> network, machine::nanos, spawner, Meters.NONE);
-      }
-    };
+        @Override
+        Map<String, Participants> participants() {
+          return Map.of();
+        }
+      };
+    }
+
+    @Override
+    void onStarted(SimulatedNode node) {
+      node.startCatalog(machines().voters());
+    }
+
+    @Override
+    public Optional<SimulatedMachine> primary() {
+      return parts.types().stream()
+          .findFirst()
+          .flatMap(type -> hostOf(new EntityId(type.name(), "0")));
+    }
+  }
+
+  Entities.Setup setupAt(SimulatedMachine machine) {
+    return new Entities.Setup(
+        installed.getOrDefault(machine.voter.nodeId(), parts.types()),
+        code -> delaysJobs ? delaying(machine.lot("workers")) : handlers,
+        activities,
+        worker -> simulatedThreads(machine, machine.lot("activity " + worker.activity().name())),
+        parts.participants().keySet(),
+        parts.maxBacklog(),
+        parts.rules(),
+        judge.observerAt(machine, () -> late.ifPresent(calls -> calls.mayDelayCommit(machine))),
+        Tracing.NONE);
+  }
+
+  /** Returns the participants that the entities of a machine call, by their names. */
+  Map<String, Participants> participantsAt(SimulatedMachine machine) {
+    Random chance = machine.lot("calls");
+    Participants network =
+        (request, result) ->
+            world.after(
+                1 + chance.nextInt(50),
+                () -> result.accept(judge.called(request.idempotencyKey(), answer(request))));
+    Map<String, Participants> byName = new TreeMap<>();
+    parts.participants().keySet().forEach(name -> byName.put(name, network));
+    return byName;
   }
 
   private CallResult answer(CallRequest request) {
@@ -237,15 +258,13 @@ final class EntityNodes extends SimulatedCluster {
     }
   }
 
-  @Override
-  void onStarted(SimulatedNode node) {
-    node.startCatalog(machines().voters());
+  void startAll() {
+    cluster.startAll();
+    createKeyspace();
   }
 
-  /** Returns when all nodes know the keyspace. */
-  @Override
-  void startAll() {
-    super.startAll();
+  /** Returns when all members know the keyspace. */
+  void createKeyspace() {
     KeyspaceSettings settings =
         new KeyspaceSettings(
             parts.strategy(),
@@ -255,9 +274,14 @@ final class EntityNodes extends SimulatedCluster {
             Optional.empty(),
             new TreeMap<>(Map.of(KeyspaceContent.OPTION, KeyspaceContent.ENTITIES.label())));
     for (int attempt = 0; attempt < 120 && !isCreated() && world.findings().none(); attempt++) {
-      if (running(members().get(0)).actors.keyspaces.find(Keyspace.DEFAULT).isPresent())
-        askCatalog(
-            members().get(0),
+      if (cluster
+          .running(cluster.members().get(0))
+          .actors
+          .keyspaces
+          .find(Keyspace.DEFAULT)
+          .isPresent())
+        cluster.askCatalog(
+            cluster.members().get(0),
             replyTo ->
                 new CatalogRequest.Create(KEYSPACE, settings, Duration.ofSeconds(1), replyTo),
             Duration.ofSeconds(1),
@@ -273,13 +297,19 @@ final class EntityNodes extends SimulatedCluster {
   }
 
   private boolean isCreated() {
-    return members().stream()
-        .allMatch(machine -> running(machine).actors.keyspaces.find(KEYSPACE).isPresent());
+    return cluster.members().stream()
+        .filter(machine -> !cluster.isNew(machine.voter))
+        .allMatch(machine -> cluster.running(machine).actors.keyspaces.find(KEYSPACE).isPresent());
   }
 
   /** Returns the partition of an entity, also while no node runs. */
   String groupOf(EntityId entity) {
-    return latestCatalog().find(KEYSPACE).orElseGet(this::created).groupOf(entity.toString()).id();
+    return cluster
+        .latestCatalog()
+        .find(KEYSPACE)
+        .orElseGet(this::created)
+        .groupOf(entity.toString())
+        .id();
   }
 
   /** Returns the keyspace as it was before any split. */
@@ -292,16 +322,16 @@ final class EntityNodes extends SimulatedCluster {
   }
 
   Optional<Keyspace> keyspace() {
-    return members().stream()
-        .flatMap(machine -> node(machine).stream())
+    return cluster.members().stream()
+        .flatMap(machine -> cluster.node(machine).stream())
         .flatMap(node -> node.actors.keyspaces.find(KEYSPACE).stream())
         .max(Comparator.comparingLong(Keyspace::number));
   }
 
   /** Returns what the first node that runs knows of the code at all nodes. */
   SortedMap<String, SortedMap<String, OfferedCode>> offeredCode() {
-    return members().stream()
-        .flatMap(machine -> node(machine).flatMap(node -> node.actors.entities()).stream())
+    return cluster.members().stream()
+        .flatMap(machine -> cluster.node(machine).flatMap(node -> node.actors.entities()).stream())
         .findFirst()
         .map(entities -> entities.table().all())
         .orElseGet(TreeMap::new);
@@ -312,10 +342,11 @@ final class EntityNodes extends SimulatedCluster {
     return keyspace()
         .flatMap(
             keyspace ->
-                members().stream()
+                cluster.members().stream()
                     .filter(
                         machine ->
-                            node(machine)
+                            cluster
+                                .node(machine)
                                 .flatMap(
                                     node ->
                                         node.actors
@@ -330,13 +361,6 @@ final class EntityNodes extends SimulatedCluster {
                     .findFirst());
   }
 
-  @Override
-  public Optional<SimulatedMachine> primary() {
-    return parts.types().stream()
-        .findFirst()
-        .flatMap(type -> hostOf(new EntityId(type.name(), "0")));
-  }
-
   /**
    * Returns the keys with a prefix in all partitions, as the most advanced copy of each has them
    * now.
@@ -344,8 +368,8 @@ final class EntityNodes extends SimulatedCluster {
   SortedMap<String, List<ScanRange.Item>> stored(String prefix) {
     SortedMap<String, List<ScanRange.Item>> byGroup = new TreeMap<>();
     for (Keyspace.Group group : keyspace().map(Keyspace::groups).orElse(List.of()))
-      members().stream()
-          .flatMap(machine -> node(machine).stream())
+      cluster.members().stream()
+          .flatMap(machine -> cluster.node(machine).stream())
           .flatMap(node -> node.openStore(group.id()).stream())
           .max(Comparator.comparingLong(StateStore::appliedIndex))
           .ifPresent(
@@ -376,7 +400,7 @@ final class EntityNodes extends SimulatedCluster {
 
   /** Returns the time of the wall clock that is most behind. */
   long wallMillis() {
-    return members().stream().mapToLong(SimulatedMachine::wallMillis).min().orElseThrow();
+    return cluster.members().stream().mapToLong(SimulatedMachine::wallMillis).min().orElseThrow();
   }
 
   /** Returns the next time at which a timer is due, or a call has its deadline. */
@@ -418,7 +442,7 @@ final class EntityNodes extends SimulatedCluster {
 
   /** Returns faults of all kinds that the seed draws. They have not begun. */
   Faults faults(Selection selection, int pauseMillis) {
-    return new Faults(world, machines(), selection, pauseMillis) {
+    return new Faults(world, cluster.machines(), selection, pauseMillis) {
       @Override
       void strike(String id, Random chance) {
         QuorumFaults.ANY.draw(chance).accept(new Fault(id, chance, this, 64 << 10));

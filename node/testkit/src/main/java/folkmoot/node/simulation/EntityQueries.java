@@ -75,7 +75,10 @@ final class EntityQueries {
     void next() {
       int attempt = number;
       Optional<NodeActors> node =
-          nodes.node(chance.nextInt(nodes.members().size())).map(running -> running.actors);
+          nodes
+              .cluster
+              .node(chance.nextInt(nodes.cluster.members().size()))
+              .map(running -> running.actors);
       Optional<Keyspace> keyspace =
           node.flatMap(actors -> actors.keyspaces.find(EntityNodes.KEYSPACE));
       nodes.world.after(

@@ -85,7 +85,7 @@ final class EntityRepairs {
         message.to(),
         ServiceClient.write(new Transaction(List.of(due.isThere()), steps, List.of(), 0)),
         answer -> {
-          if (hasSucceeded(answer)) nodes.machines().count("activity_rerun");
+          if (hasSucceeded(answer)) nodes.cluster.machines().count("activity_rerun");
         });
   }
 
@@ -101,7 +101,7 @@ final class EntityRepairs {
             nodes.wallMillis()),
         answer -> {
           if (answer.clientReply().orElse(null) instanceof ClientReply.EntityAnswer)
-            nodes.machines().count(event);
+            nodes.cluster.machines().count(event);
         });
   }
 
@@ -111,7 +111,8 @@ final class EntityRepairs {
 
   private void submit(EntityId entity, Operation operation, Consumer<Answer> then) {
     nodes
-        .node(chance.nextInt(nodes.members().size()))
+        .cluster
+        .node(chance.nextInt(nodes.cluster.members().size()))
         .map(node -> node.actors)
         .filter(actors -> actors.keyspaces.level() >= Format.ASK_AND_INDEX.level())
         .ifPresent(

@@ -1,67 +1,16 @@
 package folkmoot.node.simulation;
 
-import folkmoot.entity.json.EntityJson;
-import folkmoot.gateway.client.EntityQuery;
-import folkmoot.gateway.client.RequestOptions;
-import folkmoot.gateway.outgoing.AnswerRule;
-import folkmoot.gateway.services.ServiceClient;
-import folkmoot.node.NodeRules;
-import folkmoot.node.entity.EntityCode;
-import folkmoot.protocol.Format;
-import folkmoot.protocol.call.CallResult;
-import folkmoot.protocol.client.ClientReply;
-import folkmoot.protocol.client.ReadLevel;
-import folkmoot.protocol.data.Comparison;
-import folkmoot.protocol.data.Counters;
-import folkmoot.protocol.data.ScanRange;
-import folkmoot.protocol.data.Transaction;
-import folkmoot.protocol.data.Transaction.Step;
-import folkmoot.protocol.entity.Attachment;
-import folkmoot.protocol.entity.EntityId;
-import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.entity.EntityRules;
-import folkmoot.protocol.entity.Parked;
-import folkmoot.protocol.entity.Receipt;
-import folkmoot.protocol.entity.Repairs;
-import folkmoot.protocol.entity.StoredEntity;
 import folkmoot.protocol.hold.HoldRules;
-import folkmoot.protocol.stream.StreamKeys;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
-import org.apache.pekko.actor.setup.Setup;
 
 /**
- * Simulates a bank of entities.
- *
- * <p>It runs on Raft or, on every fifth seed, on PBFT. On Raft, two of the five clients send
- * bundles, of which some arrive twice, and some handlers have to wait for a worker thread. Messages
- * and timers share commits from two turns on. Some seeds add:
- *
- * <ul>
- *   <li>a node without the code of the entities,
- *   <li>a rolling upgrade that adds or replaces an index, and perhaps a rollback,
- *   <li>a low {@code entities.max-backlog},
- *   <li>outboxes that reuse their message numbers, as after the restore of an older backup,
- *   <li>cuts, as a backup takes them.
- * </ul>
- *
- * <p>The checker replays what each entity has committed. Each command, timer and message must be
- * handled once, and the money must add up. Each call, activity and ask must have exactly one
- * answer, which fits what its attempts have done. Meanwhile an operator ends and hurries calls,
- * retries parked activities, and sets states by their versions. One more client calls {@code find}
- * all the time. It must get every account that had the value during the whole call, and no state
- * with another value.
+ * Runs the {@link BankWorkload} alone, on the cluster that the test kit gives to the entities of
+ * users. Every fifth seed has PBFT.
  */
 public final class EntitySimulation extends SimulationDriver {
   private static final Duration FAULTY = Duration.ofSeconds(12);
@@ -80,427 +29,51 @@ public final class EntitySimulation extends SimulationDriver {
     }
   }
 
-  private final boolean takesCuts;
-  private final HoldRules holdRules;
-  private final Random chance;
-  private final EntityNodes nodes;
-  private final EntityCalls calls;
-  private final EntityRepairs repairs;
-  private final Faults faults;
-  private final Optional<SplitOperator> splits;
-  private final boolean isPbft;
-  private final int accounts;
-  private final int partitions;
-  private final int firstVersion;
-  private final boolean upgrades;
-  private final boolean goesBack;
-  private final EntityQueries queries;
-  private final IndexJudge indexJudge;
-  private final boolean lacksCode;
-  private final String conditions;
-
-  /** The versions that were installed after the start, by their nodes. */
-  private final SortedMap<String, Integer> installed = new TreeMap<>();
-
-  /** What clients have paid in for certain, and what they may have paid in besides. */
-  private long deposited;
-
-  private long doubtful;
-
-  private boolean isSettling;
+  private final BankWorkload bank;
+  private final Setup setup;
 
   EntitySimulation(long seed, Plan plan, Optional<Consumer<String>> trace, boolean isSplit) {
     super(seed, trace);
-    chance = lots.of("conditions", 0);
-    isPbft = !isSplit && seed % 5 == 0;
+    Random chance = lots.of("conditions", 0);
+    boolean isPbft = !isSplit && seed % 5 == 0;
     Machines.Settings machines =
         Machines.Settings.draw(isPbft ? 4 : chance.nextInt(4) == 0 ? 5 : 3, 3000, chance);
     List<Integer> growth =
         isSplit ? SplitOperator.growth(lots) : List.of(isPbft ? 1 : 1 + chance.nextInt(3));
-    partitions = Collections.max(growth);
-    accounts = 2 + chance.nextInt(5);
-    firstVersion = 1 + chance.nextInt(2);
-    upgrades = chance.nextInt(2) == 0;
-    goesBack = upgrades && chance.nextInt(3) == 0;
-    lacksCode = chance.nextInt(3) == 0;
-    SortedMap<String, BiFunction<String, String, CallResult>> participants =
-        new TreeMap<>(Map.of(SimulatedBank.PARTICIPANT, (path, body) -> audit()));
-    EntityNodes.Parts parts =
-        new EntityNodes.Parts(
-            isPbft ? "pbft" : "raft",
-            growth.get(0),
-            List.of(new EntityCode<>(SimulatedBank.type(firstVersion))),
-            participants,
-            chance.nextInt(4) == 0 ? 30 : 100_000,
-            // The bank is small, and its walks and shared commits must still meet faults.
-            plan.rules().scaledDown(),
-            chance.nextInt(4) == 0);
-    nodes = new EntityNodes(world, machines, parts);
-    nodes.delaySomeJobs();
-    nodes.installActivities(List.of(SimulatedBank.printer(lots.of("printer", 0))));
-    repairs = new EntityRepairs(nodes, plan.rules().call());
-    holdRules = plan.holds();
-    nodes.use(NodeRules.STANDARD.with(holdRules));
-    takesCuts = plan.takesCuts() && partitions > 1;
-    if (lacksCode) nodes.install(nodes.members().get(0), List.of());
-    calls = new EntityCalls(nodes);
-    queries = new EntityQueries(nodes, 3, Duration.ZERO);
-    indexJudge = new IndexJudge(nodes);
+    bank =
+        new BankWorkload(
+            this,
+            new BankWorkload.Setting(plan, isPbft, growth, FAULTY),
+            chance,
+            parts -> new EntityNodes(world, machines, parts));
     int pause = new int[] {400, 1500, 4000}[chance.nextInt(3)];
-    faults = nodes.faults(plan.selection(), pause);
-    splits =
-        isSplit
-            ? Optional.of(new SplitOperator(nodes, faults, EntityNodes.KEYSPACE))
-            : Optional.empty();
-    conditions =
-        parts.strategy()
-            + ", "
-            + machines
-            + ", partitions="
-            + partitions
-            + ", accounts="
-            + accounts
-            + ", firstVersion="
-            + firstVersion
-            + ", upgrades="
-            + upgrades
-            + ", goesBack="
-            + goesBack
-            + ", lacksCode="
-            + lacksCode
-            + ", maxBacklog="
-            + parts.maxBacklog()
-            + ", pause="
-            + pause;
+    setup =
+        new Setup(
+            bank.nodes.cluster,
+            bank.nodes.faults(plan.selection(), pause),
+            bank + ", " + machines + ", pause=" + pause);
+    if (LateCalls.isDrawn(lots))
+      late = Optional.of(new LateCalls(world, setup.cluster().machines()));
+    workloads.add(bank);
+    // A timer that has fired would seem early after a jump back.
+    late.ifPresent(calls -> workloads.add(() -> calls.beginJumps(false)));
+    workloads.add(setup.faults()::begin);
+    workloads.add(
+        isSplit ? new SplitOperator(this, EntityNodes.KEYSPACE, growth) : () -> go(FAULTY));
   }
 
-  /**
-   * Runs one seed to its end, or to the first violation, and gives {@code trace} a line for each
-   * event.
-   */
+  /** Runs one seed, and gives {@code trace} a line for each event. */
   public static Simulation.Report run(long seed, Plan plan, Optional<Consumer<String>> trace) {
     return new EntitySimulation(seed, plan, trace, false).runSeed();
   }
 
-  /**
-   * Being unavailable is a fault, and ends with the others. While it lasts, the circuit breaker
-   * lets only one call a minute through, so no time would be enough for all calls to end.
-   */
-  private CallResult audit() {
-    int status = new int[] {200, 400, 500, isSettling ? 500 : 503}[chance.nextInt(4)];
-    return AnswerRule.result(status, "{}");
-  }
-
   @Override
   Setup setup() {
-    return new Setup(nodes, faults, conditions);
-  }
-
-  @Override
-  void disturb() {
-    if (LateCalls.isDrawn(lots)) {
-      LateCalls late = new LateCalls(world, nodes.machines());
-      nodes.raiseFormat(Format.STAMPS);
-      nodes.delaySomeCommits(late);
-      calls.stampWith(late.newClient(), late::holdsBack);
-      // A timer that has fired would seem early after a jump back.
-      late.beginJumps(false);
-    }
-    for (int client = 1; client <= 5; client++)
-      start(new Customer("customer-" + client, !isPbft && client > 3));
-    start(new Finder());
-    if (takesCuts) startCuts();
-    // A state that is set must be that of its host's version.
-    if (!upgrades) start(new Corrector());
-    faults.later(300, this::repair);
-    faults.begin();
-    int millis = (int) FAULTY.toMillis();
-    for (SimulatedMachine machine : upgrades ? withCode() : List.<SimulatedMachine>of()) {
-      faults.later(
-          chance.nextInt(goesBack ? millis / 3 : millis * 2 / 3),
-          () -> install(machine, lastVersion()));
-      if (goesBack)
-        faults.later(millis * 2 / 3 + chance.nextInt(1000), () -> install(machine, firstVersion));
-    }
-    if (partitions > 1) faults.later(1000, this::rewindOutbox);
-    splits.ifPresentOrElse(each -> each.run(this), () -> go(FAULTY));
-  }
-
-  private void startCuts() {
-    nodes.raiseFormat(Format.ACROSS_PARTITIONS);
-    CrossWorld cross =
-        new CrossWorld(
-            world,
-            nodes,
-            lots.of("cuts", 0),
-            nodes.keyspace().orElseThrow(),
-            partitions,
-            holdRules,
-            Format.ACROSS_PARTITIONS);
-    new CutUser(
-            cross,
-            new SlowCuts(cross),
-            (invoked, returned, records) -> nodes.judge.judgeCut(records))
-        .next();
-  }
-
-  private List<SimulatedMachine> withCode() {
-    return nodes.members().stream().skip(lacksCode ? 1 : 0).toList();
-  }
-
-  private int lastVersion() {
-    return upgrades ? firstVersion + 1 : firstVersion;
-  }
-
-  private void install(SimulatedMachine machine, int version) {
-    if (installed.getOrDefault(machine.voter.nodeId(), firstVersion) == version) return;
-    installed.put(machine.voter.nodeId(), version);
-    faults.count(version > firstVersion ? "upgrade" : "downgrade");
-    nodes.install(machine, List.of(new EntityCode<>(SimulatedBank.type(version))));
-    nodes.machines().stop(machine);
-  }
-
-  /** Uses the index of each version, and at the end that of the last one. */
-  private final class Finder extends ClientLoop {
-    Finder() {
-      super(nodes, "finder", 100);
-    }
-
-    /** Under faults it does not wait for its answers, since it would miss the short walks. */
-    @Override
-    void act() {
-      if (isFinishing) {
-        query(this::end);
-      } else {
-        query(hasSucceeded -> {});
-        end(false);
-      }
-    }
-
-    private void query(Consumer<Boolean> then) {
-      if (lastVersion() == 1) {
-        queries.list(
-            SimulatedBank.NAME, "", result -> then.accept(result instanceof EntityQuery.Page));
-        return;
-      }
-      int version = isFinishing || random.nextBoolean() ? lastVersion() : 2;
-      String value = Integer.toString(random.nextInt(version));
-      Consumer<List<EntityQuery.Entity>> judged =
-          indexJudge.begin(SimulatedBank.indexOf(version), value);
-      queries.find(
-          SimulatedBank.NAME,
-          SimulatedBank.indexOf(version),
-          value,
-          result -> {
-            if (result instanceof EntityQuery.Page page) {
-              faults.count("found");
-              judged.accept(page.entities());
-            }
-            then.accept(result instanceof EntityQuery.Page);
-          });
-    }
-  }
-
-  /** Lets an empty outbox use its last numbers again, as the restore of an older backup does. */
-  private void rewindOutbox() {
-    faults.later(500 + chance.nextInt(2000), this::rewindOutbox);
-    String outbox = EntityKeys.outbox(chance.nextInt(partitions));
-    nodes
-        .stored(StreamKeys.version(outbox))
-        .forEach(
-            (group, counters) ->
-                counters.forEach(
-                    counter -> {
-                      long last = Counters.decode(counter.value());
-                      Transaction rewind =
-                          new Transaction(
-                              List.of(
-                                  Comparison.ofVersion(
-                                      counter.key(), Comparison.Relation.EQ, counter.version()),
-                                  Comparison.of(
-                                      StreamKeys.event(outbox, last), Comparison.Relation.ABSENT)),
-                              List.of(
-                                  new Step.Put(
-                                      counter.key(),
-                                      Counters.encode(Math.max(0, last - 1 - chance.nextInt(3))))),
-                              List.of(),
-                              0);
-                      faults.count("outbox_rewound");
-                      nodes
-                          .node(chance.nextInt(nodes.members().size()))
-                          .ifPresent(
-                              node ->
-                                  node.actors.client.submit(
-                                      group,
-                                      ServiceClient.write(rewind),
-                                      RequestOptions.of(Duration.ofSeconds(1)),
-                                      answer -> {}));
-                    }));
-  }
-
-  private void repair() {
-    faults.later(50 + chance.nextInt(400), this::repair);
-    repairs.repairOne();
-  }
-
-  /** Reads an account, and then sets it to one more, or deletes it if it is empty. */
-  private final class Corrector extends ClientLoop {
-    Corrector() {
-      super(nodes, "corrector", 600);
-    }
-
-    @Override
-    void act() {
-      EntityId entity =
-          new EntityId(SimulatedBank.NAME, Integer.toString(random.nextInt(accounts)));
-      calls.read(
-          entity,
-          ReadLevel.STRONG,
-          result -> {
-            ClientReply reply = result.last().clientReply().orElse(null);
-            if (reply instanceof ClientReply.Found found)
-              correct(entity, found.version(), StoredEntity.decode(found.value()));
-            else if (reply instanceof ClientReply.Absent) correct(entity, 0, StoredEntity.NONE);
-            else end(false);
-          });
-    }
-
-    private void correct(EntityId entity, long version, StoredEntity stored) {
-      long balance = stored.hasState() ? SimulatedBank.field(stored.state(), "balance") : 0;
-      long more = balance == 0 && random.nextBoolean() ? 0 : 1;
-      byte[] state =
-          EntityJson.MAPPER
-              .valueToTree(new SimulatedBank.Account(balance + more, firstVersion - 1))
-              .toString()
-              .getBytes(StandardCharsets.UTF_8);
-      calls.ask(
-          entity,
-          more == 0 ? Repairs.DELETE : Repairs.SET,
-          new Repairs.Change(List.of(version), false, state).encode(),
-          Optional.empty(),
-          result -> {
-            ClientReply reply = result.last().clientReply().orElse(null);
-            int status = reply instanceof ClientReply.EntityAnswer answer ? answer.status() : 0;
-            if (status == Receipt.REPLIED) deposited += more;
-            if (status == 0 && result.isUncertain()) doubtful += more;
-            if (status != 0) faults.count(status == Receipt.REPLIED ? "state_set" : "set_outdated");
-            end(status != 0);
-          });
-    }
-  }
-
-  private final class Customer extends ClientLoop {
-    private final boolean sendsBundles;
-    private int open;
-    private boolean areAllAnswered;
-
-    Customer(String name, boolean sendsBundles) {
-      super(nodes, name, sendsBundles ? 400 : 150);
-      this.sendsBundles = sendsBundles;
-    }
-
-    @Override
-    void act() {
-      open = sendsBundles ? 2 + random.nextInt(4) : 1;
-      areAllAnswered = true;
-      List<EntityCalls.Bundled> some = IntStream.range(0, open).mapToObj(this::draw).toList();
-      EntityCalls.Bundled first = some.get(0);
-      if (sendsBundles) calls.askTogether(some, faults::count);
-      else calls.ask(first.entity(), first.command(), first.body(), Optional.empty(), first.then());
-    }
-
-    private EntityCalls.Bundled draw(int position) {
-      // Nobody comes back to a new account, so no later turn mends its entry of an index.
-      boolean isNew = random.nextInt(10) == 0;
-      SimulatedBank.Command command =
-          isNew
-              ? new SimulatedBank.Deposit(1 + random.nextInt(10))
-              : SimulatedBank.draw(random, Integer.toString(random.nextInt(accounts)));
-      return new EntityCalls.Bundled(
-          new EntityId(
-              SimulatedBank.NAME,
-              isNew
-                  ? name + "-" + number + "-" + position
-                  : Integer.toString(random.nextInt(accounts))),
-          command.getClass().getSimpleName(),
-          EntityJson.MAPPER.valueToTree(command).toString().getBytes(StandardCharsets.UTF_8),
-          result -> onResult(command, result));
-    }
-
-    private void onResult(SimulatedBank.Command command, EntityCalls.Result result) {
-      boolean isAnswered =
-          result
-              .last()
-              .clientReply()
-              .filter(ClientReply.EntityAnswer.class::isInstance)
-              .isPresent();
-      long amount = command instanceof SimulatedBank.Deposit deposit ? deposit.amount() : 0;
-      if (isAnswered) deposited += amount;
-      else if (result.isUncertain()) doubtful += amount;
-      areAllAnswered &= isAnswered;
-      if (--open == 0) end(areAllAnswered);
-    }
-  }
-
-  @Override
-  void settle() {
-    isSettling = true;
-    if (upgrades) withCode().forEach(machine -> install(machine, lastVersion()));
-    goUntil(() -> unserved().isEmpty(), Duration.ofMillis(500), 120);
-    splits.ifPresent(this::awaitEnd);
-  }
-
-  private void awaitEnd(SplitOperator operator) {
-    goUntil(() -> operator.unfinished().isEmpty(), Duration.ofMillis(500), 120);
-    if (log.none())
-      log.check(
-          operator.unfinished().isEmpty(),
-          "liveness: this does not end: %s",
-          operator.unfinished());
-  }
-
-  @Override
-  void judge() {
-    Set<String> indexes = SimulatedBank.type(lastVersion()).indexes().keySet();
-    goUntil(() -> indexJudge.areBuilt(indexes), Duration.ofMillis(500), 120);
-    if (log.none()) nodes.drainAndJudge(this::go);
-    if (log.none()) indexJudge.judge(indexes);
-    if (!log.none()) return;
-    long money = 0;
-    for (ScanRange.Item item : nodes.storedInAll("n/")) {
-      StoredEntity stored = StoredEntity.decode(item.value());
-      if (!stored.hasState()) continue;
-      money += SimulatedBank.field(stored.state(), "balance");
-      log.check(
-          SimulatedBank.field(stored.state(), "migrations") == stored.version() - 1,
-          "migration: %s was not migrated once",
-          item.key());
-    }
-    for (Parked parked : nodes.parked()) {
-      log.check(!parked.error().contains("another activity"), "activity: %s", parked.error());
-      if (parked.message().attached(Attachment.FailedActivity.class).isPresent())
-        faults.count("activity_parked");
-      else
-        faults.count(parked.message().command().equals("Break") ? "parked" : "parked_as_suspect");
-      if (List.of("Deposit", "Lent").contains(parked.message().command()))
-        money += SimulatedBank.field(parked.message().body(), "amount");
-    }
-    log.check(
-        deposited <= money && money <= deposited + doubtful,
-        "money: the bank has %s, but %s were paid in, and %s more may have been",
-        money,
-        deposited,
-        doubtful);
+    return setup;
   }
 
   @Override
   Totals totals() {
-    List<EntityJudge.Told> told = nodes.judge.told();
-    return new Totals(
-        told.size(),
-        told.stream().filter(each -> each.answer().isPresent()).count(),
-        told.stream().filter(each -> each.answer().isEmpty() && each.mayBeApplied()).count(),
-        lostWrites(),
-        0);
+    return bank.totals();
   }
 }

@@ -52,7 +52,8 @@ final class EntityWatch {
     int own = ++attempt;
     awaitReply();
     nodes
-        .node(chance.nextInt(nodes.members().size()))
+        .cluster
+        .node(chance.nextInt(nodes.cluster.members().size()))
         .ifPresent(
             node -> {
               SortedMap<String, SortedSet<String>> groups = new TreeMap<>();
@@ -61,7 +62,8 @@ final class EntityWatch {
                   .orElseThrow()
                   .groups()
                   .forEach(group -> groups.put(group.id(), group.nodes()));
-              ActorRef<WatchReply> replies = nodes.system().spawn(receiving(own), name + "-" + own);
+              ActorRef<WatchReply> replies =
+                  nodes.cluster.system().spawn(receiving(own), name + "-" + own);
               node.actors.watches.tell(
                   new Watches.Asked(
                       new WatchRequest.Open(

@@ -78,8 +78,13 @@ abstract class Faults {
 
   /** The seed has drawn a fault: true if it is to happen. */
   final boolean isToHappen(String id) {
+    return isSelected(id) && admits.getAsBoolean();
+  }
+
+  /** Does the same for a fault that needs no admission. */
+  final boolean isSelected(String id) {
     drawn.add(id);
-    return selection.hasFault(id) && admits.getAsBoolean();
+    return selection.hasFault(id);
   }
 
   /** From now on a fault that is drawn happens only if this agrees. */

@@ -135,6 +135,25 @@ final class GroupsSettled {
     return open;
   }
 
+  /** Returns the copies that have not applied all that is committed. */
+  List<String> behind() {
+    List<String> open = new ArrayList<>();
+    groups()
+        .forEach(
+            (group, configuration) -> {
+              long committed = invariants.find(group).orElseThrow().committed().size();
+              for (Voter copy : configuration.voters())
+                if (!cluster.isGone(copy)
+                    && cluster
+                        .node(cluster.member(copy))
+                        .filter(node -> !node.machine.isClosing())
+                        .map(node -> node.store(group))
+                        .filter(store -> store.appliedIndex() == committed)
+                        .isEmpty()) open.add(copy + " is behind in " + group);
+            });
+    return open;
+  }
+
   /** Returns the nodes that still have to hand leaderships over. */
   List<String> unbalanced() {
     List<String> open = new ArrayList<>();

@@ -82,6 +82,8 @@ final class KeyspaceClient extends ClientLoop {
           told.ifPresent(any -> world.versions().told(id, operation, any));
           Optional<ClientReply> reply =
               told.map(any -> VersionJudge.withoutBase(any, group.versionBase()));
+          if (!isFinishing && reply.orElse(null) instanceof ClientReply.Written)
+            cluster.machines().count("key_written");
           if (reply.isPresent()) {
             world.told(name, id, operation, sent, invoked, reply.get());
             token = new Answer.Replied(reply.get()).toOneWhoHasSeen(token, id).seen();

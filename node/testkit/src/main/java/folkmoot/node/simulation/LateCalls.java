@@ -64,6 +64,7 @@ final class LateCalls {
     SimulatedMachine first = chance.nextBoolean() ? any : machines.primary().orElse(any);
     long millis = JUMP_MILLIS[chance.nextInt(JUMP_MILLIS.length)];
     machines.count("clock_jump");
+    if (!jumpsBack) machines.jumpedMillis += millis;
     skip(first, millis);
     for (SimulatedMachine machine : machines.members())
       if (jumpsBack == machine.equals(first))

@@ -19,7 +19,7 @@ import java.util.function.Consumer;
  * Lets three users compete for a lock, and go on with it long after it has expired. Each outcome in
  * the log must be that of an ideal lock, and a fenced resource must see only rising tokens.
  */
-final class LockJudge {
+final class LockJudge implements Workload {
   private static final String NAME = "printer";
   private static final String FENCE = "fence";
 
@@ -46,7 +46,8 @@ final class LockJudge {
     this.rule = rule;
   }
 
-  void begin() {
+  @Override
+  public void start() {
     for (int user = 0; user < 3; user++) world.within(300, this::acquire);
   }
 
@@ -97,13 +98,15 @@ final class LockJudge {
         then);
   }
 
-  List<String> unfinished() {
+  @Override
+  public List<String> unfinished() {
     return world.content(Keyspace.SERVICES, LockRule.key(NAME)).isEmpty()
         ? List.of()
         : List.of("the lock does not expire");
   }
 
-  void judge() {
+  @Override
+  public void judge() {
     long holder = 0;
     long untilMillis = 0;
     for (ServicesWorld.Applied applied : world.applied(Keyspace.SERVICES)) {

@@ -41,6 +41,8 @@ final class MachineDisk {
   private OptionalLong usable = OptionalLong.empty();
   private long slowUntilNanos;
   private long hangsUntilNanos;
+  private long shownAtMost = Long.MAX_VALUE;
+  private int lastingDelayMicros;
 
   /**
    * @param owner the node's id
@@ -122,6 +124,7 @@ final class MachineDisk {
 
   /** A node is about to be started on it: it syncs again, and has the room that it has by now. */
   void starts() {
+    files.showAtMost(shownAtMost);
     fails = false;
     if (fullUntilNanos > time.nowNanos()) takeRoom();
     else giveRoom();
@@ -134,6 +137,7 @@ final class MachineDisk {
     media.values().forEach(SortedMapStateStore.Medium::mend);
     files.stopAfter(Long.MAX_VALUE);
     hangsUntilNanos = 0;
+    lastingDelayMicros = 0;
   }
 
   /** Whoever writes to it waits for it: mostly a little, at times long. */
@@ -142,7 +146,13 @@ final class MachineDisk {
     if (hangs > 0) return hangs + chance.nextInt(1_000_000);
     if (slowUntilNanos > time.nowNanos()) return (20 + chance.nextInt(480)) * 1_000_000L;
     long micros = chance.nextInt(20) == 0 ? chance.nextInt(30_000) : 1 + chance.nextInt(1_000);
-    return micros * 1000;
+    return (lastingDelayMicros + micros) * 1000;
+  }
+
+  /** Each operation takes so much longer, until the disk is healed. */
+  void staySlow(int micros) {
+    log.note("the disk of %s stays slow by %s µs", owner, micros);
+    lastingDelayMicros = micros;
   }
 
   /**
@@ -197,6 +207,7 @@ final class MachineDisk {
   }
 
   void showAtMost(long freeBytes) {
+    shownAtMost = freeBytes;
     files.showAtMost(freeBytes);
   }
 

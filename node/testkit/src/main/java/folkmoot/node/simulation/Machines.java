@@ -103,6 +103,12 @@ final class Machines {
   private final SortedMap<String, Integer> counts = new TreeMap<>();
   private boolean healed;
 
+  /** The faults have ended, but the load goes on. */
+  boolean isCalm;
+
+  /** The sum of the jumps that all wall clocks make. */
+  long jumpedMillis;
+
   Machines(World world, Settings settings, Processes processes) {
     this.time = world.time();
     this.network = world.network();
@@ -171,6 +177,7 @@ final class Machines {
   /** From now on disks have room. */
   void heal() {
     healed = true;
+    isCalm = true;
     connections.heal();
     for (SimulatedMachine machine : members) machine.disk().heal();
   }

@@ -26,7 +26,7 @@ import java.util.function.UnaryOperator;
  * log must show one holder at a time, in the order of arrival. Tokens must rise, and each user must
  * get the lock after the faults.
  */
-final class QueueJudge {
+final class QueueJudge implements Workload {
   private static final String NAME = "queued";
   private static final int USERS = 4;
   private static final Duration TIMEOUT = Duration.ofSeconds(1);
@@ -44,7 +44,8 @@ final class QueueJudge {
     this.rule = rule;
   }
 
-  void begin() {
+  @Override
+  public void start() {
     for (int user = 0; user < USERS; user++) acquireLater(user);
   }
 
@@ -125,13 +126,15 @@ final class QueueJudge {
                 ran -> acquireLater(user)));
   }
 
-  List<String> unfinished() {
+  @Override
+  public List<String> unfinished() {
     return served.size() == USERS
         ? List.of()
         : List.of("only the users " + served + " get the lock");
   }
 
-  void judge() {
+  @Override
+  public void judge() {
     List<Long> granted = List.copyOf(tokens.values());
     world
         .log()

@@ -8,7 +8,9 @@ import folkmoot.node.raft.ReplicaObserver;
 import folkmoot.node.raft.WriteLoad;
 import folkmoot.node.watch.Watches;
 import folkmoot.protocol.call.Participants;
+import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.catalog.NodeEntry;
 import folkmoot.protocol.catalog.PlacementSettings;
 import folkmoot.protocol.membership.DiskAssignments;
 import folkmoot.protocol.membership.RepairOffer;
@@ -27,6 +29,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /** Nodes with replicas of Raft groups, as processes of {@link Machines}. */
@@ -216,7 +219,8 @@ final class RaftCluster extends SimulatedCluster {
 
     @Override
     public RepairOffer repairOffer() {
-      return repairOffer;
+      // A repair gives up a disk, and cannot know of damage that no node has found yet.
+      return isAnyDamaged() ? RepairOffer.NONE : repairOffer;
     }
 
     /** Simulated clients are slow, so some seeds batch as under load whatever comes. */
@@ -239,10 +243,10 @@ final class RaftCluster extends SimulatedCluster {
     }
 
     @Override
-    Participants participants() {
+    Map<String, Participants> participants() {
       return hosting
           .flatMap(Hosting::services)
-          .map(Participants.class::cast)
+          .map(SimulatedServices::named)
           .orElseGet(super::participants);
     }
 
@@ -286,6 +290,7 @@ final class RaftCluster extends SimulatedCluster {
     if (machine.isLost() || machines().isHealed() || !another || !machine.disk().rot(chance))
       return false;
     invariants.rots(machine.voter);
+    machines().count("disk_damaged");
     return true;
   }
 
@@ -299,8 +304,36 @@ final class RaftCluster extends SimulatedCluster {
     damagesDisks = false;
   }
 
+  SortedSet<Voter> memberDisks() {
+    return latestCatalog()
+        .topology()
+        .map(nodes -> nodes.disksIn(NodeEntry.State.MEMBER))
+        .orElse(hosting.orElseThrow().founders());
+  }
+
+  boolean isGone(Voter copy) {
+    return !member(copy).voter.equals(copy.disk()) || member(copy).isLost();
+  }
+
+  /** Three copies bear one disk that is lost or damaged. Moves may bring any two disks together. */
+  boolean mayLoseDisk() {
+    return !isAnyDamaged() && !isAnyGone();
+  }
+
+  private boolean isAnyDamaged() {
+    return members().stream().anyMatch(machine -> machine.disk().isDamaged());
+  }
+
+  private boolean isAnyGone() {
+    Catalog catalog = latestCatalog();
+    return Stream.concat(
+            memberDisks().stream(),
+            catalog.groups().stream().flatMap(group -> group.copies().stream()))
+        .anyMatch(copy -> isGone(copy) || catalog.disks().objectionTo(copy.disk()).isPresent());
+  }
+
   private boolean mayAlsoBeDamaged(SimulatedMachine machine) {
-    if (!damagesDisks) return false;
+    if (!damagesDisks || (hosting.isPresent() && isAnyGone())) return false;
     long damaged =
         members().stream().filter(each -> each != machine && each.disk().isDamaged()).count();
     int copies = hosting.isPresent() ? Math.min(COPIES, members().size()) : members().size();
@@ -319,6 +352,7 @@ final class RaftCluster extends SimulatedCluster {
     if (machine.isLost() || machines().isHealed() || !another || !machine.disk().rotState(chooser))
       return false;
     invariants.stateRots(machine.voter);
+    machines().count("disk_damaged");
     return true;
   }
 }

@@ -32,7 +32,7 @@ import java.util.TreeSet;
  * compared meanwhile. Each user has a tag of its own, and so knows what its keys must be.
  */
 final class RangeJudge {
-  private static final String KEYSPACE = "tagged";
+  static final String KEYSPACE = "tagged";
   private static final Duration TIMEOUT = Duration.ofSeconds(1);
   private static final RequestOptions OPTIONS = RequestOptions.of(TIMEOUT);
   private static final int KEYS = 8;
@@ -46,7 +46,7 @@ final class RangeJudge {
   }
 
   /** Creates the keyspace, and then starts the users. */
-  void begin() {
+  void begin(int partitions) {
     if (world.catalogs().latest().find(KEYSPACE).isPresent()) {
       for (int user = 0; user < 3; user++) new User().next();
       verifyLater();
@@ -54,11 +54,11 @@ final class RangeJudge {
     }
     KeyspaceSettings settings =
         new KeyspaceSettings(
-                RaftStrategy.RAFT.strategy(), KeyspaceSettings.USUAL, 2, new TreeSet<>())
+                RaftStrategy.RAFT.strategy(), KeyspaceSettings.USUAL, partitions, new TreeSet<>())
             .withOptions(new TreeMap<>(Map.of(Partitioning.OPTION, "tag")));
     world.tellCatalog(
         new CatalogRequest.Create(KEYSPACE, settings, TIMEOUT, world.system().nobody()));
-    world.within(300, this::begin);
+    world.within(300, () -> begin(partitions));
   }
 
   private Optional<StoreClient> anyStore() {
@@ -76,7 +76,7 @@ final class RangeJudge {
 
   private void verify(StoreClient store) {
     Keyspace keyspace = store.keyspaces().find(KEYSPACE).orElseThrow();
-    Keyspace.Group group = keyspace.groups().get(world.chance().nextInt(2));
+    Keyspace.Group group = keyspace.groups().get(world.chance().nextInt(keyspace.groups().size()));
     world
         .system()
         .spawn(

@@ -32,7 +32,7 @@ import java.util.TreeSet;
  * Starts orders that reserve, pay and ship, and cancels and resolves some. Each must end with all
  * its effects once, or with all undone in reverse order.
  */
-final class SagaJudge {
+final class SagaJudge implements Workload {
   private static final List<String> COMPLETE = List.of("+reserve", "+pay", "+ship");
   private static final String STOCK = "stock";
 
@@ -55,7 +55,8 @@ final class SagaJudge {
     this.rules = rules;
   }
 
-  void begin() {
+  @Override
+  public void start() {
     order();
     resolveStuck();
   }
@@ -70,7 +71,7 @@ final class SagaJudge {
     if (world.isHealed()) return;
     String id = Integer.toString(effects.size());
     effects.put(id, new ArrayList<>());
-    long now = world.nowMillis();
+    long now = world.wallMillis();
     Saga saga =
         Saga.begin(
             new Saga.Header(
@@ -189,13 +190,15 @@ final class SagaJudge {
     world.within(1500, this::resolveStuck);
   }
 
-  List<String> unfinished() {
+  @Override
+  public List<String> unfinished() {
     return world.content(Keyspace.SERVICES, SagaStore.UNFINISHED).stream()
         .map(item -> SagaCodec.saga(item.value()).toString())
         .toList();
   }
 
-  void judge() {
+  @Override
+  public void judge() {
     for (ServicesWorld.Applied applied : world.applied(Keyspace.DEFAULT)) {
       List<Step> steps = applied.transaction().steps(applied.succeeded());
       if (steps.size() < 2 || !(steps.get(1) instanceof Step.Increment add)) continue;

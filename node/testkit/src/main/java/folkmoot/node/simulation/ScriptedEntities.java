@@ -86,7 +86,7 @@ public final class ScriptedEntities implements AutoCloseable {
   }
 
   public List<String> nodeIds() {
-    return nodes.members().stream().map(machine -> machine.voter.nodeId()).toList();
+    return nodes.cluster.members().stream().map(machine -> machine.voter.nodeId()).toList();
   }
 
   /** Runs a command, and tells the answer as the HTTP API would. */
@@ -203,7 +203,7 @@ public final class ScriptedEntities implements AutoCloseable {
           step++) runUntil(() -> false, STEP);
       long next = Math.min(end, nodes.nextTimerMillis().orElse(end));
       long jump = Math.max(0, next - LEAD_MILLIS - nodes.wallMillis());
-      nodes.members().forEach(machine -> machine.skip(jump));
+      nodes.cluster.members().forEach(machine -> machine.skip(jump));
       runUntil(() -> false, Duration.ofMillis(Math.max(0, next - nodes.wallMillis())).plus(STEP));
     }
   }
@@ -266,15 +266,15 @@ public final class ScriptedEntities implements AutoCloseable {
   private SimulatedMachine machine(String nodeId) {
     if (!nodeIds().contains(nodeId))
       throw new IllegalArgumentException("there is no node " + nodeId + ", only " + nodeIds());
-    return nodes.machines().member(nodeId);
+    return nodes.cluster.machines().member(nodeId);
   }
 
   public void crash(String nodeId) {
-    nodes.machines().crash(machine(nodeId));
+    nodes.cluster.machines().crash(machine(nodeId));
   }
 
   public void start(String nodeId) {
-    nodes.machines().start(machine(nodeId));
+    nodes.cluster.machines().start(machine(nodeId));
   }
 
   public void install(String nodeId, List<EntityCode<?, ?, ?>> types) {
@@ -282,7 +282,7 @@ public final class ScriptedEntities implements AutoCloseable {
   }
 
   public void pause(String nodeId, Duration span) {
-    nodes.machines().pause(machine(nodeId), Math.toIntExact(span.toMillis()));
+    nodes.cluster.machines().pause(machine(nodeId), Math.toIntExact(span.toMillis()));
   }
 
   public void isolate(String nodeId) {
@@ -323,6 +323,6 @@ public final class ScriptedEntities implements AutoCloseable {
 
   @Override
   public void close() {
-    nodes.close();
+    nodes.cluster.close();
   }
 }

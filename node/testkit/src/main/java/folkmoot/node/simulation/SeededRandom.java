@@ -21,6 +21,13 @@ final class SeededRandom {
     return new Random(mix(mix(seed + GOLDEN) ^ mix(subject.hashCode() * GOLDEN) + number * GOLDEN));
   }
 
+  /**
+   * Returns the rare value on a quarter of the seeds, so that the paths behind a limit are common.
+   */
+  <T> T sometimes(String limit, T rare, T usual) {
+    return of(limit, 0).nextInt(4) == 0 ? rare : usual;
+  }
+
   /** Returns true if the seed is a multiple of this number. */
   boolean isEvery(int nth) {
     return seed % nth == 0;

@@ -15,7 +15,8 @@ import java.util.TreeSet;
  * befalls the leader of term 5 as soon as it is elected, {@code s2} for what befalls the second
  * replica that begins to install a snapshot, {@code v3} for what befalls members of a PBFT group as
  * view 3 begins, {@code r1} for a disk that loses a part of a log, {@code n1} for the first narrow
- * links; operations are {@code 3.17} for the seventeenth of client 3.
+ * links, {@code p4} for what follows the fourth step of a split; operations are {@code 3.17} for
+ * the seventeenth of client 3.
  */
 public record Selection(
     Optional<SortedSet<String>> faults, Optional<SortedSet<String>> operations) {
@@ -53,7 +54,7 @@ public record Selection(
   }
 
   private static List<String> range(String word) {
-    if (!word.matches("(f|t|s|v|r|m|n|[0-9]{1,4}\\.)[0-9]{1,9}(-[0-9]{1,9})?")) {
+    if (!word.matches("(f|t|s|v|r|m|n|p|[0-9]{1,4}\\.)[0-9]{1,9}(-[0-9]{1,9})?")) {
       throw new IllegalArgumentException(
           "'"
               + word

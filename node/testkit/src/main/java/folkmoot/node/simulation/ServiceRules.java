@@ -1,21 +1,24 @@
 package folkmoot.node.simulation;
 
+import folkmoot.gateway.client.BundleRule;
+import folkmoot.protocol.entity.EntityRules;
 import folkmoot.protocol.lock.LockRule;
 import folkmoot.protocol.lock.QueueRule;
-import folkmoot.protocol.saga.SagaRules;
 import folkmoot.protocol.stream.StreamRule;
 import folkmoot.protocol.stream.SubscriptionRule;
 
-/** Holds the rules of all services, so that a test can replace one. */
+/** Holds the rules that the workloads bring along, so that a test can replace one. */
 public record ServiceRules(
-    SagaRules sagas,
+    BundleRule bundles,
+    EntityRules entities,
     LockRule locks,
     StreamRule streams,
     SubscriptionRule subscriptions,
     QueueRule queues) {
   public static final ServiceRules STANDARD =
       new ServiceRules(
-          SagaRules.STANDARD,
+          BundleRule.STANDARD,
+          EntityRules.STANDARD,
           LockRule.STANDARD,
           StreamRule.STANDARD,
           SubscriptionRule.STANDARD,

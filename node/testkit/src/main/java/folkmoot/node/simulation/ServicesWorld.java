@@ -51,6 +51,11 @@ record ServicesWorld(
     return around.time().nowNanos() / 1_000_000;
   }
 
+  /** Returns the time of a client whose clock has followed the jumps of the nodes' clocks. */
+  long wallMillis() {
+    return nowMillis() + cluster.machines().jumpedMillis;
+  }
+
   /** Runs an action after a random time up to this one. */
   void within(int millis, Runnable action) {
     after(Duration.ofMillis(1 + chance.nextInt(millis)), action);

@@ -2,32 +2,39 @@ package folkmoot.node.simulation;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
- * Makes a story of failure shorter: leaves out faults and operations, many at a time, then fewer,
- * as long as the same invariant is still violated, and the story does not get longer (Zeller &amp;
- * Hildebrandt 2002, "Simplifying and Isolating Failure-Inducing Input", the complement half of
- * ddmin). What is left is not the smallest possible, but none of it could be left out alone when it
- * was last tried.
+ * Makes a story of failure shorter: leaves out whole workloads, and then faults and operations,
+ * many at a time, then fewer, as long as the same invariant is still violated, and the story does
+ * not get longer (Zeller &amp; Hildebrandt 2002, "Simplifying and Isolating Failure-Inducing
+ * Input", the complement half of ddmin). What is left is not the smallest possible, but none of it
+ * could be left out alone when it was last tried.
  */
 public final class Shrinker {
   /**
    * The shortest story that was found.
    *
-   * @param plan repeats it, with the same seed
+   * @param selection repeats it, with the same seed and these workloads
    * @param report what it leads to
    * @param faults how many faults happened before, how many still do
    * @param operations the same of the operations
    * @param runs how many simulations it took
    */
   public record Shrunk(
-      Simulation.Plan plan, Simulation.Report report, Less faults, Less operations, int runs) {}
+      Set<WorkloadKind> workloads,
+      Selection selection,
+      Simulation.Report report,
+      Less faults,
+      Less operations,
+      int runs) {}
 
   /** How many there were and how many are left. */
   public record Less(int before, int left) {}
@@ -41,8 +48,8 @@ public final class Shrinker {
    */
   public record Limits(int runs, Duration time, LongSupplier nowNanos) {}
 
-  private final Simulation.Plan plan;
-  private final long seed;
+  private final BiFunction<Set<WorkloadKind>, Selection, Simulation.Report> simulation;
+  private final Set<WorkloadKind> workloads = EnumSet.noneOf(WorkloadKind.class);
   private final String kind;
   private final Limits limits;
   private final long endNanos;
@@ -51,13 +58,16 @@ public final class Shrinker {
   private Selection selection;
   private int runs;
 
-  private Shrinker(Simulation.Report failed, Simulation.Plan plan, Limits limits) {
-    this.plan = plan;
-    this.seed = failed.seed();
+  private Shrinker(
+      Simulation.Report failed,
+      Selection selection,
+      BiFunction<Set<WorkloadKind>, Selection, Simulation.Report> simulation,
+      Limits limits) {
+    this.simulation = simulation;
     this.kind = failed.kind().orElseThrow(() -> new IllegalArgumentException("nothing failed"));
     this.first = failed;
     this.best = failed;
-    this.selection = plan.selection();
+    this.selection = selection;
     this.limits = limits;
     this.endNanos = limits.nowNanos().getAsLong() + limits.time().toNanos();
   }
@@ -67,10 +77,31 @@ public final class Shrinker {
    * @param limits past them, the best so far is the result
    */
   public static Shrunk shrink(Simulation.Report failed, Simulation.Plan plan, Limits limits) {
-    return new Shrinker(failed, plan, limits).shrink();
+    return shrink(
+        failed,
+        Set.of(),
+        plan.selection(),
+        (none, fewer) -> Simulation.run(failed.seed(), plan.only(fewer)),
+        limits);
   }
 
-  private Shrunk shrink() {
+  /** Does the same for a simulation that has failed with these workloads. One of them stays. */
+  public static Shrunk shrink(
+      Simulation.Report failed,
+      Set<WorkloadKind> workloads,
+      Selection selection,
+      BiFunction<Set<WorkloadKind>, Selection, Simulation.Report> simulation,
+      Limits limits) {
+    return new Shrinker(failed, selection, simulation, limits).shrink(workloads);
+  }
+
+  private Shrunk shrink(Set<WorkloadKind> all) {
+    workloads.addAll(all);
+    for (WorkloadKind workload : all) {
+      workloads.remove(workload);
+      if (workloads.isEmpty() || !mayGoOn() || !stillFails(selection, true))
+        workloads.add(workload);
+    }
     int before;
     do {
       before = size(best);
@@ -78,7 +109,8 @@ public final class Shrinker {
       leaveOut(Shrinker::operations, (from, ids) -> from.withOperations(ids));
     } while (size(best) < before && mayGoOn());
     return new Shrunk(
-        plan.only(selection),
+        workloads,
+        selection,
         best,
         new Less(faults(first).size(), faults(best).size()),
         new Less(operations(first).size(), operations(best).size()),
@@ -94,7 +126,7 @@ public final class Shrinker {
       for (int from = 0; from < left.size() && mayGoOn(); ) {
         List<String> fewer = new ArrayList<>(left);
         fewer.subList(from, Math.min(left.size(), from + size)).clear();
-        if (stillFails(with.apply(selection, fewer))) {
+        if (stillFails(with.apply(selection, fewer), false)) {
           // What did not come about any more has gone with it.
           fewer.retainAll(new TreeSet<>(ids.apply(best)));
           selection = with.apply(selection, fewer);
@@ -106,13 +138,13 @@ public final class Shrinker {
     }
   }
 
-  private boolean stillFails(Selection fewer) {
+  private boolean stillFails(Selection fewer, boolean mayGetLonger) {
     runs++;
-    Simulation.Report report = Simulation.run(seed, plan.only(fewer));
+    Simulation.Report report = simulation.apply(workloads, fewer);
     boolean longer =
         faults(report).size() > faults(first).size()
             || operations(report).size() > operations(first).size();
-    if (!report.kind().equals(Optional.of(kind)) || longer) return false;
+    if (!report.kind().equals(Optional.of(kind)) || (longer && !mayGetLonger)) return false;
     best = report;
     selection = fewer;
     return true;

@@ -31,6 +31,14 @@ abstract class SimulatedCluster implements Machines.Processes, AutoCloseable {
   private static final int HELLO_MILLIS = 250;
 
   final Machines.World world;
+  Optional<EntityNodes> entities = Optional.empty();
+
+  /** The setting {@code max-format} of the nodes that start from now on. */
+  Optional<Integer> maxFormat = Optional.empty();
+
+  /** Without this, the nodes say nothing of their disks, as those before format 19. */
+  boolean announcesRoom = true;
+
   private final Machines machines;
   private final Optional<InitialMembers> founding;
   private final SortedMap<String, SimulatedNode> nodes = new TreeMap<>();
@@ -173,6 +181,8 @@ abstract class SimulatedCluster implements Machines.Processes, AutoCloseable {
   @Override
   public Consumer<Object> start(SimulatedMachine machine) {
     SimulatedEnvironment environment = environment(machine);
+    environment.entityNodes = entities;
+    environment.maxFormat = maxFormat;
     system.spawn(Behaviors.setup(context -> guardian(context, environment)), machine.life().name());
     return arrived ->
         node(machine).ifPresent(node -> environment.receive(arrived, node.actors.transport));

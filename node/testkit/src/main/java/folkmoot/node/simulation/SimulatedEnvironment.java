@@ -3,6 +3,7 @@ package folkmoot.node.simulation;
 import folkmoot.gateway.CountedHeap;
 import folkmoot.gateway.Exposure;
 import folkmoot.gateway.GatewaySettings;
+import folkmoot.gateway.ParticipantSettings;
 import folkmoot.gateway.outgoing.ParticipantClient;
 import folkmoot.node.Engines;
 import folkmoot.node.NodeEnvironment;
@@ -10,6 +11,7 @@ import folkmoot.node.NodeRules;
 import folkmoot.node.crypto.Signatures;
 import folkmoot.node.engine.Engine;
 import folkmoot.node.engine.GroupStorage;
+import folkmoot.node.entity.Entities;
 import folkmoot.node.journal.Disk;
 import folkmoot.node.journal.JournalSettings;
 import folkmoot.node.pbft.Adversary;
@@ -41,9 +43,12 @@ import folkmoot.protocol.membership.NodeHeartbeat;
 import folkmoot.protocol.membership.Speaks;
 import folkmoot.protocol.metrics.Meters;
 import folkmoot.protocol.store.StateRules;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -88,6 +93,8 @@ class SimulatedEnvironment implements NodeEnvironment {
           RaftSettings.Snapshots.DEFAULT);
 
   final SimulatedMachine machine;
+  Optional<EntityNodes> entityNodes = Optional.empty();
+  Optional<Integer> maxFormat = Optional.empty();
 
   /** The stores that this start has opened, by the ids of their groups. */
   final SortedMap<String, StateStore> stores = new TreeMap<>();
@@ -134,8 +141,20 @@ class SimulatedEnvironment implements NodeEnvironment {
     return Rules.replace(Rules.replace(rules.raft().state(), rules.holds()), rules.loads());
   }
 
-  Participants participants() {
-    return (request, result) -> world.findings().violated("failure: %s is called", request);
+  /** Returns the participants of sagas, by their names. */
+  Map<String, Participants> participants() {
+    return SimulatedServices.named(
+        (request, result) -> world.findings().violated("failure: %s is called", request));
+  }
+
+  @Override
+  public Optional<Entities.Setup> entities() {
+    return entityNodes.map(nodes -> nodes.setupAt(machine));
+  }
+
+  @Override
+  public Optional<Integer> maxFormat() {
+    return maxFormat;
   }
 
   @Override
@@ -366,9 +385,14 @@ class SimulatedEnvironment implements NodeEnvironment {
 
   @Override
   public Participants participants(ActorSystem<?> system, ParticipantClient.Spawner spawner) {
+    Map<String, Participants> all = new LinkedHashMap<>(participants());
+    entityNodes.ifPresent(nodes -> all.putAll(nodes.participantsAt(machine)));
+    URI address = URI.create("http://participant");
     return new ParticipantClient(
-        SimulatedServices.PARTICIPANTS,
-        each -> participants(),
+        all.keySet().stream()
+            .map(name -> new ParticipantSettings(name, address, 32, new TreeMap<>()))
+            .toList(),
+        each -> all.get(each.name()),
         machine::nanos,
         spawner,
         Meters.NONE);

@@ -116,22 +116,27 @@ final class SimulatedNode implements NodeActors.Guardian {
   }
 
   private Speaks speaks() {
-    return new Speaks(
-        machine.voter.diskId(),
-        machine.incarnation(),
-        Release.LEVEL,
-        "simulated",
-        Optional.of(HexFormat.of().formatHex(environment.signatures().publicKey())),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.of(environment.pluginStrategies()),
-        actors.entities().map(entities -> entities.table().own()),
-        Optional.empty(),
-        actors.entities().map(entities -> entities.table().ownDetails()),
-        Optional.of(environment.avoidsLeading()),
-        Optional.of(environment.repairOffer()),
-        Optional.of(actors.disk.use()));
+    Speaks unpinned =
+        new Speaks(
+            machine.voter.diskId(),
+            machine.incarnation(),
+            Release.LEVEL,
+            "simulated",
+            Optional.of(HexFormat.of().formatHex(environment.signatures().publicKey())),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.of(environment.pluginStrategies()),
+            actors.entities().map(entities -> entities.table().own()),
+            Optional.empty(),
+            actors.entities().map(entities -> entities.table().ownDetails()),
+            Optional.of(environment.avoidsLeading()),
+            Optional.of(environment.repairOffer()),
+            Optional.of(actors.disk.use()).filter(any -> cluster.announcesRoom));
+    return environment
+        .maxFormat()
+        .map(pin -> unpinned.holding(new Speaks.Hold(pin, Release.LEVEL), actors.keyspaces.level()))
+        .orElse(unpinned);
   }
 
   @Override

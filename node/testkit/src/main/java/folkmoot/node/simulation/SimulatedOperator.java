@@ -1,12 +1,12 @@
 package folkmoot.node.simulation;
 
 import folkmoot.protocol.catalog.Keyspace;
-import folkmoot.protocol.catalog.NodeEntry;
 import folkmoot.protocol.client.CatalogReply;
 import folkmoot.protocol.client.CatalogRequest;
 import folkmoot.protocol.raft.Configuration;
 import folkmoot.protocol.raft.Voter;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.SortedSet;
@@ -30,7 +30,7 @@ import org.apache.pekko.actor.typed.ActorRef;
  * <p>{@code --strategy alter} keeps the nodes, and changes the {@code replicas} of all keyspaces
  * between 1 and 5 instead. It damages no data on disks.
  */
-final class SimulatedOperator {
+final class SimulatedOperator implements Workload {
   /** The kind of cluster that a seed has. No kind loses more copies than its groups can bear. */
   enum Scene {
     /** There are groups of one and two copies, so no disk is lost or damaged. */
@@ -59,10 +59,16 @@ final class SimulatedOperator {
   private final Scene scene;
   private final Random chance;
 
+  private final GroupsSimulation.Plan plan;
   private boolean isAsking;
 
   SimulatedOperator(
-      Machines.World world, RaftCluster cluster, RaftCluster.Hosting hosting, Scene scene) {
+      Machines.World world,
+      RaftCluster cluster,
+      RaftCluster.Hosting hosting,
+      Scene scene,
+      GroupsSimulation.Plan plan) {
+    this.plan = plan;
     this.world = world;
     this.cluster = cluster;
     this.machines = cluster.machines();
@@ -72,7 +78,8 @@ final class SimulatedOperator {
     this.chance = world.lots().of("operator", 0);
   }
 
-  void begin() {
+  @Override
+  public void start() {
     for (SimulatedMachine machine : machines.members()) {
 
       // A removed node stops. Its machine can be added again with an empty disk.
@@ -80,35 +87,33 @@ final class SimulatedOperator {
           && catalogs.latest().disks().isRemoved(machine.voter.nodeId())) machines.wipe(machine);
     }
     if (!isAsking && catalogs.latest().find(Keyspace.DEFAULT).isPresent()) act();
-    world.after(20 + chance.nextInt(chance.nextBoolean() ? 100 : 1000), this::begin);
+    world.after(20 + chance.nextInt(chance.nextBoolean() ? 100 : 1000), this::start);
   }
 
-  /** Tells whether no request is open, and all members have their disks. */
-  boolean isDone() {
-    return !isAsking && members().stream().noneMatch(this::isGone);
+  /** No request may stay open, and all members must have their disks. */
+  @Override
+  public List<String> unfinished() {
+    return isAsking || members().stream().anyMatch(cluster::isGone)
+        ? List.of("the operator has no answer")
+        : List.of();
   }
 
   private SortedSet<Voter> members() {
-    return catalogs
-        .latest()
-        .topology()
-        .map(nodes -> nodes.disksIn(NodeEntry.State.MEMBER))
-        .orElse(founders);
-  }
-
-  private boolean isGone(Voter copy) {
-    return !machines.member(copy).voter.equals(copy.disk()) || machines.member(copy).isLost();
+    return cluster.memberDisks();
   }
 
   private void act() {
-    Optional<Voter> gone = members().stream().filter(this::isGone).findFirst();
-    if (gone.isPresent() && (machines.isHealed() || chance.nextBoolean())) {
+    Optional<Voter> gone = members().stream().filter(cluster::isGone).findFirst();
+    if (gone.isPresent()
+        && !plan.has(WorkloadKind.REPAIRS)
+        && (machines.isCalm || chance.nextBoolean())) {
       repair(machines.member(gone.get()));
       return;
     }
-    if (machines.isHealed()) return;
+    if (machines.isCalm || !plan.has(WorkloadKind.MEMBERSHIP)) return;
     SimulatedMachine machine = machines.members().get(chance.nextInt(machines.members().size()));
     String nodeId = machine.voter.nodeId();
+    catalogs.changedByOperator.add(nodeId);
     if (!members().contains(machine.voter))
       ask("node_added", replyTo -> new CatalogRequest.AddNode(nodeId, TIMEOUT, replyTo));
     else if (chance.nextInt(3) == 0) hit(machine);
@@ -128,12 +133,7 @@ final class SimulatedOperator {
                       ? members().last().nodeId()
                       : members().first().nodeId()));
     }
-    boolean isAnyGone =
-        members().stream().anyMatch(this::isGone)
-            || catalogs.latest().groups().stream()
-                .flatMap(group -> group.copies().stream())
-                .anyMatch(this::isGone);
-    if (scene != Scene.LOSSES || isAnyGone) return;
+    if (scene != Scene.LOSSES || plan.has(WorkloadKind.REPAIRS) || !cluster.mayLoseDisk()) return;
     machines.count("disk_lost");
     machines.crash(machine);
     machine.staysDown();
@@ -178,6 +178,7 @@ final class SimulatedOperator {
     boolean isAccepted =
         reply instanceof CatalogReply.Nodes || reply instanceof CatalogReply.Replaced;
     machines.count(isAccepted ? kind : "request_refused");
+    if (isAccepted) machines.count("nodes_changed");
     if (isAccepted
         && before.stream().anyMatch(disk -> !members().contains(disk) && keepsDefault(disk))
         && members().size() < before.size()

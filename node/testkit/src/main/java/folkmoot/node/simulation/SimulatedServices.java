@@ -1,15 +1,13 @@
 package folkmoot.node.simulation;
 
-import folkmoot.gateway.ParticipantSettings;
 import folkmoot.protocol.call.CallRequest;
 import folkmoot.protocol.call.CallResult;
 import folkmoot.protocol.call.Participants;
-import java.net.URI;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
-import java.util.TreeMap;
+import java.util.Map;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * Starts the users of locks, streams and sagas, and has each service judged at the end.
@@ -33,42 +31,44 @@ import java.util.stream.Stream;
  * tokens. Dead waiters must not block it. The sagas of this strategy pass a result from one step to
  * the next.
  */
-final class SimulatedServices implements Participants {
-  static final List<ParticipantSettings> PARTICIPANTS =
-      Stream.of("payments", StarvationJudge.PARTICIPANT)
-          .map(
-              name ->
-                  new ParticipantSettings(name, URI.create("http://" + name), 32, new TreeMap<>()))
-          .toList();
-
-  private final ServiceRules rules;
+final class SimulatedServices implements Participants, Workload {
+  private final List<Workload> users = new ArrayList<>();
+  private ServicesWorld world;
   private StarvationJudge starvation;
-  private SagaJudge sagas;
-  private LockJudge locks;
-  private StreamJudge streams;
   private SimulatedParticipant participant;
-  private Optional<QueueJudge> queue = Optional.empty();
   private boolean hasBegun;
 
-  SimulatedServices(ServiceRules rules) {
-    this.rules = rules;
+  /** Returns the same participant under each name that the sagas call. */
+  static Map<String, Participants> named(Participants all) {
+    Map<String, Participants> byName = new LinkedHashMap<>();
+    for (String name : List.of("payments", StarvationJudge.PARTICIPANT)) byName.put(name, all);
+    return byName;
   }
 
-  void begin(ServicesWorld world, boolean hasQueue) {
-    if (hasQueue) queue = Optional.of(new QueueJudge(world, rules.queues()));
-    sagas = new SagaJudge(world, rules.sagas(), hasQueue);
-    starvation = new StarvationJudge(world, rules.sagas());
-    locks = new LockJudge(world, rules.locks());
-    streams = new StreamJudge(world, rules.streams(), rules.subscriptions());
-    participant = new SimulatedParticipant(world, sagas::paid);
+  /** Adds the users of the services that a plan has. */
+  Workload usedBy(ServicesWorld around, GroupsSimulation.Plan plan) {
+    world = around;
+    ServiceRules rules = plan.services();
+    boolean hasQueue = plan.has(WorkloadKind.LOCK_QUEUE);
+    if (plan.has(WorkloadKind.SAGAS)) {
+      SagaJudge sagas = new SagaJudge(world, plan.nodes().sagas(), hasQueue);
+      starvation = new StarvationJudge(world, plan.nodes().sagas());
+      participant = new SimulatedParticipant(world, sagas::paid);
+      users.addAll(List.of(sagas, starvation));
+    }
+    if (plan.has(WorkloadKind.LOCKS)) users.add(new LockJudge(world, rules.locks()));
+    if (plan.has(WorkloadKind.STREAMS))
+      users.add(new StreamJudge(world, rules.streams(), rules.subscriptions()));
+    if (hasQueue) users.add(new QueueJudge(world, rules.queues()));
+    return this;
+  }
+
+  @Override
+  public void start() {
     world.whenEnabled(
         () -> {
           hasBegun = true;
-          sagas.begin();
-          starvation.begin();
-          locks.begin();
-          streams.begin();
-          queue.ifPresent(QueueJudge::begin);
+          users.forEach(Workload::start);
         });
   }
 
@@ -79,22 +79,14 @@ final class SimulatedServices implements Participants {
   }
 
   /** Returns what still has to happen. */
-  List<String> unfinished() {
+  @Override
+  public List<String> unfinished() {
     if (!hasBegun) return List.of("the services are not enabled");
-    return Stream.of(
-            sagas.unfinished(),
-            starvation.unfinished(),
-            locks.unfinished(),
-            streams.unfinished(),
-            queue.map(QueueJudge::unfinished).orElse(List.of()))
-        .flatMap(List::stream)
-        .toList();
+    return users.stream().flatMap(each -> each.unfinished().stream()).toList();
   }
 
-  void judge() {
-    sagas.judge();
-    locks.judge();
-    streams.judge();
-    queue.ifPresent(QueueJudge::judge);
+  @Override
+  public void judge() {
+    users.forEach(Workload::judge);
   }
 }

@@ -11,10 +11,11 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Runs one seed: starts the cluster and the clients, lets faults happen, heals them, waits, and
- * judges. A new workload extends {@link ClientLoop}; a new engine also extends this class.
+ * judges. A new feature adds a {@link Workload}; a new engine extends this class.
  *
  * <p>Seeds also vary how the nodes run. Some send requests through the gateway, and others straight
  * to the engine. On every fifth seed, Raft nodes batch their work as under a high load. PBFT,
@@ -29,6 +30,9 @@ abstract class SimulationDriver {
   /** What the seed has drawn; {@code conditions} describes it. */
   record Setup(SimulatedCluster cluster, Faults faults, String conditions) {}
 
+  /** All moves and sagas must have ended so many seconds after all was healed. */
+  static final int SETTLE_SECONDS = 60;
+
   final long seed;
   final Machines.World world;
   final ViolationLog log;
@@ -39,6 +43,15 @@ abstract class SimulationDriver {
 
   /** The checks that have run out of steps. */
   final List<String> undecided = new ArrayList<>();
+
+  /** These start in this order, and are judged in the reverse one. */
+  final List<Workload> workloads = new ArrayList<>();
+
+  /** Each returns what must still end in the healed cluster. */
+  final List<Supplier<List<String>>> awaited = new ArrayList<>();
+
+  /** Is present if the calls of this seed have stamps. */
+  Optional<LateCalls> late = Optional.empty();
 
   private final LivelockInvariant livelock;
 
@@ -54,13 +67,33 @@ abstract class SimulationDriver {
   abstract Setup setup();
 
   /** Adds the clients, begins the faults, and lets the time of faults pass. */
-  abstract void disturb();
+  void disturb() {
+    for (Workload workload : workloads) if (log.none()) workload.start();
+  }
 
   /** Lets time pass after all is healed, until the cluster should have come to rest. */
-  abstract void settle();
+  void settle() {
+    for (Workload workload : workloads) if (log.none()) workload.settle();
+    workloads.forEach(workload -> awaited.add(workload::unfinished));
+    await(() -> awaited.stream().flatMap(open -> open.get().stream()).toList(), SETTLE_SECONDS);
+  }
+
+  /** Waits until nothing has been unfinished for three seconds. */
+  final void await(Supplier<List<String>> unfinished, int mostSeconds) {
+    List<String> open = List.of();
+    int calm = 0;
+    for (int second = 0; second < mostSeconds && calm < 3 && log.none(); second++) {
+      open = unfinished.get();
+      calm = open.isEmpty() ? calm + 1 : 0;
+      go(Duration.ofSeconds(1));
+    }
+    if (log.none()) log.check(calm > 0, "liveness: this does not end: %s", open);
+  }
 
   /** Is called only if nothing was violated before, and all clients were served. */
-  abstract void judge();
+  void judge() {
+    for (int at = workloads.size() - 1; at >= 0 && log.none(); at--) workloads.get(at).judge();
+  }
 
   abstract Totals totals();
 

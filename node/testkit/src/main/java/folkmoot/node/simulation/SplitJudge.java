@@ -11,6 +11,7 @@ import folkmoot.protocol.engine.raft.RaftStrategy;
 import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.hold.HoldRules;
 import folkmoot.protocol.placement.PlacementRule;
+import folkmoot.protocol.raft.Voter;
 import folkmoot.protocol.split.Division;
 import folkmoot.protocol.split.SplitCommand;
 import folkmoot.protocol.split.SplitProgress;
@@ -45,8 +46,8 @@ final class SplitJudge {
   private final Map<StateStore, SplitProgress> progress = new HashMap<>();
   private final Map<String, Long> hashesOfChildren = new HashMap<>();
 
-  /** The nodes that have finished each child. */
-  private final Map<String, Set<String>> finishers = new HashMap<>();
+  /** The disks that have finished each child. */
+  private final Map<String, Set<Voter>> finishers = new HashMap<>();
 
   private long layout;
 
@@ -75,7 +76,7 @@ final class SplitJudge {
   }
 
   private void judgeSwap(Keyspace.Group child) {
-    Set<String> nodes = finishers.getOrDefault(child.id(), Set.of());
+    Set<Voter> nodes = finishers.getOrDefault(child.id(), Set.of());
     log.check(
         2 * nodes.size() > child.founders().size(),
         "split: %s is created, and only %s have finished it",
@@ -93,11 +94,11 @@ final class SplitJudge {
 
   private void lookAtChild(SimulatedMachine machine, String child) {
     MachineDisk disk = machine.disk();
-    Set<String> nodes = finishers.computeIfAbsent(child, first -> new TreeSet<>());
-    if (disk.flushed(child) > 0 || disk.staged(child) > 0) nodes.add(machine.voter.nodeId());
+    Set<Voter> nodes = finishers.computeIfAbsent(child, first -> new TreeSet<>());
+    if (disk.flushed(child) > 0 || disk.staged(child) > 0) nodes.add(machine.voter);
     else
       log.check(
-          !nodes.contains(machine.voter.nodeId()) || disk.stateIsRotten(),
+          !nodes.contains(machine.voter) || disk.stateIsRotten(),
           "split: %s has destroyed the finished %s",
           machine,
           child);
@@ -214,7 +215,8 @@ final class SplitJudge {
   private static boolean mayHave(SplitCommand split, int place, String key) {
     boolean hasEntities = split.division() == Division.ENTITY;
     return (hasEntities && !key.startsWith("n/"))
-        || Partitioning.KEY.partitionOf(hasEntities ? key.substring(2) : key, split.partitions())
+        || (split.division() == Division.TAG ? Partitioning.TAG : Partitioning.KEY)
+                .partitionOf(hasEntities ? key.substring(2) : key, split.partitions())
             == split.children().get(place);
   }
 

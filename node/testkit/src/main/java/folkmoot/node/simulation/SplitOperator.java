@@ -13,10 +13,10 @@ import java.util.OptionalLong;
 import java.util.Random;
 
 /**
- * Splits a keyspace twice. Right after a step, it may cancel the split, or hit the node that has
- * taken the step.
+ * Splits a keyspace once or twice. Right after a step, it may cancel the split, or hit the node
+ * that has taken the step.
  */
-final class SplitOperator {
+final class SplitOperator implements Workload {
   private static final List<List<Integer>> GROWTHS =
       List.of(List.of(1, 2, 4), List.of(1, 3, 6), List.of(2, 4, 8));
   private static final Duration STEP = Duration.ofMillis(100);
@@ -32,17 +32,24 @@ final class SplitOperator {
   private final List<Integer> growth;
   private final Random chance;
   private final SplitJudge judge;
-  private boolean isCalm;
+  private final SimulationDriver driver;
+  private Optional<Duration> allFaults = Optional.empty();
   private int steps;
 
-  SplitOperator(SimulatedCluster cluster, Faults faults, String keyspace) {
-    this.cluster = cluster;
+  SplitOperator(SimulationDriver driver, String keyspace, List<Integer> growth) {
+    this.driver = driver;
+    this.cluster = driver.setup().cluster();
     this.machines = cluster.machines();
-    this.faults = faults;
+    this.faults = driver.setup().faults();
     this.name = keyspace;
-    this.growth = growth(cluster.world.lots());
+    this.growth = growth;
     this.chance = cluster.world.lots().of("splits", 1);
     this.judge = new SplitJudge(cluster, keyspace, this::onStep);
+  }
+
+  /** Leaves out no fault for so long, and relies on others to replace lost nodes. */
+  void bearAllFaults(Duration span) {
+    allFaults = Optional.of(span);
   }
 
   /** Returns the numbers of partitions that the keyspace of a seed has, one after the other. */
@@ -51,17 +58,18 @@ final class SplitOperator {
   }
 
   /**
-   * Lets time pass until both splits have ended. A split needs all replicas, so most seeds leave
-   * out some faults. If it still takes long, only the faults after its steps go on.
+   * Lets time pass until all splits have ended. A split needs all replicas, so most seeds leave out
+   * some faults. If it still takes long, only the faults after its steps go on.
    */
-  void run(SimulationDriver driver) {
-    int oneIn = 1 << chance.nextInt(4);
-    faults.admit(() -> !isCalm && chance.nextInt(oneIn) == 0);
+  @Override
+  public void start() {
+    int oneIn = allFaults.isPresent() ? 1 : 1 << chance.nextInt(4);
+    faults.admit(() -> !machines.isCalm && chance.nextInt(oneIn) == 0);
     judge.follow();
     askLater();
-    driver.goUntil(this::isDone, STEP, FAULTY_STEPS);
+    allFaults.ifPresentOrElse(driver::go, () -> driver.goUntil(this::isDone, STEP, FAULTY_STEPS));
     if (!isDone()) {
-      isCalm = true;
+      machines.isCalm = true;
       faults.calmNetwork();
       driver.goUntil(this::isDone, STEP, WRONG_REPORT_STEPS);
     }
@@ -86,9 +94,9 @@ final class SplitOperator {
 
   /** Without one of its nodes, a split can only be cancelled. */
   private int wanted(Keyspace now) {
-    return machines.members().stream().anyMatch(SimulatedMachine::isLost)
+    return allFaults.isEmpty() && machines.members().stream().anyMatch(SimulatedMachine::isLost)
         ? now.groups().size()
-        : growth.get(Math.min(now.splits().former().size() + 1, 2));
+        : growth.get(Math.min(now.splits().former().size() + 1, growth.size() - 1));
   }
 
   private void askLater() {
@@ -119,7 +127,9 @@ final class SplitOperator {
     if (step.equals("failed") && machine.disk().stateIsRotten())
       machines.stateDamaged(machine, machine.life());
     if (++steps > MOST_AIMED_STEPS || faults.isOver()) return;
-    if (step.equals("swapped") && !isCalm) machines.count("split_under_faults");
+    if (step.equals("swapped") && !machines.isCalm) machines.count("split_under_faults");
+    if (!faults.isSelected("p" + steps)) return;
+    faults.note("p" + steps, "a fault may follow the step " + step + " of a split");
     Fault fault = new Fault("p" + steps, chance, faults, 0);
     switch (chance.nextInt(32)) {
       case 0, 1, 2 -> {
@@ -159,7 +169,8 @@ final class SplitOperator {
   }
 
   /** Returns what must end once all is healed. */
-  List<String> unfinished() {
+  @Override
+  public List<String> unfinished() {
     return judge.unfinished();
   }
 }

@@ -21,9 +21,8 @@ import java.util.function.Consumer;
  * <p>A split needs all replicas. So most seeds leave out some of the other faults, and end them
  * after 5 s; {@code split_under_faults} counts the splits that were complete by then. Wrong reports
  * that a process has ended go on for 20 s more. Data are damaged only in clusters of three nodes
- * without entities. Logs keep at least 40 entries, since each snapshot makes a replica begin its
- * copying again. Under {@code bundles}, the limit on the rate of moves is at least 32 KiB/s, since
- * the data grow until the second split has ended.
+ * without entities. Under {@code bundles}, the limit on the rate of moves is at least 32 KiB/s,
+ * since the data grow until the second split has ended.
  *
  * <p>The simulation also checks the old partitions (<em>parents</em>) and the new ones
  * (<em>children</em>):
@@ -58,12 +57,13 @@ public final class SplitSimulation {
           new EntitySimulation.Plan(EntityRules.STANDARD, Selection.ALL, true, plan.holds());
       return new EntitySimulation(seed, bank, trace, true).runSeed();
     }
+    WorkloadKind users = seed % 3 == 1 ? WorkloadKind.TRANSACTIONS : WorkloadKind.BUNDLES;
+    // Other keyspaces cost much time, so few seeds have them beside a split.
     GroupsSimulation.Plan keys =
-        seed % 3 == 1
-            ? GroupsSimulation.Plan.withTransactions()
-            : GroupsSimulation.Plan.withBundles();
+        GroupsSimulation.Plan.of(
+            1, 10, WorkloadKind.SPLITS, users, seed % 4 == 0 ? WorkloadKind.KEYS : users);
     return new GroupsSimulation(
-            seed, Rules.replace(Rules.replace(keys, plan.holds()), plan.catalog()), trace, true)
+            seed, Rules.replace(Rules.replace(keys, plan.holds()), plan.catalog()), trace)
         .runSeed();
   }
 }

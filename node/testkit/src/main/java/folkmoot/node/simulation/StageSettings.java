@@ -74,7 +74,7 @@ public record StageSettings(
         limits,
         new JournalSettings(64 * 1024, 16 * 1024),
         snapshots,
-        Workload.dense(1),
+        OperationMix.dense(1),
         0,
         1,
         1,

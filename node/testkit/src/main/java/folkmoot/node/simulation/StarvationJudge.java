@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * one, and a slow one whose repetitions get 409 while it works. Once the cluster is healed, both
  * must complete in time. Only then does the participant stop failing.
  */
-final class StarvationJudge implements Participants {
+final class StarvationJudge implements Participants, Workload {
   static final String PARTICIPANT = "mail";
 
   private static final String QUICK = "quick";
@@ -45,9 +45,10 @@ final class StarvationJudge implements Participants {
     this.failure = causes.get(world.chance().nextInt(causes.size()));
   }
 
-  void begin() {
+  @Override
+  public void start() {
     if (!world.isHealed()) {
-      world.within(500, this::begin);
+      world.within(500, this::start);
       return;
     }
     for (int number = 0; number < 12; number++) start("bad-" + number);
@@ -59,7 +60,7 @@ final class StarvationJudge implements Participants {
 
   /** Repeats the creation until it is answered; a second creation changes nothing. */
   private void start(String id) {
-    long now = world.nowMillis();
+    long now = world.wallMillis();
     SagaStep.Call call = new SagaStep.Call(PARTICIPANT, "POST", "/" + id, new byte[0]);
     Saga saga = Saga.begin(new Saga.Header(id, id, Digest.of(), 1, now, now + DEADLINE.toMillis()));
     world.write(
@@ -94,7 +95,8 @@ final class StarvationJudge implements Participants {
             () -> world.within(500, () -> awaitEnd(id)));
   }
 
-  List<String> unfinished() {
+  @Override
+  public List<String> unfinished() {
     return Stream.of(QUICK, SLOW)
         .filter(id -> ended(id).isEmpty())
         .map(id -> "saga " + id)

@@ -27,7 +27,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  * each acknowledged event exists once where it was expected, and each subscriber gets each event
  * once, in order.
  */
-final class StreamJudge {
+final class StreamJudge implements Workload {
   private static final List<String> STREAMS = List.of("a", "ab");
 
   private final ServicesWorld world;
@@ -48,7 +48,8 @@ final class StreamJudge {
     this.subscriptions = subscriptions;
   }
 
-  void begin() {
+  @Override
+  public void start() {
     for (int writer = 0; writer < 3; writer++) append(STREAMS.get(writer % 2), 0);
     subscribers.forEach(Subscriber::connect);
   }
@@ -89,14 +90,16 @@ final class StreamJudge {
         .toList();
   }
 
-  List<String> unfinished() {
+  @Override
+  public List<String> unfinished() {
     return subscribers.stream()
         .filter(each -> each.received.size() < events(each.stream).size())
         .map(each -> "the subscriber of " + each.stream.orElse("all") + " lags")
         .toList();
   }
 
-  void judge() {
+  @Override
+  public void judge() {
     SortedMap<String, Long> lastVersions = new TreeMap<>();
     SortedSet<String> found = new TreeSet<>();
     for (StreamEvent event : events(Optional.empty())) {

@@ -27,11 +27,11 @@ final class Tasks {
   /** So that a few of them leave the range. */
   private static final long LARGE = Long.MAX_VALUE / 2;
 
-  private final Workload workload;
+  private final OperationMix workload;
   private final Bank.Client bank = new Bank.Client();
   private final SortedMap<String, Long> versions = new TreeMap<>();
 
-  Tasks(Workload workload) {
+  Tasks(OperationMix workload) {
     this.workload = workload;
   }
 

@@ -71,10 +71,10 @@ import java.util.function.UnaryOperator;
  *   <li>Eight clients run transactions on one key. A plain write of that key must still succeed.
  * </ul>
  */
-final class TransactionJudge {
+final class TransactionJudge implements Workload {
   static final String KEYSPACE = "crossed";
   private static final int PARTITIONS = 3;
-  static final List<Integer> UNSPLIT = List.of(PARTITIONS);
+
   private static final int USERS = 4;
   private static final byte[] ONE = {'1'};
 
@@ -84,6 +84,8 @@ final class TransactionJudge {
   private final HoldRules rules;
   private final Consumer<Voter> hit;
   private final Optional<LateCalls> late;
+  private final SimulationDriver driver;
+  private final List<Integer> growth;
   private final CounterOrder order = new CounterOrder();
   private final Set<CounterUser.Written> versions = new LinkedHashSet<>();
   private final List<CounterUser> users = new ArrayList<>();
@@ -94,25 +96,36 @@ final class TransactionJudge {
   private CrossWorld cross;
   private int leases;
   private boolean wasAway;
-  private boolean aimsFaults;
+  private boolean aimsFaults = true;
 
   /**
    * @param hit may crash a node or cut it off
+   * @param growth the numbers of partitions, from the first to the last
    */
   TransactionJudge(
-      ServicesWorld world, HoldRules rules, Consumer<Voter> hit, Optional<LateCalls> late) {
-    this.late = late;
+      SimulationDriver driver,
+      ServicesWorld world,
+      HoldRules rules,
+      Consumer<Voter> hit,
+      List<Integer> growth) {
+    this.driver = driver;
+    this.growth = growth;
+    this.late = driver.late;
     this.rules = rules;
     this.world = world;
     this.hit = hit;
   }
 
-  /**
-   * Creates the keyspace, raises the format, and then starts the users.
-   *
-   * @param growth its numbers of partitions, from the first to the last
-   */
-  void begin(List<Integer> growth) {
+  /** The faults begin when the users have, since few transactions get through them. */
+  @Override
+  public void start() {
+    create();
+    driver.goUntil(() -> cross != null, Duration.ofMillis(100), 50);
+    driver.go(Duration.ofSeconds(1));
+  }
+
+  /** Creates the keyspace, raises the format, and then starts the users. */
+  private void create() {
     Catalog catalog = world.catalogs().latest();
     if (catalog.find(KEYSPACE).isPresent() && catalog.level() >= format().level()) {
       start(catalog.find(KEYSPACE).get(), Collections.max(growth));
@@ -127,21 +140,20 @@ final class TransactionJudge {
                 KEYSPACE, settings, CrossWorld.TIMEOUT, world.system().nobody())
             : new CatalogRequest.RaiseLevel(
                 format().level(), CrossWorld.TIMEOUT, world.system().nobody()));
-    world.within(100, () -> begin(growth));
+    world.within(100, this::create);
   }
 
   private Format format() {
     return late.isPresent() ? Format.STAMPS : Format.ACROSS_PARTITIONS;
   }
 
-  /** Sets whether nodes are hit after commands. */
-  void aimFaults(boolean aims) {
-    aimsFaults = aims;
-  }
-
-  /** Returns the keyspace and its nodes, once the users have begun. */
-  Optional<CrossWorld> begun() {
-    return Optional.ofNullable(cross);
+  /** Returns what plays a scene after the start. Until then no node is hit after a command. */
+  Workload calmly(CalmScenes.Scene scene, long reserveBytes) {
+    aimsFaults = false;
+    return () -> {
+      if (cross != null) new CalmScenes(world, cross, reserveBytes, driver::go).play(scene);
+      aimsFaults = true;
+    };
   }
 
   private void start(Keyspace keyspace, int partitions) {
@@ -349,7 +361,8 @@ final class TransactionJudge {
   }
 
   /** Returns what must end once all is healed. */
-  List<String> unfinished() {
+  @Override
+  public List<String> unfinished() {
     if (cross == null) return List.of("the keyspace is not created");
     List<String> open = new ArrayList<>();
     if (!users.stream().allMatch(CounterUser::isDone)) open.add("a user has no answer");
@@ -360,7 +373,8 @@ final class TransactionJudge {
     return open;
   }
 
-  void judge() {
+  @Override
+  public void judge() {
     order.judge().forEach(wrong -> world.log().violated("strict serializability: %s", wrong));
     for (EarlyAnswer early : answeredEarly) {
       RaftInvariants ofNote = world.invariants().find(early.group()).orElseThrow();

@@ -7,10 +7,10 @@
  * executor, {@link folkmoot.node.simulation.SimulatedDisk} and SimulatedNetwork replace time,
  * threads, disks and network.
  *
- * <p><b>Events.</b> Workload and the clients send operations, Faults injects faults, and Conditions
- * chooses the quality of network and disks. {@link folkmoot.node.simulation.SeededRandom} draws
- * each fault and operation independently, so that {@link folkmoot.node.simulation.Selection} can
- * leave out any of them.
+ * <p><b>Events.</b> OperationMix and the clients send operations, Faults injects faults, and
+ * Conditions chooses the quality of network and disks. {@link
+ * folkmoot.node.simulation.SeededRandom} draws each fault and operation independently, so that
+ * {@link folkmoot.node.simulation.Selection} can leave out any of them.
  *
  * <p><b>Checks.</b> Each check uses a source of its own:
  *

@@ -77,7 +77,7 @@ class EndedCallsTest {
                 100,
                 EntityRules.STANDARD,
                 false));
-    try (nodes) {
+    try (nodes.cluster) {
       nodes.installActivities(List.of(HANG.with((attempt, input) -> null)), hanging);
       nodes.startAll();
       EntityId job = new EntityId("job", "1");
@@ -88,7 +88,8 @@ class EndedCallsTest {
       ScanRange.Item item = nodes.storedInAll("e/" + EntityKeys.CALLS).get(0);
       Due due = Due.ofEvent(item, data -> Call.decode(data).onFailure());
       nodes
-          .running(nodes.members().get(0))
+          .cluster
+          .running(nodes.cluster.members().get(0))
           .actors
           .client
           .submit(

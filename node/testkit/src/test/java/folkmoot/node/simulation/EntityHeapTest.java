@@ -110,8 +110,8 @@ class EntityHeapTest {
       assertThat(node.holdsNothing()).isFalse();
 
       Duration patience = Duration.ofSeconds(1);
-      node.nodes.askCatalog(
-          node.nodes.members().get(0),
+      node.nodes.cluster.askCatalog(
+          node.nodes.cluster.members().get(0),
           replyTo -> new CatalogRequest.Drop(EntityNodes.KEYSPACE, patience, replyTo),
           patience,
           reply -> {});
@@ -168,7 +168,7 @@ class EntityHeapTest {
                   false));
       calls = new EntityCalls(nodes);
       nodes.startAll();
-      heap = nodes.running(nodes.members().get(0)).environment.heap();
+      heap = nodes.cluster.running(nodes.cluster.members().get(0)).environment.heap();
     }
 
     void askAll(String what, boolean isBundled) {
@@ -218,7 +218,7 @@ class EntityHeapTest {
 
     @Override
     public void close() {
-      nodes.close();
+      nodes.cluster.close();
     }
   }
 }

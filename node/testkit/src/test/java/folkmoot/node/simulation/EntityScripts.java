@@ -104,7 +104,7 @@ final class EntityScripts implements AutoCloseable {
   private void pauseHost() {
     touchTwo(true);
     SimulatedMachine host = nodes.hostOf(new EntityId(type.name(), "a")).orElseThrow();
-    interruption = () -> nodes.machines().pause(host, 8000);
+    interruption = () -> nodes.cluster.machines().pause(host, 8000);
     // These commands change no record, so only the receipt tells that they were decided.
     touchTwo(false);
     runUntil(() -> false, Duration.ofSeconds(8));
@@ -118,10 +118,11 @@ final class EntityScripts implements AutoCloseable {
     Transaction rewrite =
         new Transaction(
             List.of(), List.of(new Step.Put(record.key(), record.value())), List.of(), 0);
-    SimulatedMachine machine = nodes.members().get(0);
+    SimulatedMachine machine = nodes.cluster.members().get(0);
     interruption =
         () ->
             nodes
+                .cluster
                 .running(machine)
                 .actors
                 .client
@@ -139,7 +140,7 @@ final class EntityScripts implements AutoCloseable {
                   return state;
                 });
     nodes.install(machine, List.of(new EntityCode<>(indexed)));
-    nodes.machines().stop(machine);
+    nodes.cluster.machines().stop(machine);
     runUntil(() -> false, Duration.ofSeconds(30));
     for (ScanRange.Item each : nodes.storedInAll(records))
       world
@@ -171,6 +172,6 @@ final class EntityScripts implements AutoCloseable {
 
   @Override
   public void close() {
-    nodes.close();
+    nodes.cluster.close();
   }
 }

@@ -102,7 +102,7 @@ public final class LateCommands implements AutoCloseable {
     nodes.raiseFormat(Format.STAMPS);
     pass(3000);
     host = nodes.hostOf(ENTITY).orElseThrow();
-    others = nodes.members().stream().filter(machine -> !machine.equals(host)).toList();
+    others = nodes.cluster.members().stream().filter(machine -> !machine.equals(host)).toList();
   }
 
   private Effect<String, String> handle() {
@@ -141,7 +141,7 @@ public final class LateCommands implements AutoCloseable {
   private void repeatLate(LongFunction<Operation> call) {
     send(host, call);
     pass(500);
-    nodes.members().forEach(machine -> machine.skip(JUMP_MILLIS));
+    nodes.cluster.members().forEach(machine -> machine.skip(JUMP_MILLIS));
     write(host);
     pass(500);
     send(host, call);
@@ -151,18 +151,18 @@ public final class LateCommands implements AutoCloseable {
   private void callAgain() {
     send(host, command(0));
     pass(500);
-    nodes.members().forEach(machine -> machine.skip(JUMP_MILLIS / 2));
+    nodes.cluster.members().forEach(machine -> machine.skip(JUMP_MILLIS / 2));
     LongFunction<Operation> second = command(0);
     send(host, second);
     pass(500);
-    nodes.members().forEach(machine -> machine.skip(JUMP_MILLIS / 2));
+    nodes.cluster.members().forEach(machine -> machine.skip(JUMP_MILLIS / 2));
     send(host, second);
   }
 
   /** The clock of the host does not jump, so it finds nothing wrong when it goes on. */
   private void commitLate() {
     LongFunction<Operation> call = command(0);
-    interruption = () -> nodes.machines().pause(host, 8000);
+    interruption = () -> nodes.cluster.machines().pause(host, 8000);
     send(host, call);
     pass(5000);
     send(others.get(0), call);
@@ -212,7 +212,7 @@ public final class LateCommands implements AutoCloseable {
 
   private void submit(SimulatedMachine at, Operation operation, Consumer<Answer> then) {
     RequestOptions options = RequestOptions.of(Duration.ofSeconds(15));
-    nodes.running(at).actors.client.submit(nodes.groupOf(ENTITY), operation, options, then);
+    nodes.cluster.running(at).actors.client.submit(nodes.groupOf(ENTITY), operation, options, then);
   }
 
   private List<String> judge() {
@@ -233,6 +233,6 @@ public final class LateCommands implements AutoCloseable {
 
   @Override
   public void close() {
-    nodes.close();
+    nodes.cluster.close();
   }
 }

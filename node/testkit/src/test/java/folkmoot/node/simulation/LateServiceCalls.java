@@ -106,7 +106,7 @@ public final class LateServiceCalls implements AutoCloseable {
     nodes.startAll();
     nodes.raiseFormat(Format.STAMPS);
     pass(3000);
-    store = nodes.running(nodes.members().get(0)).actors.client;
+    store = nodes.cluster.running(nodes.cluster.members().get(0)).actors.client;
     keyspace = nodes.keyspace().orElseThrow();
     stamp = 1000 * (nodes.wallMillis() - 100);
   }
@@ -278,7 +278,7 @@ public final class LateServiceCalls implements AutoCloseable {
   }
 
   private void skip(Duration time) {
-    nodes.members().forEach(machine -> machine.skip(time.toMillis()));
+    nodes.cluster.members().forEach(machine -> machine.skip(time.toMillis()));
     pass(1000);
   }
 
@@ -288,6 +288,6 @@ public final class LateServiceCalls implements AutoCloseable {
 
   @Override
   public void close() {
-    nodes.close();
+    nodes.cluster.close();
   }
 }

@@ -103,7 +103,7 @@ class SharedCommitsTest {
       nodes.drainAndJudge(this::run);
       assertThat(world.findings().violations()).isEmpty();
     } finally {
-      nodes.close();
+      nodes.cluster.close();
     }
   }
 
@@ -166,7 +166,8 @@ class SharedCommitsTest {
         new Transaction(
             List.of(), List.of(new Step.Put(record.key(), record.value())), List.of(), 0);
     nodes
-        .running(nodes.members().get(0))
+        .cluster
+        .running(nodes.cluster.members().get(0))
         .actors
         .client
         .submit(

@@ -31,7 +31,8 @@ class ShrinkerTest {
     assertThat(shrunk.faults().left()).isLessThanOrEqualTo(shrunk.faults().before() / 3);
     assertThat(shrunk.operations().left()).isLessThanOrEqualTo(shrunk.operations().before() / 3);
     assertThat(shrunk.report().kind()).isEqualTo(failed.kind());
-    assertThat(Simulation.run(failed.seed(), shrunk.plan())).isEqualTo(shrunk.report());
+    assertThat(Simulation.run(failed.seed(), BROKEN.only(shrunk.selection())))
+        .isEqualTo(shrunk.report());
   }
 
   @Test

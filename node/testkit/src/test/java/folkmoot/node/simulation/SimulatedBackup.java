@@ -62,7 +62,8 @@ public record SimulatedBackup(List<List<BackupRecord>> partitions) {
     List<Step> put = List.of(new Step.Put(record.key(), record.value()));
     CompletableFuture<Answer> answer = new CompletableFuture<>();
     nodes
-        .running(nodes.members().get(0))
+        .cluster
+        .running(nodes.cluster.members().get(0))
         .actors
         .client
         .submit(

@@ -402,8 +402,8 @@ final class SplitStoryCluster extends SimulatedCluster {
       }
 
       @Override
-      Participants participants() {
-        return (request, result) -> openCalls.put(request.path(), result);
+      Map<String, Participants> participants() {
+        return SimulatedServices.named((request, result) -> openCalls.put(request.path(), result));
       }
 
       @Override

@@ -1,0 +1,81 @@
+package folkmoot.node.simulation;
+
+import folkmoot.protocol.raft.LogEntry;
+import folkmoot.protocol.store.StoreCommand;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Reads and writes keys, while one more client creates and drops their keyspaces. Two values of a
+ * key must never get the same version, even if its keyspace is created again.
+ */
+record KeysWorkload(GroupsSimulation run, GroupsWorld groups) implements Workload {
+  @Override
+  public void start() {
+    for (int client = 1; run.plan.has(WorkloadKind.KEYS) && client <= run.plan.clients(); client++)
+      run.start(new KeyspaceClient(run.cluster, client, groups));
+    run.start(new CatalogClient(run.cluster, groups, run.plan));
+  }
+
+  /** The first election of a keyspace that is still to be created is none without a cause. */
+  @Override
+  public List<String> unfinished() {
+    return run.unserved().stream()
+        .filter(CatalogClient.class::isInstance)
+        .map(Object::toString)
+        .toList();
+  }
+
+  @Override
+  public void judge() {
+    groups.histories().forEach(this::judgeGroup);
+    run.judgeVerdict(groups.causal().judge());
+  }
+
+  private void judgeGroup(String group, History history) {
+    Optional<RaftInvariants> found = run.invariants.find(group);
+    if (found.isEmpty()) {
+      run.log.check(history.acknowledged() == 0, "stranger: nobody ever kept %s", group);
+      return;
+    }
+    RaftInvariants raft = found.get();
+    history
+        .judge(raft.committed(), raft::outcome)
+        .forEach(wrong -> run.log.violated("%s, in %s", wrong, group));
+
+    for (LogEntry entry : raft.committed()) judgeOrigin(group, entry);
+    run.judgeHistory(history.ended(), run.settled.content(group, history), ", in " + group);
+  }
+
+  /** Counts the acknowledged writes that are not in the committed logs. */
+  long lost() {
+    long lost = 0;
+    for (Map.Entry<String, History> group : groups.histories().entrySet()) {
+      Optional<KeyTimeline> timeline =
+          run.invariants
+              .find(group.getKey())
+              .map(of -> new KeyTimeline(of.committed(), of::outcome));
+      for (History.Acknowledged write : group.getValue().acknowledgedWrites())
+        if (timeline
+            .filter(
+                all ->
+                    History.isThere(
+                        all, write.index(), write.client(), write.requestId(), write.operation()))
+            .isEmpty()) lost++;
+    }
+    return lost;
+  }
+
+  /** A value says for which group it is: none gets into another, nor into the next of its name. */
+  private void judgeOrigin(String group, LogEntry entry) {
+    if (!(History.change(entry).orElse(null) instanceof StoreCommand.Put put)) return;
+    String value = new String(put.value(), StandardCharsets.UTF_8);
+    run.log.check(
+        value.endsWith(GroupsWorld.FOR + group + "\""),
+        "stranger: %s has in its log what was for another group: %s",
+        group,
+        value);
+  }
+}

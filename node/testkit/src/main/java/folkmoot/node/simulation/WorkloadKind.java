@@ -1,0 +1,76 @@
+package folkmoot.node.simulation;
+
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Names the workloads that a seed can combine.
+ *
+ * <p>Each has <em>probes</em>: events that a run counts, and that show that a path was reached. The
+ * first probe shows that the workload has made progress.
+ */
+public enum WorkloadKind {
+  PINNED_FORMAT("format_refused", "format_unpinned"),
+  ENTITIES("command_answered", "activity_rerun", "call_cancelled", "found", "downgrade", "parked"),
+  TRANSACTIONS("cross_committed", "cross_repeated", "cut_read", "late_hold", "lease_renewed"),
+  KEYS("key_written", "keyspace_created", "keyspace_dropped", "snapshot"),
+  ALTER("keyspace_altered", "copy_deleted"),
+  MEMBERSHIP("nodes_changed", "node_added", "node_removed", "node_replaced", "step_hit"),
+  REPAIRS("node_repaired", "disk_replaced", "spare_used", "disk_returned"),
+  SAGAS("saga_completed", "saga_compensated"),
+  LOCKS("lock_acquired", "write_fenced"),
+  STREAMS("append"),
+  LOCK_QUEUE("lock_passed_on", "lock_forced"),
+  RANGES("range_scanned", "range_deleted", "copies_equal"),
+  BUNDLES("bundle_judged", "bundle_repeated"),
+  CLOCK_JUMPS("clock_jump", "late_attempt", "late_commit", "stamp_too_old"),
+  DAMAGE("disk_damaged", "repaired", "rebuilt", "crash_while_recovering"),
+  FULL_DISKS("low_disk", "full_spare", "full_target", "copy_waits_for_room"),
+  SLOW_DISK("lasting_slow_disk"),
+  SPLITS("split_swapped", "split_under_faults", "split_reopened", "children_compared");
+
+  @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable.
+  private final List<String> probes;
+
+  WorkloadKind(String... probes) {
+    this.probes = List.of(probes);
+  }
+
+  public List<String> probes() {
+    return probes;
+  }
+
+  public String label() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+
+  public static String words(Set<WorkloadKind> kinds) {
+    return kinds.stream().map(WorkloadKind::label).collect(Collectors.joining(","));
+  }
+
+  /** Reads labels with commas between them, or throws an exception that names the allowed ones. */
+  public static Set<WorkloadKind> parse(String words) {
+    Set<WorkloadKind> all = EnumSet.allOf(WorkloadKind.class);
+    Set<WorkloadKind> kinds = EnumSet.noneOf(WorkloadKind.class);
+    for (String word : words.split(",", -1))
+      kinds.add(
+          all.stream()
+              .filter(kind -> kind.label().equals(word.strip()))
+              .findFirst()
+              .orElseThrow(
+                  () -> new IllegalArgumentException("'" + word + "' is none of " + words(all))));
+    return kinds;
+  }
+
+  /** Returns the workloads of a combined seed. A new kind leaves the draws of the others alone. */
+  public static Set<WorkloadKind> drawnBy(long seed) {
+    Set<WorkloadKind> drawn = EnumSet.allOf(WorkloadKind.class);
+    drawn.removeIf(kind -> new SeededRandom(seed).of("draws " + kind.label(), 0).nextInt(3) > 0);
+    if (Collections.disjoint(drawn, Set.of(ENTITIES, TRANSACTIONS, RANGES))) drawn.add(BUNDLES);
+    return drawn;
+  }
+}
