@@ -15,8 +15,10 @@ import folkmoot.protocol.split.SplitStage;
 import folkmoot.protocol.split.Splits;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -64,6 +66,11 @@ final class Splitter {
   private final ActorRef<Keyspaces.Command> catalog;
   private final SplitSurvey survey;
   private final Set<Copy> asked = new HashSet<>();
+
+  /** Has only the replicas that answer, so one that has restarted counts from 0 again. */
+  private final Map<Copy, Integer> bestPercents = new HashMap<>();
+
+  private long advancedNanos;
   private SplitStage stage;
   private long stageNanos;
   private boolean isRecording;
@@ -115,6 +122,7 @@ final class Splitter {
             next);
     stage = next;
     stageNanos = store.coordinator().nanos();
+    advancedNanos = stageNanos;
   }
 
   private Behavior<Command> onLook() {
@@ -147,6 +155,11 @@ final class Splitter {
     asked.remove(answered.copy());
     SplitProgress progress = answered.progress().orElse(SplitProgress.NONE);
     survey.add(answered.copy(), progress);
+    if (answered.progress().isEmpty()) bestPercents.remove(answered.copy());
+    else if (progress.percent() > bestPercents.getOrDefault(answered.copy(), -1)) {
+      bestPercents.put(answered.copy(), progress.percent());
+      if (!progress.isFilled()) advancedNanos = store.coordinator().nanos();
+    }
     String nodeId = answered.copy().replica().nodeId();
     if (progress.fill() == SplitProgress.Fill.NO_ROOM)
       fail(SplitFailure.DISK_FULL, List.of(nodeId));
@@ -162,7 +175,9 @@ final class Splitter {
       SplitFailure cause = failure.get();
       write(now -> now.with(now.splits().cancelled(cause)));
     } else if (stage == SplitStage.FILLING) {
-      if (survey.areAllFilled())
+      boolean allAnswer = bestPercents.size() == survey.copies().size();
+      long stalledNanos = allAnswer ? store.coordinator().nanos() - advancedNanos : 0;
+      if (survey.mayClose(rule, Duration.ofNanos(stalledNanos), waited))
         write(
             now ->
                 now.with(

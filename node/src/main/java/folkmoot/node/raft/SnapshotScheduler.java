@@ -33,7 +33,9 @@ final class SnapshotScheduler {
   private final Predicate<Voter> answers;
   private final SortedMap<Voter, Case> cases = new TreeMap<>();
 
-  /** Followers that have their snapshot but not yet the log after it, and when each was heard. */
+  /**
+   * Followers for which the log is kept after a snapshot or in a split, and when each was heard.
+   */
   private final SortedMap<Voter, Long> catchingUp = new TreeMap<>();
 
   /**
@@ -98,11 +100,15 @@ final class SnapshotScheduler {
     return cases.containsKey(peer);
   }
 
-  /** The log continues this follower's. It is kept until the follower has all that is committed. */
+  /**
+   * The log continues this follower's. It is kept until the follower has all that is committed, and
+   * during a split.
+   */
   void continues(Voter peer) {
+    boolean isSplitting = replica.split().keepsLog();
     if (cases.remove(peer) != null) replica.observer().held(replica.self(), peer, 0);
-    else if (catchingUp.remove(peer) == null) return;
-    if (followers.durable(peer) < replica.commitIndex())
+    else if (catchingUp.remove(peer) == null && !isSplitting) return;
+    if (isSplitting || followers.durable(peer) < replica.commitIndex())
       catchingUp.put(peer, replica.clock().nanos());
   }
 

@@ -44,6 +44,10 @@ final class SplitHandler {
     return progress.command();
   }
 
+  boolean keepsLog() {
+    return rule.keepsLog(applied());
+  }
+
   /** Returns the term in which the group has had no leader yet. */
   long firstTerm() {
     return support.parentSeal().term();

@@ -54,8 +54,12 @@ public final class SplitSurvey {
     return parents.stream().flatMap(parent -> parent.values().stream());
   }
 
-  public boolean areAllFilled() {
-    return all().allMatch(SplitProgress::isFilled);
+  public boolean mayClose(SplitRule rule, Duration stalled, Duration waited) {
+    for (Map<Copy, SplitProgress> parent : parents) {
+      int filled = (int) parent.values().stream().filter(SplitProgress::isFilled).count();
+      if (!rule.mayClose(filled, parent.size(), stalled, waited)) return false;
+    }
+    return true;
   }
 
   /** Returns how far the slowest replica has copied. */

@@ -12,8 +12,9 @@ import java.util.Arrays;
  *   <li><b>filling:</b> It begins when the catalog has the split. Between two batches, each replica
  *       copies a page into staged states. A batch that changes a copied record changes the copy,
  *       too. A restart, a snapshot or a load begins the fill again.
- *   <li><b>closed:</b> It begins when all replicas have filled. The parent refuses new holds,
- *       freezes and messages for other partitions. Relays ignore full inboxes.
+ *   <li><b>closed:</b> It begins when all replicas have filled, or a majority of each parent if the
+ *       others get no further. The parent refuses new holds, freezes and messages for other
+ *       partitions. Relays ignore full inboxes.
  *   <li><b>sealed:</b> It begins when no parent has a hold or an outgoing message. The parent
  *       refuses reads and writes, and its time stands still. Each replica makes its children
  *       durable, with the term and index of the seal.
@@ -61,6 +62,26 @@ public interface SplitRule {
    */
   default boolean mayWriteChild(long stagedIndex, long appliedIndex) {
     return stagedIndex == 0 && appliedIndex == 0;
+  }
+
+  /**
+   * Tells whether a leader keeps its log for every follower, within the limits for the receiver of
+   * a snapshot. Followers that lag by turns would otherwise all lose their fills.
+   */
+  default boolean keepsLog(SplitCommand applied) {
+    return applied.isRunning();
+  }
+
+  /**
+   * Tells whether enough replicas of a parent have filled. One that is slower than the writes loses
+   * its fill with each snapshot, so it must fetch the children instead.
+   *
+   * @param stalled for so long all replicas have answered, and none has passed its best percentage
+   * @param waited since the fill began. A large state takes longer for each percent
+   */
+  default boolean mayClose(int filled, int replicas, Duration stalled, Duration waited) {
+    Duration patience = waited.dividedBy(10).plusSeconds(5);
+    return filled == replicas || (2 * filled > replicas && stalled.compareTo(patience) > 0);
   }
 
   /** Tells whether the children have the state that all other replicas give theirs. */

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
 
 /**
@@ -29,6 +30,8 @@ import java.util.function.IntFunction;
 final class SplitRaces {
   enum Race {
     SNAPSHOT_DURING_THE_FILL,
+    SLOW_DISK,
+    FOLLOWERS_LAG_BY_TURNS,
     RESTART_DURING_THE_FILL,
     NEW_LEADER_BEHIND_THE_SEAL,
     RESTART_BEFORE_THE_FINISH,
@@ -38,7 +41,8 @@ final class SplitRaces {
 
     /** Returns the violations. */
     List<String> run(long seed, SplitSimulation.Plan plan) {
-      SplitRaces races = new SplitRaces(seed, plan);
+      SplitRaces races =
+          new SplitRaces(seed, plan, this == FOLLOWERS_LAG_BY_TURNS ? 1 << 20 : 4096);
       try (RaftCluster cluster = races.cluster) {
         cluster.startAll();
         races.play(this);
@@ -58,12 +62,13 @@ final class SplitRaces {
   private final RaftCluster cluster;
   private final SplitJudge judge;
 
-  private SplitRaces(long seed, SplitSimulation.Plan plan) {
+  private SplitRaces(long seed, SplitSimulation.Plan plan, int heldBytes) {
     world = Machines.World.of(seed, Optional.empty());
     log = world.findings();
     Conditions conditions =
         Conditions.draw(world.lots(), Simulation.Plan.small().withNodes(3))
-            .with(new RaftSettings.Snapshots(0, 1, 4096, 16 << 10, 4, 2, Duration.ofSeconds(2)));
+            .with(
+                new RaftSettings.Snapshots(0, 1, heldBytes, 16 << 10, 4, 2, Duration.ofSeconds(2)));
     IntFunction<RaftInvariants> ofVoters =
         voters -> new RaftInvariants(log, voters, conditions.applied(), TimeoutFactors.MOST);
     invariants.add(Keyspace.SYSTEM, ofVoters.apply(3));
@@ -84,9 +89,11 @@ final class SplitRaces {
   }
 
   private void play(Race race) {
-    begin();
+    begin(race == Race.FOLLOWERS_LAG_BY_TURNS ? 4 * KEYS : KEYS);
     switch (race) {
       case SNAPSHOT_DURING_THE_FILL -> snapshotDuringTheFill();
+      case SLOW_DISK -> slowDisk();
+      case FOLLOWERS_LAG_BY_TURNS -> followersLagByTurns();
       case RESTART_DURING_THE_FILL -> restartDuringTheFill();
       case NEW_LEADER_BEHIND_THE_SEAL -> newLeaderBehindTheSeal();
       case RESTART_BEFORE_THE_FINISH -> restartBeforeTheFinish();
@@ -105,7 +112,7 @@ final class SplitRaces {
   }
 
   /** Each key takes a page of the fill. */
-  private void begin() {
+  private void begin(int keys) {
     until(
         "the cluster is founded", () -> cluster.latestCatalog().find(Keyspace.DEFAULT).isPresent());
     KeyspaceSettings settings = new KeyspaceSettings("raft", 3, 1, new TreeSet<>());
@@ -115,7 +122,7 @@ final class SplitRaces {
         TIMEOUT,
         reply -> {});
     pass(1000);
-    for (int key = 0; key < KEYS; key++) {
+    for (int key = 0; key < keys; key++) {
       put(leader(PARENT), "key-" + key, answer -> {});
       pass(10);
     }
@@ -136,6 +143,29 @@ final class SplitRaces {
       pass(100);
     }
     world.network().healAll();
+  }
+
+  private void slowDisk() {
+    SimulatedMachine slow = bystander();
+    writeUntilTheSwap(round -> slow.disk().slow(1000));
+  }
+
+  private void followersLagByTurns() {
+    writeUntilTheSwap(
+        round -> {
+          if (round % 4 == 0) allBut(leader(PARENT)).get(round / 4 % 2).disk().hang(400);
+        });
+  }
+
+  private void writeUntilTheSwap(IntConsumer beforeRound) {
+    for (int round = 0; round < 100 && keyspace().groups().size() == 1; round++) {
+      beforeRound.accept(round);
+      for (int key = 0; key < 6; key++) {
+        put(leader(PARENT), "key-" + key, answer -> {});
+        pass(25);
+      }
+    }
+    log.check(keyspace().groups().size() == 2, "liveness: the split does not end under load");
   }
 
   /**

@@ -107,6 +107,27 @@ class SplitSeedsTest {
                     return true;
                   }
                 }),
+        RACES
+            .get(Race.SLOW_DISK)
+            .hunt(
+                "split: the switch waits for a replica that keeps needing snapshots",
+                new SmallPages() {
+                  @Override
+                  public boolean mayClose(
+                      int filled, int replicas, Duration stalled, Duration waited) {
+                    return filled == replicas;
+                  }
+                }),
+        RACES
+            .get(Race.FOLLOWERS_LAG_BY_TURNS)
+            .hunt(
+                "split: a leader drops the log that a filling follower needs",
+                new SmallPages() {
+                  @Override
+                  public boolean keepsLog(SplitCommand applied) {
+                    return false;
+                  }
+                }),
         TRANSACTIONS.hunt(
             "split: children are finished before the seal",
             new SmallPages() {
