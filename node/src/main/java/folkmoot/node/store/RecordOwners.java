@@ -5,7 +5,7 @@ import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.entity.Call;
 import folkmoot.protocol.entity.EntityId;
 import folkmoot.protocol.entity.EntityKeys;
-import folkmoot.protocol.entity.IndexKeys;
+import folkmoot.protocol.entity.KeyKind;
 import folkmoot.protocol.entity.Message;
 import folkmoot.protocol.entity.Parked;
 import folkmoot.protocol.entity.Stored;
@@ -24,10 +24,8 @@ record RecordOwners(SplitCommand split) {
   static final int ALL = -1;
   static final int NONE = -2;
 
-  private static final String EVENTS = "e/";
-
   /** The keys of the messages for other partitions begin with this. */
-  static final String OUTGOING = EVENTS + EntityKeys.OUTBOXES;
+  static final String OUTGOING = StreamKeys.EVENTS + EntityKeys.OUTBOXES;
 
   /**
    * Returns the child of a record, {@link #ALL} or {@link #NONE}.
@@ -58,22 +56,24 @@ record RecordOwners(SplitCommand split) {
         .orElse(ALL);
   }
 
-  /** {@link EntityKeys} and {@code IndexKeys} define these keys. */
   private int ofEntities(String key, UnaryOperator<byte[]> records) {
-    return switch (key.substring(0, key.indexOf('/') + 1)) {
-      case "n/" -> hashed(key.substring(2));
-      case "r/" -> ofReceipt(key.substring(2, key.indexOf('\1')));
-      case EntityKeys.TIMERS ->
+    KeyKind kind = KeyKind.of(key).orElse(null);
+    // No node builds such a key, but the replicas of all releases must agree on it.
+    if (kind == null) return ALL;
+    String rest = kind.rest(key);
+    return switch (kind) {
+      case RECORD -> hashed(rest);
+      case RECEIPT -> ofReceipt(rest.substring(0, rest.indexOf('\1')));
+      case TIMER ->
           hashed(
-              new EntityId(key.substring(2, key.indexOf('/', 2)), key.split("\1", -1)[1])
+              new EntityId(rest.substring(0, rest.indexOf('/')), rest.split("\1", -1)[1])
                   .toString());
-      case IndexKeys.ENTRIES ->
-          named(key, records).map(record -> hashed(record.substring(2))).orElse(NONE);
-      case EVENTS -> ofEvent(key, records);
-      case StreamKeys.POSITIONS ->
-          named(key, records).map(event -> ofEvent(event, records)).orElse(NONE);
-      case "w/", "a/" -> NONE;
-      default -> ALL;
+      case INDEX_ENTRY ->
+          named(key, records).map(KeyKind.RECORD::rest).map(this::hashed).orElse(NONE);
+      case EVENT -> ofEvent(key, records);
+      case POSITION -> named(key, records).map(event -> ofEvent(event, records)).orElse(NONE);
+      case WATERMARK, ATTEMPTS -> NONE;
+      case LAST_POSITION, STREAM_VERSION, INDEX_LIST, INDEX_WALK, PAUSED -> ALL;
     };
   }
 

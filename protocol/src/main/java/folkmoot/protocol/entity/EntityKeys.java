@@ -14,23 +14,7 @@ import java.util.HexFormat;
 
 /**
  * Names the keys and streams of a partition of entities. Ids and names have no control characters.
- *
- * <ul>
- *   <li><b>{@code n/}:</b> the record of an entity: version of the code, state, times of its
- *       timers, values of its indexes, names of its parked timers.
- *   <li><b>{@code r/}:</b> a receipt: digest and answer of a client's command, or the answers of a
- *       bundle, with a TTL.
- *   <li><b>{@code t/}:</b> a timer with its command, sorted by type and time.
- *   <li><b>streams {@code in/{type}}, {@code out/{partition}}, {@code call/{type}}, {@code
- *       parked}:</b> messages, open calls, and parked commands.
- *   <li><b>{@code w/}:</b> the watermark: number and nonce of the last message that was copied from
- *       another partition.
- *   <li><b>{@code i/}:</b> an entry of an index: type, name, value and id. Its value is the key of
- *       the record.
- *   <li><b>{@code x/}, {@code y/}:</b> the list of the indexes of a type; how far the walk over its
- *       records has come.
- *   <li><b>{@code a/}, {@code paused}:</b> counts of attempts; the mark of a restore.
- * </ul>
+ * Each key has a {@link KeyKind}.
  */
 public final class EntityKeys {
   /** Is {@code true} while a backup is restored. No turn and no relay commits meanwhile. */
@@ -42,7 +26,7 @@ public final class EntityKeys {
   public static final String INBOXES = "in/";
   public static final String OUTBOXES = "out/";
   public static final String CALLS = "call/";
-  public static final String TIMERS = "t/";
+  public static final String TIMERS = KeyKind.TIMER.prefix;
 
   private static final int DIGITS = 19;
   private static final byte[] TRUE = "true".getBytes(StandardCharsets.US_ASCII);
@@ -50,7 +34,7 @@ public final class EntityKeys {
   private EntityKeys() {}
 
   public static String record(EntityId entity) {
-    return "n/" + entity;
+    return KeyKind.RECORD.prefix + entity;
   }
 
   /** Returns the prefix of the records of a type. The rest of each key is an id. */
@@ -59,7 +43,7 @@ public final class EntityKeys {
   }
 
   public static String receipt(EntityId entity, Digest commandId) {
-    return "r/" + entity + '\1' + text(commandId);
+    return KeyKind.RECEIPT.prefix + entity + '\1' + text(commandId);
   }
 
   /** Returns the prefix of the timers of a type. They sort by time. */
@@ -112,12 +96,15 @@ public final class EntityKeys {
 
   /** Returns the key that names the last message which was copied from another partition. */
   public static String watermark(int source) {
-    return "w/" + source;
+    return KeyKind.WATERMARK.prefix + source;
   }
 
   /** Returns the key that counts the hosts which have begun with a stored command. */
   public static String attempts(Due due) {
-    return "a/" + due.version() + "/" + text(Digest.of(due.key().getBytes(StandardCharsets.UTF_8)));
+    return KeyKind.ATTEMPTS.prefix
+        + due.version()
+        + "/"
+        + text(Digest.of(due.key().getBytes(StandardCharsets.UTF_8)));
   }
 
   /**
@@ -127,37 +114,42 @@ public final class EntityKeys {
    */
   public static Object check(String key, byte[] value) {
     ScanRange.Item item = new ScanRange.Item(key, 0, value);
-    if (key.startsWith("n/")) return StoredEntity.decode(value);
-    if (key.startsWith("r/")) return Receipt.decode(value);
-    if (key.startsWith("t/")) return Due.ofTimer(item);
-    if (key.startsWith(StreamKeys.events(PARKED)))
+    return switch (KeyKind.of(key)
+        .orElseThrow(() -> new IllegalArgumentException("an unknown key"))) {
+      case RECORD -> StoredEntity.decode(value);
+      case RECEIPT -> Receipt.decode(value);
+      case TIMER -> Due.ofTimer(item);
+      case EVENT -> checkEvent(item);
+      case INDEX_LIST -> IndexList.decode(value);
+      case POSITION, LAST_POSITION, STREAM_VERSION -> value;
+      case WATERMARK, ATTEMPTS, INDEX_ENTRY, INDEX_WALK, PAUSED -> value;
+    };
+  }
+
+  private static Object checkEvent(ScanRange.Item item) {
+    if (item.key().startsWith(StreamKeys.events(PARKED)))
       return Due.ofEvent(item, data -> Parked.decode(data).message());
-    if (key.startsWith("e/" + calls(""))) {
-      Call call = Call.decode(StreamEvent.of(item).data());
-      Due unused = Due.ofEvent(item, data -> call.onFailure());
-      return call;
-    }
-    if (key.startsWith(IndexKeys.list(""))) return IndexList.decode(value);
-    if (key.startsWith("e/")) return Due.ofEvent(item, Message::decode);
-    if (key.matches("(?s)[aipswy]/.*")
-        || key.equals(PAUSED)
-        || key.equals(StreamKeys.LAST_POSITION)) return value;
-    throw new IllegalArgumentException("an unknown key");
+    if (!item.key().startsWith(KeyKind.EVENT.prefix + CALLS))
+      return Due.ofEvent(item, Message::decode);
+    Call call = Call.decode(StreamEvent.of(item).data());
+    Due unused = Due.ofEvent(item, data -> call.onFailure());
+    return call;
   }
 
   /** Tells whether a {@linkplain #check valid} record of a backup may be in a group. */
   public static boolean fits(String key, byte[] value, Keyspace keyspace, String group) {
-    if (key.startsWith("n/")) return keyspace.groupOf(key.substring(2)).id().equals(group);
+    if (key.startsWith(KeyKind.RECORD.prefix))
+      return keyspace.groupOf(KeyKind.RECORD.rest(key)).id().equals(group);
     if (!(check(key, value) instanceof Due due)) return true;
     EntityId target = due.message().to();
-    return key.startsWith("e/" + OUTBOXES)
+    return key.startsWith(KeyKind.EVENT.prefix + OUTBOXES)
         ? key.startsWith(StreamKeys.events(streamTo(target, keyspace, group)))
         : keyspace.groupOf(target.toString()).id().equals(group);
   }
 
   /** Tells whether a record of a backup makes a node call a participant. */
   public static boolean callsParticipant(String key, byte[] value) {
-    return key.startsWith("e/" + CALLS)
+    return key.startsWith(KeyKind.EVENT.prefix + CALLS)
         && Stored.read(() -> check(key, value)).orElse(null) instanceof Call call
         && call.activity().isEmpty();
   }

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 /** Names the keys of the indexes in a partition of entities. */
 public final class IndexKeys {
-  public static final String ENTRIES = "i/";
+  public static final String ENTRIES = KeyKind.INDEX_ENTRY.prefix;
 
   private IndexKeys() {}
 
@@ -20,12 +20,12 @@ public final class IndexKeys {
 
   /** Returns the key of the {@link IndexList} of a type. */
   public static String list(String type) {
-    return "x/" + type;
+    return KeyKind.INDEX_LIST.prefix + type;
   }
 
   /** Returns the key that says how far the walk over the records of a type has come. */
   public static String walk(String type) {
-    return "y/" + type;
+    return KeyKind.INDEX_WALK.prefix + type;
   }
 
   static boolean isEntry(String key) {

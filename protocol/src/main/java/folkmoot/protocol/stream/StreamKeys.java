@@ -18,7 +18,7 @@ public final class StreamKeys {
   /** Under this prefix are the keys that users keep at streams. */
   public static final String KEYS = "k/";
 
-  private static final String EVENTS = "e/";
+  public static final String EVENTS = "e/";
   private static final String CHANGES = "\2";
   private static final int DIGITS = 19;
   private static final Pattern NUMBER = Pattern.compile("0[0-9]{18}");

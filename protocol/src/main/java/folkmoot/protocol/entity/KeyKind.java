@@ -1,0 +1,48 @@
+package folkmoot.protocol.entity;
+
+import folkmoot.protocol.stream.StreamKeys;
+import java.util.List;
+import java.util.Optional;
+
+/** Lists the kinds of keys in a partition of entities. Splits and restores decide about each. */
+public enum KeyKind {
+  /** An entity: version of the code, state, times of timers, values of indexes, parked timers. */
+  RECORD("n/"),
+  /** The digest and answer of a client's command, or the answers of a bundle, with a TTL. */
+  RECEIPT("r/"),
+  /** A timer with its command, sorted by type and time. */
+  TIMER("t/"),
+  /** A message in an inbox or an outbox, an open call, or a parked command. */
+  EVENT(StreamKeys.EVENTS),
+  POSITION(StreamKeys.POSITIONS),
+  LAST_POSITION(StreamKeys.LAST_POSITION),
+  STREAM_VERSION(StreamKeys.version("")),
+  /** The number and nonce of the last message that was copied from another partition. */
+  WATERMARK("w/"),
+  ATTEMPTS("a/"),
+  INDEX_ENTRY("i/"),
+  INDEX_LIST("x/"),
+  INDEX_WALK("y/"),
+  PAUSED(EntityKeys.PAUSED);
+
+  private static final List<KeyKind> ALL = List.of(values());
+
+  /** It is the whole key unless it ends with a slash. */
+  final String prefix;
+
+  KeyKind(String prefix) {
+    this.prefix = prefix;
+  }
+
+  public static Optional<KeyKind> of(String key) {
+    for (KeyKind kind : ALL)
+      if (kind.prefix.endsWith("/") ? key.startsWith(kind.prefix) : key.equals(kind.prefix))
+        return Optional.of(kind);
+    return Optional.empty();
+  }
+
+  /** Returns what follows the prefix in a key of this kind. */
+  public String rest(String key) {
+    return key.substring(prefix.length());
+  }
+}
