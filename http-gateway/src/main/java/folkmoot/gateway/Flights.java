@@ -72,7 +72,7 @@ final class Flights {
     this.policy = new RetryPolicy(self, settings.waits());
     this.engine = dependencies.engine();
     this.forwarder = dependencies.forwarder();
-    this.splits = dependencies.holds().split();
+    this.splits = dependencies.splits().stages();
     this.ages = dependencies.ages();
     this.numbers = numbers;
     this.meters = meters;

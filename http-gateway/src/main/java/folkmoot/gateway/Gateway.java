@@ -9,6 +9,7 @@ import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.heap.Heap;
 import folkmoot.protocol.hold.HoldRules;
 import folkmoot.protocol.metrics.Meters;
+import folkmoot.protocol.split.SplitRules;
 import folkmoot.protocol.token.SessionToken;
 import java.time.Duration;
 import java.util.Optional;
@@ -126,6 +127,7 @@ public final class Gateway {
       ActorRef<Forward> forwarder,
       AttemptAges ages,
       HoldRules holds,
+      SplitRules splits,
       Heap heap) {}
 
   /**

@@ -19,6 +19,7 @@ import folkmoot.protocol.hold.HoldRules;
 import folkmoot.protocol.metrics.Meters;
 import folkmoot.protocol.once.IdempotencyRule;
 import folkmoot.protocol.once.Turn;
+import folkmoot.protocol.split.SplitRules;
 import folkmoot.protocol.token.SessionToken;
 import java.time.Duration;
 import java.util.Optional;
@@ -54,6 +55,7 @@ abstract class GatewayFixture {
                   forwarder.getRef(),
                   new AttemptAges(IdempotencyRule.strict(), heldNanos::get, formatLevel::get),
                   HoldRules.STANDARD,
+                  SplitRules.STANDARD,
                   heap),
               nanos::get,
               numbers::incrementAndGet,

@@ -61,7 +61,12 @@ public final class Engines {
         new RaftEngine.Dependencies(
             environment.settings().raft(),
             new RaftEngine.Rules(
-                rules.raft(), rules.membership(), rules.failover(), rules.backOff(), rules.holds()),
+                rules.raft(),
+                rules.membership(),
+                rules.failover(),
+                rules.backOff(),
+                rules.holds(),
+                rules.splits()),
             host,
             peers,
             guardian.raftNotices(),

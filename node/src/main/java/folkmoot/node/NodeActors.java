@@ -190,7 +190,11 @@ public final class NodeActors {
             keyspaces,
             new FanOutBudget(
                 environment.settings().gateway().limits().maxInFlight() / 2, environment.heap()),
-            new Coordinator(environment.rules().holds(), environment.clock()::nanos, life));
+            new Coordinator(
+                environment.rules().holds(),
+                environment.rules().splits(),
+                environment.clock()::nanos,
+                life));
     resolver = new HoldResolver(client);
     sagaMeters = new SagaMeters(environment.meters());
     Participants participants = environment.participants(guardian.system(), guardian);
@@ -266,6 +270,7 @@ public final class NodeActors {
                     heartbeatTable::heldHereNanos,
                     keyspaces::level),
                 holds,
+                environment.rules().splits(),
                 environment.heap()),
             environment.clock()::nanos,
             requestNumbers::incrementAndGet,

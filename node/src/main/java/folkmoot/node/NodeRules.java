@@ -14,6 +14,7 @@ import folkmoot.protocol.raft.FailoverRule;
 import folkmoot.protocol.raft.MembershipRules;
 import folkmoot.protocol.raft.RaftRules;
 import folkmoot.protocol.saga.SagaRules;
+import folkmoot.protocol.split.SplitRules;
 
 /** The rules by which the actors of a node decide. A simulation breaks one to make a mutant. */
 public record NodeRules(
@@ -28,6 +29,7 @@ public record NodeRules(
     PbftRules pbft,
     QuorumRules quorum,
     HoldRules holds,
+    SplitRules splits,
     LoadRule loads,
     DiskRepairRule repair) {
   public static final NodeRules STANDARD =
@@ -43,6 +45,7 @@ public record NodeRules(
           PbftRules.paper(),
           QuorumRules.standard(),
           HoldRules.STANDARD,
+          SplitRules.STANDARD,
           LoadRule.STANDARD,
           DiskRepairRule.STRICT);
 

@@ -4,6 +4,7 @@ import folkmoot.gateway.Answer;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.hold.HoldRules;
+import folkmoot.protocol.split.SplitRules;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
 
@@ -26,6 +27,8 @@ public interface Coordination {
       Consumer<Answer> answer);
 
   HoldRules rules();
+
+  SplitRules splits();
 
   long nanos();
 

@@ -186,7 +186,7 @@ public record StoreClient(
 
   public Inheritance inheritance() {
     return new Inheritance(
-        keyspaces.catalog().orElse(Catalog.EMPTY), coordinator.rules().ancestors());
+        keyspaces.catalog().orElse(Catalog.EMPTY), coordinator.splits().ancestors());
   }
 
   private void confirm(

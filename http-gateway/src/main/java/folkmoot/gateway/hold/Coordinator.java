@@ -8,6 +8,7 @@ import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.hold.HoldId;
 import folkmoot.protocol.hold.HoldRules;
+import folkmoot.protocol.split.SplitRules;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,6 +28,7 @@ public final class Coordinator implements Coordination {
   private static final int MAX_FINISHED = 4096;
 
   private final HoldRules rules;
+  private final SplitRules splits;
   private final LongSupplier nanoClock;
   private final SplittableRandom random;
   private final HoldRenewals renewals;
@@ -39,8 +41,9 @@ public final class Coordinator implements Coordination {
   /**
    * @param seed differs between the starts of a node
    */
-  public Coordinator(HoldRules rules, LongSupplier nanoClock, long seed) {
+  public Coordinator(HoldRules rules, SplitRules splits, LongSupplier nanoClock, long seed) {
     this.rules = rules;
+    this.splits = splits;
     this.nanoClock = nanoClock;
     this.random = new SplittableRandom(seed);
     this.renewals = new HoldRenewals(nanoClock);
@@ -64,6 +67,11 @@ public final class Coordinator implements Coordination {
   @Override
   public HoldRules rules() {
     return rules;
+  }
+
+  @Override
+  public SplitRules splits() {
+    return splits;
   }
 
   @Override

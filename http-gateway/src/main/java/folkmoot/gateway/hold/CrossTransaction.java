@@ -89,7 +89,7 @@ final class CrossTransaction {
     this.keyspace = keyspace;
     this.shares = new Shares(asked.transaction(), keyspace::partitionOf, partitionOfMarker);
     this.whole = asked.transaction();
-    Comparator<Integer> order = new Ancestry(keyspace).order(coordinator.rules().ancestors());
+    Comparator<Integer> order = new Ancestry(keyspace).order(coordinator.splits().ancestors());
     this.held = new TreeMap<>(order);
     this.byPartition = new TreeMap<>(order);
     byPartition.putAll(shares.split());
@@ -271,7 +271,7 @@ final class CrossTransaction {
     if (!wasTooSlow && !isConflict(why, HoldReplies.KEY_HELD)) {
       end(
           options.key().isPresent()
-              ? StoredAnswer.repeated(why, whole, coordinator.rules().ancestors())
+              ? StoredAnswer.repeated(why, whole, coordinator.splits().ancestors())
               : why);
     } else if (left().compareTo(LEAST_FOR_COMMIT) < 0) {
       end(refusal(HoldReplies.KEY_HELD_REASON));

@@ -23,6 +23,7 @@ import folkmoot.protocol.heap.Share;
 import folkmoot.protocol.hold.HoldRules;
 import folkmoot.protocol.once.Digest;
 import folkmoot.protocol.raft.Voter;
+import folkmoot.protocol.split.SplitRules;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -61,7 +62,7 @@ class FanOutTest {
           gateway.getRef(),
           new KeyspaceCache(FakeCatalog.TYPES),
           new FanOutBudget(2 * PARTITIONS, heapWithRoomForOnePage()),
-          new Coordinator(HoldRules.STANDARD, System::nanoTime, 1));
+          new Coordinator(HoldRules.STANDARD, SplitRules.STANDARD, System::nanoTime, 1));
 
   @Test
   void theOrderOfTheAnswersDoesNotChangeThePage() {

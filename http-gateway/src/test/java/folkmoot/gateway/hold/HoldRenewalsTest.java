@@ -13,6 +13,7 @@ import folkmoot.protocol.engine.EngineTypes;
 import folkmoot.protocol.hold.HoldId;
 import folkmoot.protocol.hold.HoldRef;
 import folkmoot.protocol.hold.HoldRules;
+import folkmoot.protocol.split.SplitRules;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestInbox;
@@ -22,7 +23,8 @@ class HoldRenewalsTest {
   private final TestInbox<Gateway.Command> gateway = TestInbox.create();
   private final List<Gateway.RunLater> timers = new ArrayList<>();
   private long nanos;
-  private final Coordinator coordinator = new Coordinator(HoldRules.STANDARD, () -> nanos, 1);
+  private final Coordinator coordinator =
+      new Coordinator(HoldRules.STANDARD, SplitRules.STANDARD, () -> nanos, 1);
   private final HoldRenewals renewals = coordinator.renewals();
   private final StoreClient store =
       new StoreClient(

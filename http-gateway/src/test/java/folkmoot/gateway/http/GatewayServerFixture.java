@@ -38,6 +38,7 @@ import folkmoot.protocol.client.WatchRequest;
 import folkmoot.protocol.heap.Heap;
 import folkmoot.protocol.hold.HoldRules;
 import folkmoot.protocol.once.IdempotencyRule;
+import folkmoot.protocol.split.SplitRules;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -140,6 +141,7 @@ final class GatewayServerFixture implements AutoCloseable {
                     forwarder,
                     new AttemptAges(IdempotencyRule.strict(), () -> 0, () -> Release.FIRST_LEVEL),
                     HoldRules.STANDARD,
+                    SplitRules.STANDARD,
                     heap),
                 () -> clock.getAsLong(),
                 new AtomicLong()::incrementAndGet,
@@ -154,7 +156,7 @@ final class GatewayServerFixture implements AutoCloseable {
             gateway,
             keyspaces,
             new FanOutBudget(settings.limits().maxInFlight() / 2, heap),
-            new Coordinator(HoldRules.STANDARD, System::nanoTime, 1));
+            new Coordinator(HoldRules.STANDARD, SplitRules.STANDARD, System::nanoTime, 1));
     services = new ServiceClient(store, watch -> {});
     ActorRef<CatalogRequest> catalog = kit.spawn(FakeCatalog.create(keyspaces, ready));
     ActorRef<WatchRequest> watching = kit.spawn(watches.create());

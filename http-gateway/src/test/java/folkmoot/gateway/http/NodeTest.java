@@ -21,6 +21,7 @@ import folkmoot.protocol.FormatHolds;
 import folkmoot.protocol.client.CatalogRequest;
 import folkmoot.protocol.client.WatchRequest;
 import folkmoot.protocol.hold.HoldRules;
+import folkmoot.protocol.split.SplitRules;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Socket;
@@ -180,7 +181,11 @@ class NodeTest {
                                   nobody,
                                   new KeyspaceCache(FakeCatalog.TYPES),
                                   new FanOutBudget(1, CountedHeap.smallest()),
-                                  new Coordinator(HoldRules.STANDARD, System::nanoTime, 1)),
+                                  new Coordinator(
+                                      HoldRules.STANDARD,
+                                      SplitRules.STANDARD,
+                                      System::nanoTime,
+                                      1)),
                               door.kit.<CatalogRequest>createTestProbe().getRef(),
                               door.kit.<WatchRequest>createTestProbe().getRef(),
                               Optional.empty(),

@@ -85,7 +85,7 @@ final class Splitter {
     this.keyspace = keyspace;
     this.split = keyspace.splits().running().orElseThrow();
     this.store = store;
-    this.rule = store.coordinator().rules().split();
+    this.rule = store.coordinator().splits().stages();
     this.catalog = catalog;
     this.survey = new SplitSurvey(keyspace);
   }

@@ -142,8 +142,8 @@ final class OutboxRelay {
     return node.store()
         .client()
         .coordinator()
-        .rules()
-        .split()
+        .splits()
+        .stages()
         .waitsForInbox(Backlogs.isInboxFull(node, target), isSwitching);
   }
 

@@ -24,6 +24,7 @@ import folkmoot.protocol.raft.BackOffRule;
 import folkmoot.protocol.raft.FailoverRule;
 import folkmoot.protocol.raft.MembershipRules;
 import folkmoot.protocol.raft.RaftRules;
+import folkmoot.protocol.split.SplitRules;
 import folkmoot.protocol.watch.HistoryBounds;
 import java.util.Collection;
 import java.util.List;
@@ -55,7 +56,8 @@ public final class RaftEngine implements Engine, KeepsStates {
       MembershipRules membership,
       FailoverRule failover,
       BackOffRule backOff,
-      HoldRules holds) {}
+      HoldRules holds,
+      SplitRules splits) {}
 
   /**
    * @param node is told who leads the groups, and what becomes of the catalog
@@ -228,7 +230,11 @@ public final class RaftEngine implements Engine, KeepsStates {
             new StartSupport(
                 Optional.ofNullable(shared.leaders().plan().leaders().get(group.id())),
                 () -> notices.tell(new RaftReplica.UpToDate(group.id())),
-                new SplitSupport(group.parentSeal(), context.directory()::catalog, growths)),
+                new SplitSupport(
+                    dependencies.rules().splits().stages(),
+                    group.parentSeal(),
+                    context.directory()::catalog,
+                    growths)),
             dependencies.rules().holds(),
             shared.catchUps(),
             dependencies.host().heap()));

@@ -115,7 +115,7 @@ final class ReplicaLoader {
     log = opened;
     Seal seal = dependencies.start().split().parentSeal();
     if (settings.isFounder()
-        && dependencies.holds().split().beginsLogAfter(seal, log.log().lastIndex()))
+        && dependencies.start().split().rule().beginsLogAfter(seal, log.log().lastIndex()))
       beginAfter(new LogPosition(seal.term(), seal.index()));
     return serveIfOpen();
   }

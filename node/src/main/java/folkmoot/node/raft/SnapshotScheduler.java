@@ -105,7 +105,7 @@ final class SnapshotScheduler {
    * during a split.
    */
   void continues(Voter peer) {
-    boolean isSplitting = replica.split().keepsLog();
+    boolean isSplitting = replica.split().rule().keepsLog(replica.split().applied());
     if (cases.remove(peer) != null) replica.observer().held(replica.self(), peer, 0);
     else if (catchingUp.remove(peer) == null && !isSplitting) return;
     if (isSplitting || followers.durable(peer) < replica.commitIndex())

@@ -33,7 +33,7 @@ final class SplitHandler {
     this.replica = replica;
     this.stateMachine = stateMachine;
     this.support = support;
-    this.rule = replica.holdRules().split();
+    this.rule = support.rule();
     List<LogGrowth.Stretch> ofParent = support.growths().remove(replica.settings().group());
     if (ofParent != null && rule.inheritsGrowth(support.parentSeal(), replica.log().lastIndex()))
       replica.replicatedLog().growth().become(ofParent);
@@ -44,8 +44,8 @@ final class SplitHandler {
     return progress.command();
   }
 
-  boolean keepsLog() {
-    return rule.keepsLog(applied());
+  SplitRule rule() {
+    return rule;
   }
 
   /** Returns the term in which the group has had no leader yet. */

@@ -20,7 +20,7 @@ final class SplitProposals {
   SplitProposals(Replica replica, Proposals proposals) {
     this.replica = replica;
     this.proposals = proposals;
-    this.rule = replica.holdRules().split();
+    this.rule = replica.split().rule();
   }
 
   /** Proposes a command unless the log has it. Its sender repeats it until it is applied. */

@@ -2,6 +2,8 @@ package folkmoot.node.raft;
 
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.split.Seal;
+import folkmoot.protocol.split.SplitRule;
+import folkmoot.protocol.split.SplitRules;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,12 +19,14 @@ import java.util.function.Supplier;
  *     children. All replicas of a node share it
  */
 public record SplitSupport(
+    SplitRule rule,
     Seal parentSeal,
     Supplier<Optional<Catalog>> catalog,
     Map<String, List<LogGrowth.Stretch>> growths) {
 
   /** Returns that of a replica without a catalog. */
   static SplitSupport none() {
-    return new SplitSupport(Seal.NONE, Optional::empty, new TreeMap<>());
+    return new SplitSupport(
+        SplitRules.STANDARD.stages(), Seal.NONE, Optional::empty, new TreeMap<>());
   }
 }

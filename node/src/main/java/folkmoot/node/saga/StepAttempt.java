@@ -200,7 +200,7 @@ record StepAttempt(
     SortedSet<String> ofAction = ((SagaStep.Txn) step().action()).transaction().keys();
     int ofMarker =
         keyspace.partitionOf(
-            store.coordinator().rules().ancestors().keyOfMarker(ofAction, transaction.keys()));
+            store.coordinator().splits().ancestors().keyOfMarker(ofAction, transaction.keys()));
     Duration timeout = timeoutWithin(SHORT_MILLIS);
     if (transaction.keys().stream().allMatch(key -> keyspace.partitionOf(key) == ofMarker)) {
       store.submit(keyspace.groups().get(ofMarker).id(), write, RequestOptions.of(timeout), then);

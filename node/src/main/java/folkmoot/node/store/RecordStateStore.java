@@ -60,7 +60,7 @@ abstract class RecordStateStore implements StateStore, StateBatch.Before {
    */
   RecordStateStore(StateRules rules) {
     this.rules = rules;
-    this.children = new ChildStates(rules.holds().split(), this);
+    this.children = new ChildStates(rules.splits().stages(), this);
   }
 
   /** Writes a batch, all of it or, if this throws, nothing. */
@@ -121,7 +121,7 @@ abstract class RecordStateStore implements StateStore, StateBatch.Before {
   private void remember() {
     loads = new Loads(rules.loads(), this);
     holds = new Holds(rules, this, loads);
-    split = new SplitState(rules.holds().split(), this);
+    split = new SplitState(rules.splits().stages(), this);
     deduplicator = new Deduplicator(rules, this, holds, split);
     stampLimit = new StampLimit(rules.once().idempotency(), this);
     expiries = new Expiries(rules.data().expiry(), this);
@@ -236,7 +236,7 @@ abstract class RecordStateStore implements StateStore, StateBatch.Before {
   }
 
   final byte[] historyOfChild() {
-    return history.headOfChild(rules.holds().ancestors());
+    return history.headOfChild(rules.splits().ancestors());
   }
 
   final void checkOpen() {

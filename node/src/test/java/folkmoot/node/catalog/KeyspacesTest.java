@@ -37,6 +37,7 @@ import folkmoot.protocol.membership.RepairOffer;
 import folkmoot.protocol.placement.DiskRepairRule;
 import folkmoot.protocol.placement.RemovalRule;
 import folkmoot.protocol.raft.Voter;
+import folkmoot.protocol.split.SplitRules;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,7 +80,7 @@ class KeyspacesTest {
                     gateway.getRef(),
                     cache,
                     new FanOutBudget(1, CountedHeap.smallest()),
-                    new Coordinator(HoldRules.STANDARD, System::nanoTime, 1)),
+                    new Coordinator(HoldRules.STANDARD, SplitRules.STANDARD, System::nanoTime, 1)),
                 new EngineRouter(cache, List.of()),
                 kit.<GroupStorage.Command>createTestProbe().getRef(),
                 kit.<Watches.Command>createTestProbe().getRef(),

@@ -14,7 +14,7 @@ import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.entity.CommandBundle;
 import folkmoot.protocol.entity.EntityRefusals;
-import folkmoot.protocol.hold.HoldRules;
+import folkmoot.protocol.split.SplitRules;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -40,7 +40,7 @@ final class CommandCalls implements BundleCalls {
     this.limits = limits;
     this.keyspace = keyspace;
     this.bundle = bundle;
-    this.split = new CommandSplit(new Origins(keyspace, HoldRules.STANDARD.ancestors()));
+    this.split = new CommandSplit(new Origins(keyspace, SplitRules.STANDARD.ancestors()));
     this.wallMillis = wallMillis;
     this.spans = spans;
   }

@@ -30,6 +30,7 @@ import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.client.WriteConcern;
 import folkmoot.protocol.data.Precondition;
 import folkmoot.protocol.hold.HoldRules;
+import folkmoot.protocol.split.SplitRules;
 import folkmoot.protocol.stream.Slices;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -54,7 +55,8 @@ final class DataCalls implements BundleCalls {
     this.keyspace = request.keyspace().orElseThrow();
     this.bundle = bundle;
     this.split =
-        new BundleSplit(BundleRule.STANDARD, new Origins(keyspace, HoldRules.STANDARD.ancestors()));
+        new BundleSplit(
+            BundleRule.STANDARD, new Origins(keyspace, SplitRules.STANDARD.ancestors()));
     this.concern =
         request.route() == Route.APPEND_BUNDLE
             ? new WriteConcern.Majority()

@@ -83,7 +83,7 @@ final class SplitRaces {
             world,
             conditions,
             invariants,
-            NodeRules.STANDARD.with(plan.holds()).with(plan.catalog()),
+            NodeRules.STANDARD.with(plan.splits()).with(plan.catalog()),
             Optional.of(hosting));
     judge = new SplitJudge(cluster, NAME, (step, machine) -> {});
   }

@@ -203,7 +203,7 @@ final class SplitStoryCluster extends SimulatedCluster {
   }
 
   AncestorRule rule() {
-    return rules.holds().ancestors();
+    return rules.splits().ancestors();
   }
 
   // ---- requests
