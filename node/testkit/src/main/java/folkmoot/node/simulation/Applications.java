@@ -1,7 +1,6 @@
 package folkmoot.node.simulation;
 
 import folkmoot.node.statemachine.StateMachine;
-import folkmoot.protocol.hold.HoldRules;
 import folkmoot.protocol.once.Digest;
 import folkmoot.protocol.once.Keeping;
 import folkmoot.protocol.once.Keyed;
@@ -11,6 +10,7 @@ import folkmoot.protocol.once.Turn;
 import folkmoot.protocol.raft.LogEntry;
 import folkmoot.protocol.raft.Voter;
 import folkmoot.protocol.split.SplitCommand;
+import folkmoot.protocol.split.SplitRules;
 import folkmoot.protocol.split.SplitStage;
 import folkmoot.protocol.store.StoreCommand;
 import java.util.ArrayList;
@@ -140,7 +140,7 @@ final class Applications {
     if (!isSealed) nowMillis = Math.max(nowMillis, entry.timeMillis());
     StoreCommand command = History.command(entry).orElse(null);
     if (command instanceof StoreCommand.Split next
-        && HoldRules.STANDARD.split().follows(next.command(), split)) split = next.command();
+        && SplitRules.STANDARD.stages().follows(next.command(), split)) split = next.command();
     if (command instanceof StoreCommand.OpenSession open) {
       sessions.put(entry.index(), open);
       latestBySession.put(entry.index(), nowMillis);

@@ -288,7 +288,7 @@ final class EntityNodes extends SimulatedCluster {
   }
 
   AncestorRule ancestorRule() {
-    return rules.holds().ancestors();
+    return rules.splits().ancestors();
   }
 
   Optional<Keyspace> keyspace() {

@@ -25,6 +25,7 @@ import folkmoot.protocol.entity.Receipt;
 import folkmoot.protocol.entity.Repairs;
 import folkmoot.protocol.entity.StoredEntity;
 import folkmoot.protocol.hold.HoldRules;
+import folkmoot.protocol.split.SplitRules;
 import folkmoot.protocol.stream.StreamKeys;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -71,12 +72,19 @@ public final class EntitySimulation extends SimulationDriver {
    *
    * @param takesCuts in the seeds that have several partitions
    */
-  public record Plan(EntityRules rules, Selection selection, boolean takesCuts, HoldRules holds) {
+  public record Plan(
+      EntityRules rules,
+      Selection selection,
+      boolean takesCuts,
+      HoldRules holds,
+      SplitRules splits) {
     public static final Plan USUAL =
-        new Plan(EntityRules.STANDARD, Selection.ALL, false, HoldRules.STANDARD);
+        new Plan(
+            EntityRules.STANDARD, Selection.ALL, false, HoldRules.STANDARD, SplitRules.STANDARD);
 
     public static Plan withCuts(Selection selection) {
-      return new Plan(EntityRules.STANDARD, selection, true, HoldRules.STANDARD);
+      return new Plan(
+          EntityRules.STANDARD, selection, true, HoldRules.STANDARD, SplitRules.STANDARD);
     }
   }
 
@@ -140,7 +148,7 @@ public final class EntitySimulation extends SimulationDriver {
     nodes.installActivities(List.of(SimulatedBank.printer(lots.of("printer", 0))));
     repairs = new EntityRepairs(nodes, plan.rules().call());
     holdRules = plan.holds();
-    nodes.use(NodeRules.STANDARD.with(holdRules));
+    nodes.use(NodeRules.STANDARD.with(holdRules).with(plan.splits()));
     takesCuts = plan.takesCuts() && partitions > 1;
     if (lacksCode) nodes.install(nodes.members().get(0), List.of());
     calls = new EntityCalls(nodes);

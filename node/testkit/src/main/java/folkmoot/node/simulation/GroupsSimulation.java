@@ -13,6 +13,7 @@ import folkmoot.protocol.placement.RemovalRule;
 import folkmoot.protocol.raft.LogEntry;
 import folkmoot.protocol.raft.MembershipRules;
 import folkmoot.protocol.raft.RaftRules;
+import folkmoot.protocol.split.SplitRules;
 import folkmoot.protocol.store.StoreCommand;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -96,6 +97,7 @@ public final class GroupsSimulation extends SimulationDriver {
       ServiceRules services,
       BundleRule bundles,
       HoldRules holds,
+      SplitRules splits,
       Extra extra) {
 
     /** By the rules of the papers. */
@@ -153,6 +155,7 @@ public final class GroupsSimulation extends SimulationDriver {
           ServiceRules.STANDARD,
           BundleRule.STANDARD,
           HoldRules.STANDARD,
+          SplitRules.STANDARD,
           extra);
     }
   }
@@ -219,6 +222,7 @@ public final class GroupsSimulation extends SimulationDriver {
             .with(plan.membership())
             .with(plan.removal())
             .with(plan.holds())
+            .with(plan.splits())
             .with(plan.services().sagas());
     cluster =
         new RaftCluster(
@@ -286,7 +290,7 @@ public final class GroupsSimulation extends SimulationDriver {
       new BundleJudge(
               new ServicesWorld(world, cluster, catalogs, invariants, lots.of("bundles", 0)),
               plan.bundles(),
-              plan.holds().ancestors(),
+              plan.splits().ancestors(),
               late)
           .begin(growthOr(BundleJudge.UNSPLIT).get(0));
     late.ifPresent(calls -> calls.beginJumps(true));

@@ -21,6 +21,7 @@ final class ShortMemory {
         rules.data(),
         new WatchRules(watch.event(), few(watch.history()), watch.resume(), watch.delivery()),
         rules.holds(),
+        rules.splits(),
         rules.loads());
   }
 

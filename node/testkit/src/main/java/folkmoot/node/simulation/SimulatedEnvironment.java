@@ -131,7 +131,8 @@ class SimulatedEnvironment implements NodeEnvironment {
   }
 
   StateRules stateRules() {
-    return Rules.replace(Rules.replace(rules.raft().state(), rules.holds()), rules.loads());
+    StateRules state = Rules.replace(rules.raft().state(), rules.holds());
+    return Rules.replace(Rules.replace(state, rules.splits()), rules.loads());
   }
 
   Participants participants() {

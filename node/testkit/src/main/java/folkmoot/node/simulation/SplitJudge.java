@@ -9,11 +9,11 @@ import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.engine.EngineTypes;
 import folkmoot.protocol.engine.raft.RaftStrategy;
 import folkmoot.protocol.entity.EntityKeys;
-import folkmoot.protocol.hold.HoldRules;
 import folkmoot.protocol.placement.PlacementRule;
 import folkmoot.protocol.split.Division;
 import folkmoot.protocol.split.SplitCommand;
 import folkmoot.protocol.split.SplitProgress;
+import folkmoot.protocol.split.SplitRules;
 import folkmoot.protocol.split.SplitStage;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -144,7 +144,7 @@ final class SplitJudge {
 
   private void judgeStage(SplitCommand before, SplitCommand now, Keyspace latest) {
     log.check(
-        now.equals(before) || HoldRules.STANDARD.split().follows(now, before),
+        now.equals(before) || SplitRules.STANDARD.stages().follows(now, before),
         "split: a parent goes back from %s to %s",
         before,
         now);

@@ -4,6 +4,7 @@ import folkmoot.protocol.Rules;
 import folkmoot.protocol.catalog.CatalogRule;
 import folkmoot.protocol.entity.EntityRules;
 import folkmoot.protocol.hold.HoldRules;
+import folkmoot.protocol.split.SplitRules;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -41,9 +42,9 @@ import java.util.function.Consumer;
  */
 public final class SplitSimulation {
   /** Holds the rules that a mutant may break. */
-  public record Plan(HoldRules holds, CatalogRule catalog) {
+  public record Plan(SplitRules splits, CatalogRule catalog) {
     public static final Plan USUAL =
-        new Plan(Rules.replace(HoldRules.STANDARD, new SmallPages()), CatalogRule.strict());
+        new Plan(Rules.replace(SplitRules.STANDARD, new SmallPages()), CatalogRule.strict());
   }
 
   private SplitSimulation() {}
@@ -55,7 +56,8 @@ public final class SplitSimulation {
   public static Simulation.Report run(long seed, Plan plan, Optional<Consumer<String>> trace) {
     if (seed % 3 == 0) {
       EntitySimulation.Plan bank =
-          new EntitySimulation.Plan(EntityRules.STANDARD, Selection.ALL, true, plan.holds());
+          new EntitySimulation.Plan(
+              EntityRules.STANDARD, Selection.ALL, true, HoldRules.STANDARD, plan.splits());
       return new EntitySimulation(seed, bank, trace, true).runSeed();
     }
     GroupsSimulation.Plan keys =
@@ -63,7 +65,7 @@ public final class SplitSimulation {
             ? GroupsSimulation.Plan.withTransactions()
             : GroupsSimulation.Plan.withBundles();
     return new GroupsSimulation(
-            seed, Rules.replace(Rules.replace(keys, plan.holds()), plan.catalog()), trace, true)
+            seed, Rules.replace(Rules.replace(keys, plan.splits()), plan.catalog()), trace, true)
         .runSeed();
   }
 }
