@@ -5,7 +5,6 @@ import folkmoot.gateway.client.EntityQuery;
 import folkmoot.gateway.client.RequestOptions;
 import folkmoot.gateway.outgoing.AnswerRule;
 import folkmoot.gateway.services.ServiceClient;
-import folkmoot.node.NodeRules;
 import folkmoot.node.entity.EntityCode;
 import folkmoot.protocol.Format;
 import folkmoot.protocol.call.CallResult;
@@ -137,8 +136,8 @@ final class BankWorkload implements Workload {
     nodes.delaySomeJobs();
     nodes.installActivities(List.of(SimulatedBank.printer(driver.lots.of("printer", 0))));
     repairs = new EntityRepairs(nodes, plan.rules().call());
-    holdRules = plan.holds();
-    nodes.use(NodeRules.STANDARD.with(holdRules));
+    holdRules = plan.nodes().holds();
+    nodes.use(plan.nodes());
     takesCuts = plan.takesCuts() && partitions > 1;
     if (lacksCode) nodes.install(nodes.cluster.members().get(0), List.of());
     calls = new EntityCalls(nodes);

@@ -318,7 +318,7 @@ final class EntityNodes {
   }
 
   AncestorRule ancestorRule() {
-    return rules.holds().ancestors();
+    return rules.splits().ancestors();
   }
 
   Optional<Keyspace> keyspace() {

@@ -1,7 +1,7 @@
 package folkmoot.node.simulation;
 
+import folkmoot.node.NodeRules;
 import folkmoot.protocol.entity.EntityRules;
-import folkmoot.protocol.hold.HoldRules;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -20,12 +20,12 @@ public final class EntitySimulation extends SimulationDriver {
    *
    * @param takesCuts in the seeds that have several partitions
    */
-  public record Plan(EntityRules rules, Selection selection, boolean takesCuts, HoldRules holds) {
+  public record Plan(EntityRules rules, Selection selection, boolean takesCuts, NodeRules nodes) {
     public static final Plan USUAL =
-        new Plan(EntityRules.STANDARD, Selection.ALL, false, HoldRules.STANDARD);
+        new Plan(EntityRules.STANDARD, Selection.ALL, false, NodeRules.STANDARD);
 
     public static Plan withCuts(Selection selection) {
-      return new Plan(EntityRules.STANDARD, selection, true, HoldRules.STANDARD);
+      return new Plan(EntityRules.STANDARD, selection, true, NodeRules.STANDARD);
     }
   }
 

@@ -246,7 +246,8 @@ public final class GroupsSimulation extends SimulationDriver {
               worldOf("pin"), late.isPresent() ? Format.STAMPS : Format.ACROSS_PARTITIONS));
     if (plan.has(ENTITIES)) {
       EntitySimulation.Plan bank =
-          new EntitySimulation.Plan(plan.services().entities(), plan.selection(), true, holds);
+          new EntitySimulation.Plan(
+              plan.services().entities(), plan.selection(), true, plan.nodes());
       workloads.add(
           new BankWorkload(
               this,
@@ -272,7 +273,10 @@ public final class GroupsSimulation extends SimulationDriver {
       workloads.add(
           () ->
               new BundleJudge(
-                      worldOf("bundles"), plan.services().bundles(), holds.ancestors(), late)
+                      worldOf("bundles"),
+                      plan.services().bundles(),
+                      plan.nodes().splits().ancestors(),
+                      late)
                   .begin(growth(BUNDLES, 2).get(0)));
     // Under faults, the keyspaces would often be created only at the end.
     if (plan.isCombined()) workloads.add(() -> go(Duration.ofSeconds(1)));

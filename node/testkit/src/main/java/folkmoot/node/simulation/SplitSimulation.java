@@ -1,9 +1,10 @@
 package folkmoot.node.simulation;
 
+import folkmoot.node.NodeRules;
 import folkmoot.protocol.Rules;
 import folkmoot.protocol.catalog.CatalogRule;
 import folkmoot.protocol.entity.EntityRules;
-import folkmoot.protocol.hold.HoldRules;
+import folkmoot.protocol.split.SplitRules;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -40,9 +41,9 @@ import java.util.function.Consumer;
  */
 public final class SplitSimulation {
   /** Holds the rules that a mutant may break. */
-  public record Plan(HoldRules holds, CatalogRule catalog) {
+  public record Plan(SplitRules splits, CatalogRule catalog) {
     public static final Plan USUAL =
-        new Plan(Rules.replace(HoldRules.STANDARD, new SmallPages()), CatalogRule.strict());
+        new Plan(Rules.replace(SplitRules.STANDARD, new SmallPages()), CatalogRule.strict());
   }
 
   private SplitSimulation() {}
@@ -54,7 +55,8 @@ public final class SplitSimulation {
   public static Simulation.Report run(long seed, Plan plan, Optional<Consumer<String>> trace) {
     if (seed % 3 == 0) {
       EntitySimulation.Plan bank =
-          new EntitySimulation.Plan(EntityRules.STANDARD, Selection.ALL, true, plan.holds());
+          new EntitySimulation.Plan(
+              EntityRules.STANDARD, Selection.ALL, true, NodeRules.STANDARD.with(plan.splits()));
       return new EntitySimulation(seed, bank, trace, true).runSeed();
     }
     WorkloadKind users = seed % 3 == 1 ? WorkloadKind.TRANSACTIONS : WorkloadKind.BUNDLES;
@@ -63,7 +65,7 @@ public final class SplitSimulation {
         GroupsSimulation.Plan.of(
             1, 10, WorkloadKind.SPLITS, users, seed % 4 == 0 ? WorkloadKind.KEYS : users);
     return new GroupsSimulation(
-            seed, Rules.replace(Rules.replace(keys, plan.holds()), plan.catalog()), trace)
+            seed, Rules.replace(Rules.replace(keys, plan.splits()), plan.catalog()), trace)
         .runSeed();
   }
 }
