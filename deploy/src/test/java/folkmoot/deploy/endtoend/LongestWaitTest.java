@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * late answer, so each test repeats its call.
  */
 @Tag("slow")
+@Tag("long")
 class LongestWaitTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
   private static final HttpHandler HELD = refusal(503, "key_held");

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Overloads the clients of an application that has a heap of 48 MiB. */
 @Tag("slow")
+@Tag("long")
 @Timeout(600)
 class SmallHeapTest {
   private static final long HEAP = Runtime.getRuntime().maxMemory();

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("slow")
+@Tag("long")
 class OverloadTest {
   private final CompletableFuture<Response> answer = new CompletableFuture<>();
 
@@ -52,7 +53,8 @@ class OverloadTest {
 
   @Test
   void writesWaitUntilTheClientHasRoom() {
-    try (FolkmootClient client = Clients.over(node, Duration.ofSeconds(10), new ObjectMapper())) {
+    // A put that times out gives its room back, so a slow machine would never fill the client.
+    try (FolkmootClient client = Clients.over(node, Duration.ofMinutes(10), new ObjectMapper())) {
       String large = "x".repeat(4 << 20);
       CompletableFuture<Long> put;
       do {

@@ -13,6 +13,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Tag;
 
 @Tag("slow")
+@Tag("long")
 @Tag("real-time")
 class RaftEngineContractTest extends EngineContract {
   @Override

@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Through any series of deployments, states and indexes agree with a model, or are refused. */
 @Tag("slow")
+@Tag("long")
 class DeploymentsTest {
   private static final int SEEDS = Integer.getInteger("folkmoot.deployments", 6);
   private static final Duration SETTLE = Duration.ofSeconds(12);

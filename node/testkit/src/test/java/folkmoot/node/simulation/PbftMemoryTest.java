@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /** Large values keep the members and clients of a PBFT group within their shares of the heap. */
 @Tag("slow")
+@Tag("long")
 class PbftMemoryTest {
   private static final int VALUE_BYTES = 100_000;
   private static final long SHARE_BYTES = 1 << 20;

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node whose disk hangs holds a limited number of bytes for it, and catches up afterwards. */
 @Tag("slow")
+@Tag("long")
 class SlowDiskMemoryTest {
   private static final int PARTITIONS = 32;
   private static final int WRITERS = 8;
