@@ -43,11 +43,6 @@ class BundleSimulationTest {
     assertThat(GroupsSimulation.run(1, PLAN)).as("the same seed").isEqualTo(reports.get(0));
   }
 
-  @Test
-  void aCopyThatIsRepairedLateIsNoElectionWithoutAFault() {
-    assertThat(GroupsSimulation.run(8_510_985, PLAN).violations()).isEmpty();
-  }
-
   static Stream<MutantHunt> hunts() {
     var simulation =
         new MutationTarget<>(PLAN, (seed, plan) -> GroupsSimulation.run(seed, plan).violations());

@@ -11,6 +11,7 @@ import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.quorum.ConflictPolicy;
 import folkmoot.protocol.quorum.KeyState;
 import java.time.Duration;
+import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -78,6 +79,32 @@ class ClockJumpTest {
     nodes.go(PATIENCE);
     put(0, "k", "3");
     assertThat(read(1, "k")).contains("\"value\":3");
+  }
+
+  @Test
+  void siblingsThatAreDatedAheadRepeatNoVersionAfterADeletion() {
+    try (QuorumNodes siblings = new QuorumNodes(ConflictPolicy.SIBLINGS, QuorumObserver.NONE)) {
+      siblings.crash(0);
+      siblings.machine(0).skip(DAY);
+      siblings.cluster.machines().start(siblings.machine(0));
+      siblings.go(Duration.ofMillis(500));
+      siblings.answer(0, operation("put", "k", "one", "1"));
+      siblings.machine(0).skip(-DAY);
+      siblings.go(PATIENCE);
+      siblings.answer(1, operation("put", "k", "all", "2"));
+      long given = siblings.cluster.content(siblings.machine(1)).get("k").timeMicros();
+      assertThat(given / 1000).isGreaterThan(siblings.machine(1).wallMillis() + DAY / 2);
+      ClientReply.EngineAnswer read =
+          (ClientReply.EngineAnswer) siblings.answer(1, operation("read", "k", "all", ""));
+      TreeMap<String, String> context =
+          new TreeMap<>(Map.of("x-causal-context", read.headers().get("X-Causal-Context")));
+      siblings.answer(1, new Operation.EngineCall("delete", "k", context, new byte[0], true));
+      assertThat(siblings.status()).isEqualTo(200);
+      siblings.answer(1, new Operation.EngineCall("put", "k", context, "3".getBytes(UTF_8), true));
+      assertThat(siblings.cluster.content(siblings.machine(1)).get("k").timeMicros())
+          .as("later than the deletion")
+          .isGreaterThan(given + 1);
+    }
   }
 
   @Test

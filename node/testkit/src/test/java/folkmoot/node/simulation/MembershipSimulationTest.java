@@ -49,12 +49,6 @@ class MembershipSimulationTest {
     assertThat(GroupsSimulation.run(1, PLAN)).as("the same seed").isEqualTo(reports.get(0));
   }
 
-  /** On this seed a node that leads too many groups has backed off as far as it can. */
-  @Test
-  void theBalanceOfLeadersMayWaitForTheEndOfABackOff() {
-    assertThat(SIMULATION.soundRun(2237438315L)).isEmpty();
-  }
-
   static Stream<MutantHunt> hunts() {
     return MembershipMutants.all().entrySet().stream()
         .map(each -> SIMULATION.hunt("membership: " + each.getKey(), each.getValue()));

@@ -6,14 +6,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.node.quorum.QuorumObserver;
 import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.quorum.ConflictPolicy;
 import folkmoot.protocol.quorum.QuorumMessage;
 import folkmoot.protocol.quorum.QuorumRules;
 import folkmoot.protocol.quorum.SkewRule;
 import folkmoot.protocol.quorum.Writer;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Short stories about nodes with a quorum keyspace. */
 class QuorumNodesTest {
@@ -192,6 +198,22 @@ class QuorumNodesTest {
       assertThat(nodes.cluster.content(nodes.machine(2))).doesNotContainKey("k");
       nodes.go(PATIENCE);
       assertThat(nodes.status(2, "read", "k", "one")).isEqualTo(200);
+    }
+  }
+
+  /** Idle members tell their clocks only every 10 s, and the expiry leaves a deletion to forget. */
+  @ParameterizedTest
+  @EnumSource
+  void idleMembersCollectAValueWhoseLifetimeHasEnded(ConflictPolicy policy) {
+    try (QuorumNodes nodes = new QuorumNodes(policy, QuorumObserver.NONE)) {
+      nodes.go(Duration.ofSeconds(45));
+      TreeMap<String, String> parameters = new TreeMap<>(Map.of("w", "all", "ttl", "3000"));
+      byte[] value = "{\"a\":1}".getBytes(StandardCharsets.UTF_8);
+      nodes.answer(0, new Operation.EngineCall("put", "k", parameters, value, true));
+      assertThat(nodes.cluster.content(nodes.machine(2))).containsKey("k");
+      nodes.go(Duration.ofSeconds(50));
+      for (int node = 0; node < 3; node++)
+        assertThat(nodes.cluster.content(nodes.machine(node))).isEmpty();
     }
   }
 }

@@ -68,19 +68,6 @@ class QuorumSimulationTest {
           .isEqualTo(reports.get(seed));
   }
 
-  /** On this seed a node deletes siblings that are dated a day ahead, and writes the key again. */
-  @Test
-  void aKeyThatIsDatedAheadRepeatsNoVersion() {
-    assertThat(QuorumSimulation.run(160, QuorumSimulation.Plan.usual()).violations()).isEmpty();
-  }
-
-  /** On this seed a write with a lifetime arrives five seconds before the usual end. */
-  @Test
-  void aLateWriteWithALifetimeGetsItsTimeToBeCollected() {
-    QuorumSimulation.Plan plan = QuorumSimulation.Plan.usual().withObjects();
-    assertThat(QuorumSimulation.run(2237438481L, plan).violations()).isEmpty();
-  }
-
   static Stream<MutantHunt> hunts() {
     return Stream.of(
             hunts(QuorumMutants.all(), false, seed -> true),

@@ -41,15 +41,6 @@ class RepairSimulationTest {
     assertThat(events).contains("disk_replaced", "spare_used", "disk_returned");
   }
 
-  /**
-   * On this seed, a copy of the lost disk moves to another node, and then a second disk is lost.
-   */
-  @Test
-  void aNewDiskIsNotReadyWhileAGroupCountsTheOldOne() {
-    assertThat(GroupsSimulation.run(13, GroupsSimulation.Plan.withRepairs()).violations())
-        .isEmpty();
-  }
-
   @ParameterizedTest
   @EnumSource
   void aRepairWaitsExactlyWhenItMust(Story story) {
@@ -166,6 +157,21 @@ class RepairSimulationTest {
               @Override
               public boolean needsSpare(EngineType type, KeyspaceSettings settings) {
                 return false;
+              }
+            }),
+        hunt(
+            Story.COPY_MOVES_ELSEWHERE,
+            "a new disk is ready while a group counts the old one",
+            new DiskRepairRule() {
+              @Override
+              public boolean delaysReadiness(
+                  PlannedMove move,
+                  String nodeId,
+                  boolean isNew,
+                  boolean hasFormerDisk,
+                  Set<String> lostNodes) {
+                boolean comesHere = hasFormerDisk && move.add().contains(nodeId);
+                return STRICT.delaysReadiness(move, nodeId, isNew, comesHere, lostNodes);
               }
             }),
         hunt(

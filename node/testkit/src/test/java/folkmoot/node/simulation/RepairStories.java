@@ -18,7 +18,6 @@ import folkmoot.protocol.raft.Voter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -32,6 +31,7 @@ import java.util.function.Consumer;
 final class RepairStories extends SimulatedCluster {
   enum Story {
     NEW_DISK(3, 0, RepairStories::newDisk),
+    COPY_MOVES_ELSEWHERE(5, 0, RepairStories::copyMovesElsewhere),
     MINORITY(3, 1, RepairStories::minority),
     MINORITY_WITH_THE_CATALOG(7, 1, RepairStories::minorityWithTheCatalog),
     NEW_LEADER(3, 1, RepairStories::newLeader),
@@ -108,6 +108,23 @@ final class RepairStories extends SimulatedCluster {
     }
   }
 
+  /** The copy of a lost disk is to move to another node, which is down. */
+  private void copyMovesElsewhere() {
+    List<SimulatedMachine> nodes = followers();
+    SimulatedMachine lost = nodes.get(0);
+    create("named", "raft", 1, nodes.subList(0, 3));
+    machines().wipe(lost);
+    machines().crash(nodes.get(3));
+    move("named", nodes.subList(1, 4));
+    until("only that move is left", () -> isMember(lost.voter) && pending.size() == 1);
+    pass(2000);
+    require(
+        running(lost).actors.notReady().contains("named"),
+        "a new disk waits while a group counts the old one");
+    machines().start(nodes.get(3));
+    awaitRepairBy(lost);
+  }
+
   private void minority() {
     for (SimulatedMachine follower : followers()) machines().crash(follower);
     pass(4 * WAIT);
@@ -118,14 +135,7 @@ final class RepairStories extends SimulatedCluster {
 
   /** Three of seven members have the majority of the catalog, and all copies of its keyspace. */
   private void minorityWithTheCatalog() {
-    SortedSet<String> three = new TreeSet<>(Set.of("node-1", "node-2", "node-3"));
-    KeyspaceChange change =
-        new KeyspaceChange(Optional.of(3), Optional.of(three), Optional.empty(), new TreeMap<>());
-    askCatalog(
-        leader,
-        to -> new CatalogRequest.Alter(Keyspace.DEFAULT, change, TIMEOUT, to),
-        TIMEOUT,
-        reply -> {});
+    move(Keyspace.DEFAULT, members().subList(0, 3));
     until("the groups have moved", () -> catalog.topology().isPresent() && pending.isEmpty());
     members().subList(3, 7).forEach(machines()::crash);
     pass(4 * WAIT);
@@ -272,6 +282,16 @@ final class RepairStories extends SimulatedCluster {
         leader, to -> new CatalogRequest.Create(name, settings, TIMEOUT, to), TIMEOUT, reply -> {});
     until(name + " is created", () -> catalog.find(name).isPresent());
     pass(2000);
+  }
+
+  private void move(String name, List<SimulatedMachine> targets) {
+    SortedSet<String> nodeIds =
+        new TreeSet<>(targets.stream().map(each -> each.voter.nodeId()).toList());
+    KeyspaceChange change =
+        new KeyspaceChange(
+            Optional.of(nodeIds.size()), Optional.of(nodeIds), Optional.empty(), new TreeMap<>());
+    askCatalog(
+        leader, to -> new CatalogRequest.Alter(name, change, TIMEOUT, to), TIMEOUT, reply -> {});
   }
 
   private void cut(SimulatedMachine one, SimulatedMachine other) {
