@@ -17,8 +17,11 @@ import java.util.List;
  *       fault at revision 2 of the group
  *   <li>{@code v5}: with {@code pbft}, a crash the fifth time that a member leaves or enters a
  *       view; with {@code quorum}, a fault at revision 5 of the group
- *   <li>{@code r1}: with {@code pbft}, the damaged log
- *   <li>{@code m4}: with {@code pbft}, step 4 of the operator who changes the members
+ *   <li>{@code r1}: with {@code pbft} and {@code combined}, a damaged disk
+ *   <li>{@code m4}: with {@code pbft}, step 4 of the operator who changes the members; with {@code
+ *       combined}, a fault after a step of a move or a transaction
+ *   <li>{@code n1}: the first narrow links
+ *   <li>{@code p4}: the fault after step 4 of a split
  *   <li>{@code 3.17}, {@code 3.17-19}: operation 17 of client 3; its operations 17 to 19
  * </ul>
  */

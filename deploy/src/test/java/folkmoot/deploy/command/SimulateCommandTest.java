@@ -177,6 +177,30 @@ class SimulateCommandTest {
 
   /** The words that are printed are those of a command line that shows the same thing. */
   @Test
+  void shrinkingACombinedSeedLeavesOutWorkloads() throws IOException {
+    assertThat(
+            broken(
+                "--strategy",
+                "combined",
+                "--seeds",
+                "1",
+                "--workloads",
+                "keys,streams",
+                "--shrink"))
+        .isEqualTo(7);
+    String again =
+        out.toString(StandardCharsets.UTF_8)
+            .lines()
+            .filter(line -> line.contains("to see it again") && line.contains("--faults"))
+            .findFirst()
+            .orElseThrow();
+    assertThat(again).endsWith("--strategy combined --workloads streams --faults '' --trace");
+    assertThat(broken((again.replaceAll(".*simulate |'", "") + " --json").split(" ", -1)))
+        .isEqualTo(7);
+    assertThat(lastLine().get("reached").has("append")).isTrue();
+  }
+
+  @Test
   void whatIsLeftAfterShrinkingCanBeRepeated() throws IOException {
     assertThat(broken("--seeds", "1..6", "--short", "--shrink")).isEqualTo(7);
     String said = out.toString(StandardCharsets.UTF_8);
@@ -196,6 +220,9 @@ class SimulateCommandTest {
   @ParameterizedTest
   @CsvSource({
     "--seeds x, --seeds",
+    "--workloads keys, only with --strategy combined",
+    "--strategy combined --workloads key, is none of pinned_format",
+    "--strategy combined --nodes 3, --nodes: not with --strategy combined",
     "--seeds 5..1, --seeds",
     "--nodes 4, '3, 5 or 7'",
     "--seconds 5, from 20 to 3600",

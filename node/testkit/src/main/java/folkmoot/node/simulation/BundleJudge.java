@@ -245,6 +245,7 @@ final class BundleJudge {
                 "bundle %d: an entry does not match its idempotency key: %s",
                 number,
                 conflict.code());
+      if (replies.isPresent()) world.countWrite();
       if (whole instanceof ClientReply.Ran ran && ran.firstLeader().isPresent())
         world.count("bundle_repeated");
       for (int at = 0; at < positions.length; at++) {

@@ -299,6 +299,7 @@ final class CounterUser {
   }
 
   private void note(String kind, long invoked, List<Access> accesses) {
+    if (accesses.stream().anyMatch(Access::increments)) world.countWrite();
     accesses.forEach(access -> lastSeen.put(access.counter(), access.sum()));
     order.answered(
         kind + " of " + user + " at " + invoked / 1_000_000 + " ms",

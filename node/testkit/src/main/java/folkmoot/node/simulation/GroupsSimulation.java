@@ -293,6 +293,7 @@ public final class GroupsSimulation extends SimulationDriver {
     late.ifPresent(calls -> workloads.add(() -> calls.beginJumps(!plan.has(ENTITIES))));
     if (plan.has(FULL_DISKS))
       workloads.add(new FullDisks(worldOf("full disks"), conditions.journal().reserveBytes()));
+    if (plan.has(DAMAGE)) workloads.add(() -> faults.damageWithin(plan.faulty()));
     if (plan.has(SLOW_DISK)) workloads.add(this::slowDownOneDisk);
     workloads.add(split.map(this::splitsOf).orElse(() -> go(plan.faulty())));
   }
@@ -368,9 +369,11 @@ public final class GroupsSimulation extends SimulationDriver {
     if (scene.isPresent())
       counts.put("configuration", rafts.stream().mapToInt(each -> each.changes().changes()).sum());
     Collection<History> histories = keys.groups().histories().values();
+    long others =
+        cluster.machines().acknowledged + faults.counts().getOrDefault("command_answered", 0);
     return new Totals(
-        histories.stream().mapToLong(History::operations).sum(),
-        histories.stream().mapToLong(History::acknowledged).sum(),
+        histories.stream().mapToLong(History::operations).sum() + others,
+        histories.stream().mapToLong(History::acknowledged).sum() + others,
         histories.stream().mapToLong(History::unknown).sum(),
         keys.lost(),
         rafts.stream().mapToInt(RaftInvariants::termsLed).sum());

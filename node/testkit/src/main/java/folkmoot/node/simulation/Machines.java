@@ -103,6 +103,11 @@ final class Machines {
   private final SortedMap<String, Integer> counts = new TreeMap<>();
   private boolean healed;
 
+  /**
+   * The acknowledged writes that no {@link History} has. A bundle counts once in each partition.
+   */
+  long acknowledged;
+
   /** The faults have ended, but the load goes on. */
   boolean isCalm;
 

@@ -181,7 +181,7 @@ final class RaftFault extends Fault {
   // ---- damage
 
   /** A bit turns around in what was durable; mostly the node is soon started again and finds it. */
-  private void rot() {
+  void rot() {
     SimulatedMachine machine = any();
     if (!conditions.rots() || !cluster.rot(machine, chance)) return;
     tell("bit_rot", "a durable bit on the disk of %s turns around", machine);
@@ -230,7 +230,7 @@ final class RaftFault extends Fault {
   }
 
   /** What is flushed of a state is damaged; now and then nobody looks before the next start. */
-  private void rotState() {
+  void rotState() {
     SimulatedMachine machine = victim();
     if (!conditions.rots() || !cluster.rotState(machine, this::drawDamage)) return;
     tell("damaged_state", "the state on the disk of %s is damaged", machine);

@@ -1,6 +1,7 @@
 package folkmoot.node.simulation;
 
 import folkmoot.protocol.raft.Voter;
+import java.time.Duration;
 import java.util.Locale;
 import java.util.Random;
 import java.util.SortedMap;
@@ -67,6 +68,16 @@ final class RaftFaults extends Faults {
               String.format(Locale.ROOT, "%s crashes while it installs", machine));
           machines().crash(machine, 20 + chance.nextInt(500));
         });
+  }
+
+  /** Damages a log or a state within a time, since few of the other faults do. */
+  void damageWithin(Duration span) {
+    Random chance = seededRandom.of("damage", 0);
+    RaftFault fault = fault("r1", chance);
+    if (isToHappen("r1"))
+      later(
+          chance.nextInt((int) span.toMillis()),
+          chance.nextBoolean() ? fault::rot : fault::rotState);
   }
 
   /** Hits a leader between two steps of a move, before the others know of the last one. */

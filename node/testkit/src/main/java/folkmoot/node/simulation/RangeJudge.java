@@ -158,9 +158,10 @@ final class RangeJudge {
                   () -> {
                     ClientReply reply = answer.clientReply().orElse(null);
                     world.log().check(!(reply instanceof ClientReply.Refused), "tags: %s", reply);
-                    if (reply instanceof ClientReply.Written)
+                    if (reply instanceof ClientReply.Written) {
+                      world.countWrite();
                       updates.keySet().forEach(key -> keys.put(key, Long.toString(operation)));
-                    else giveUpTag();
+                    } else giveUpTag();
                   }));
     }
 

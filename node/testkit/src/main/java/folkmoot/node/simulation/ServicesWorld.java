@@ -112,7 +112,18 @@ record ServicesWorld(
   }
 
   void write(String keyspace, Transaction transaction, Consumer<Optional<ClientReply.Ran>> then) {
-    ask(keyspace, ServiceClient.write(transaction), ClientReply.Ran.class, then);
+    ask(
+        keyspace,
+        ServiceClient.write(transaction),
+        ClientReply.Ran.class,
+        ran -> {
+          if (ran.isPresent()) countWrite();
+          then.accept(ran);
+        });
+  }
+
+  void countWrite() {
+    cluster.machines().acknowledged++;
   }
 
   long committedIndex(String keyspace) {

@@ -28,9 +28,10 @@
  * other events; {@code folkmoot.testkit} is its public interface.
  *
  * <p><b>Many groups.</b> {@link folkmoot.node.simulation.GroupsSimulation} does the same with nodes
- * that serve many groups, while keyspaces are created and dropped. Each group has its own
- * RaftInvariants, History and Judges (GroupInvariants, GroupsWorld). CatalogJudge checks the
- * catalog, CausalJudge reads over several groups, and GroupsSettled the state at the end.
+ * that serve many groups, under any choice of the workloads in {@link
+ * folkmoot.node.simulation.WorkloadKind}. Each group has its own RaftInvariants, History and Judges
+ * (GroupInvariants, GroupsWorld). CatalogJudge checks the catalog, CausalJudge reads over several
+ * groups, and GroupsSettled the state at the end.
  *
  * <p><b>Engines.</b> SimulationDriver runs a seed, SimulatedCluster runs {@code NodeActors} on each
  * machine, and ClientLoop is a client. They know no engine, and neither do Machines, Fault and

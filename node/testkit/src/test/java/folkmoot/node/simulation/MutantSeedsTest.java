@@ -38,6 +38,7 @@ class MutantSeedsTest {
             KeptPromisesTest.hunts(),
             StagedLoadsTest.hunts(),
             SplitSeedsTest.hunts(),
+            CombinedSimulationTest.hunts(),
             RepairSimulationTest.hunts(),
             StampSimulationTest.hunts(),
             LateServiceCallsTest.hunts(),

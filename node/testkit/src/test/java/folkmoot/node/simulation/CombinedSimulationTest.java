@@ -1,0 +1,131 @@
+package folkmoot.node.simulation;
+
+import static folkmoot.node.simulation.WorkloadKind.FULL_DISKS;
+import static folkmoot.node.simulation.WorkloadKind.MEMBERSHIP;
+import static folkmoot.node.simulation.WorkloadKind.REPAIRS;
+import static folkmoot.node.simulation.WorkloadKind.SLOW_DISK;
+import static folkmoot.node.simulation.WorkloadKind.SPLITS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import folkmoot.node.simulation.GroupsSimulation.Plan;
+import folkmoot.node.store.DiskBudget;
+import folkmoot.protocol.Rules;
+import folkmoot.protocol.split.SplitCommand;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The workloads run together, and find faults that show only where they meet. */
+@Tag("slow")
+@Tag("long")
+class CombinedSimulationTest {
+  private static final Map<Long, Simulation.Report> SOUND = new ConcurrentHashMap<>();
+
+  private static Plan plan(long seed) {
+    return Plan.combined(WorkloadKind.drawnBy(seed), Selection.ALL);
+  }
+
+  private static Simulation.Report sound(long seed) {
+    return SOUND.computeIfAbsent(seed, first -> GroupsSimulation.run(seed, plan(seed)));
+  }
+
+  @Test
+  void eachWorkloadMakesProgressBesideOthers() {
+    Set<WorkloadKind> left = EnumSet.allOf(WorkloadKind.class);
+    for (long seed = 1; seed <= 100 && !left.isEmpty(); seed++) {
+      Set<WorkloadKind> drawn = WorkloadKind.drawnBy(seed);
+      if (Collections.disjoint(drawn, left)) continue;
+      Simulation.Report report = sound(seed);
+      assertThat(report.violations()).as("seed %d", seed).isEmpty();
+      left.removeIf(
+          kind -> drawn.contains(kind) && report.faults().containsKey(kind.probes().get(0)));
+    }
+    assertThat(left).isEmpty();
+  }
+
+  @Test
+  void theSameSeedGivesTheSameRun() {
+    assertThat(GroupsSimulation.run(1, plan(1))).isEqualTo(sound(1));
+  }
+
+  static Stream<MutantHunt> hunts() {
+    return Stream.of(
+        hunt(
+            "a repair does not know that a spare is full",
+            Set.of(REPAIRS, FULL_DISKS),
+            plan -> plan,
+            run -> run.cluster.announcesRoom = false),
+        hunt(
+            "a snapshot is taken without room for it",
+            Set.of(MEMBERSHIP, FULL_DISKS),
+            plan -> plan,
+            CombinedSimulationTest::liftLimitsOfRoom),
+        hunt(
+            "a split waits for a replica that keeps needing snapshots",
+            Set.of(SPLITS, SLOW_DISK),
+            plan -> Rules.replace(plan, new WaitsForAll()),
+            run -> {}));
+  }
+
+  private static final class WaitsForAll extends SmallPages {
+    @Override
+    public boolean keepsLog(SplitCommand applied) {
+      return false;
+    }
+
+    @Override
+    public boolean mayClose(int filled, int replicas, Duration stalled, Duration waited) {
+      return filled == replicas;
+    }
+  }
+
+  private static void liftLimitsOfRoom(GroupsSimulation run) {
+    for (SimulatedMachine machine : run.cluster.members())
+      run.cluster
+          .node(machine)
+          .ifPresent(
+              node ->
+                  node.environment
+                      .stores
+                      .values()
+                      .forEach(store -> store.limitTo(DiskBudget.unlimited())));
+    run.world.after(10, () -> liftLimitsOfRoom(run));
+  }
+
+  /** Tries the seeds that draw the needed workloads, and few others, since those cost time. */
+  private static MutantHunt hunt(
+      String mistake,
+      Set<WorkloadKind> needed,
+      UnaryOperator<Plan> breakRules,
+      Consumer<GroupsSimulation> breakNodes) {
+    return new MutantHunt(
+        "combined: " + mistake,
+        seed ->
+            WorkloadKind.drawnBy(seed).containsAll(needed)
+                && WorkloadKind.drawnBy(seed).size() <= 5,
+        seed -> {
+          GroupsSimulation run =
+              new GroupsSimulation(seed, breakRules.apply(plan(seed)), Optional.empty());
+          run.workloads.add(0, () -> breakNodes.accept(run));
+          return run.runSeed().violations();
+        },
+        seed -> sound(seed).violations());
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("hunts")
+  void theSimulationFindsIt(MutantHunt hunt) {
+    assertThat(hunt.run().violation()).matches("(?s)(room:|liveness: the splits) .*");
+  }
+}
