@@ -62,8 +62,12 @@ public record Configuration(List<SortedSet<Voter>> majorities) {
 
   /** True if those who agree are a majority, in joint mode of both sets. */
   public boolean isQuorum(Predicate<Voter> agrees) {
-    return majorities.stream()
-        .allMatch(set -> set.stream().filter(agrees).count() >= majority(set.size()));
+    for (SortedSet<Voter> set : majorities) {
+      int agreeing = 0;
+      for (Voter voter : set) if (agrees.test(voter)) agreeing++;
+      if (agreeing < majority(set.size())) return false;
+    }
+    return true;
   }
 
   /**

@@ -8,6 +8,7 @@ public record Voter(String nodeId, String diskId) implements Comparable<Voter> {
 
   @Override
   public int compareTo(Voter other) {
+    if (this == other) return 0;
     int byNode = nodeId.compareTo(other.nodeId);
     return byNode != 0 ? byNode : diskId.compareTo(other.diskId);
   }

@@ -7,8 +7,6 @@ import folkmoot.protocol.wire.WireMessage;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -26,7 +24,7 @@ final class DirectTransport {
   private final String address;
   private final SimulatedNetwork network;
   private final Function<String, List<String>> route;
-  private final SortedMap<String, ActorRef<Transport.Received>> recipients = new TreeMap<>();
+  private final Map<String, ActorRef<Transport.Received>> recipients = new HashMap<>();
 
   /**
    * @param route gives the ids of the machines that get the messages for a node

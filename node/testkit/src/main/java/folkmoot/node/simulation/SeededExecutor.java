@@ -2,11 +2,10 @@ package folkmoot.node.simulation;
 
 import com.typesafe.config.Config;
 import folkmoot.node.simulation.VirtualTime.Place;
-import java.util.Collections;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.AbstractExecutorService;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
@@ -31,7 +30,7 @@ public final class SeededExecutor extends ExecutorServiceConfigurator {
   private final Place nowhere;
 
   /** Asked for by key only, so its order is no matter; two threads while the system comes up. */
-  private final Map<Mailbox, Place> places = Collections.synchronizedMap(new IdentityHashMap<>());
+  private final Map<Mailbox, Place> places = new ConcurrentHashMap<>();
 
   /** Called by Pekko. */
   public SeededExecutor(Config config, DispatcherPrerequisites prerequisites) {

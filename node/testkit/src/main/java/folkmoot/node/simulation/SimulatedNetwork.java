@@ -2,7 +2,9 @@ package folkmoot.node.simulation;
 
 import folkmoot.node.transport.Frame;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.SortedMap;
@@ -45,8 +47,8 @@ final class SimulatedNetwork {
   private final VirtualTime time;
   private final SeededRandom seededRandom;
   private final LateFrames lateFrames;
-  private final SortedMap<String, Consumer<Object>> listening = new TreeMap<>();
-  private final SortedMap<String, SortedMap<String, Way>> ways = new TreeMap<>();
+  private final Map<String, Consumer<Object>> listening = new HashMap<>();
+  private final Map<String, Map<String, Way>> ways = new HashMap<>();
   private final SortedSet<String> cutOff = new TreeSet<>();
   private final SortedMap<String, List<Runnable>> stranded = new TreeMap<>();
   private Weather weather = Weather.FAIR;
@@ -68,11 +70,7 @@ final class SimulatedNetwork {
   }
 
   private Way way(String from, String to) {
-    SortedMap<String, Way> leaving = ways.get(from);
-    if (leaving == null) {
-      leaving = new TreeMap<>();
-      ways.put(from, leaving);
-    }
+    Map<String, Way> leaving = ways.computeIfAbsent(from, first -> new HashMap<>());
     Way way = leaving.get(to);
     if (way == null) {
       way = new Way(from, to, seededRandom.ofMoments(from + " to " + to, time::nowNanos));
@@ -103,7 +101,7 @@ final class SimulatedNetwork {
 
   /** Nobody reaches this address until it has reached them. */
   void shun(String address) {
-    for (SortedMap<String, Way> leaving : ways.values()) {
+    for (Map<String, Way> leaving : ways.values()) {
       Way way = leaving.get(address);
       if (way != null) way.shuns = true;
     }
@@ -158,7 +156,8 @@ final class SimulatedNetwork {
 
   /** Ends all narrow links. The frames that they hold go on at once. */
   void widenAll() {
-    ways.values().forEach(leaving -> leaving.values().forEach(this::widen));
+    for (Map<String, Way> leaving : new TreeMap<>(ways).values())
+      new TreeMap<>(leaving).values().forEach(this::widen);
   }
 
   private void widen(Way way) {
