@@ -3,16 +3,10 @@ package folkmoot.node.simulation;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
-import java.io.IOException;
-import java.net.URL;
-import java.util.Collections;
-import java.util.Enumeration;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
-import java.util.jar.JarFile;
-import org.apache.pekko.actor.BootstrapSetup;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
@@ -28,19 +22,6 @@ final class SimulatedSystem implements AutoCloseable {
   private static final ConcurrentMap<Long, VirtualTime> WORLDS = new ConcurrentHashMap<>();
   private static final AtomicLong NEXT = new AtomicLong();
   private static final String ID = "folkmoot.simulation.world";
-
-  /** Each new system would read the manifests of all jars to compare the versions of Pekko. */
-  private static final ClassLoader NO_MANIFESTS =
-      new ClassLoader(Thread.currentThread().getContextClassLoader()) {
-        @Override
-        public Enumeration<URL> getResources(String name) throws IOException {
-          return name.equals(JarFile.MANIFEST_NAME)
-              ? Collections.emptyEnumeration()
-              : super.getResources(name);
-        }
-      };
-
-  private static volatile boolean areVersionsChecked;
 
   /** Asks the guardian to spawn something. */
   private record Order(Function<ActorContext<Order>, Object> order, Object[] result) {}
@@ -74,14 +55,9 @@ final class SimulatedSystem implements AutoCloseable {
     boot.start();
     ActorSystem<Order> system;
     try {
-      BootstrapSetup setup =
-          BootstrapSetup.create(CONFIG.withValue(ID, ConfigValueFactory.fromAnyRef(id)));
       system =
           ActorSystem.create(
-              guardian(),
-              "simulation",
-              areVersionsChecked ? setup.withClassloader(NO_MANIFESTS) : setup);
-      areVersionsChecked = true;
+              guardian(), "simulation", CONFIG.withValue(ID, ConfigValueFactory.fromAnyRef(id)));
     } finally {
       time.endBoot();
       join(boot);
