@@ -151,6 +151,20 @@ class LaunchersTest {
         .contains("-XX:TieredStopAtLevel=" + level);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "-Xmx48m, MaxHeapSize=50331648",
+    "-XX:MaxRAM=1g, MaxHeapSize=268435456",
+    "-XX:+UseG1GC -XX:MaxInlineLevel=9, MaxInlineLevel=9"
+  })
+  void aSimulationKeepsToTheOptionsOfTheUser(String users, String flag) throws IOException {
+    var environment = Map.of("JDK_JAVA_OPTIONS", users + " -XX:+PrintCommandLineFlags");
+    assertThat(run(environment, "bin/moot", "simulate"))
+        .anyMatch(line -> line.startsWith("-XX:") && line.contains(flag))
+        .anyMatch(line -> line.contains("main class"))
+        .noneMatch(line -> line.contains("warning"));
+  }
+
   @Test
   void theAotCacheIsUsedOnlyWhereTheJvmTakesIt() throws IOException {
     String cache = "-XX:AOTCache=" + Files.createFile(home.resolve("folkmoot.aot")).toRealPath();
