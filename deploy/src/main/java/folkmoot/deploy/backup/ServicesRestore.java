@@ -31,7 +31,7 @@ final class ServicesRestore {
 
   private final ClusterAccess cluster;
   private final Supplier<Records> backup;
-  private final Manifest manifest;
+  private final StepRedirection redirection;
   private final byte[] marker;
   private long backupGeneration;
   private long presentGeneration;
@@ -46,7 +46,7 @@ final class ServicesRestore {
   ServicesRestore(ClusterAccess cluster, BackupFile file, Manifest.Entry services, String choice) {
     this.cluster = cluster;
     this.backup = () -> file.records(services, 0);
-    this.manifest = file.manifest();
+    this.redirection = new StepRedirection(file);
     this.marker = (file.checksum() + choice).getBytes(UTF_8);
     backup.get().forEach(this::noteStored);
     ClusterAccess.repeat(() -> present().forEach(this::notePresent));
@@ -55,7 +55,9 @@ final class ServicesRestore {
   private void noteStored(BackupRecord record) {
     if (record.key().equals(LockRule.GENERATION))
       backupGeneration = Counters.decode(record.value());
-    if (isUnfinished(record)) unfinished++;
+    if (!isUnfinished(record)) return;
+    unfinished++;
+    redirection.noteUnfinished(SagaCodec.saga(record.value()));
   }
 
   private void notePresent(BackupRecord record) {
@@ -117,7 +119,7 @@ final class ServicesRestore {
                         isContent(record)
                             && !isUnfinished(record)
                             && !record.key().startsWith(SagaStore.UNFINISHED))
-                .map(record -> redirected(record, groups));
+                .map(record -> redirection.redirected(record, groups));
     return new PartitionRestore(
         cluster, Keyspace.SERVICES, 0, ExportKind.SNAPSHOT, idle, ServicesRestore::isContent);
   }
@@ -133,36 +135,6 @@ final class ServicesRestore {
   private static boolean isUnfinished(BackupRecord record) {
     return record.key().startsWith(SagaStore.SAGAS)
         && !SagaCodec.saga(record.value()).state().isFinished();
-  }
-
-  private BackupRecord redirected(BackupRecord record, Map<String, String> groups) {
-    if (!record.key().startsWith(SagaStore.STEPS)) return record;
-    return record.withValue(
-        SagaCodec.encode(
-            SagaCodec.steps(record.value()).stream()
-                .map(step -> RestoreRule.step(step, groupsFor(step, groups)))
-                .toList()));
-  }
-
-  /**
-   * A step may name a partition that was split before the backup. It goes to those that have its
-   * keys, and so its marker.
-   */
-  private Map<String, String> groupsFor(SagaStep step, Map<String, String> groups) {
-    if (!(step.action() instanceof SagaStep.Txn action) || groups.containsKey(action.group()))
-      return groups;
-    List<String> owners =
-        manifest.keyspaces().stream()
-            .filter(
-                entry ->
-                    entry.name().equals(Keyspace.nameOf(action.group()))
-                        && entry.partitions().size() > 1)
-            .flatMap(entry -> step.keys().stream().map(entry::groupOf))
-            .distinct()
-            .toList();
-    if (owners.isEmpty() || !groups.containsKey(owners.get(0))) return groups;
-    String first = groups.get(owners.get(0));
-    return Map.of(action.group(), owners.size() == 1 ? first : SagaStep.Txn.andOthers(first));
   }
 
   void startSagas() {

@@ -81,4 +81,19 @@ class SplitBackupIT extends SplitBetweenRequests {
     moot("restore " + file);
     assertIsCompensated(saga);
   }
+
+  @Test
+  void aRestoredSagaTellsANewKeyspaceFromASplitOne() {
+    String ofDropped = startSagaThatSticks();
+    moot("keyspace drop " + source);
+    String ofSplit = startSagaThatSticks();
+    moot("keyspace alter " + source + " --partitions 4");
+    backUpAndLoseTheNode();
+    moot("restore " + file);
+
+    call("POST", ofDropped + "/resolve", "{'as':'retry','note':'mended'}");
+    assertEnds(ofDropped, "stuck");
+    assertThat(call("GET", ofDropped, "").toString()).contains(source + " was dropped");
+    assertIsCompensated(ofSplit);
+  }
 }

@@ -102,7 +102,7 @@ abstract class SplitBetweenRequests {
     assertThat(call("GET", path, "").get("value").asInt()).isEqualTo(9);
   }
 
-  private static void assertEnds(String saga, String state) {
+  static void assertEnds(String saga, String state) {
     Poll.until(
         "the end of the saga",
         () -> call("GET", saga, "").get("state").asText().matches("stuck|compensated|completed"));
