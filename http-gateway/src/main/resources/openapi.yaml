@@ -999,7 +999,7 @@ paths:
       - { name: partition, in: query, schema: { type: integer, format: int32, minimum: 0, default: 0 } }
       - name: versions
         in: query
-        description: With an empty body, gives all keys of the partition versions that no cluster has given before. Unless the format is pinned below 19, it also does what stamps=new does. Not for _services.
+        description: With an empty body, gives all keys of the partition versions that no cluster has given before. If all nodes allow format 19, it also does what stamps=new does. Not for _services.
         schema: { type: string, enum: [new] }
       - name: stamps
         in: query
@@ -1023,7 +1023,12 @@ paths:
           description: All records that have not expired are written.
           content:
             application/json:
-              schema: { type: object, required: [count], properties: { count: { type: integer, format: int32 } } }
+              schema:
+                type: object
+                required: [count]
+                properties:
+                  count: { type: integer, format: int32 }
+                  refusesEarlierStamps: { type: boolean, description: "Only after versions=new or stamps=new. False if the format could not rise to 19." }
         "400": { $ref: "#/components/responses/Refused" }
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/OtherPage" }

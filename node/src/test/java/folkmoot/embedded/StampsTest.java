@@ -4,6 +4,9 @@ import static folkmoot.embedded.Nodes.within;
 import static folkmoot.node.Poll.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import folkmoot.client.EventStream;
 import folkmoot.client.FolkmootClient;
 import folkmoot.client.HeldLock;
@@ -30,6 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.slf4j.LoggerFactory;
 
 /** Late attempts and wrong stamps come to a node that remembers three idempotency keys. */
 @Tag("slow")
@@ -292,7 +296,15 @@ class StampsTest {
       String[] early = {"Idempotency-Key", "k", "X-Call-Stamp", stamp(-1_000_000)};
       within(held.client().createKeyspace("again", Map.of()));
       within(held.client().call("DELETE", "/v1/keyspaces/again", ""));
+      Logger logger = (Logger) LoggerFactory.getLogger("folkmoot.node.catalog");
+      ListAppender<ILoggingEvent> log = new ListAppender<>();
+      log.start();
+      logger.addAppender(log);
       within(held.client().createKeyspace("again", Map.of()));
+      logger.detachAppender(log);
+      assertThat(List.copyOf(log.list))
+          .extracting(ILoggingEvent::getFormattedMessage)
+          .anyMatch(line -> line.contains("may be applied again"));
       within(held.client().call("POST", "/v1/keyspaces/again/import?versions=new", ""));
       assertThat(Nodes.send(held, "PUT", "/v1/keyspaces/again/keys/a", "1", early).statusCode())
           .isEqualTo(200);

@@ -68,25 +68,38 @@ record PartitionRestore(
     return tooLarge;
   }
 
-  /**
-   * Gives the partition versions that the cluster of the backup cannot have given. Returns false if
-   * a node is too old for that.
-   */
-  boolean renewVersions() {
-    return kind != ExportKind.SNAPSHOT || renew(cluster, keyspace, partition, "versions");
+  /** Says what a partition has renewed. The format of the cluster may not allow all. */
+  enum Renewed {
+    NOTHING,
+    ONLY_VERSIONS,
+    ALL
   }
 
   /**
-   * Asks for new {@code versions} or {@code stamps}. Returns false if a node is too old for that.
+   * Gives the partition versions that the cluster of the backup cannot have given, and makes it
+   * refuse earlier stamps.
    */
-  static boolean renew(ClusterAccess cluster, String keyspace, int partition, String what) {
+  Renewed renewVersions() {
+    return kind == ExportKind.SNAPSHOT
+        ? renew(cluster, keyspace, partition, "versions")
+        : Renewed.ALL;
+  }
+
+  /** Asks for new {@code versions} or {@code stamps}. */
+  static Renewed renew(ClusterAccess cluster, String keyspace, int partition, String what) {
     String path = ClusterAccess.path(keyspace) + "/import?" + what + "=new&partition=" + partition;
     try (RetryingClient client = cluster.newClient()) {
       HttpAnswer answer =
           ClusterAccess.repeating(
               () -> ClusterAccess.written(keyspace, client.deliver("POST", path, new byte[0])));
-      if (answer.status() == 400 || ClusterAccess.isError(answer, "not_all_updated")) return false;
-      return ClusterAccess.requireOk(keyspace, answer).ok();
+      if (answer.status() == 400 || ClusterAccess.isError(answer, "not_all_updated"))
+        return Renewed.NOTHING;
+      return ClusterAccess.requireOk(keyspace, answer)
+              .json()
+              .path("refusesEarlierStamps")
+              .asBoolean()
+          ? Renewed.ALL
+          : Renewed.ONLY_VERSIONS;
     }
   }
 

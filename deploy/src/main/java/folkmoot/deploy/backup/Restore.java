@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Failure;
 import folkmoot.deploy.terminal.Terminal;
+import folkmoot.protocol.Format;
 import folkmoot.protocol.backup.BackupRecord;
 import folkmoot.protocol.backup.ExportKind;
 import folkmoot.protocol.catalog.Keyspace;
@@ -188,7 +189,8 @@ public final class Restore implements AutoCloseable {
     List<String> tooLarge = new ArrayList<>();
     try {
       // The services keep their versions, which are parts of fencing tokens.
-      if (services.isPresent()) PartitionRestore.renew(cluster, Keyspace.SERVICES, 0, "stamps");
+      if (services.isPresent())
+        warnOfStamps(PartitionRestore.renew(cluster, Keyspace.SERVICES, 0, "stamps"));
       services.ifPresent(all -> all.raiseGeneration(aboveToken));
       if (!areOnlySagasLeft()) loadUnlessSplit(tooLarge);
       pauses.values().forEach(EntityPause::release);
@@ -243,7 +245,9 @@ public final class Restore implements AutoCloseable {
         pauses.get(name).keepThatThereWereIndexes(number, file.records(entry, number));
       boolean hasNewVersions = true;
       for (PartitionRestore partition : partitions(name)) {
-        hasNewVersions &= partition.renewVersions();
+        PartitionRestore.Renewed renewed = partition.renewVersions();
+        hasNewVersions &= renewed != PartitionRestore.Renewed.NOTHING;
+        warnOfStamps(renewed);
         if (staged.load(partition)) continue;
         partition.load(terminal).forEach(key -> tooLarge.add(name + ": " + Terminal.plain(key)));
       }
@@ -253,6 +257,15 @@ public final class Restore implements AutoCloseable {
                 + ": some nodes have an older release or hold the format, so versions begin again; clients must forget their ETags");
     }
     services.ifPresent(all -> all.idleRecords(groups()).load(terminal));
+  }
+
+  private void warnOfStamps(PartitionRestore.Renewed renewed) {
+    String warning =
+        "a delayed write from before the restore may be applied again: refusing it needs format "
+            + Format.EARLIER_STAMPS.level()
+            + ", but a node is down, has an older release or holds the format";
+    if (renewed != PartitionRestore.Renewed.ALL && !warnings.contains(warning))
+      warnings.add(warning);
   }
 
   private List<PartitionRestore> partitions(String name) {

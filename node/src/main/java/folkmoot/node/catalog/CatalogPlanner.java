@@ -158,6 +158,10 @@ record CatalogPlanner(
     if (hasVersions && membership.placement().rule().wasUsed(catalog, name)) {
       // A node that was not heard counts as an old one, and would cost the keyspace its base.
       SortedSet<String> unheard = new TreeSet<>(below(Format.BASE_OF_VERSIONS.level(), catalog));
+      // For the limit of stamps, it waits only for nodes that may still turn out to be alive.
+      int stamps = Format.EARLIER_STAMPS.level();
+      if (!hasListened && membership.hold(stamps, below(stamps, catalog)).isEmpty())
+        unheard.addAll(below(stamps, catalog));
       unheard.removeAll(membership.nodes().heard().keySet());
       if (!unheard.isEmpty())
         return new AwaitNews(

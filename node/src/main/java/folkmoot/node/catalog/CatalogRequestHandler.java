@@ -3,6 +3,7 @@ package folkmoot.node.catalog;
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.client.RequestOptions;
 import folkmoot.gateway.client.StoreClient;
+import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.CatalogReply;
@@ -13,6 +14,7 @@ import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.client.SplitCall;
 import folkmoot.protocol.client.WriteConcern;
 import folkmoot.protocol.data.Precondition;
+import folkmoot.protocol.data.VersionRule;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -299,6 +301,15 @@ final class CatalogRequestHandler {
   }
 
   private Behavior<Command> awaitServing(Keyspace keyspace) {
+    long base = keyspace.groups().get(0).versionBase();
+    if (base != 0 && !VersionRule.refusesStamps(base))
+      context
+          .getLog()
+          .warn(
+              "a delayed write to an earlier keyspace {} may be applied again in the new one: refusing it"
+                  + " needs format {}, but a node is down, has an older release or holds the format",
+              keyspace.name(),
+              Format.EARLIER_STAMPS.level());
     keyspace.groups().stream()
         .limit(PROBES)
         .forEach(group -> askWhetherServing(keyspace, group.id()));

@@ -171,6 +171,12 @@ class CatalogPlannerTest {
     written(justStarted(planner(raft, unknown, heard(OLD, "aa"))).plan(create, dropped));
     assertThat(planner(raft, unknown).plan(create, dropped))
         .isInstanceOf(CatalogPlanner.AwaitNews.class);
+
+    // For the limit of stamps alone, it waits only for nodes that may be alive.
+    Catalog at18 = dropped.atLevel(18);
+    assertThat(deaf.plan(create, at18)).isInstanceOf(CatalogPlanner.AwaitNews.class);
+    written(planner(raft, unknown).plan(create, at18));
+    written(deaf.plan(create, dropped.atLevel(19)));
   }
 
   private static CatalogPlanner justStarted(CatalogPlanner planner) {

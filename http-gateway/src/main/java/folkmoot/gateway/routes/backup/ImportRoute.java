@@ -148,7 +148,10 @@ public record ImportRoute(PartitionRequest request) {
         request.submit(new Operation.Rebase(base, MAJORITY), Optional.empty(), request.timeout()),
         answer ->
             PartitionRequest.reply(answer) instanceof ClientReply.Written
-                ? written(0)
+                ? ok(
+                    new JsonWriter(48)
+                        .field("count", 0)
+                        .field("refusesEarlierStamps", VersionRule.refusesStamps(base)))
                 : request.failure(answer));
   }
 
@@ -159,11 +162,12 @@ public record ImportRoute(PartitionRequest request) {
   }
 
   private CompletionStage<HttpResponse> written(int count) {
+    return ok(new JsonWriter(20).field("count", count));
+  }
+
+  private CompletionStage<HttpResponse> ok(JsonWriter body) {
     return CompletableFuture.completedFuture(
-        request
-            .shared()
-            .responses()
-            .json(request.info(), 200, new JsonWriter(20).field("count", count)));
+        request.shared().responses().json(request.info(), 200, body));
   }
 
   private List<BackupRecord> records(byte[] body) throws BadRequest {
