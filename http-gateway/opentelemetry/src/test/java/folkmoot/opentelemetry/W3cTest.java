@@ -4,6 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.client.tracing.TraceContext;
 import io.opentelemetry.api.trace.Span;
+import java.io.ByteArrayOutputStream;
+import java.util.List;
+import java.util.logging.Handler;
+import java.util.logging.Logger;
+import java.util.logging.SimpleFormatter;
+import java.util.logging.StreamHandler;
 import org.junit.jupiter.api.Test;
 
 class W3cTest {
@@ -33,5 +39,28 @@ class W3cTest {
 
     assertThat(new TraceContext(PARENT, "", large + ",bb=2,ä=1,,\n, c=3,d=4").baggage())
         .isEqualTo(large + ",c=3");
+  }
+
+  @Test
+  void no_baggage_makes_opentelemetry_log_a_warning() {
+    Logger logger = Logger.getLogger("io.opentelemetry.api.baggage");
+    ByteArrayOutputStream log = new ByteArrayOutputStream();
+    Handler handler = new StreamHandler(log, new SimpleFormatter());
+    logger.addHandler(handler);
+    try {
+      String alphabet = "a=;, %\"\\";
+      // The octal digits behind the leading 1 give all texts of four of these characters.
+      for (int number = 4096; number < 8192; number++) {
+        StringBuilder rest = new StringBuilder();
+        for (int digits = number; digits > 1; digits /= 8) rest.append(alphabet.charAt(digits % 8));
+        for (String start : List.of("", "a=", "a=1;", "a=1;p=%22")) {
+          var unused = W3c.write(W3c.read(new TraceContext(PARENT, "", start + rest)));
+          handler.flush();
+          assertThat(log.size()).as("%s%s", start, rest).isZero();
+        }
+      }
+    } finally {
+      logger.removeHandler(handler);
+    }
   }
 }

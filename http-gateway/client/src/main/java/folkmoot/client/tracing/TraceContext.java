@@ -47,9 +47,14 @@ public record TraceContext(String traceparent, String tracestate, String baggage
       if (!member.isEmpty()
           && kept.length() + Math.min(1, kept.length()) + member.length() <= MAX_BAGGAGE_BYTES
           && !BROKEN_ESCAPE.matcher(member).find(member.indexOf('=') + 1)
-          && member.chars().allMatch(each -> each >= ' ' && each <= '~')) kept.add(member);
+          && member.chars().allMatch(TraceContext::isAllowedInBaggage)) kept.add(member);
     }
     return kept.toString();
+  }
+
+  /** OpenTelemetry would log a warning for each quote or backslash in a property. */
+  private static boolean isAllowedInBaggage(int character) {
+    return character >= ' ' && character <= '~' && character != '"' && character != '\\';
   }
 
   /** Reads what {@link #text} has written. */
