@@ -47,6 +47,16 @@ record CallTrace(Executor caller, Tracing.Span span) {
     return begin(cluster, operation, Optional.of(keyspace));
   }
 
+  /** Begins the span that opens a watch or a subscription. */
+  static CallTrace beginFeed(Cluster cluster, String path) {
+    String[] segments = path.split("/", 5);
+    Optional<String> keyspace =
+        segments[2].equals("keyspaces")
+            ? Optional.of(segments[3])
+            : Call.SERVICES.map(Call.Place::keyspace);
+    return begin(cluster, "GET " + subject(path), keyspace);
+  }
+
   private static CallTrace begin(Cluster cluster, String operation, Optional<String> keyspace) {
     // Each attempt replaces the first node by its own.
     Map<String, Object> attributes = new HashMap<>(cluster.addressOf(0));

@@ -5,6 +5,7 @@ import folkmoot.client.transport.Bundle;
 import folkmoot.client.transport.Response;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
@@ -139,6 +140,14 @@ record Calls(
           if (dependent.isCancelled()) source.cancel(false);
         });
     return dependent;
+  }
+
+  /** Creates a feed in the trace of this thread. */
+  EventFeed feed(String path, Optional<String> from, Set<String> wanted) {
+    EventFeed feed = new EventFeed(cluster, path, from, wanted);
+    return cluster.tracing() == Tracing.NONE
+        ? feed
+        : feed.in(begun.orElseGet(() -> CallTrace.beginFeed(cluster, path)));
   }
 
   /** Publishes the items of pages. Each subscriber reads pages of its own. */

@@ -1,5 +1,6 @@
 package folkmoot.client;
 
+import folkmoot.client.tracing.Tracing;
 import folkmoot.client.transport.AnswerCheck;
 import folkmoot.client.transport.LongestWait;
 import folkmoot.client.transport.Request;
@@ -8,11 +9,13 @@ import folkmoot.client.transport.Transport;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Follows Server-Sent Events. It must begin within the timeout. From then on it resumes with its
@@ -34,6 +37,11 @@ final class EventFeed implements Pages<EventFeed.Event>, Cluster.Open {
   private volatile Transport.Feed feed;
   private volatile FolkmootException failure;
   private final LongestWait<FolkmootException> waited;
+
+  /** Holds the span until a node has accepted the feed, which may last for days. */
+  private final AtomicReference<CallTrace> opening = new AtomicReference<>(CallTrace.NONE);
+
+  private Tracing.Span span = Tracing.Span.NONE;
   private Backoff backoff = new Backoff();
   private Runnable onInterruption = () -> {};
   private LineBuffer lines;
@@ -65,6 +73,18 @@ final class EventFeed implements Pages<EventFeed.Event>, Cluster.Open {
   EventFeed after(String seenId) {
     lastId = seenId;
     return this;
+  }
+
+  /** Makes all its requests children of this span. */
+  EventFeed in(CallTrace trace) {
+    span = trace.span();
+    opening.set(trace);
+    if (failure != null) endSpan(failure);
+    return this;
+  }
+
+  private void endSpan(FolkmootException reason) {
+    opening.getAndSet(CallTrace.NONE).end(reason);
   }
 
   /** Makes it tell whenever it has lost a connection or was refused one, and tries again. */
@@ -100,17 +120,7 @@ final class EventFeed implements Pages<EventFeed.Event>, Cluster.Open {
 
   private void connect() {
     if (failure != null) return;
-    Request request =
-        lastId.isEmpty()
-            ? new Request(
-                "GET",
-                from.map(first -> Text.withParameter(path, "from", first)).orElse(path),
-                Map.of(),
-                "",
-                false)
-            : new Request("GET", path, Map.of("Last-Event-ID", lastId), "", false);
-    cluster
-        .openFeed(node, request)
+    open()
         .whenComplete(
             (opened, failed) -> {
               if (failed != null) {
@@ -123,9 +133,31 @@ final class EventFeed implements Pages<EventFeed.Event>, Cluster.Open {
               type = "";
               data = "";
               if (failure != null) opened.close();
-              else if (opened.status() == 200 && AnswerCheck.isOfNode(opened.headers())) read();
+              else if (opened.status() == 200 && AnswerCheck.isOfNode(opened.headers()))
+                onAccepted();
               else readRefusal(opened);
             });
+  }
+
+  private CompletableFuture<Transport.Feed> open() {
+    Map<String, String> headers = new HashMap<>();
+    span.context().ifPresent(context -> headers.putAll(context.headers()));
+    String target = path;
+    if (!lastId.isEmpty()) headers.put("Last-Event-ID", lastId);
+    else if (from.isPresent()) target = Text.withParameter(path, "from", from.get());
+    if (span != Tracing.Span.NONE) cluster.addressOf(node).forEach(opening.get().span()::set);
+    // An agent that traces the HTTP client of the JDK replaces the traceparent by the thread's.
+    Runnable leave = span.enter();
+    try {
+      return cluster.openFeed(node, new Request("GET", target, headers, "", false));
+    } finally {
+      leave.run();
+    }
+  }
+
+  private void onAccepted() {
+    endSpan(null);
+    read();
   }
 
   private void readRefusal(Transport.Feed refused) {
@@ -230,6 +262,7 @@ final class EventFeed implements Pages<EventFeed.Event>, Cluster.Open {
 
   private void fail(FolkmootException reason) {
     failure = reason;
+    endSpan(reason);
     cluster.end(this);
     page.completeExceptionally(reason);
     disconnect();
@@ -242,6 +275,7 @@ final class EventFeed implements Pages<EventFeed.Event>, Cluster.Open {
 
   @Override
   public void close() {
+    endSpan(null);
     onClose();
   }
 }

@@ -211,8 +211,7 @@ public final class EventStream {
   public Flow.Publisher<StoredEvent> subscribe(long from) {
     return calls.publish(
         () ->
-            new EventFeed(
-                calls.cluster(),
+            calls.feed(
                 path.get() + "/subscribe",
                 Optional.of(Long.toString(Math.max(1, from))),
                 Set.of("event")),

@@ -257,9 +257,7 @@ public final class KeyspaceClient {
   private <T> Flow.Publisher<Change<T>> watch(
       String prefix, ValueType<T> type, Optional<String> after) {
     return calls.publish(
-        () ->
-            new EventFeed(
-                calls.cluster(), path() + "/watch?prefix=" + Text.escaped(prefix), after, CHANGES),
+        () -> calls.feed(path() + "/watch?prefix=" + Text.escaped(prefix), after, CHANGES),
         event -> change(event, type));
   }
 
@@ -331,11 +329,9 @@ public final class KeyspaceClient {
   public Flow.Publisher<StoredEvent> events(EventFilter filter, long afterPosition) {
     return calls.publish(
         () ->
-            new EventFeed(
-                    calls.cluster(),
-                    filter.addTo(path() + "/streams/subscribe"),
-                    Optional.empty(),
-                    Set.of("event"))
+            calls
+                .feed(
+                    filter.addTo(path() + "/streams/subscribe"), Optional.empty(), Set.of("event"))
                 .after(Long.toString(afterPosition)),
         event -> EventStream.event(Fields.of(event.data()), event.id(), calls.values()));
   }
@@ -354,8 +350,7 @@ public final class KeyspaceClient {
    */
   public CompletableFuture<Long> lastPosition(EventFilter filter) {
     EventFeed feed =
-        new EventFeed(
-            calls.cluster(),
+        calls.feed(
             filter.current().addTo(path() + "/streams/subscribe"),
             Optional.of(Long.toString(EventStream.BEYOND_ALL)),
             Set.of("progress"));
@@ -451,8 +446,7 @@ public final class KeyspaceClient {
       EntityType<?, S, ?> type, String idPrefix, Optional<String> after) {
     return calls.publish(
         () ->
-            new EventFeed(
-                calls.cluster(),
+            calls.feed(
                 RemoteEntity.watchPath(name, type) + "&prefix=" + Text.escaped(idPrefix),
                 after,
                 CHANGES),

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpServer;
 import com.typesafe.config.ConfigFactory;
+import folkmoot.client.EventFilter;
 import folkmoot.client.FolkmootClient;
 import folkmoot.client.HeldLock;
 import folkmoot.client.Publishers;
@@ -47,6 +48,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Flow;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -702,5 +704,41 @@ class TracingTest {
     lock.release().join();
 
     assertThat(SPANS.all(span -> span.getName().endsWith("/renew"))).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void watches_and_subscriptions_continue_the_trace_of_their_subscriber(boolean isRemote)
+      throws Exception {
+    FolkmootClient client = isRemote ? remote : node.client();
+    client.ensureKeyspace("news", Map.of("content", "streams")).join();
+    for (Flow.Publisher<?> feed :
+        List.<Flow.Publisher<?>>of(
+            client.keyspace("default").watch(Jobs.SECRET, Long.class),
+            client.keyspace("jobs").watch(Jobs.TYPE, Jobs.SECRET),
+            client.keyspace("news").stream(Jobs.SECRET).subscribe(1),
+            client.keyspace("news").events(EventFilter.ALL, 0))) {
+      SpanContext caller = Spans.sampled();
+      CompletableFuture<Void> reading = as(caller, () -> Publishers.forEach(feed, event -> {}));
+      SpanData call = SPANS.await(span -> span.getParentSpanId().equals(caller.getSpanId()));
+      SpanData request = SPANS.await(span -> span.getParentSpanId().equals(call.getSpanId()));
+      reading.cancel(false);
+
+      assertThat(call.getStatus().getStatusCode()).isEqualTo(StatusCode.UNSET);
+      assertThat(request.getKind()).isEqualTo(SpanKind.SERVER);
+      assertThat(SPANS.of(caller).toString()).doesNotContain(Jobs.SECRET);
+    }
+  }
+
+  @Test
+  void a_refused_watch_fails_its_span() {
+    SpanContext caller = Spans.sampled();
+    as(caller, () -> Publishers.list(remote.keyspace("absent").watch("", Long.class)))
+        .exceptionally(refused -> null)
+        .join();
+
+    assertThat(named(caller, "folkmoot GET watch"))
+        .extracting(span -> attribute(span, "db.namespace") + " " + attribute(span, "error.type"))
+        .containsExactly("absent keyspace_not_found");
   }
 }
