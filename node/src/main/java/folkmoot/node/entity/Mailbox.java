@@ -81,8 +81,16 @@ final class Mailbox {
             pending ->
                 pending.scheduler.isEmpty()
                     && pending.input.message().command().equals(command.command())
-                    && Arrays.equals(pending.input.message().body(), command.body()))
+                    && Arrays.equals(pending.input.message().body(), command.body())
+                    && mayShareCaller(command, pending.input.message()))
         .findFirst();
+  }
+
+  /** A handler can read its trace, so its result is not for a caller with another one. */
+  private static boolean mayShareCaller(Message one, Message other) {
+    return one.trace().isEmpty()
+        || other.trace().isEmpty()
+        || one.trace().get().mayBeOfSameCall(other.trace().get());
   }
 
   boolean isInTurn() {
