@@ -8,7 +8,7 @@ import java.util.TreeSet;
  * Says what the disk of a node can take. The sizes are rounded down by up to an eighth, since a
  * node tells all others of each change.
  *
- * @param freeBytes above the reserve; negative if the disk is full
+ * @param freeBytes that new copies may take; negative if the disk is full
  * @param storedBytes that the copies of the node take
  * @param acknowledges is false if the node has too little room to store the writes of others
  * @param waiting the groups whose copies at this node wait for more room than it has

@@ -36,12 +36,13 @@ final class DiskWatch {
     /** Says why the volunteer cannot take the copies, as a clause that can follow "because". */
     Optional<String> lackOfRoom() {
       if (disk.full()) return Optional.of("the disk of " + volunteer.nodeId() + " is full");
-      if (disk.freeBytes() >= neededBytes) return Optional.empty();
+      // Both are rounded down, so equal numbers do not show that the copies fit.
+      if (disk.freeBytes() > neededBytes) return Optional.empty();
       return Optional.of(
           volunteer.nodeId()
-              + " has about "
+              + " has room for about "
               + DiskUse.inWords(disk.freeBytes())
-              + " free above its reserve, and the lost copies took about "
+              + ", and the lost copies took about "
               + DiskUse.inWords(neededBytes));
     }
 

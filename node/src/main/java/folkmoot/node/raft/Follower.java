@@ -252,7 +252,7 @@ final class Follower extends NonLeaderRole {
 
   private void accept(RaftMessage.AppendEntries message, AppendRule.Accept accept) {
     List<LogEntry> fresh = message.entries().subList(accept.skip(), message.entries().size());
-    int taken = hasRoomFor(fresh) ? countBeforeAdoption(fresh) : 0;
+    int taken = hasRoomFor(fresh, message.from()) ? countBeforeAdoption(fresh) : 0;
     if (taken < fresh.size()) {
       onAppendEntries(withFirstEntries(message, accept.skip() + taken));
       return;
@@ -284,12 +284,14 @@ final class Follower extends NonLeaderRole {
   }
 
   /** Without room, the leader is still heard, and learns how much of its log is here. */
-  private boolean hasRoomFor(List<LogEntry> fresh) {
+  private boolean hasRoomFor(List<LogEntry> fresh, Voter sender) {
     if (fresh.isEmpty()) return true;
+    if (replica.snapshots().fetchInsteadOfLog(sender)) return false;
     long bytes = 0;
     for (LogEntry entry : fresh) bytes += entry.encodedBytes();
     return replica.log().hasRoom(bytes)
-        && DiskAdmission.of(replica).stores(fresh)
+        && (DiskAdmission.of(replica).stores(fresh)
+            || replica.membership().room().fitsAsCatalog(bytes))
         && replica.rebuild().takesEntries();
   }
 

@@ -26,6 +26,9 @@ final class SnapshotInstaller {
   private record Fetching(
       SnapshotFetch.Order order, ActorRef<SnapshotFetch.Command> fetch, long index) {}
 
+  /** An entry is stored in the log, the state and its history, and groups move side by side. */
+  private static final int ROOM_PER_LOG_BYTE = 8;
+
   private final Replica replica;
   private final StateMachineRef stateMachine;
   private final Heap heap;
@@ -72,6 +75,23 @@ final class SnapshotInstaller {
     return wanted.move().isPresent()
         && !wanted.settled().contains(self)
         && !wanted.id().equals(Keyspace.SYSTEM);
+  }
+
+  /**
+   * Fetches a snapshot for an empty new copy if the log of the leader may not fit on the disk. Only
+   * a snapshot names its size in advance.
+   *
+   * @return true if the copy must take no entries for now
+   */
+  boolean fetchInsteadOfLog(Voter leader) {
+    if (replica.log().lastIndex() > 0 || !isSlowedDown(replica.peers().wanted(), replica.self()))
+      return false;
+    if (!isIdle()) return true;
+    long logBytes = replica.settings().snapshots().spareBytes();
+    if (replica.membership().room().fits(ROOM_PER_LOG_BYTE * logBytes)) return false;
+    fetch(leader, 1, "the disk may have no room for the leader's log");
+    adjustThrottle();
+    return true;
   }
 
   private void adjustThrottle() {

@@ -64,9 +64,8 @@ public final class DiskBudget {
     return new DiskBudget(() -> Long.MAX_VALUE, 0, () -> 0).new Room("a copy");
   }
 
-  /** The catalog is small, and never waits: a node needs it to hear of drops. */
   public Room roomOf(String group) {
-    return group.equals(Keyspace.SYSTEM) ? unlimited() : new Room(group);
+    return new Room(group);
   }
 
   public void setStoredBytes(long bytes) {
@@ -76,8 +75,9 @@ public final class DiskBudget {
   /** Returns what this node tells the others of its disk. */
   public synchronized DiskUse use() {
     long usable = usableBytes.getAsLong();
+    long forCopies = Math.max(0, usable - reserveBytes / 8 * Purpose.NEW_COPY.eighths);
     return new DiskUse(
-        usable - reserveBytes,
+        usable < reserveBytes ? -1 : forCopies,
         storedBytes,
         usable >= reserveBytes / 2,
         new TreeSet<>(waits.keySet().stream().limit(NodeReport.MAX_GROUPS).toList()));
@@ -92,6 +92,19 @@ public final class DiskBudget {
       this.group = group;
     }
 
+    /** The catalog is small, and never waits: a node needs it to hear of drops. */
+    private boolean isCatalog() {
+      return group.equals(Keyspace.SYSTEM);
+    }
+
+    /**
+     * Tells whether this is the catalog, and entries of this size leave room for votes. A drop
+     * reaches a node only after all earlier changes, so these may use nearly all of the reserve.
+     */
+    public boolean fitsAsCatalog(long bytes) {
+      return isCatalog() && usableBytes.getAsLong() - bytes >= reserveBytes / 64;
+    }
+
     private long freeBytes() {
       long free = usableBytes.getAsLong();
       for (var claim : claims.entrySet())
@@ -104,7 +117,7 @@ public final class DiskBudget {
     }
 
     /** Tells whether so many bytes fit above the reserve. */
-    boolean fits(long bytes) {
+    public boolean fits(long bytes) {
       synchronized (DiskBudget.this) {
         return freeBytes() - reserveBytes >= bytes;
       }
@@ -112,6 +125,7 @@ public final class DiskBudget {
 
     /** Claims room for the bytes that are still to come. If there is none, the copy waits. */
     public boolean claim(long bytes, Purpose purpose) {
+      if (isCatalog()) return true;
       synchronized (DiskBudget.this) {
         if (freeBytes() < needed(bytes, purpose)) {
           await(needed(bytes, purpose), PAUSE_AFTER_REFUSAL);
@@ -128,6 +142,7 @@ public final class DiskBudget {
      * is no reason to begin again, so it waits for a little more room than that.
      */
     public void giveUp(long bytes, Purpose purpose) {
+      if (isCatalog()) return;
       synchronized (DiskBudget.this) {
         await(needed(bytes + reserveBytes / 8, purpose), PAUSE_AFTER_WRITING);
       }

@@ -464,6 +464,8 @@ public final class RocksStores implements AutoCloseable {
         .setMaxBackgroundJobs(settings.backgroundJobs())
         .setMaxOpenFiles(256)
         .setMaxManifestFileSize(4 << 20)
+        // RocksDB would take megabytes in advance for each new file, even the last ones of a disk.
+        .setAllowFAllocate(false)
         .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
         .setMaxLogFileSize(1 << 20)
         .setKeepLogFileNum(2)

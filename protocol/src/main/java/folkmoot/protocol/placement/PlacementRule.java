@@ -129,7 +129,7 @@ public record PlacementRule(EngineTypes types, CatalogRule rule, int moves, int 
       Keyspace.Group group = target.group();
       boolean isEverywhere = target.type().mobility() == Mobility.EVERY_DISK;
       boolean isMoving = group.move().isPresent();
-      if (isEverywhere || !isMoving || needsRedirect(target, staying)) {
+      if (isEverywhere || !isMoving || needsRedirect(target, staying, lacksRoom)) {
         Keyspace.Group moving = group.movingTo(wanted(target, staying));
         SortedSet<String> busy = busyNodes(target, moving, heard);
         boolean begins =
@@ -208,13 +208,19 @@ public record PlacementRule(EngineTypes types, CatalogRule rule, int moves, int 
     return true;
   }
 
-  private static boolean needsRedirect(Target target, SortedSet<Voter> staying) {
+  /** A move may never end if it waits for a removed node, or for room for an unwanted copy. */
+  private static boolean needsRedirect(
+      Target target, SortedSet<Voter> staying, BiPredicate<String, String> lacksRoom) {
     Keyspace.Group group = target.group();
     Collection<Voter> awaited =
         target.type().mobility() == Mobility.BY_NODE
             ? target.minus(group.members(), group.settled())
             : group.members();
-    return !target.minus(awaited, staying).isEmpty() && target.type().canRedirect(group);
+    SortedSet<String> wanted = Target.nodeIds(target.disks());
+    boolean waitsInVain =
+        !target.minus(awaited, staying).isEmpty()
+            || awaitsRoom(target, group, lacksRoom.and((node, id) -> !wanted.contains(node)));
+    return waitsInVain && target.type().canRedirect(group);
   }
 
   /** Returns the members after the next move. */

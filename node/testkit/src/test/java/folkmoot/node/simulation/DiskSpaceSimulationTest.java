@@ -55,9 +55,9 @@ class DiskSpaceSimulationTest {
       cluster.leave(4, 5 * RESERVE);
       cluster.pass(5000);
       assertThat(cluster.repairs())
-          .contains("node-4 has about 256 KiB free above its reserve", "took about 512 KiB");
+          .contains("node-4 has room for about 240 KiB", "took about 512 KiB");
 
-      cluster.leave(4, 10 * RESERVE);
+      cluster.leave(4, 11 * RESERVE);
       cluster.until("the spare is taken", () -> cluster.isMember(4));
     }
   }
@@ -121,6 +121,72 @@ class DiskSpaceSimulationTest {
       cluster.leave(5, AMPLE);
       cluster.until("the move has ended", () -> cluster.moves().isEmpty());
       assertThat(cluster.disk(5).use().waiting()).isEmpty();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"raft, 20, 6", "quorum, 20, 4", "pbft, 50, 4"})
+  void aMoveThatWaitsForRoomCanBeUndoneOrRedirected(String strategy, int keys, int instead) {
+    try (DiskSpaceStories cluster = new DiskSpaceStories(Math.max(5, instead), 0)) {
+      cluster.create("stock", strategy, 1, 2, 3, 4);
+      cluster.put("stock", keys, 40_000 / keys);
+      cluster.leave(5, RESERVE + 1000);
+      cluster.move("stock", 1, 2, 3, 5);
+      cluster.until("the copy waits", () -> !cluster.disk(5).use().waiting().isEmpty());
+
+      cluster.move("stock", 1, 2, 3, instead);
+      cluster.until("the move has ended", () -> cluster.moves().isEmpty());
+      cluster.until("no copy waits", () -> cluster.disk(5).use().waiting().isEmpty());
+      cluster.put("stock", 1, 10);
+    }
+  }
+
+  /** With little room the copy then comes as a snapshot, and with much room by the log. */
+  @ParameterizedTest
+  @ValueSource(longs = {3 * RESERVE, AMPLE})
+  void aCopyWaitsForRoomEvenIfTheLogOfItsLeaderIsComplete(long laterBytes) {
+    try (DiskSpaceStories cluster = DiskSpaceStories.withCompleteLogs(3)) {
+      cluster.create("stock", "raft", 1);
+      cluster.put("stock", 20, 2000);
+      cluster.leave(3, RESERVE * 3 / 2);
+      cluster.move("stock", 3);
+      cluster.pass(3000);
+      assertThat(cluster.keys(3, "stock")).isZero();
+      assertThat(cluster.disk(3).use().waiting()).containsExactly(cluster.group("stock"));
+      cluster.put("stock", 1, 10);
+
+      cluster.leave(3, laterBytes);
+      cluster.until("the move has ended", () -> cluster.moves().isEmpty());
+      assertThat(cluster.keys(3, "stock")).isEqualTo(21);
+      assertThat(cluster.disk(3).use().waiting()).isEmpty();
+    }
+  }
+
+  @Test
+  void aDropReachesAFullNodeAfterTheCatalogHasGrown() {
+    try (DiskSpaceStories cluster = new DiskSpaceStories(3, 0)) {
+      cluster.create("stock", "raft", 1, 2, 3);
+      String group = cluster.group("stock");
+      cluster.leave(3, RESERVE / 10);
+      cluster.create("orders", "raft", 1, 2);
+      assertThat(cluster.machine(3).disk().states()).contains(group);
+
+      cluster.ask(to -> new CatalogRequest.Drop("stock", TIMEOUT, to));
+      cluster.until("it is deleted", () -> !cluster.machine(3).disk().states().contains(group));
+    }
+  }
+
+  /** A move leaves nine eighths of the reserve, and both sizes are rounded. */
+  @ParameterizedTest
+  @CsvSource({"0, 70", "20, 88", "570, 600"})
+  void aSpareIsNotTakenIfItsMovesWouldWait(long storedKib, long freeKib) {
+    try (DiskSpaceStories cluster = new DiskSpaceStories(3, 1)) {
+      for (int node = 1; node <= 3; node++) cluster.disk(node).setStoredBytes(storedKib << 10);
+      cluster.leave(4, freeKib << 10);
+      cluster.crashFollower();
+      cluster.until(
+          "it is decided", () -> cluster.isMember(4) || cluster.repairs().contains("has room for"));
+      assertThat(cluster.isMember(4)).isFalse();
     }
   }
 

@@ -53,6 +53,7 @@ final class DiskSpaceStories extends SimulatedCluster {
 
   private final SortedSet<Voter> founders;
   private final HeapShares shares;
+  private final int retainedEntries;
   private Catalog catalog = Catalog.EMPTY;
   private List<PlannedMove> pending = List.of();
   private long version;
@@ -64,14 +65,23 @@ final class DiskSpaceStories extends SimulatedCluster {
   }
 
   DiskSpaceStories(int founders, int spares, HeapShares shares) {
+    this(founders, spares, shares, 2);
+  }
+
+  private DiskSpaceStories(int founders, int spares, HeapShares shares, int retainedEntries) {
     super(
         Machines.World.of(1, Optional.empty()),
         new Machines.Settings(founders + spares, 0, 0, SimulatedConnections.Kind.SILENT));
     this.founders = Machines.first(founders);
     this.shares = shares;
+    this.retainedEntries = retainedEntries;
     startAll();
     until("it is founded", () -> catalog.find(Keyspace.DEFAULT).isPresent());
     pass(2000);
+  }
+
+  static DiskSpaceStories withCompleteLogs(int founders) {
+    return new DiskSpaceStories(founders, 0, HeapShares.SMALLEST, 1000);
   }
 
   SimulatedMachine machine(int node) {
@@ -211,7 +221,7 @@ final class DiskSpaceStories extends SimulatedCluster {
         return counted;
       }
 
-      /** The logs are short, so a new copy needs a snapshot. */
+      /** If the logs are short, a new copy needs a snapshot. */
       @Override
       public Settings settings() {
         Settings usual = super.settings();
@@ -221,7 +231,7 @@ final class DiskSpaceStories extends SimulatedCluster {
                 raft.timing(),
                 raft.limits(),
                 raft.memory(),
-                new RaftSettings.Snapshots(2, 1 << 20, 1 << 20, 4096, 8, 2, TIMEOUT)),
+                new RaftSettings.Snapshots(retainedEntries, 1 << 20, 1 << 20, 4096, 8, 2, TIMEOUT)),
             usual.journal(),
             usual.placement());
       }
