@@ -270,10 +270,10 @@ public record ImportRoute(PartitionRequest request) {
   }
 
   /**
-   * A batch is cheaper, since it has no result for each key. But PBFT counts its keys as data, so
+   * Returns the write of records that have not expired. A batch is cheaper, since it has no result for each key. But PBFT counts its keys as data, so
    * the largest value fits only in a transaction.
    */
-  private static Operation write(List<BackupRecord> records, long now, boolean isBulk) {
+  public static Operation write(List<BackupRecord> records, long now, boolean isBulk) {
     if ((isBulk || records.size() > 1)
         && records.stream().allMatch(record -> record.expiresAt() == 0)) {
       SortedMap<String, byte[]> updates = new TreeMap<>();

@@ -1,5 +1,8 @@
 package folkmoot.node.simulation;
 
+import folkmoot.protocol.entity.Turn;
+import folkmoot.protocol.entity.Message;
+import folkmoot.protocol.entity.Asked;
 import folkmoot.entity.json.EntityJson;
 import folkmoot.gateway.client.EntityQuery;
 import folkmoot.gateway.client.RequestOptions;
@@ -431,7 +434,28 @@ final class BankWorkload implements Workload {
     driver.goUntil(() -> indexJudge.areBuilt(indexes), Duration.ofMillis(500), 120);
     if (log.none()) nodes.drainAndJudge(driver::go);
     if (log.none()) indexJudge.judge(indexes);
-    if (!log.none()) return;
+    if (log.none()) judgeMoney("money", deposited, doubtful);
+    if (log.none() && !nodes.restored.isEmpty()) judgeRestored(indexes);
+  }
+
+  /** A restored bank must come to rest with its indexes, and with what was paid in by its cut. */
+  private void judgeRestored(Set<String> indexes) {
+    long paid = 0;
+    for (Turn.Taken taken : nodes.judge.takenIn(nodes.restored)) {
+      if (!(taken.input() instanceof Asked) || taken.effects().status() != Receipt.REPLIED) continue;
+      Message asked = taken.input().message();
+      if (asked.command().equals("Deposit")) paid += SimulatedBank.field(asked.body(), "amount");
+      if (asked.command().equals(Repairs.SET)) paid++;
+    }
+    nodes.judged = Backups.COPY;
+    driver.goUntil(() -> indexJudge.areBuilt(indexes), Duration.ofMillis(500), 120);
+    nodes.drain(driver::go);
+    if (nodes.judge.restoredTurns > 0) faults.count("restored_turn");
+    if (log.none()) indexJudge.judge(indexes);
+    if (log.none()) judgeMoney("restore", paid, 0);
+  }
+
+  private void judgeMoney(String promise, long certain, long possible) {
     long money = 0;
     for (ScanRange.Item item : nodes.storedInAll("n/")) {
       StoredEntity stored = StoredEntity.decode(item.value());
@@ -452,11 +476,9 @@ final class BankWorkload implements Workload {
         money += SimulatedBank.field(parked.message().body(), "amount");
     }
     log.check(
-        deposited <= money && money <= deposited + doubtful,
-        "money: the bank has %s, but %s were paid in, and %s more may have been",
-        money,
-        deposited,
-        doubtful);
+        certain <= money && money <= certain + possible,
+        "%s: the bank has %s, but %s were paid in, and %s more may have been",
+promise, money, certain, possible);
   }
 
   SimulationDriver.Totals totals() {

@@ -11,6 +11,7 @@ import folkmoot.protocol.catalog.Keyspace;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 
 /** Takes one cut after the other, reads it at any copies, and hands its records to a judge. */
@@ -27,6 +28,12 @@ final class CutUser {
   /** The keyspace as the node of the present cut knew it. */
   private Keyspace keyspace;
 
+  /** The records of the present cut. */
+  List<List<BackupRecord>> partitions = List.of();
+
+  /** Tells whether it has taken enough cuts. */
+  BooleanSupplier isDone;
+
   /**
    * @param detour may give the cut a slower way to its gateway
    */
@@ -34,10 +41,11 @@ final class CutUser {
     this.detour = detour;
     this.cross = cross;
     this.judge = judge;
+this.isDone = cross.cluster().machines()::isHealed;
   }
 
   void next() {
-    if (!cross.cluster().machines().isHealed()) cross.within(600, this::cut);
+    if (!isDone.getAsBoolean()) cross.within(600, this::cut);
   }
 
   private void cut() {
@@ -51,13 +59,13 @@ final class CutUser {
         result -> {
           long returned = cross.nowNanos();
           if (result.orElse(null) instanceof Cut.Taken taken) {
-            List<BackupRecord> records = new ArrayList<>();
+            partitions = new ArrayList<>();
+taken.id().indices().forEach(any -> partitions.add(new ArrayList<>()));
             read(
                 taken.id(),
                 0,
                 cross.rules().cut().firstPosition(),
-                records,
-                () -> judge.judge(invoked, returned, records));
+                () -> judge.judge(invoked, returned, partitions.stream().flatMap(List::stream).toList()));
           } else {
             next();
           }
@@ -65,7 +73,7 @@ final class CutUser {
   }
 
   private void read(
-      CutId cut, int partition, String from, List<BackupRecord> into, Runnable onWhole) {
+      CutId cut, int partition, String from, Runnable onWhole) {
     if (partition == cut.indices().size()) {
       cross.cluster().machines().count("cut_read");
       onWhole.run();
@@ -83,13 +91,13 @@ final class CutUser {
           ExportPage page = answer.flatMap(CutId::page).orElse(null);
           if (page == null) {
             if (cross.chance().nextInt(4) == 0) close(cut);
-            else read(cut, partition, from, into, onWhole);
+            else read(cut, partition, from, onWhole);
             return;
           }
-          into.addAll(page.records());
+          partitions.get(partition).addAll(page.records());
           if (page.next().equals(ExportRequest.END))
-            read(cut, partition + 1, cross.rules().cut().firstPosition(), into, onWhole);
-          else read(cut, partition, page.next(), into, onWhole);
+            read(cut, partition + 1, cross.rules().cut().firstPosition(), onWhole);
+          else read(cut, partition, page.next(), onWhole);
         });
   }
 

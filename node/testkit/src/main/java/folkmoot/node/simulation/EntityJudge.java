@@ -66,6 +66,9 @@ final class EntityJudge {
   private final List<Told> told = new ArrayList<>();
   private final CallJudge.Seen seen = new CallJudge.Seen();
 
+  /** Counts the turns of a restored copy, which get no witnesses. */
+  int restoredTurns;
+
   EntityJudge(ViolationLog log, LongSupplier nowNanos) {
     this.nowNanos = nowNanos;
     this.log = log;
@@ -86,6 +89,10 @@ final class EntityJudge {
 
       @Override
       public Transaction proposed(String group, List<Turn> turns, Transaction transaction) {
+        if (group.startsWith(Backups.COPY)) {
+          restoredTurns += turns.size();
+          return transaction;
+        }
         List<Step> steps = new ArrayList<>(transaction.then());
         for (Turn turn : turns) {
           log.note(
@@ -200,18 +207,12 @@ final class EntityJudge {
     Map<Long, Message> sent = new LinkedHashMap<>();
     Set<Long> received = new HashSet<>();
     StringBuilder values = new StringBuilder();
-    for (BackupRecord record : records) {
+    for (BackupRecord record : records)
       values.append(new String(record.value(), StandardCharsets.ISO_8859_1));
-      if (!record.key().startsWith(WITNESSES)) continue;
-      for (Turn.Taken taken :
-          proposed
-              .get(Integer.parseInt(record.key().substring(WITNESSES.length())))
-              .turn()
-              .taken()) {
+for (Turn.Taken taken : takenIn(records)) {
         taken.effects().sent().forEach(message -> sent.put(message.nonce(), message));
         if (taken.input() instanceof Due due && due.timer().isEmpty())
           received.add(due.message().nonce());
-      }
     }
     for (Proposed each : proposed)
       for (Turn.Taken taken : each.turn().taken())
@@ -233,6 +234,13 @@ final class EntityJudge {
                 "cut: %s to %s is lost",
                 message.command(),
                 message.to()));
+  }
+
+  /** Returns what the turns in a cut have taken. */
+  List<Turn.Taken> takenIn(List<BackupRecord> records) {
+    return records.stream().map(BackupRecord::key).filter(key -> key.startsWith(WITNESSES)).distinct()
+        .map(key -> proposed.get(Integer.parseInt(key.substring(WITNESSES.length()))))
+        .flatMap(each -> each.turn().taken().stream()).toList();
   }
 
   private void judgeCommand(String name, List<Told> asks, List<Commit> commits) {

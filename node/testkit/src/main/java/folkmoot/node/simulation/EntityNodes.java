@@ -1,5 +1,6 @@
 package folkmoot.node.simulation;
 
+import folkmoot.protocol.backup.BackupRecord;
 import folkmoot.client.tracing.Tracing;
 import folkmoot.entity.ActivityWorker;
 import folkmoot.node.Engines;
@@ -72,6 +73,13 @@ final class EntityNodes {
   final SimulatedCluster cluster;
   final Machines.World world;
   final EntityJudge judge;
+
+  /** The backup that {@link Backups} restores, if there is one. */
+  List<BackupRecord> restored = List.of();
+
+  /** The name of the keyspace that the judges read. */
+  String judged = KEYSPACE;
+
   private final Parts parts;
   private List<ActivityWorker<?, ?>> activities = List.of();
   private Optional<ActivityThreads> threads = Optional.empty();
@@ -324,7 +332,7 @@ final class EntityNodes {
   Optional<Keyspace> keyspace() {
     return cluster.members().stream()
         .flatMap(machine -> cluster.node(machine).stream())
-        .flatMap(node -> node.actors.keyspaces.find(KEYSPACE).stream())
+        .flatMap(node -> node.actors.keyspaces.find(judged).stream())
         .max(Comparator.comparingLong(Keyspace::number));
   }
 
@@ -427,9 +435,14 @@ final class EntityNodes {
 
   /** Lets time pass until nothing waits, and has all that was committed judged. */
   void drainAndJudge(Consumer<Duration> run) {
-    ViolationLog log = world.findings();
     // A copy that has just started may lack what it had applied before.
     run.accept(Duration.ofSeconds(5));
+    drain(run);
+    if (world.findings().none()) judge.judge(this::storedInAll);
+  }
+
+  void drain(Consumer<Duration> run) {
+    ViolationLog log = world.findings();
     for (int step = 0; step < 3000 && log.none() && !unfinished().isEmpty(); step++)
       run.accept(Duration.ofMillis(100));
     if (log.none())
@@ -437,7 +450,6 @@ final class EntityNodes {
           unfinished().isEmpty(),
           "liveness: these still wait: %s",
           unfinished().stream().limit(10).toList());
-    if (log.none()) judge.judge(this::storedInAll);
   }
 
   /** Returns faults of all kinds that the seed draws. They have not begun. */

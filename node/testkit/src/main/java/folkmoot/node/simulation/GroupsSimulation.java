@@ -1,5 +1,6 @@
 package folkmoot.node.simulation;
 
+import static folkmoot.node.simulation.WorkloadKind.BACKUPS;
 import static folkmoot.node.simulation.WorkloadKind.ALTER;
 import static folkmoot.node.simulation.WorkloadKind.BUNDLES;
 import static folkmoot.node.simulation.WorkloadKind.CLOCK_JUMPS;
@@ -205,9 +206,7 @@ public final class GroupsSimulation extends SimulationDriver {
     settled = new GroupsSettled(log, cluster, invariants, catalogs);
     keys = new KeysWorkload(this, new GroupsWorld(world, conditions, invariants, scene));
     split =
-        Stream.of(ENTITIES, TRANSACTIONS, BUNDLES, RANGES)
-            .filter(kind -> plan.has(SPLITS) && plan.has(kind))
-            .min(Comparator.comparingInt(kind -> lots.of("split of " + kind, 0).nextInt()));
+drawUser("split").filter(any -> plan.has(SPLITS));
     // Only a combined seed always has an operator, who replaces a node that damage keeps down.
     if (!plan.isCombined()
         && !scene.equals(Optional.of(SimulatedOperator.Scene.DAMAGE))
@@ -278,6 +277,8 @@ public final class GroupsSimulation extends SimulationDriver {
                       plan.nodes().splits().ancestors(),
                       late)
                   .begin(growth(BUNDLES, 2).get(0)));
+    if (plan.has(BACKUPS))
+      workloads.add(new Backups(worldOf("backups"), plan.nodes(), drawUser("backup").map(GroupsSimulation::keyspaceOf).orElse(Keyspace.DEFAULT)));
     // Under faults, the keyspaces would often be created only at the end.
     if (plan.isCombined()) workloads.add(() -> go(Duration.ofSeconds(1)));
   }
@@ -307,6 +308,12 @@ public final class GroupsSimulation extends SimulationDriver {
     Random chance = lots.of("slow disk", 0);
     faults.count("lasting_slow_disk");
     cluster.members().get(chance.nextInt(3)).disk().staySlow(1000 << chance.nextInt(5));
+  }
+
+  /** Draws one of the workloads that have a keyspace of their own. */
+  private Optional<WorkloadKind> drawUser(String purpose) {
+    return Stream.of(ENTITIES, TRANSACTIONS, BUNDLES, RANGES).filter(plan::has)
+        .min(Comparator.comparingInt(kind -> lots.of(purpose + " of " + kind, 0).nextInt()));
   }
 
   private static String keyspaceOf(WorkloadKind kind) {

@@ -80,6 +80,7 @@ final class IndexJudge {
             "index: %s has not found %s",
             find.what(),
             record.key());
+    finds.clear();
     for (ScanRange.Item record : nodes.storedInAll(EntityKeys.records(SimulatedBank.NAME))) {
       StoredEntity stored = StoredEntity.decode(record.value());
       SortedMap<String, String> wanted = new TreeMap<>();
