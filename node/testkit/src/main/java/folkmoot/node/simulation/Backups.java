@@ -29,7 +29,7 @@ import folkmoot.protocol.client.LoadCall;
 import folkmoot.protocol.load.LoadPage;
 import folkmoot.protocol.load.StagedContent;
 import folkmoot.gateway.client.LoadSteps.Result;
-import folkmoot.node.NodeRules;
+import folkmoot.protocol.stream.StreamKeys;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -54,7 +54,7 @@ final class Backups implements Workload {
 private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
   private final ServicesWorld world;
-  private final NodeRules rules;
+  private final GroupsSimulation run;
   private final String source;
 private final boolean hasEntities;
   private final Deque<Runnable> steps = new ArrayDeque<>();
@@ -62,33 +62,34 @@ private final boolean hasEntities;
   private CutUser cuts;
   private boolean hasBackup;
 
-  Backups(ServicesWorld world, NodeRules rules, String source) {
-    this.world = world;
-    this.rules = rules;
+  Backups(GroupsSimulation run, String source) {
+    this.world = run.worldOf("backups");
+    this.run = run;
     this.source = source;
 this.hasEntities = source.equals(EntityNodes.KEYSPACE);
   }
 
   @Override
   public void start() {
-    // Few cuts succeed under faults, so most backups begin before them.
-    world.within(world.chance().nextInt(3) > 0 ? 400 : 4000, () -> turnTo(source, () -> raise(Format.ACROSS_PARTITIONS), this::backUp));
+    turnTo(source, () -> {}, this::backUp);
+    // Few cuts succeed under faults, so these often wait for the backup, and meet the restore.
+    if (world.chance().nextInt(3) > 0) run.goUntil(() -> hasBackup, Duration.ofMillis(100), 20);
   }
 
   private void raise(Format to) {
     world.tellCatalog(new CatalogRequest.RaiseLevel(to.level(), TIMEOUT, world.system().nobody()));
   }
 
-  /** Repeats a request until the catalog has a keyspace and allows cuts. */
-  private void turnTo(String name, Runnable request, Runnable then) {
+  /** Waits for a keyspace and for the format of cuts. Further calls go to that keyspace. */
+  private void turnTo(String name, Runnable create, Runnable then) {
     Keyspace found = world.catalogs().latest().find(name).orElse(null);
     Format format = Format.ACROSS_PARTITIONS;
     if (found == null || world.catalogs().latest().level() < format.level()) {
-      request.run();
-      world.within(200, () -> turnTo(name, request, then));
+if (found == null) create.run(); else raise(format);
+      world.within(200, () -> turnTo(name, create, then));
       return;
     }
-    cross = new CrossWorld(world.around(), world.cluster(), world.chance(), found, 1, rules.holds(), format);
+    cross = new CrossWorld(world.around(), world.cluster(), world.chance(), found, 1, run.plan.nodes().holds(), format);
     then.run();
   }
 
@@ -99,7 +100,9 @@ this.hasEntities = source.equals(EntityNodes.KEYSPACE);
   }
 
   private void restore(List<BackupRecord> records) {
-    if (records.isEmpty() && !world.isHealed()) return;
+    // Messages between partitions are the hardest part of a backup of entities.
+    String wanted = hasEntities && cuts.partitions.size() > 1 ? "e/" + EntityKeys.OUTBOXES : "";
+    if (!world.isHealed() && records.stream().noneMatch(each -> each.key().startsWith(wanted))) return;
     hasBackup = true;
     if (hasEntities) world.cluster().entities.orElseThrow().restored = records;
     List<List<BackupRecord>> backup = cuts.partitions;
@@ -118,7 +121,7 @@ this.hasEntities = source.equals(EntityNodes.KEYSPACE);
   private void next() {
     steps.remove();
     if (steps.isEmpty()) world.count("backup_restored");
-    else steps.element().run();
+    else world.within(200, steps.element());
   }
 
   @Override
@@ -209,7 +212,7 @@ this.hasEntities = source.equals(EntityNodes.KEYSPACE);
       Backups.this.<Result>repeat(
           (store, told) -> {
             Keyspace.Group group = cross.keyspaceAt(store).groups().get(number);
-var unused = step.apply(new LoadSteps(store, group, rules.loads(), TIMEOUT)).thenAccept(result -> world.within(5, () -> told.accept(result)));
+var unused = step.apply(new LoadSteps(store, group, run.plan.nodes().loads(), TIMEOUT)).thenAccept(result -> world.within(5, () -> told.accept(result)));
           },
           result -> result instanceof LoadSteps.Done || result instanceof LoadSteps.Refused || (result instanceof LoadSteps.Later && world.chance().nextInt(4) == 0),
           result -> {

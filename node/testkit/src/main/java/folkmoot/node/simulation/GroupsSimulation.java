@@ -277,10 +277,10 @@ drawUser("split").filter(any -> plan.has(SPLITS));
                       plan.nodes().splits().ancestors(),
                       late)
                   .begin(growth(BUNDLES, 2).get(0)));
-    if (plan.has(BACKUPS))
-      workloads.add(new Backups(worldOf("backups"), plan.nodes(), drawUser("backup").map(GroupsSimulation::keyspaceOf).orElse(Keyspace.DEFAULT)));
     // Under faults, the keyspaces would often be created only at the end.
     if (plan.isCombined()) workloads.add(() -> go(Duration.ofSeconds(1)));
+    if (plan.has(BACKUPS))
+      workloads.add(new Backups(this, drawUser("backup").map(GroupsSimulation::keyspaceOf).orElse(Keyspace.DEFAULT)));
   }
 
   private void addFaults() {

@@ -37,6 +37,7 @@ class MutantSeedsTest {
             LateWritesTest.hunts(),
             KeptPromisesTest.hunts(),
             StagedLoadsTest.hunts(),
+            BackupsTest.hunts(),
             SplitSeedsTest.hunts(),
             CombinedSimulationTest.hunts(),
             RepairSimulationTest.hunts(),
