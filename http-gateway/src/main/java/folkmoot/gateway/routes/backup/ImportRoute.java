@@ -270,8 +270,9 @@ public record ImportRoute(PartitionRequest request) {
   }
 
   /**
-   * Returns the write of records that have not expired. A batch is cheaper, since it has no result for each key. But PBFT counts its keys as data, so
-   * the largest value fits only in a transaction.
+   * Returns the write of records that have not expired. A batch is cheaper, since it has no result
+   * for each key. But PBFT counts its keys as data, so the largest value fits only in a
+   * transaction.
    */
   public static Operation write(List<BackupRecord> records, long now, boolean isBulk) {
     if ((isBulk || records.size() > 1)

@@ -2,10 +2,10 @@ package folkmoot.node.simulation;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import folkmoot.gateway.client.RequestOptions;
-import java.time.Duration;
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.client.LoadSteps;
+import folkmoot.gateway.client.LoadSteps.Result;
+import folkmoot.gateway.client.RequestOptions;
 import folkmoot.gateway.client.StoreClient;
 import folkmoot.gateway.routes.backup.ImportRoute;
 import folkmoot.protocol.Format;
@@ -15,21 +15,20 @@ import folkmoot.protocol.catalog.KeyspaceSettings;
 import folkmoot.protocol.client.CatalogRequest;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.IdempotencyKey;
+import folkmoot.protocol.client.LoadCall;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
-import folkmoot.protocol.store.ContentHash;
-import folkmoot.protocol.once.Digest;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.data.VersionRule;
 import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.entity.IndexKeys;
 import folkmoot.protocol.entity.IndexList;
 import folkmoot.protocol.entity.KeyKind;
-import folkmoot.protocol.client.LoadCall;
 import folkmoot.protocol.load.LoadPage;
 import folkmoot.protocol.load.StagedContent;
-import folkmoot.gateway.client.LoadSteps.Result;
-import folkmoot.protocol.stream.StreamKeys;
+import folkmoot.protocol.once.Digest;
+import folkmoot.protocol.store.ContentHash;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -51,12 +50,12 @@ import java.util.stream.IntStream;
  */
 final class Backups implements Workload {
   static final String COPY = "restored";
-private static final Duration TIMEOUT = Duration.ofSeconds(1);
+  private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
   private final ServicesWorld world;
   private final GroupsSimulation run;
   private final String source;
-private final boolean hasEntities;
+  private final boolean hasEntities;
   private final Deque<Runnable> steps = new ArrayDeque<>();
   private CrossWorld cross;
   private CutUser cuts;
@@ -66,7 +65,7 @@ private final boolean hasEntities;
     this.world = run.worldOf("backups");
     this.run = run;
     this.source = source;
-this.hasEntities = source.equals(EntityNodes.KEYSPACE);
+    this.hasEntities = source.equals(EntityNodes.KEYSPACE);
   }
 
   @Override
@@ -85,11 +84,20 @@ this.hasEntities = source.equals(EntityNodes.KEYSPACE);
     Keyspace found = world.catalogs().latest().find(name).orElse(null);
     Format format = Format.ACROSS_PARTITIONS;
     if (found == null || world.catalogs().latest().level() < format.level()) {
-if (found == null) create.run(); else raise(format);
+      if (found == null) create.run();
+      else raise(format);
       world.within(200, () -> turnTo(name, create, then));
       return;
     }
-    cross = new CrossWorld(world.around(), world.cluster(), world.chance(), found, 1, run.plan.nodes().holds(), format);
+    cross =
+        new CrossWorld(
+            world.around(),
+            world.cluster(),
+            world.chance(),
+            found,
+            1,
+            run.plan.nodes().holds(),
+            format);
     then.run();
   }
 
@@ -102,16 +110,27 @@ if (found == null) create.run(); else raise(format);
   private void restore(List<BackupRecord> records) {
     // Messages between partitions are the hardest part of a backup of entities.
     String wanted = hasEntities && cuts.partitions.size() > 1 ? "e/" + EntityKeys.OUTBOXES : "";
-    if (!world.isHealed() && records.stream().noneMatch(each -> each.key().startsWith(wanted))) return;
+    if (!world.isHealed() && records.stream().noneMatch(each -> each.key().startsWith(wanted)))
+      return;
     hasBackup = true;
     if (hasEntities) world.cluster().entities.orElseThrow().restored = records;
     List<List<BackupRecord>> backup = cuts.partitions;
     KeyspaceSettings old = cross.keyspace().settings();
-    var settings = new KeyspaceSettings(old.strategy(), KeyspaceSettings.USUAL, backup.size(), old.members(), old.concern(), old.options());
+    var settings =
+        new KeyspaceSettings(
+            old.strategy(),
+            KeyspaceSettings.USUAL,
+            backup.size(),
+            old.members(),
+            old.concern(),
+            old.options());
     var create = new CatalogRequest.Create(COPY, settings, TIMEOUT, world.system().nobody());
     List.of(Format.EARLIER_STAMPS, Format.STAGED_LOADS).forEach(this::raise);
     steps.add(() -> turnTo(COPY, () -> world.tellCatalog(create), this::next));
-    List<Partition> all = IntStream.range(0, backup.size()).mapToObj(at -> new Partition(at, backup.get(at))).toList();
+    List<Partition> all =
+        IntStream.range(0, backup.size())
+            .mapToObj(at -> new Partition(at, backup.get(at)))
+            .toList();
     if (hasEntities) all.forEach(each -> steps.add(() -> each.pause(true)));
     all.forEach(each -> steps.addAll(List.of(each::renewVersions, each::load, each::compare)));
     if (hasEntities) all.forEach(each -> steps.add(() -> each.pause(false)));
@@ -130,7 +149,8 @@ if (found == null) create.run(); else raise(format);
     return steps.isEmpty() ? List.of() : List.of(steps.size() + " steps of a restore");
   }
 
-  private <T> void repeat(BiConsumer<StoreClient, Consumer<T>> call, Predicate<T> isFinal, Consumer<T> then) {
+  private <T> void repeat(
+      BiConsumer<StoreClient, Consumer<T>> call, Predicate<T> isFinal, Consumer<T> then) {
     Runnable again = () -> world.within(100, () -> repeat(call, isFinal, then));
     cross.ask(TIMEOUT, call, told -> told.filter(isFinal).ifPresentOrElse(then, again));
   }
@@ -145,7 +165,8 @@ if (found == null) create.run(); else raise(format);
       this.backup = backup;
       for (BackupRecord record : backup)
         if (isContent(record.key())) missing.add(record);
-        else if (IndexKeys.isList(record.key())) missing.add(0, record.withValue(IndexList.NONE.encode()));
+        else if (IndexKeys.isList(record.key()))
+          missing.add(0, record.withValue(IndexList.NONE.encode()));
     }
 
     private boolean isContent(String key) {
@@ -162,7 +183,8 @@ if (found == null) create.run(); else raise(format);
 
     void renewVersions() {
       long base = VersionRule.baseAt(nowMillis());
-      if (world.catalogs().latest().level() >= Format.EARLIER_STAMPS.level()) base = VersionRule.refusingStamps(base);
+      if (world.catalogs().latest().level() >= Format.EARLIER_STAMPS.level())
+        base = VersionRule.refusingStamps(base);
       submit(new Operation.Rebase(base, CrossWorld.MAJORITY), Optional.empty(), any -> next());
     }
 
@@ -173,7 +195,11 @@ if (found == null) create.run(); else raise(format);
     void load() {
       List<BackupRecord> lasting = missing.stream().filter(each -> each.expiresAt() == 0).toList();
       if (hasEntities || lasting.isEmpty() || world.chance().nextInt(4) == 0) write(missing);
-      else take(load -> load.open(1), id -> stage(new StagedContent(id, 0, 0), 0, lasting), () -> write(missing));
+      else
+        take(
+            load -> load.open(1),
+            id -> stage(new StagedContent(id, 0, 0), 0, lasting),
+            () -> write(missing));
     }
 
     private void stage(StagedContent sent, int pages, List<BackupRecord> rest) {
@@ -194,7 +220,10 @@ if (found == null) create.run(); else raise(format);
       StagedContent more = new StagedContent(id, sent.records() + count, hash);
       LoadCall.Page page = new LoadCall.Page(id, pages, records.take());
       model.stage(page);
-      take(load -> load.stage(page, load.group().nodes()), any -> stage(more, pages + 1, rest.subList(count, rest.size())), () -> abort(id));
+      take(
+          load -> load.stage(page, load.group().nodes()),
+          any -> stage(more, pages + 1, rest.subList(count, rest.size())),
+          () -> abort(id));
     }
 
     private void onAdopted() {
@@ -208,13 +237,19 @@ if (found == null) create.run(); else raise(format);
     }
 
     /** Takes a step of a load. Like the command, it does not wait for ever for a silent copy. */
-    private void take(Function<LoadSteps, CompletionStage<Result>> step, Consumer<Long> then, Runnable giveUp) {
+    private void take(
+        Function<LoadSteps, CompletionStage<Result>> step, Consumer<Long> then, Runnable giveUp) {
       Backups.this.<Result>repeat(
           (store, told) -> {
             Keyspace.Group group = cross.keyspaceAt(store).groups().get(number);
-var unused = step.apply(new LoadSteps(store, group, run.plan.nodes().loads(), TIMEOUT)).thenAccept(result -> world.within(5, () -> told.accept(result)));
+            var unused =
+                step.apply(new LoadSteps(store, group, run.plan.nodes().loads(), TIMEOUT))
+                    .thenAccept(result -> world.within(5, () -> told.accept(result)));
           },
-          result -> result instanceof LoadSteps.Done || result instanceof LoadSteps.Refused || (result instanceof LoadSteps.Later && world.chance().nextInt(4) == 0),
+          result ->
+              result instanceof LoadSteps.Done
+                  || result instanceof LoadSteps.Refused
+                  || (result instanceof LoadSteps.Later && world.chance().nextInt(4) == 0),
           result -> {
             if (result instanceof LoadSteps.Done done) then.accept(done.number());
             else giveUp.run();
@@ -231,7 +266,10 @@ var unused = step.apply(new LoadSteps(store, group, run.plan.nodes().loads(), TI
       int count = Math.min(rest.size(), 1 + world.chance().nextInt(64));
       boolean isBulk = !hasEntities && world.chance().nextBoolean();
       Digest key = new Digest(world.chance().nextLong(), 0);
-      submit(ImportRoute.write(rest.subList(0, count), now, isBulk), Optional.of(new IdempotencyKey(key, key)), any -> write(rest.subList(count, rest.size())));
+      submit(
+          ImportRoute.write(rest.subList(0, count), now, isBulk),
+          Optional.of(new IdempotencyKey(key, key)),
+          any -> write(rest.subList(count, rest.size())));
     }
 
     void compare() {
@@ -244,7 +282,8 @@ var unused = step.apply(new LoadSteps(store, group, run.plan.nodes().loads(), TI
       ((ClientReply.Page) page).items().forEach(item -> found.put(item.key(), item.value()));
       for (BackupRecord record : backup) {
         byte[] value = found.remove(record.key());
-        if (value == null ? record.expiresAt() == 0 : !Arrays.equals(value, record.value())) found.put(record.key(), value);
+        if (value == null ? record.expiresAt() == 0 : !Arrays.equals(value, record.value()))
+          found.put(record.key(), value);
       }
       List<String> wrong = found.keySet().stream().filter(this::isContent).toList();
       world.log().check(wrong.isEmpty(), "restore: %s differs in %s", group(), wrong);
@@ -254,13 +293,16 @@ var unused = step.apply(new LoadSteps(store, group, run.plan.nodes().loads(), TI
 
     private void submit(Operation call, Optional<IdempotencyKey> key, Consumer<ClientReply> then) {
       Backups.this.<Answer>repeat(
-          (store, told) -> store.submit(group(), call, RequestOptions.of(TIMEOUT).withKey(key), told),
+          (store, told) ->
+              store.submit(group(), call, RequestOptions.of(TIMEOUT).withKey(key), told),
           answer -> answer.clientReply().filter(Backups::isDone).isPresent(),
           answer -> then.accept(answer.clientReply().orElseThrow()));
     }
   }
 
   private static boolean isDone(ClientReply reply) {
-    return reply instanceof ClientReply.Written || reply instanceof ClientReply.Ran || reply instanceof ClientReply.Page;
+    return reply instanceof ClientReply.Written
+        || reply instanceof ClientReply.Ran
+        || reply instanceof ClientReply.Page;
   }
 }

@@ -1,8 +1,5 @@
 package folkmoot.node.simulation;
 
-import folkmoot.protocol.entity.Turn;
-import folkmoot.protocol.entity.Message;
-import folkmoot.protocol.entity.Asked;
 import folkmoot.entity.json.EntityJson;
 import folkmoot.gateway.client.EntityQuery;
 import folkmoot.gateway.client.RequestOptions;
@@ -18,13 +15,16 @@ import folkmoot.protocol.data.Counters;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.data.Transaction.Step;
+import folkmoot.protocol.entity.Asked;
 import folkmoot.protocol.entity.Attachment;
 import folkmoot.protocol.entity.EntityId;
 import folkmoot.protocol.entity.EntityKeys;
+import folkmoot.protocol.entity.Message;
 import folkmoot.protocol.entity.Parked;
 import folkmoot.protocol.entity.Receipt;
 import folkmoot.protocol.entity.Repairs;
 import folkmoot.protocol.entity.StoredEntity;
+import folkmoot.protocol.entity.Turn;
 import folkmoot.protocol.hold.HoldRules;
 import folkmoot.protocol.stream.StreamKeys;
 import java.nio.charset.StandardCharsets;
@@ -442,7 +442,8 @@ final class BankWorkload implements Workload {
   private void judgeRestored(Set<String> indexes) {
     long paid = 0;
     for (Turn.Taken taken : nodes.judge.takenIn(nodes.restored)) {
-      if (!(taken.input() instanceof Asked) || taken.effects().status() != Receipt.REPLIED) continue;
+      if (!(taken.input() instanceof Asked) || taken.effects().status() != Receipt.REPLIED)
+        continue;
       Message asked = taken.input().message();
       if (asked.command().equals("Deposit")) paid += SimulatedBank.field(asked.body(), "amount");
       if (asked.command().equals(Repairs.SET)) paid++;
@@ -478,7 +479,10 @@ final class BankWorkload implements Workload {
     log.check(
         certain <= money && money <= certain + possible,
         "%s: the bank has %s, but %s were paid in, and %s more may have been",
-promise, money, certain, possible);
+        promise,
+        money,
+        certain,
+        possible);
   }
 
   SimulationDriver.Totals totals() {

@@ -41,7 +41,7 @@ final class CutUser {
     this.detour = detour;
     this.cross = cross;
     this.judge = judge;
-this.isDone = cross.cluster().machines()::isHealed;
+    this.isDone = cross.cluster().machines()::isHealed;
   }
 
   void next() {
@@ -60,20 +60,21 @@ this.isDone = cross.cluster().machines()::isHealed;
           long returned = cross.nowNanos();
           if (result.orElse(null) instanceof Cut.Taken taken) {
             partitions = new ArrayList<>();
-taken.id().indices().forEach(any -> partitions.add(new ArrayList<>()));
+            taken.id().indices().forEach(any -> partitions.add(new ArrayList<>()));
             read(
                 taken.id(),
                 0,
                 cross.rules().cut().firstPosition(),
-                () -> judge.judge(invoked, returned, partitions.stream().flatMap(List::stream).toList()));
+                () ->
+                    judge.judge(
+                        invoked, returned, partitions.stream().flatMap(List::stream).toList()));
           } else {
             next();
           }
         });
   }
 
-  private void read(
-      CutId cut, int partition, String from, Runnable onWhole) {
+  private void read(CutId cut, int partition, String from, Runnable onWhole) {
     if (partition == cut.indices().size()) {
       cross.cluster().machines().count("cut_read");
       onWhole.run();

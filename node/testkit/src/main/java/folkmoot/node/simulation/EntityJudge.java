@@ -209,10 +209,10 @@ final class EntityJudge {
     StringBuilder values = new StringBuilder();
     for (BackupRecord record : records)
       values.append(new String(record.value(), StandardCharsets.ISO_8859_1));
-for (Turn.Taken taken : takenIn(records)) {
-        taken.effects().sent().forEach(message -> sent.put(message.nonce(), message));
-        if (taken.input() instanceof Due due && due.timer().isEmpty())
-          received.add(due.message().nonce());
+    for (Turn.Taken taken : takenIn(records)) {
+      taken.effects().sent().forEach(message -> sent.put(message.nonce(), message));
+      if (taken.input() instanceof Due due && due.timer().isEmpty())
+        received.add(due.message().nonce());
     }
     for (Proposed each : proposed)
       for (Turn.Taken taken : each.turn().taken())
@@ -238,9 +238,13 @@ for (Turn.Taken taken : takenIn(records)) {
 
   /** Returns what the turns in a cut have taken. */
   List<Turn.Taken> takenIn(List<BackupRecord> records) {
-    return records.stream().map(BackupRecord::key).filter(key -> key.startsWith(WITNESSES)).distinct()
+    return records.stream()
+        .map(BackupRecord::key)
+        .filter(key -> key.startsWith(WITNESSES))
+        .distinct()
         .map(key -> proposed.get(Integer.parseInt(key.substring(WITNESSES.length()))))
-        .flatMap(each -> each.turn().taken().stream()).toList();
+        .flatMap(each -> each.turn().taken().stream())
+        .toList();
   }
 
   private void judgeCommand(String name, List<Told> asks, List<Commit> commits) {

@@ -1,6 +1,5 @@
 package folkmoot.node.simulation;
 
-import folkmoot.protocol.backup.BackupRecord;
 import folkmoot.client.tracing.Tracing;
 import folkmoot.entity.ActivityWorker;
 import folkmoot.node.Engines;
@@ -13,6 +12,7 @@ import folkmoot.node.entity.EntityCode;
 import folkmoot.node.entity.Workers;
 import folkmoot.node.store.StateStore;
 import folkmoot.protocol.Format;
+import folkmoot.protocol.backup.BackupRecord;
 import folkmoot.protocol.call.CallRequest;
 import folkmoot.protocol.call.CallResult;
 import folkmoot.protocol.call.Participants;

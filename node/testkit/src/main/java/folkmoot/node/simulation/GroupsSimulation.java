@@ -1,7 +1,7 @@
 package folkmoot.node.simulation;
 
-import static folkmoot.node.simulation.WorkloadKind.BACKUPS;
 import static folkmoot.node.simulation.WorkloadKind.ALTER;
+import static folkmoot.node.simulation.WorkloadKind.BACKUPS;
 import static folkmoot.node.simulation.WorkloadKind.BUNDLES;
 import static folkmoot.node.simulation.WorkloadKind.CLOCK_JUMPS;
 import static folkmoot.node.simulation.WorkloadKind.DAMAGE;
@@ -205,8 +205,7 @@ public final class GroupsSimulation extends SimulationDriver {
     if (hasLateCalls()) late = Optional.of(new LateCalls(world, cluster.machines()));
     settled = new GroupsSettled(log, cluster, invariants, catalogs);
     keys = new KeysWorkload(this, new GroupsWorld(world, conditions, invariants, scene));
-    split =
-drawUser("split").filter(any -> plan.has(SPLITS));
+    split = drawUser("split").filter(any -> plan.has(SPLITS));
     // Only a combined seed always has an operator, who replaces a node that damage keeps down.
     if (!plan.isCombined()
         && !scene.equals(Optional.of(SimulatedOperator.Scene.DAMAGE))
@@ -280,7 +279,9 @@ drawUser("split").filter(any -> plan.has(SPLITS));
     // Under faults, the keyspaces would often be created only at the end.
     if (plan.isCombined()) workloads.add(() -> go(Duration.ofSeconds(1)));
     if (plan.has(BACKUPS))
-      workloads.add(new Backups(this, drawUser("backup").map(GroupsSimulation::keyspaceOf).orElse(Keyspace.DEFAULT)));
+      workloads.add(
+          new Backups(
+              this, drawUser("backup").map(GroupsSimulation::keyspaceOf).orElse(Keyspace.DEFAULT)));
   }
 
   private void addFaults() {
@@ -313,7 +314,8 @@ drawUser("split").filter(any -> plan.has(SPLITS));
 
   /** Draws one of the workloads that have a keyspace of their own. */
   private Optional<WorkloadKind> drawUser(String purpose) {
-    return Stream.of(ENTITIES, TRANSACTIONS, BUNDLES, RANGES).filter(plan::has)
+    return Stream.of(ENTITIES, TRANSACTIONS, BUNDLES, RANGES)
+        .filter(plan::has)
         .min(Comparator.comparingInt(kind -> lots.of(purpose + " of " + kind, 0).nextInt()));
   }
 

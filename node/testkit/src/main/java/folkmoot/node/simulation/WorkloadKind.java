@@ -27,7 +27,8 @@ public enum WorkloadKind {
   LOCK_QUEUE("lock_passed_on", "lock_forced"),
   RANGES("range_scanned", "range_deleted", "copies_equal"),
   BUNDLES("bundle_judged", "bundle_repeated"),
-  BACKUPS("restored_under_faults", "backup_restored", "load_adopted", "load_aborted", "restored_turn"),
+  BACKUPS(
+      "restored_under_faults", "backup_restored", "load_adopted", "load_aborted", "restored_turn"),
   CLOCK_JUMPS("clock_jump", "late_attempt", "late_commit", "stamp_too_old"),
   DAMAGE("disk_damaged", "repaired", "rebuilt", "crash_while_recovering"),
   FULL_DISKS("low_disk", "full_spare", "full_target", "copy_waits_for_room"),
