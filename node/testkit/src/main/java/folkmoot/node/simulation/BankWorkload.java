@@ -15,13 +15,16 @@ import folkmoot.protocol.data.Counters;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.data.Transaction.Step;
+import folkmoot.protocol.entity.Asked;
 import folkmoot.protocol.entity.Attachment;
 import folkmoot.protocol.entity.EntityId;
 import folkmoot.protocol.entity.EntityKeys;
+import folkmoot.protocol.entity.Message;
 import folkmoot.protocol.entity.Parked;
 import folkmoot.protocol.entity.Receipt;
 import folkmoot.protocol.entity.Repairs;
 import folkmoot.protocol.entity.StoredEntity;
+import folkmoot.protocol.entity.Turn;
 import folkmoot.protocol.hold.HoldRules;
 import folkmoot.protocol.stream.StreamKeys;
 import java.nio.charset.StandardCharsets;
@@ -431,7 +434,29 @@ final class BankWorkload implements Workload {
     driver.goUntil(() -> indexJudge.areBuilt(indexes), Duration.ofMillis(500), 120);
     if (log.none()) nodes.drainAndJudge(driver::go);
     if (log.none()) indexJudge.judge(indexes);
-    if (!log.none()) return;
+    if (log.none()) judgeMoney("money", deposited, doubtful);
+    if (log.none() && !nodes.restored.isEmpty()) judgeRestored(indexes);
+  }
+
+  /** A restored bank must come to rest with its indexes, and with what was paid in by its cut. */
+  private void judgeRestored(Set<String> indexes) {
+    long paid = 0;
+    for (Turn.Taken taken : nodes.judge.takenIn(nodes.restored)) {
+      if (!(taken.input() instanceof Asked) || taken.effects().status() != Receipt.REPLIED)
+        continue;
+      Message asked = taken.input().message();
+      if (asked.command().equals("Deposit")) paid += SimulatedBank.field(asked.body(), "amount");
+      if (asked.command().equals(Repairs.SET)) paid++;
+    }
+    nodes.judged = Backups.COPY;
+    driver.goUntil(() -> indexJudge.areBuilt(indexes), Duration.ofMillis(500), 120);
+    nodes.drain(driver::go);
+    if (nodes.judge.restoredTurns > 0) faults.count("restored_turn");
+    if (log.none()) indexJudge.judge(indexes);
+    if (log.none()) judgeMoney("restore", paid, 0);
+  }
+
+  private void judgeMoney(String promise, long certain, long possible) {
     long money = 0;
     for (ScanRange.Item item : nodes.storedInAll("n/")) {
       StoredEntity stored = StoredEntity.decode(item.value());
@@ -452,11 +477,12 @@ final class BankWorkload implements Workload {
         money += SimulatedBank.field(parked.message().body(), "amount");
     }
     log.check(
-        deposited <= money && money <= deposited + doubtful,
-        "money: the bank has %s, but %s were paid in, and %s more may have been",
+        certain <= money && money <= certain + possible,
+        "%s: the bank has %s, but %s were paid in, and %s more may have been",
+        promise,
         money,
-        deposited,
-        doubtful);
+        certain,
+        possible);
   }
 
   SimulationDriver.Totals totals() {
