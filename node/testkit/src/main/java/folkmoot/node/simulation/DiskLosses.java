@@ -55,6 +55,7 @@ final class DiskLosses implements Workload {
 
   @Override
   public void start() {
+    if (cluster.hasLostMajority()) return;
     judgeRepairs();
     machines.members().forEach(this::restartIfShutOut);
     if (isDone() && !machines.isCalm && cluster.mayLoseDisk() && chance.nextInt(4) == 0)
@@ -106,6 +107,7 @@ final class DiskLosses implements Workload {
   }
 
   private void mountAgain(SimulatedMachine machine, Voter disk) {
+    if (cluster.hasLostMajority()) return;
     judgeRepairs();
     boolean isAdmitted = members.contains(disk);
     if (isAdmitted) {

@@ -110,7 +110,10 @@ final class GroupsSettled {
 
   /** Returns what still has to happen after changes of the nodes: moves and removals. */
   List<String> unfinished() {
-    Catalog latest = catalogs.latest();
+    return unfinished(catalogs.latest());
+  }
+
+  static List<String> unfinished(Catalog latest) {
     List<String> open = new ArrayList<>();
     PlacementRule.pending(latest, new EngineTypes(List.of(RaftStrategy.values())))
         .forEach(move -> open.add(move.toString()));

@@ -1,5 +1,6 @@
 package folkmoot.node.simulation;
 
+import static folkmoot.node.simulation.WorkloadKind.RECOVERY;
 import static folkmoot.node.simulation.WorkloadKind.ALTER;
 import static folkmoot.node.simulation.WorkloadKind.BUNDLES;
 import static folkmoot.node.simulation.WorkloadKind.CLOCK_JUMPS;
@@ -294,13 +295,15 @@ public final class GroupsSimulation extends SimulationDriver {
     if (plan.has(FULL_DISKS))
       workloads.add(new FullDisks(worldOf("full disks"), conditions.journal().reserveBytes()));
     if (plan.has(SLOW_DISK)) workloads.add(this::slowDownOneDisk);
-    workloads.add(split.map(this::splitsOf).orElse(() -> go(plan.faulty())));
+    split.map(this::splitsOf).ifPresent(workloads::add);
+    if (plan.has(RECOVERY)) workloads.add(new LostMajority(this));
+    else if (split.isEmpty()) workloads.add(() -> go(plan.faulty()));
   }
 
   private Workload splitsOf(WorkloadKind kind) {
     SplitOperator operator = new SplitOperator(this, keyspaceOf(kind), growth(kind, 0));
     if (plan.isCombined()) operator.bearAllFaults(plan.faulty());
-    return operator;
+    return plan.has(RECOVERY) ? operator::begin : operator;
   }
 
   private void slowDownOneDisk() {
@@ -333,6 +336,9 @@ public final class GroupsSimulation extends SimulationDriver {
 
   @Override
   void settle() {
+if (plan.has(RECOVERY)) {
+workloads.forEach(Workload::settle);
+return;}
     if (!plan.isCombined()) go(Duration.ofSeconds(5));
     // After a back-off a damaged copy may be repaired only now, and its term deposes a leader.
     boolean backsOff = RaftCluster.mostFactor(lots) > 1;
@@ -354,6 +360,9 @@ public final class GroupsSimulation extends SimulationDriver {
 
   @Override
   void judge() {
+if (plan.has(RECOVERY)) {
+workloads.get(workloads.size() - 1).judge();
+return;}
     settled.judge();
     invariants.all().values().forEach(RaftInvariants::judgeOutcomes);
     super.judge();

@@ -19,6 +19,8 @@ import folkmoot.protocol.raft.BackOffRule;
 import folkmoot.protocol.raft.Configuration;
 import folkmoot.protocol.raft.Voter;
 import folkmoot.protocol.store.StateRules;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -49,6 +51,9 @@ final class RaftCluster extends SimulatedCluster {
 
   private boolean damagesDisks = true;
   private RepairOffer repairOffer = RepairOffer.NONE;
+
+  /** Is set before the nodes start, so that their invariants can end with the loss. */
+  boolean mayLoseMajority;
 
   /** The parts of a simulation whose nodes keep the groups of the real catalog. */
   record Hosting(
@@ -173,14 +178,14 @@ final class RaftCluster extends SimulatedCluster {
 
   @Override
   void onRaftNotice(SimulatedNode node, RaftReplica.Notice notice) {
-    if (notice instanceof RaftReplica.Announced announced)
+    if (notice instanceof RaftReplica.Announced announced && !hasLostMajority())
       hosting.orElseThrow().judge().announced(node.machine.voter, announced.value());
     super.onRaftNotice(node, notice);
   }
 
   @Override
   boolean isNew(Voter disk) {
-    return hosting.filter(parts -> !parts.judge().wasMember(disk, parts.founders())).isPresent();
+    return !latestCatalog().disks().say(disk) && hosting.filter(parts -> !parts.judge().wasMember(disk, parts.founders())).isPresent();
   }
 
   @Override
@@ -209,13 +214,23 @@ final class RaftCluster extends SimulatedCluster {
 
     @Override
     public ReplicaObserver raftObserver(Keyspace.Group group) {
+ if (hasLostMajority()) return ReplicaObserver.NONE;
       hosting.ifPresent(
           parts ->
               parts
                   .judge()
                   .begins(group.replicaOn(self()), group.id(), Configuration.of(group.founders())));
-      return invariants.find(group.id()).orElseThrow();
-    }
+      ReplicaObserver observer = invariants.find(group.id()).orElseThrow();
+ return mayLoseMajority ? untilTheLoss(observer) : observer;
+}
+
+private ReplicaObserver untilTheLoss(ReplicaObserver observer) {
+ return (ReplicaObserver) Proxy.newProxyInstance(ReplicaObserver.class.getClassLoader(), new Class<?>[] {ReplicaObserver.class},
+   (proxy, method, arguments) -> {
+     try { return method.invoke(hasLostMajority() ? ReplicaObserver.NONE : observer, arguments); }
+     catch (InvocationTargetException failed) { throw failed.getCause(); }
+   });
+}
 
     @Override
     public RepairOffer repairOffer() {
@@ -252,7 +267,7 @@ final class RaftCluster extends SimulatedCluster {
 
     @Override
     void forgetStates(Predicate<String> isDeleted) {
-      hosting.orElseThrow().judge().forgets(self(), isDeleted);
+      if (!hasLostMajority()) hosting.orElseThrow().judge().forgets(self(), isDeleted);
       super.forgetStates(isDeleted);
     }
   }

@@ -46,6 +46,7 @@ abstract class SimulatedCluster implements Machines.Processes, AutoCloseable {
   private long catalogRequests;
   private Catalog latestCatalog = Catalog.EMPTY;
   private long latestVersion;
+  private boolean hasLostMajority;
 
   SimulatedCluster(Machines.World world, Machines.Settings settings) {
     this.world = world;
@@ -70,6 +71,17 @@ abstract class SimulatedCluster implements Machines.Processes, AutoCloseable {
   /** Returns the latest version of the real catalog that any node has applied. */
   final Catalog latestCatalog() {
     return latestCatalog;
+  }
+
+  /** From now on logs may go back, and with them the versions of the catalog. */
+  final void loseMajority() {
+    world.findings().note("a majority of the disks is lost");
+    hasLostMajority = true;
+    latestVersion = 0;
+  }
+
+  final boolean hasLostMajority() {
+    return hasLostMajority;
   }
 
   void onEngineNotice(SimulatedNode node, Engine.Notice notice) {

@@ -80,6 +80,7 @@ final class SimulatedOperator implements Workload {
 
   @Override
   public void start() {
+    if (cluster.hasLostMajority()) return;
     for (SimulatedMachine machine : machines.members()) {
 
       // A removed node stops. Its machine can be added again with an empty disk.
@@ -155,6 +156,7 @@ final class SimulatedOperator implements Workload {
   }
 
   private void ask(String kind, Function<ActorRef<CatalogReply>, CatalogRequest> request) {
+    if (cluster.hasLostMajority()) return;
     isAsking = true;
     SimulatedMachine at = machines.members().get(chance.nextInt(machines.members().size()));
     SortedSet<Voter> before = members();

@@ -65,8 +65,7 @@ final class SplitOperator implements Workload {
   public void start() {
     int oneIn = allFaults.isPresent() ? 1 : 1 << chance.nextInt(4);
     faults.admit(() -> !machines.isCalm && chance.nextInt(oneIn) == 0);
-    judge.follow();
-    askLater();
+    begin();
     allFaults.ifPresentOrElse(driver::go, () -> driver.goUntil(this::isDone, STEP, FAULTY_STEPS));
     if (!isDone()) {
       machines.isCalm = true;
@@ -82,6 +81,12 @@ final class SplitOperator implements Workload {
       driver.log.check(
           isDone(), "liveness: the splits of %s do not end", cluster.latestCatalog().find(name));
     driver.go(Duration.ofMillis(700));
+  }
+
+  /** Asks for the splits, and does not wait for them. */
+  void begin() {
+    judge.follow();
+    askLater();
   }
 
   private boolean isDone() {

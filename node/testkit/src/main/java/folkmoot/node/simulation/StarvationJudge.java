@@ -47,6 +47,7 @@ final class StarvationJudge implements Participants, Workload {
 
   @Override
   public void start() {
+    if (world.cluster().hasLostMajority()) return;
     if (!world.isHealed()) {
       world.within(500, this::start);
       return;

@@ -4,6 +4,8 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -40,6 +42,7 @@ final class ViolationLog {
   private final boolean listening;
   private final List<String> violations = new ArrayList<>();
   private final Deque<Happening> lately = new ArrayDeque<>();
+  private Predicate<String> counts = kind -> true;
 
   /** Remembers the last events only. */
   ViolationLog(LongSupplier nowNanos) {
@@ -80,12 +83,19 @@ final class ViolationLog {
     return violations.isEmpty();
   }
 
+  /** From now on only violations of these kinds count. */
+  void keepOnly(Set<String> kinds) {
+    counts = kinds::contains;
+  }
+
   void check(boolean holds, String invariant, Object... facts) {
     if (!holds) violated(invariant, facts);
   }
 
   void violated(String invariant, Object... facts) {
-    violations.add(String.format(Locale.ROOT, invariant, facts));
+    String violation = String.format(Locale.ROOT, invariant, facts);
+    if (!counts.test(kind(violation))) return;
+    violations.add(violation);
     if (listening) listener.accept("VIOLATION " + violations.get(violations.size() - 1));
   }
 

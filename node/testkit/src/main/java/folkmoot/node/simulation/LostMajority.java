@@ -1,0 +1,222 @@
+package folkmoot.node.simulation;
+
+import folkmoot.node.store.AppliedPoint;
+import folkmoot.node.store.StateStore;
+import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.client.CatalogReply;
+import folkmoot.protocol.client.CatalogRequest;
+import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.data.ScanRange;
+import folkmoot.protocol.raft.Configuration;
+import folkmoot.protocol.raft.Voter;
+import folkmoot.protocol.saga.Saga;
+import folkmoot.protocol.saga.SagaCodec;
+import folkmoot.protocol.saga.SagaStore;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.function.Function;
+import org.apache.pekko.actor.typed.ActorRef;
+
+/**
+ * Ends the faults with the loss of a majority of the disks, and recovers as the manual says. That
+ * loses acknowledged writes, so all other judges end with the loss.
+ */
+final class LostMajority implements Workload {
+  private static final Duration TIMEOUT = Duration.ofSeconds(4);
+  private static final ScanRange SAGAS =
+      new ScanRange(SagaStore.UNFINISHED, Optional.empty(), Integer.MAX_VALUE, Integer.MAX_VALUE);
+
+  private final GroupsSimulation run;
+  private final RaftCluster cluster;
+  private final Random chance;
+
+  /** The last entry of each group that any surviving copy had applied. */
+  private final Map<String, AppliedPoint> applied = new TreeMap<>();
+
+  private SimulatedMachine survivor;
+
+  LostMajority(GroupsSimulation run) {
+    this.run = run;
+    this.cluster = run.cluster;
+    this.chance = run.lots.of("lost majority", 0);
+    cluster.mayLoseMajority = true;
+  }
+
+  @Override
+  public void start() {
+    run.go(run.plan.faulty().minusMillis(chance.nextInt(3000)));
+    List<SimulatedMachine> machines = new ArrayList<>(cluster.members());
+    Collections.shuffle(machines, chance);
+    run.goUntil(() -> machines.stream().anyMatch(this::maySurvive), Duration.ofMillis(50), 1200);
+    survivor = machines.stream().filter(this::maySurvive).findFirst().orElse(null);
+    if (run.log.none()) run.log.check(survivor != null, "liveness: no sound member runs");
+    if (!run.log.none()) return;
+    run.clients.forEach(ClientLoop::stop);
+    run.log.keepOnly(Set.of("recovery", "failure", "no storm"));
+    cluster.loseMajority();
+    Configuration members = Configuration.of(cluster.memberDisks());
+    for (SimulatedMachine machine : machines) {
+      boolean isNeeded = members.isVoter(machine.voter) && !members.isQuorum(cluster::isGone);
+      if (machine == survivor || !(isNeeded || machine.disk().isDamaged())) continue;
+      cluster.machines().crash(machine);
+      machine.staysDown();
+      if (chance.nextInt(3) == 0) cluster.machines().wipe(machine);
+    }
+    inFlight().forEach(open -> run.faults.count("lost_with_" + ViolationLog.kind(open)));
+  }
+
+  /** The manual promises nothing without a sound copy of what cannot be dropped. */
+  private boolean maySurvive(SimulatedMachine machine) {
+    return !machine.disk().isDamaged()
+        && cluster.memberDisks().contains(machine.voter)
+        && cluster.latestCatalog().find(Keyspace.DEFAULT).isPresent()
+        && groups().stream()
+            .filter(group -> Set.of(Keyspace.DEFAULT, Keyspace.SERVICES).contains(Keyspace.nameOf(group)))
+            .allMatch(group -> store(machine, group).filter(copy -> copy.appliedIndex() > 0).isPresent());
+  }
+
+  @Override
+  public void settle() {
+    run.go(Duration.ofMillis(1 + chance.nextInt(3000)));
+    repeat(30, this::recover);
+    repeat(SimulationDriver.SETTLE_SECONDS, this::addNodes);
+  }
+
+  private List<String> recover() {
+    for (String group : groups())
+      for (StateStore copy : copies(group))
+        if (copy.appliedIndex() > applied.getOrDefault(group, AppliedPoint.START).index())
+          applied.put(group, new AppliedPoint(copy.appliedIndex(), copy.appliedTerm()));
+    SortedSet<String> lost = new TreeSet<>();
+    for (SimulatedMachine machine : cluster.members())
+      if (machine.isLost()) lost.add(machine.voter.nodeId());
+    CatalogReply reply = ask(to -> new CatalogRequest.Recover(lost, false, TIMEOUT, to));
+    while (reply instanceof CatalogReply.NodeRefused refused
+        && lost.removeIf(nodeId -> refused.message().equals(nodeId + " is no member")))
+      reply = ask(to -> new CatalogRequest.Recover(lost, false, TIMEOUT, to));
+    if (!(reply instanceof CatalogReply.Recovered recovered)) return List.of("it gets " + reply);
+    run.faults.count("majority_recovered");
+    for (CatalogReply.Survivor each : recovered.groups()) {
+      if (each.replica().isPresent()) continue;
+      run.log.check(!applied.containsKey(each.group()), "recovery: it overlooks a copy: %s", each);
+      run.faults.count("group_without_survivor");
+      String name = Keyspace.nameOf(each.group());
+      repeat(30, () -> ask(to -> new CatalogRequest.Drop(name, TIMEOUT, to)) instanceof CatalogReply.NoKeyspace ? List.of() : List.of(name + " is not dropped"));
+    }
+    return cluster.memberDisks().stream().filter(cluster::isGone).map(Voter::toString).toList();
+  }
+
+  private List<String> addNodes() {
+    List<String> open = new ArrayList<>();
+    for (SimulatedMachine machine : cluster.members()) {
+      if (cluster.memberDisks().contains(machine.voter)) continue;
+      boolean isShutOut = cluster.latestCatalog().disks().objectionTo(machine.voter).isPresent();
+      if (machine.isLost() || (isShutOut && !cluster.isNew(machine.voter))) cluster.machines().wipe(machine);
+      open.add(machine + " gets " + ask(to -> new CatalogRequest.AddNode(machine.voter.nodeId(), TIMEOUT, to)));
+    }
+    return open;
+  }
+
+  @Override
+  public void judge() {
+    // An open circuit breaker lets only one call a minute through.
+    repeat(300, this::inFlight);
+    repeat(SimulationDriver.SETTLE_SECONDS, this::writeToAll);
+    for (String group : groups()) {
+      // Timers and expiring keys go on writing, so the copies are equal only now and then.
+      run.goUntil(() -> copiesAgree(group), Duration.ofMillis(20), 3000);
+      if (run.log.none()) run.log.check(copiesAgree(group), "recovery: copies of %s differ", group);
+    }
+    applied.forEach((group, point) -> {
+      for (StateStore copy : copies(cluster.latestCatalog().heirOf(group).orElse(group)))
+        if (run.log.none()) run.log.check(has(copy, point), "recovery: %s lacks %s", group, point);
+    });
+  }
+
+  /** Logs with the same term at an index are equal up to it (Raft §5.3). */
+  private static boolean has(StateStore copy, AppliedPoint point) {
+    long term = 0;
+    for (AppliedPoint start : copy.termStarts()) if (start.index() <= point.index()) term = start.term();
+    return term == point.term() && copy.appliedIndex() >= point.index();
+  }
+
+  private boolean copiesAgree(String group) {
+    return copies(group).size() == cluster.latestCatalog().anyGroup(group).orElseThrow().members().size()
+        && copies(group).stream().map(copy -> List.of(copy.appliedIndex(), copy.contentHash())).distinct().count() == 1;
+  }
+
+  private List<String> writeToAll() {
+    List<String> open = groups();
+    open.remove(Keyspace.SYSTEM);
+    Operation put = new Operation.Put("recovered", new byte[] {'1'}, CrossWorld.MAJORITY);
+    for (String group : List.copyOf(open))
+      cluster.node(survivor).ifPresent(node -> node.actors.client.submit(group, put, CrossWorld.OPTIONS, answer -> {
+        if (answer.clientReply().orElse(null) instanceof ClientReply.Written) open.remove(group);
+      }));
+    run.goUntil(open::isEmpty, Duration.ofMillis(50), 40);
+    return open.stream().map(group -> group + " takes no write").toList();
+  }
+
+  /** A stuck saga has ended: it waits for an operator. */
+  private List<String> inFlight() {
+    List<String> open = new ArrayList<>();
+    cluster.entities.ifPresent(all -> all.unfinished().forEach(key -> open.add("message: " + key)));
+    for (Keyspace keyspace : cluster.latestCatalog().keyspaces().values())
+      if (keyspace.splits().running().isPresent()) open.add("split: " + keyspace.name());
+    GroupsSettled.unfinished(cluster.latestCatalog()).forEach(move -> open.add("move: " + move));
+    for (String group : groups())
+      for (StateStore copy : copies(group)) {
+        if (!copy.holds().isEmpty()) open.add("hold: " + group + " has " + copy.holds());
+        if (copy.split().command().isRunning()) open.add("split: " + group);
+        if (!Keyspace.nameOf(group).equals(Keyspace.SERVICES)) continue;
+        for (ScanRange.Item item : copy.scan(SAGAS).items()) {
+          Saga saga = SagaCodec.saga(item.value());
+          if (saga.state() != Saga.State.STUCK) open.add("saga: " + saga);
+        }
+      }
+    return open;
+  }
+
+  private List<String> groups() {
+    List<String> groups = new ArrayList<>(List.of(Keyspace.SYSTEM));
+    for (Keyspace keyspace : cluster.latestCatalog().keyspaces().values())
+      keyspace.groups().forEach(group -> groups.add(group.id()));
+    return groups;
+  }
+
+  private List<StateStore> copies(String group) {
+    return cluster.members().stream().flatMap(machine -> store(machine, group).stream()).toList();
+  }
+
+  private Optional<StateStore> store(SimulatedMachine machine, String group) {
+    return cluster.node(machine).filter(node -> !machine.isClosing()).flatMap(node -> group.equals(Keyspace.SYSTEM) ? Optional.ofNullable(node.store(group)) : node.openStore(group));
+  }
+
+  private CatalogReply ask(Function<ActorRef<CatalogReply>, CatalogRequest> request) {
+    List<CatalogReply> told = new ArrayList<>();
+    cluster.askCatalog(survivor, request, TIMEOUT, reply -> reply.ifPresent(told::add));
+    run.goUntil(() -> !told.isEmpty(), TIMEOUT.dividedBy(100), 100);
+    return told.isEmpty() ? new CatalogReply.Unknown("no reply") : told.get(0);
+  }
+
+  /** Repeats a step, with pauses of a second, until it leaves nothing open. */
+  private void repeat(int mostTimes, Supplier<List<String>> step) {
+    for (int times = 1; run.log.none(); times++) {
+      List<String> open = step.get();
+      if (open.isEmpty()) return;
+      run.log.check(times < mostTimes, "recovery: this does not end: %s", open);
+      run.go(Duration.ofSeconds(1));
+    }
+  }
+}
