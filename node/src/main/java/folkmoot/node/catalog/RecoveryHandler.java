@@ -1,15 +1,18 @@
 package folkmoot.node.catalog;
 
 import folkmoot.gateway.Answer;
+import folkmoot.gateway.KeyspaceCache;
 import folkmoot.gateway.client.StoreClient;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.CatalogReply;
 import folkmoot.protocol.client.CatalogRequest;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.placement.PlacementRule;
 import folkmoot.protocol.raft.Configuration;
 import folkmoot.protocol.raft.LogStatus;
 import folkmoot.protocol.raft.SurvivorRule;
+import folkmoot.protocol.raft.Voter;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -20,6 +23,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -29,11 +33,16 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  * Handles one request to recover from a lost majority. It inspects all groups first, then has the
  * chosen copies take over, and at last has the catalog written. It answers once, and stops. A
  * request that was interrupted can be repeated.
+ *
+ * <p>While the catalog has no leader, the survivors may disagree on where the copies of a group
+ * are. Such a group is left to a repeated request, for which all have the recovered catalog.
  */
 final class RecoveryHandler {
   sealed interface Command {}
 
   private record Answered(String nodeId, Answer answer) implements Command {}
+
+  private record Recorded(CatalogReply reply) implements Command {}
 
   private record Deadline() implements Command {}
 
@@ -52,6 +61,8 @@ final class RecoveryHandler {
   private final SortedSet<String> asked;
   private final Deque<Choice> choices = new ArrayDeque<>();
   private final List<CatalogReply.Survivor> survivors = new ArrayList<>();
+  private final SortedSet<String> postponed = new TreeSet<>();
+  private boolean catalogsMayDiffer;
   private long pausesLeft;
 
   private RecoveryHandler(
@@ -95,7 +106,8 @@ final class RecoveryHandler {
     while (!suspects.isEmpty()) {
       Keyspace.Group group = suspects.poll();
       SortedSet<String> nodeIds = new TreeSet<>(asked);
-      if (!group.id().equals(Keyspace.SYSTEM)) nodeIds.retainAll(group.nodes());
+      if (!group.id().equals(Keyspace.SYSTEM) && !catalogsMayDiffer)
+        nodeIds.retainAll(group.nodes());
       if (!nodeIds.isEmpty()) return inspect(group, nodeIds);
       nothingLeft(group.id());
     }
@@ -149,7 +161,18 @@ final class RecoveryHandler {
     if (isSystem)
       for (LogStatus copy : copies)
         if (copy.log().lastIndex() == 0) asked.remove(copy.replica().nodeId());
-    SurvivorRule.Decision decision = SurvivorRule.decide(copies, planner::isGone);
+    List<Voter> found = copies.stream().map(LogStatus::replica).toList();
+    if (catalogsMayDiffer && !request.preview() && !planner.expects(group, copies)) {
+      postponed.add(group.id());
+      return inspectNext();
+    }
+    // A log may name a voter that was deleted since, or that only a lost catalog has added.
+    Predicate<Voter> isAwaited =
+        voter -> isSystem || (!catalogsMayDiffer && group.copies().contains(voter));
+    SurvivorRule.Decision decision =
+        SurvivorRule.decide(
+            copies,
+            voter -> planner.isGone(voter) || !(found.contains(voter) || isAwaited.test(voter)));
     if (decision instanceof SurvivorRule.Refuse refuse)
       return refuse(group.id() + " is not recovered: " + refuse.reason());
     if (decision instanceof SurvivorRule.TakeOver takeOver) {
@@ -165,12 +188,17 @@ final class RecoveryHandler {
   }
 
   private void survives(Keyspace.Group group, LogStatus copy) {
+    catalogsMayDiffer |= group.id().equals(Keyspace.SYSTEM);
     survivors.add(
         new CatalogReply.Survivor(group.id(), Optional.of(copy.replica()), copy.log().lastIndex()));
   }
 
   private void nothingLeft(String group) {
-    survivors.add(new CatalogReply.Survivor(group, Optional.empty(), 0));
+    survivors.add(withoutSurvivor(group));
+  }
+
+  private static CatalogReply.Survivor withoutSurvivor(String group) {
+    return new CatalogReply.Survivor(group, Optional.empty(), 0);
   }
 
   private Behavior<Command> takeOverNext() {
@@ -178,8 +206,14 @@ final class RecoveryHandler {
       keyspaces.tell(
           new Keyspaces.Asked(
               new CatalogRequest.RecordRecovery(
-                  request.lost(), survivors, halfTime(), request.replyTo())));
-      return Behaviors.stopped();
+                  request.lost(),
+                  survivors,
+                  halfTime(),
+                  context.messageAdapter(CatalogReply.class, Recorded::new))));
+      return Behaviors.receive(Command.class)
+          .onMessage(Recorded.class, this::onRecorded)
+          .onMessage(Deadline.class, over -> Behaviors.same())
+          .build();
     }
     Choice choice = choices.poll();
     LogStatus survivor = choice.takeOver().survivor();
@@ -202,6 +236,21 @@ final class RecoveryHandler {
                     : end(unfinished))
         .onMessage(Deadline.class, over -> end(unfinished))
         .build();
+  }
+
+  /** The recovered catalog may have groups and moves of which this node had not heard. */
+  private Behavior<Command> onRecorded(Recorded recorded) {
+    if (!(recorded.reply() instanceof CatalogReply.Recovered)) return end(recorded.reply());
+    KeyspaceCache known = store.keyspaces();
+    for (Keyspace.Group group : PlacementRule.lost(known.catalog().orElseThrow(), known.types()))
+      if (!survivors.contains(withoutSurvivor(group.id()))) postponed.add(group.id());
+    return end(
+        postponed.isEmpty()
+            ? recorded.reply()
+            : new CatalogReply.Unknown(
+                "The catalog is recovered, but not yet "
+                    + postponed.first()
+                    + ": repeat the request"));
   }
 
   private void call(String group, String nodeId, String verb, String key, byte[] body) {

@@ -10,6 +10,7 @@ import folkmoot.protocol.client.CatalogReply;
 import folkmoot.protocol.engine.raft.RaftStrategy;
 import folkmoot.protocol.membership.DiskAssignments;
 import folkmoot.protocol.placement.PlacementRule;
+import folkmoot.protocol.raft.LogStatus;
 import folkmoot.protocol.raft.SurvivorRule;
 import folkmoot.protocol.raft.Voter;
 import java.util.List;
@@ -87,6 +88,17 @@ record RecoveryPlanner(NodePlanner membership, SortedSet<String> lost, Catalog c
   boolean isGone(Voter copy) {
     return isLost(copy.nodeId())
         || presentDisk(copy.nodeId()).filter(disk -> !disk.equals(copy.disk())).isPresent();
+  }
+
+  /** Tells whether the catalog names these copies, and all others that it or they name are gone. */
+  boolean expects(Keyspace.Group group, List<LogStatus> copies) {
+    SortedSet<Voter> missing = new TreeSet<>(group.copies());
+    copies.forEach(copy -> missing.addAll(copy.configuration().voters()));
+    copies.forEach(copy -> missing.remove(copy.replica()));
+    return missing.stream().allMatch(this::isGone)
+        && copies.stream()
+            .allMatch(
+                copy -> copy.log().lastIndex() == 0 || group.copies().contains(copy.replica()));
   }
 
   private boolean isLost(String nodeId) {
