@@ -1,6 +1,5 @@
 package folkmoot.node.simulation;
 
-import static folkmoot.node.simulation.WorkloadKind.RECOVERY;
 import static folkmoot.node.simulation.WorkloadKind.ALTER;
 import static folkmoot.node.simulation.WorkloadKind.BUNDLES;
 import static folkmoot.node.simulation.WorkloadKind.CLOCK_JUMPS;
@@ -13,6 +12,7 @@ import static folkmoot.node.simulation.WorkloadKind.LOCK_QUEUE;
 import static folkmoot.node.simulation.WorkloadKind.MEMBERSHIP;
 import static folkmoot.node.simulation.WorkloadKind.PINNED_FORMAT;
 import static folkmoot.node.simulation.WorkloadKind.RANGES;
+import static folkmoot.node.simulation.WorkloadKind.RECOVERY;
 import static folkmoot.node.simulation.WorkloadKind.REPAIRS;
 import static folkmoot.node.simulation.WorkloadKind.SAGAS;
 import static folkmoot.node.simulation.WorkloadKind.SLOW_DISK;
@@ -337,9 +337,12 @@ public final class GroupsSimulation extends SimulationDriver {
 
   @Override
   void settle() {
-if (plan.has(RECOVERY)) {
-workloads.forEach(Workload::settle);
-return;}
+    if (plan.has(RECOVERY)) {
+      // Their verdicts no longer count, but the services find their probes only while they judge.
+      hosting.services().ifPresent(Workload::judge);
+      workloads.forEach(Workload::settle);
+      return;
+    }
     if (!plan.isCombined()) go(Duration.ofSeconds(5));
     // After a back-off a damaged copy may be repaired only now, and its term deposes a leader.
     boolean backsOff = RaftCluster.mostFactor(lots) > 1;
@@ -361,9 +364,10 @@ return;}
 
   @Override
   void judge() {
-if (plan.has(RECOVERY)) {
-workloads.get(workloads.size() - 1).judge();
-return;}
+    if (plan.has(RECOVERY)) {
+      workloads.get(workloads.size() - 1).judge();
+      return;
+    }
     settled.judge();
     invariants.all().values().forEach(RaftInvariants::judgeOutcomes);
     super.judge();

@@ -3,9 +3,9 @@ package folkmoot.node.simulation;
 import folkmoot.node.store.AppliedPoint;
 import folkmoot.node.store.StateStore;
 import folkmoot.protocol.catalog.Keyspace;
-import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.CatalogReply;
 import folkmoot.protocol.client.CatalogRequest;
+import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.raft.Configuration;
@@ -24,8 +24,8 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Supplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
@@ -56,6 +56,13 @@ final class LostMajority implements Workload {
   @Override
   public void start() {
     run.go(run.plan.faulty().minusMillis(chance.nextInt(3000)));
+    String step = chance.nextInt(3) == 0 ? "split_switching" : "split_swapped";
+    if (run.plan.has(WorkloadKind.SPLITS)) {
+      // Under all faults, few splits come so far.
+      cluster.machines().isCalm = true;
+      run.faults.calmNetwork();
+      run.goUntil(() -> cluster.machines().counts().containsKey(step), Duration.ofMillis(20), 500);
+    }
     List<SimulatedMachine> machines = new ArrayList<>(cluster.members());
     Collections.shuffle(machines, chance);
     run.goUntil(() -> machines.stream().anyMatch(this::maySurvive), Duration.ofMillis(50), 1200);
@@ -78,12 +85,14 @@ final class LostMajority implements Workload {
 
   /** The manual promises nothing without a sound copy of what cannot be dropped. */
   private boolean maySurvive(SimulatedMachine machine) {
+    Set<String> kept = Set.of(Keyspace.DEFAULT, Keyspace.SERVICES);
     return !machine.disk().isDamaged()
         && cluster.memberDisks().contains(machine.voter)
         && cluster.latestCatalog().find(Keyspace.DEFAULT).isPresent()
         && groups().stream()
-            .filter(group -> Set.of(Keyspace.DEFAULT, Keyspace.SERVICES).contains(Keyspace.nameOf(group)))
-            .allMatch(group -> store(machine, group).filter(copy -> copy.appliedIndex() > 0).isPresent());
+            .filter(group -> kept.contains(Keyspace.nameOf(group)))
+            .allMatch(
+                group -> store(machine, group).filter(copy -> copy.appliedIndex() > 0).isPresent());
   }
 
   @Override
@@ -112,7 +121,8 @@ final class LostMajority implements Workload {
       run.log.check(!applied.containsKey(each.group()), "recovery: it overlooks a copy: %s", each);
       run.faults.count("group_without_survivor");
       String name = Keyspace.nameOf(each.group());
-      repeat(30, () -> ask(to -> new CatalogRequest.Drop(name, TIMEOUT, to)) instanceof CatalogReply.NoKeyspace ? List.of() : List.of(name + " is not dropped"));
+      ask(to -> new CatalogRequest.Drop(name, TIMEOUT, to));
+      if (cluster.latestCatalog().find(name).isPresent()) return List.of(name + " is not dropped");
     }
     return cluster.memberDisks().stream().filter(cluster::isGone).map(Voter::toString).toList();
   }
@@ -122,8 +132,12 @@ final class LostMajority implements Workload {
     for (SimulatedMachine machine : cluster.members()) {
       if (cluster.memberDisks().contains(machine.voter)) continue;
       boolean isShutOut = cluster.latestCatalog().disks().objectionTo(machine.voter).isPresent();
-      if (machine.isLost() || (isShutOut && !cluster.isNew(machine.voter))) cluster.machines().wipe(machine);
-      open.add(machine + " gets " + ask(to -> new CatalogRequest.AddNode(machine.voter.nodeId(), TIMEOUT, to)));
+      if (machine.isLost() || (isShutOut && !cluster.isNew(machine.voter)))
+        cluster.machines().wipe(machine);
+      open.add(
+          machine
+              + " gets "
+              + ask(to -> new CatalogRequest.AddNode(machine.voter.nodeId(), TIMEOUT, to)));
     }
     return open;
   }
@@ -138,22 +152,30 @@ final class LostMajority implements Workload {
       run.goUntil(() -> copiesAgree(group), Duration.ofMillis(20), 3000);
       if (run.log.none()) run.log.check(copiesAgree(group), "recovery: copies of %s differ", group);
     }
-    applied.forEach((group, point) -> {
-      for (StateStore copy : copies(cluster.latestCatalog().heirOf(group).orElse(group)))
-        if (run.log.none()) run.log.check(has(copy, point), "recovery: %s lacks %s", group, point);
-    });
+    applied.forEach(
+        (group, point) -> {
+          for (StateStore copy : copies(cluster.latestCatalog().heirOf(group).orElse(group)))
+            if (run.log.none())
+              run.log.check(has(copy, point), "recovery: %s lacks %s", group, point);
+        });
   }
 
   /** Logs with the same term at an index are equal up to it (Raft §5.3). */
   private static boolean has(StateStore copy, AppliedPoint point) {
     long term = 0;
-    for (AppliedPoint start : copy.termStarts()) if (start.index() <= point.index()) term = start.term();
+    for (AppliedPoint start : copy.termStarts())
+      if (start.index() <= point.index()) term = start.term();
     return term == point.term() && copy.appliedIndex() >= point.index();
   }
 
   private boolean copiesAgree(String group) {
-    return copies(group).size() == cluster.latestCatalog().anyGroup(group).orElseThrow().members().size()
-        && copies(group).stream().map(copy -> List.of(copy.appliedIndex(), copy.contentHash())).distinct().count() == 1;
+    return copies(group).size()
+            == cluster.latestCatalog().anyGroup(group).orElseThrow().members().size()
+        && copies(group).stream()
+                .map(copy -> List.of(copy.appliedIndex(), copy.contentHash()))
+                .distinct()
+                .count()
+            == 1;
   }
 
   private List<String> writeToAll() {
@@ -161,9 +183,18 @@ final class LostMajority implements Workload {
     open.remove(Keyspace.SYSTEM);
     Operation put = new Operation.Put("recovered", new byte[] {'1'}, CrossWorld.MAJORITY);
     for (String group : List.copyOf(open))
-      cluster.node(survivor).ifPresent(node -> node.actors.client.submit(group, put, CrossWorld.OPTIONS, answer -> {
-        if (answer.clientReply().orElse(null) instanceof ClientReply.Written) open.remove(group);
-      }));
+      cluster
+          .node(survivor)
+          .ifPresent(
+              node ->
+                  node.actors.client.submit(
+                      group,
+                      put,
+                      CrossWorld.OPTIONS,
+                      answer -> {
+                        if (answer.clientReply().orElse(null) instanceof ClientReply.Written)
+                          open.remove(group);
+                      }));
     run.goUntil(open::isEmpty, Duration.ofMillis(50), 40);
     return open.stream().map(group -> group + " takes no write").toList();
   }
@@ -199,8 +230,18 @@ final class LostMajority implements Workload {
     return cluster.members().stream().flatMap(machine -> store(machine, group).stream()).toList();
   }
 
+  /** A copy that a move removes does not count. */
   private Optional<StateStore> store(SimulatedMachine machine, String group) {
-    return cluster.node(machine).filter(node -> !machine.isClosing()).flatMap(node -> group.equals(Keyspace.SYSTEM) ? Optional.ofNullable(node.store(group)) : node.openStore(group));
+    SimulatedNode node = cluster.node(machine).orElse(null);
+    if (node == null || machine.isClosing()) return Optional.empty();
+    if (group.equals(Keyspace.SYSTEM)) return Optional.ofNullable(node.store(group));
+    Optional<Voter> copy =
+        node.actors.keyspaces.group(group).map(it -> it.replicaOn(machine.voter));
+    return cluster
+        .latestCatalog()
+        .group(group)
+        .filter(now -> copy.filter(now.members()::contains).isPresent())
+        .flatMap(now -> node.openStore(group));
   }
 
   private CatalogReply ask(Function<ActorRef<CatalogReply>, CatalogRequest> request) {

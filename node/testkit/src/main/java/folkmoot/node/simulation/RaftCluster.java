@@ -185,7 +185,8 @@ final class RaftCluster extends SimulatedCluster {
 
   @Override
   boolean isNew(Voter disk) {
-    return !latestCatalog().disks().say(disk) && hosting.filter(parts -> !parts.judge().wasMember(disk, parts.founders())).isPresent();
+    return !latestCatalog().disks().say(disk)
+        && hosting.filter(parts -> !parts.judge().wasMember(disk, parts.founders())).isPresent();
   }
 
   @Override
@@ -214,23 +215,30 @@ final class RaftCluster extends SimulatedCluster {
 
     @Override
     public ReplicaObserver raftObserver(Keyspace.Group group) {
- if (hasLostMajority()) return ReplicaObserver.NONE;
+      if (hasLostMajority()) return ReplicaObserver.NONE;
       hosting.ifPresent(
           parts ->
               parts
                   .judge()
                   .begins(group.replicaOn(self()), group.id(), Configuration.of(group.founders())));
       ReplicaObserver observer = invariants.find(group.id()).orElseThrow();
- return mayLoseMajority ? untilTheLoss(observer) : observer;
-}
+      return mayLoseMajority ? untilTheLoss(observer) : observer;
+    }
 
-private ReplicaObserver untilTheLoss(ReplicaObserver observer) {
- return (ReplicaObserver) Proxy.newProxyInstance(ReplicaObserver.class.getClassLoader(), new Class<?>[] {ReplicaObserver.class},
-   (proxy, method, arguments) -> {
-     try { return method.invoke(hasLostMajority() ? ReplicaObserver.NONE : observer, arguments); }
-     catch (InvocationTargetException failed) { throw failed.getCause(); }
-   });
-}
+    private ReplicaObserver untilTheLoss(ReplicaObserver observer) {
+      return (ReplicaObserver)
+          Proxy.newProxyInstance(
+              ReplicaObserver.class.getClassLoader(),
+              new Class<?>[] {ReplicaObserver.class},
+              (proxy, method, arguments) -> {
+                try {
+                  return method.invoke(
+                      hasLostMajority() ? ReplicaObserver.NONE : observer, arguments);
+                } catch (InvocationTargetException failed) {
+                  throw failed.getCause();
+                }
+              });
+    }
 
     @Override
     public RepairOffer repairOffer() {

@@ -60,8 +60,7 @@ abstract class SimulatedCluster implements Machines.Processes, AutoCloseable {
   abstract void onStarted(SimulatedNode node);
 
   void onRaftNotice(SimulatedNode node, RaftReplica.Notice notice) {
-    if (notice instanceof RaftReplica.Announced announced
-        && announced.value().version() > latestVersion) {
+    if (notice instanceof RaftReplica.Announced announced && isLater(announced)) {
       latestVersion = announced.value().version();
       latestCatalog = CatalogCodec.decode(announced.value().value());
     }
@@ -73,11 +72,19 @@ abstract class SimulatedCluster implements Machines.Processes, AutoCloseable {
     return latestCatalog;
   }
 
-  /** From now on logs may go back, and with them the versions of the catalog. */
+  /** A recovery uses the versions of lost catalogs again, but its counters leap. */
+  private boolean isLater(RaftReplica.Announced told) {
+    long ahead =
+        hasLostMajority
+            ? CatalogCodec.decode(told.value().value()).created() - latestCatalog.created()
+            : 0;
+    return ahead == 0 ? told.value().version() > latestVersion : ahead > 0;
+  }
+
+  /** From now on logs may go back, so their invariants end. */
   final void loseMajority() {
     world.findings().note("a majority of the disks is lost");
     hasLostMajority = true;
-    latestVersion = 0;
   }
 
   final boolean hasLostMajority() {

@@ -87,6 +87,6 @@ final class SimulatedServices implements Participants, Workload {
 
   @Override
   public void judge() {
-    users.forEach(Workload::judge);
+    if (hasBegun) users.forEach(Workload::judge);
   }
 }

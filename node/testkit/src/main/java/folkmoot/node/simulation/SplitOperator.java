@@ -63,8 +63,6 @@ final class SplitOperator implements Workload {
    */
   @Override
   public void start() {
-    int oneIn = allFaults.isPresent() ? 1 : 1 << chance.nextInt(4);
-    faults.admit(() -> !machines.isCalm && chance.nextInt(oneIn) == 0);
     begin();
     allFaults.ifPresentOrElse(driver::go, () -> driver.goUntil(this::isDone, STEP, FAULTY_STEPS));
     if (!isDone()) {
@@ -85,6 +83,8 @@ final class SplitOperator implements Workload {
 
   /** Asks for the splits, and does not wait for them. */
   void begin() {
+    int oneIn = allFaults.isPresent() ? 1 : 1 << chance.nextInt(4);
+    faults.admit(() -> !machines.isCalm && chance.nextInt(oneIn) == 0);
     judge.follow();
     askLater();
   }

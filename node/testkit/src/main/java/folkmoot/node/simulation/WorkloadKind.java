@@ -32,7 +32,14 @@ public enum WorkloadKind {
   FULL_DISKS("low_disk", "full_spare", "full_target", "copy_waits_for_room"),
   SLOW_DISK("lasting_slow_disk"),
   SPLITS("split_swapped", "split_under_faults", "split_reopened", "children_compared"),
-RECOVERY("majority_recovered","lost_with_hold","lost_with_message","lost_with_saga","lost_with_move","lost_with_split","group_without_survivor");
+  RECOVERY(
+      "majority_recovered",
+      "lost_with_hold",
+      "lost_with_message",
+      "lost_with_saga",
+      "lost_with_move",
+      "lost_with_split",
+      "group_without_survivor");
 
   @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable.
   private final List<String> probes;
@@ -75,7 +82,8 @@ RECOVERY("majority_recovered","lost_with_hold","lost_with_message","lost_with_sa
   /** Returns the workloads of a combined seed. A new kind leaves the draws of the others alone. */
   public static Set<WorkloadKind> drawnBy(long seed) {
     Set<WorkloadKind> drawn = EnumSet.allOf(WorkloadKind.class);
-    drawn.removeIf(kind -> new SeededRandom(seed).of("draws " + kind.label(), 0).nextInt(kind.oneIn()) > 0);
+    drawn.removeIf(
+        kind -> new SeededRandom(seed).of("draws " + kind.label(), 0).nextInt(kind.oneIn()) > 0);
     if (Collections.disjoint(drawn, Set.of(ENTITIES, TRANSACTIONS, RANGES))) drawn.add(BUNDLES);
     return drawn;
   }
