@@ -99,6 +99,9 @@ class SimulatedEnvironment implements NodeEnvironment {
   /** The stores that this start has opened, by the ids of their groups. */
   final SortedMap<String, StateStore> stores = new TreeMap<>();
 
+  /** The same by their storage names: a group that moves away and back gets a new store. */
+  final SortedMap<String, StateStore> storesOfCopies = new TreeMap<>();
+
   private final Machines.World world;
   private final NodeRules rules;
   final boolean frames;
@@ -273,6 +276,7 @@ class SimulatedEnvironment implements NodeEnvironment {
     return storage -> {
       StateStore store = open(storage);
       stores.put(Keyspace.groupOfStorage(storage), store);
+      storesOfCopies.put(storage, store);
       return store;
     };
   }

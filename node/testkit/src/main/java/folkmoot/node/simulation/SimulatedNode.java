@@ -65,7 +65,7 @@ final class SimulatedNode implements NodeActors.Guardian {
         .keyspaces
         .group(group)
         .filter(known -> !machine.isClosing() && known.isAt(machine.voter.nodeId()))
-        .map(known -> store(group));
+        .map(known -> environment.storesOfCopies.get(known.storageOn(machine.voter)));
   }
 
   StateStore store() {

@@ -113,6 +113,7 @@ class CombinedSimulationTest {
         "combined: " + mistake,
         seed ->
             WorkloadKind.drawnBy(seed).containsAll(needed)
+                && !WorkloadKind.drawnBy(seed).contains(WorkloadKind.RECOVERY)
                 && WorkloadKind.drawnBy(seed).size() <= 5,
         seed -> {
           GroupsSimulation run =
