@@ -13,6 +13,7 @@ import static folkmoot.node.simulation.WorkloadKind.LOCK_QUEUE;
 import static folkmoot.node.simulation.WorkloadKind.MEMBERSHIP;
 import static folkmoot.node.simulation.WorkloadKind.PINNED_FORMAT;
 import static folkmoot.node.simulation.WorkloadKind.RANGES;
+import static folkmoot.node.simulation.WorkloadKind.RECOVERY;
 import static folkmoot.node.simulation.WorkloadKind.REPAIRS;
 import static folkmoot.node.simulation.WorkloadKind.SAGAS;
 import static folkmoot.node.simulation.WorkloadKind.SLOW_DISK;
@@ -297,13 +298,15 @@ public final class GroupsSimulation extends SimulationDriver {
       workloads.add(new FullDisks(worldOf("full disks"), conditions.journal().reserveBytes()));
     if (plan.has(DAMAGE)) workloads.add(() -> faults.damageWithin(plan.faulty()));
     if (plan.has(SLOW_DISK)) workloads.add(this::slowDownOneDisk);
-    workloads.add(split.map(this::splitsOf).orElse(() -> go(plan.faulty())));
+    split.map(this::splitsOf).ifPresent(workloads::add);
+    if (plan.has(RECOVERY)) workloads.add(new LostMajority(this));
+    else if (split.isEmpty()) workloads.add(() -> go(plan.faulty()));
   }
 
   private Workload splitsOf(WorkloadKind kind) {
     SplitOperator operator = new SplitOperator(this, keyspaceOf(kind), growth(kind, 0));
     if (plan.isCombined()) operator.bearAllFaults(plan.faulty());
-    return operator;
+    return plan.has(RECOVERY) ? operator::begin : operator;
   }
 
   private void slowDownOneDisk() {
@@ -343,6 +346,12 @@ public final class GroupsSimulation extends SimulationDriver {
 
   @Override
   void settle() {
+    if (plan.has(RECOVERY)) {
+      // Their verdicts no longer count, but the services find their probes only while they judge.
+      hosting.services().ifPresent(Workload::judge);
+      workloads.forEach(Workload::settle);
+      return;
+    }
     if (!plan.isCombined()) go(Duration.ofSeconds(5));
     // After a back-off a damaged copy may be repaired only now, and its term deposes a leader.
     boolean backsOff = RaftCluster.mostFactor(lots) > 1;
@@ -364,6 +373,10 @@ public final class GroupsSimulation extends SimulationDriver {
 
   @Override
   void judge() {
+    if (plan.has(RECOVERY)) {
+      workloads.get(workloads.size() - 1).judge();
+      return;
+    }
     settled.judge();
     invariants.all().values().forEach(RaftInvariants::judgeOutcomes);
     super.judge();

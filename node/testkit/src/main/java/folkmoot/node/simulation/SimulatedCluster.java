@@ -46,6 +46,7 @@ abstract class SimulatedCluster implements Machines.Processes, AutoCloseable {
   private long catalogRequests;
   private Catalog latestCatalog = Catalog.EMPTY;
   private long latestVersion;
+  private boolean hasLostMajority;
 
   SimulatedCluster(Machines.World world, Machines.Settings settings) {
     this.world = world;
@@ -59,8 +60,7 @@ abstract class SimulatedCluster implements Machines.Processes, AutoCloseable {
   abstract void onStarted(SimulatedNode node);
 
   void onRaftNotice(SimulatedNode node, RaftReplica.Notice notice) {
-    if (notice instanceof RaftReplica.Announced announced
-        && announced.value().version() > latestVersion) {
+    if (notice instanceof RaftReplica.Announced announced && isLater(announced)) {
       latestVersion = announced.value().version();
       latestCatalog = CatalogCodec.decode(announced.value().value());
     }
@@ -70,6 +70,25 @@ abstract class SimulatedCluster implements Machines.Processes, AutoCloseable {
   /** Returns the latest version of the real catalog that any node has applied. */
   final Catalog latestCatalog() {
     return latestCatalog;
+  }
+
+  /** A recovery uses the versions of lost catalogs again, but its counters leap. */
+  private boolean isLater(RaftReplica.Announced told) {
+    long ahead =
+        hasLostMajority
+            ? CatalogCodec.decode(told.value().value()).created() - latestCatalog.created()
+            : 0;
+    return ahead == 0 ? told.value().version() > latestVersion : ahead > 0;
+  }
+
+  /** From now on logs may go back, so their invariants end. */
+  final void loseMajority() {
+    world.findings().note("a majority of the disks is lost");
+    hasLostMajority = true;
+  }
+
+  final boolean hasLostMajority() {
+    return hasLostMajority;
   }
 
   void onEngineNotice(SimulatedNode node, Engine.Notice notice) {
