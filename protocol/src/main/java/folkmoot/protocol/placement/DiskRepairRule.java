@@ -3,6 +3,7 @@ package folkmoot.protocol.placement;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceSettings;
+import folkmoot.protocol.catalog.NodeEntry;
 import folkmoot.protocol.catalog.PlannedMove;
 import folkmoot.protocol.catalog.Topology;
 import folkmoot.protocol.engine.EngineType;
@@ -80,7 +81,25 @@ public interface DiskRepairRule {
    */
   default SortedSet<String> awaitedMoves(
       Catalog catalog, EngineTypes types, SortedSet<Voter> heard) {
-    return groups(catalog, types, target -> PlacementRule.isWorking(target, target.group(), heard));
+    SortedSet<Voter> existing =
+        catalog.topology().orElseThrow().disksIn(NodeEntry.State.MEMBER, NodeEntry.State.LEAVING);
+    return groups(
+        catalog,
+        types,
+        target ->
+            PlacementRule.isWorking(target, target.group(), heard)
+                && awaitsMove(
+                    target.minus(target.group().members(), heard).isEmpty(),
+                    !target.minus(target.group().settled(), existing).isEmpty()));
+  }
+
+  /**
+   * Tells whether a repair waits for a move whose new copies answer. A move that was redirected may
+   * have taken the vote from an old copy that it now wants back. The catalog does not show that, so
+   * a move with a silent member counts only if it belongs to an earlier repair.
+   */
+  default boolean awaitsMove(boolean allMembersAnswer, boolean replacesLostDisk) {
+    return allMembersAnswer || replacesLostDisk;
   }
 
   /**

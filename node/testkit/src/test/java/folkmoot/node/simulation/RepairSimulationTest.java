@@ -138,6 +138,15 @@ class RepairSimulationTest {
               }
             }),
         hunt(
+            Story.REDIRECTED_MOVE,
+            "a repair waits for a move back to the lost disk",
+            new DiskRepairRule() {
+              @Override
+              public boolean awaitsMove(boolean allMembersAnswer, boolean replacesLostDisk) {
+                return true;
+              }
+            }),
+        hunt(
             Story.DYING_SPARE,
             "a repair waits for moves that wait for it",
             new DiskRepairRule() {

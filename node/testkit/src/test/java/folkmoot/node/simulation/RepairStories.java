@@ -44,6 +44,7 @@ final class RepairStories extends SimulatedCluster {
     TWO_DEAD_NODES(5, 2, RepairStories::twoDeadNodes),
     TWO_DEAD_NODES_AND_A_RESTART(5, 2, RepairStories::twoDeadNodesAndARestart),
     DYING_SPARE(3, 2, RepairStories::dyingSpare),
+    REDIRECTED_MOVE(5, 0, RepairStories::redirectedMove),
     PBFT_MEMBER(4, 1, RepairStories::pbftMember),
     HELD_FORMAT(3, 0, RepairStories::heldFormat);
 
@@ -251,6 +252,27 @@ final class RepairStories extends SimulatedCluster {
     machines().crash(members().get(3));
     machines().start(members().get(4));
     awaitRepairBy(members().get(4));
+  }
+
+  /** The first step of a move takes the vote from a lost disk. Then the move is taken back. */
+  private void redirectedMove() {
+    List<SimulatedMachine> copies = followers().subList(0, 3);
+    SimulatedMachine unreachable = followers().get(3);
+    create("named", "raft", 1, copies);
+    copies.forEach(copy -> cut(copy, unreachable));
+    machines().wipe(copies.get(1));
+    move("named", List.of(copies.get(0), leader, unreachable));
+    pass(3000);
+    move("named", copies);
+    pass(200);
+    askCatalog(
+        leader,
+        to -> new CatalogRequest.RemoveNode(unreachable.voter.nodeId(), TIMEOUT, to),
+        TIMEOUT,
+        reply -> {});
+    pass(500);
+    world.network().healAll();
+    awaitRepairBy(copies.get(1));
   }
 
   private void pbftMember() {
