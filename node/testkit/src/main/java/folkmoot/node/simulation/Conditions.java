@@ -157,6 +157,18 @@ record Conditions(
     return kinds[chance.nextInt(kinds.length)];
   }
 
+  Conditions withRetention(long bytes) {
+    return with(
+        new RaftSettings.Snapshots(
+            snapshots.spareEntries(),
+            snapshots.spareBytes(),
+            bytes,
+            snapshots.chunkBytes(),
+            snapshots.window(),
+            snapshots.transfers(),
+            snapshots.timeout()));
+  }
+
   Conditions with(RaftSettings.Snapshots other) {
     return with(other, memory);
   }

@@ -407,6 +407,10 @@ public final class GroupsSimulation extends SimulationDriver {
     Conditions drawn = Conditions.draw(lots, Simulation.Plan.small().withNodes(nodes));
     if (plan.has(MEMBERSHIP, REPAIRS) && lots.of("held log", 0).nextInt(3) == 0)
       drawn = drawn.with(LITTLE_LOG);
+    // The load goes on until a split ends, and that waits for moves. A new copy catches up only if
+    // the
+    // retained log lasts for its snapshot: see "Speed of moves" in docs/operations.md.
+    if (plan.has(SPLITS) && movesCopies()) drawn = drawn.withRetention(1 << 20);
     if (hasLateCalls()) {
       RaftSettings.Memory memory = drawn.memory();
       Keeping threeKeys = new Keeping(3, memory.idempotencyKeys().millis());

@@ -85,6 +85,8 @@ final class SplitJudge {
   }
 
   private void lookAtDisk(SimulatedMachine machine, Keyspace latest) {
+    // A new disk that has replaced nothing yet follows the parents, but is none of their replicas.
+    if (cluster.isNew(machine.voter)) return;
     if (latest.splits().isSwitching())
       for (int child = 0; child < latest.plannedPartitions(); child++)
         lookAtChild(machine, name + "." + latest.splits().runningNumber() + "." + child);
