@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
@@ -140,14 +139,26 @@ final class HandshakeFirst implements Transport {
     /** The answer to a request that waits for the probe. */
     private final class Held<T> extends CompletableFuture<T> {
       private final Supplier<CompletableFuture<T>> request;
-      private final AtomicBoolean isWaiting = new AtomicBoolean(true);
+      private boolean hasLeft;
+      private boolean isGivenUp;
 
       Held(Supplier<CompletableFuture<T>> request) {
         this.request = request;
       }
 
+      private synchronized boolean leave() {
+        hasLeft = !isGivenUp;
+        return hasLeft;
+      }
+
+      /** Returns true if the request will never leave, also for the second of two failures. */
+      private synchronized boolean giveUp() {
+        isGivenUp = true;
+        return !hasLeft;
+      }
+
       void release() {
-        if (isDone() || !isWaiting.getAndSet(false)) return;
+        if (isDone() || !leave()) return;
         CompletableFuture<T> sent = request.get();
         sent.whenComplete(
             (answer, failure) -> {
@@ -162,7 +173,7 @@ final class HandshakeFirst implements Transport {
 
       @Override
       public boolean completeExceptionally(Throwable failure) {
-        if (!isWaiting.getAndSet(false)) return super.completeExceptionally(failure);
+        if (!giveUp()) return super.completeExceptionally(failure);
         NotSent known = refusal;
         if (known == null && failure instanceof NotSent other) known = other;
         return super.completeExceptionally(

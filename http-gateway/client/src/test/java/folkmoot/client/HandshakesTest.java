@@ -96,6 +96,27 @@ class HandshakesTest {
     assertThat(List.of(sent.size(), probes.size())).containsExactly(2, 3);
   }
 
+  /**
+   * Both have the same timeout. The attempt ends here while the probe's failure is put in words.
+   */
+  @Test
+  void aRequestThatEndsTogetherWithItsProbeIsNotSent() {
+    CompletableFuture<Response> probe = new CompletableFuture<>();
+    Transport guarded =
+        new HandshakeFirst(null, List.of(URI.create("https://a:1")), any -> probe, "ours");
+    CompletableFuture<Response> held =
+        guarded.send(0, new Request("PUT", "/key/a", Map.of(), "1", false));
+    probe.completeExceptionally(
+        new TimeoutException() {
+          @Override
+          public String getMessage() {
+            held.completeExceptionally(new TimeoutException());
+            return "the probe has no answer";
+          }
+        });
+    assertThatThrownBy(held::join).hasCauseInstanceOf(Transport.NotSent.class);
+  }
+
   private static CompletableFuture<Response> next(List<CompletableFuture<Response>> all) {
     all.add(new CompletableFuture<>());
     return all.get(all.size() - 1);
