@@ -240,7 +240,7 @@ final class LostMajority implements Workload {
     return cluster
         .latestCatalog()
         .group(group)
-        .filter(now -> copy.filter(now.members()::contains).isPresent())
+        .filter(now -> copy.isPresent() && now.members().contains(copy.get()))
         .flatMap(now -> node.openStore(group));
   }
 

@@ -84,8 +84,6 @@ final class SplitStoryCluster extends SimulatedCluster {
   final Map<String, Consumer<CallResult>> openCalls = new TreeMap<>();
 
   /** The nodes have these settings from their next start on. */
-  Optional<Integer> maxFormat = Optional.empty();
-
   RaftSettings.Snapshots snapshots = RaftSettings.Snapshots.DEFAULT;
 
   private final NodeRules rules;
@@ -378,11 +376,6 @@ final class SplitStoryCluster extends SimulatedCluster {
             usual.placement(),
             usual.gateway(),
             PRESENCE);
-      }
-
-      @Override
-      public Optional<Integer> maxFormat() {
-        return maxFormat;
       }
 
       @Override
