@@ -19,6 +19,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -53,6 +54,16 @@ public record LoadSteps(StoreClient store, Keyspace.Group group, LoadRule rule, 
 
   /** The log has not confirmed an entry. */
   public record Failed(Answer answer) implements Result {}
+
+  /** Names one step, for a caller that works with callbacks. */
+  public interface Choice {
+    CompletableFuture<Result> begin(LoadSteps load);
+  }
+
+  /** Takes a step. The callback runs on the thread that brings its last answer. */
+  public void take(Choice step, Consumer<Result> then) {
+    var unused = step.begin(this).thenAccept(then);
+  }
 
   private record Told(String node, Optional<LoadAnswer> answer) {
     boolean is(Status status) {

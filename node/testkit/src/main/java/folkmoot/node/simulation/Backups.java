@@ -37,10 +37,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
@@ -237,14 +235,12 @@ final class Backups implements Workload {
     }
 
     /** Takes a step of a load. Like the command, it does not wait for ever for a silent copy. */
-    private void take(
-        Function<LoadSteps, CompletionStage<Result>> step, Consumer<Long> then, Runnable giveUp) {
+    private void take(LoadSteps.Choice step, Consumer<Long> then, Runnable giveUp) {
       Backups.this.<Result>repeat(
           (store, told) -> {
             Keyspace.Group group = cross.keyspaceAt(store).groups().get(number);
-            var unused =
-                step.apply(new LoadSteps(store, group, run.plan.nodes().loads(), TIMEOUT))
-                    .thenAccept(result -> world.within(5, () -> told.accept(result)));
+            new LoadSteps(store, group, run.plan.nodes().loads(), TIMEOUT)
+                .take(step, result -> world.within(5, () -> told.accept(result)));
           },
           result ->
               result instanceof LoadSteps.Done

@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -70,7 +69,7 @@ final class LostMajority implements Workload {
     if (run.log.none()) run.log.check(survivor != null, "liveness: no sound member runs");
     if (!run.log.none()) return;
     run.clients.forEach(ClientLoop::stop);
-    run.log.keepOnly(Set.of("recovery", "failure", "no storm"));
+    run.log.keepOnly(List.of("recovery", "failure", "no storm"));
     cluster.loseMajority();
     Configuration members = Configuration.of(cluster.memberDisks());
     for (SimulatedMachine machine : machines) {
@@ -85,7 +84,7 @@ final class LostMajority implements Workload {
 
   /** The manual promises nothing without a sound copy of what cannot be dropped. */
   private boolean maySurvive(SimulatedMachine machine) {
-    Set<String> kept = Set.of(Keyspace.DEFAULT, Keyspace.SERVICES);
+    List<String> kept = List.of(Keyspace.DEFAULT, Keyspace.SERVICES);
     return !machine.disk().isDamaged()
         && cluster.memberDisks().contains(machine.voter)
         && cluster.latestCatalog().find(Keyspace.DEFAULT).isPresent()

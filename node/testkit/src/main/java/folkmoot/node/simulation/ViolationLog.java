@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -84,7 +83,7 @@ final class ViolationLog {
   }
 
   /** From now on only violations of these kinds count. */
-  void keepOnly(Set<String> kinds) {
+  void keepOnly(List<String> kinds) {
     counts = kinds::contains;
   }
 

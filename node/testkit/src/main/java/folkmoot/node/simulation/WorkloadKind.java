@@ -86,7 +86,7 @@ public enum WorkloadKind {
     Set<WorkloadKind> drawn = EnumSet.allOf(WorkloadKind.class);
     drawn.removeIf(
         kind -> new SeededRandom(seed).of("draws " + kind.label(), 0).nextInt(kind.oneIn()) > 0);
-    if (Collections.disjoint(drawn, Set.of(ENTITIES, TRANSACTIONS, RANGES))) drawn.add(BUNDLES);
+    if (Collections.disjoint(drawn, List.of(ENTITIES, TRANSACTIONS, RANGES))) drawn.add(BUNDLES);
     return drawn;
   }
 }
