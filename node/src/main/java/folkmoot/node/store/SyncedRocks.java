@@ -109,6 +109,8 @@ public final class SyncedRocks implements AutoCloseable {
         .setMaxTotalWalSize(32 << 20)
         .setMaxOpenFiles(64)
         .setMaxManifestFileSize(4 << 20)
+        // RocksDB would take 13 MiB in advance, even the last ones of a disk.
+        .setAllowFAllocate(false)
         .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
         .setMaxLogFileSize(1 << 20)
         .setKeepLogFileNum(2)

@@ -7,6 +7,7 @@ import folkmoot.protocol.store.StateRules;
 import folkmoot.protocol.store.StoreCommand.Put;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rocksdb.RocksDBException;
 
 /**
  * RocksDB on a file system that is really full: what found no room is refused as such, nothing is
@@ -30,6 +32,28 @@ class FullFileSystemTest {
   @Test
   void whatFindsNoRoomIsTriedAgainAndNothingIsLost() throws Exception {
     SmallFileSystem.run(Inside.class, folder, 64);
+  }
+
+  @Test
+  void noDatabaseTakesRoomInAdvance() throws Exception {
+    SmallFileSystem.run(NewDatabases.class, folder, 64);
+  }
+
+  /** Opens both kinds of database that a node has, and writes to each. */
+  static final class NewDatabases {
+    public static void main(String[] arguments) throws IOException, RocksDBException {
+      Path folder = Path.of(arguments[0]);
+      try (RocksStores stores =
+              RocksStores.open(folder.resolve("state"), Inside.SMALL, new Random(1));
+          StateStore store = stores.store("default", StateRules.paper());
+          SyncedRocks rows = new SyncedRocks(folder.resolve("rows"))) {
+        Inside.apply(store);
+        rows.write(List.of(), List.of(new SyncedRocks.Row(new byte[1], new byte[1])));
+        FileStore disk = Files.getFileStore(folder);
+        long used = disk.getTotalSpace() - disk.getUsableSpace();
+        System.out.println(used < 1 << 20 ? "good" : used + " bytes are taken");
+      }
+    }
   }
 
   /** What runs in the namespace. */
