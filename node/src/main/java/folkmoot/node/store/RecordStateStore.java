@@ -239,6 +239,10 @@ abstract class RecordStateStore implements StateStore, StateBatch.Before {
     return history.headOfChild(rules.splits().ancestors());
   }
 
+  public final boolean isOpen() {
+    return !closed;
+  }
+
   final void checkOpen() {
     Invariants.check(!closed, "a store that is used is open");
   }

@@ -32,12 +32,15 @@ final class DiskLosses implements Workload {
   private final CatalogJudge catalogs;
   private final SortedSet<Voter> founders;
   private final Random chance;
+  private final int firstMillis;
   private SortedSet<Voter> members;
 
   /** The machine whose former disk still exists. */
   private Optional<SimulatedMachine> unmounted = Optional.empty();
 
-  DiskLosses(Machines.World world, RaftCluster cluster, RaftCluster.Hosting hosting) {
+  DiskLosses(
+      Machines.World world, RaftCluster cluster, RaftCluster.Hosting hosting, int firstMillis) {
+    this.firstMillis = firstMillis;
     this.world = world;
     this.cluster = cluster;
     this.machines = cluster.machines();
@@ -55,12 +58,18 @@ final class DiskLosses implements Workload {
 
   @Override
   public void start() {
+    world.after(firstMillis, this::act);
+  }
+
+  private void act() {
     if (cluster.hasLostMajority()) return;
     judgeRepairs();
     machines.members().forEach(this::restartIfShutOut);
-    if (isDone() && !machines.isCalm && cluster.mayLoseDisk() && chance.nextInt(4) == 0)
-      takeDisk(machines.member(List.copyOf(members).get(chance.nextInt(members.size()))));
-    world.after(50, this::start);
+    if (isDone() && !machines.isCalm && chance.nextInt(4) == 0) {
+      Voter disk = List.copyOf(members).get(chance.nextInt(members.size()));
+      if (cluster.mayLoseDisk(machines.member(disk))) takeDisk(machines.member(disk));
+    }
+    world.after(50, this::act);
   }
 
   @Override

@@ -179,8 +179,7 @@ public final class GroupsSimulation extends SimulationDriver {
     int founders =
         scene.map(each -> each.fewestNodes() + random.nextInt(3)).orElse(conditions.nodes());
     IntFunction<RaftInvariants> ofVoters =
-        voters ->
-            new RaftInvariants(log, voters, conditions.applied(), RaftCluster.mostFactor(lots));
+        voters -> new RaftInvariants(log, voters, conditions.applied(), mostFactor());
     invariants.add(Keyspace.SYSTEM, ofVoters.apply(founders));
     catalogs = new CatalogJudge(log, invariants, ofVoters);
     hosting =
@@ -199,7 +198,7 @@ public final class GroupsSimulation extends SimulationDriver {
             world,
             conditions,
             invariants,
-            RaftCluster.withDrawnBackOff(plan.nodes(), lots),
+            RaftCluster.withBackOff(plan.nodes(), mostFactor()),
             Optional.of(hosting));
     if (plan.has(REPAIRS)) cluster.offerRepairs(DiskLosses.drawOffer(random));
     faults = new RaftFaults(world, cluster, conditions, plan.selection(), RaftFault::strike);
@@ -291,12 +290,17 @@ public final class GroupsSimulation extends SimulationDriver {
       workloads.add(
           new SimulatedOperator(
               world, cluster, hosting, scene.orElse(SimulatedOperator.Scene.DAMAGE), plan));
-    if (plan.has(REPAIRS)) workloads.add(new DiskLosses(world, cluster, hosting));
+    // Otherwise the first disk is lost at once, and leaves no room for damage to the others.
+    boolean isDamageFirst = plan.has(DAMAGE) && plan.has(REPAIRS);
+    if (plan.has(REPAIRS))
+      workloads.add(new DiskLosses(world, cluster, hosting, isDamageFirst ? 1000 : 0));
     // A timer that has fired would seem early after a jump back.
     late.ifPresent(calls -> workloads.add(() -> calls.beginJumps(!plan.has(ENTITIES))));
     if (plan.has(FULL_DISKS))
       workloads.add(new FullDisks(worldOf("full disks"), conditions.journal().reserveBytes()));
-    if (plan.has(DAMAGE)) workloads.add(() -> faults.damageWithin(plan.faulty()));
+    if (plan.has(DAMAGE))
+      workloads.add(
+          () -> faults.damageWithin(isDamageFirst ? Duration.ofSeconds(2) : plan.faulty()));
     if (plan.has(SLOW_DISK)) workloads.add(this::slowDownOneDisk);
     split.map(this::splitsOf).ifPresent(workloads::add);
     if (plan.has(RECOVERY)) workloads.add(new LostMajority(this));
@@ -340,6 +344,11 @@ public final class GroupsSimulation extends SimulationDriver {
         : twice;
   }
 
+  /** A vote on a slow disk can outlast every fixed timeout, so there the nodes always back off. */
+  private int mostFactor() {
+    return plan.has(SLOW_DISK) ? TimeoutFactors.MOST : RaftCluster.mostFactor(lots);
+  }
+
   private boolean movesCopies() {
     return plan.has(MEMBERSHIP, REPAIRS, ALTER);
   }
@@ -354,7 +363,7 @@ public final class GroupsSimulation extends SimulationDriver {
     }
     if (!plan.isCombined()) go(Duration.ofSeconds(5));
     // After a back-off a damaged copy may be repaired only now, and its term deposes a leader.
-    boolean backsOff = RaftCluster.mostFactor(lots) > 1;
+    boolean backsOff = mostFactor() > 1;
     if (backsOff || plan.isCombined()) awaited.add(settled::recovering);
     if (movesCopies() || plan.isCombined()) awaited.add(settled::unfinished);
     if (plan.isCombined()) awaited.add(() -> unserved().stream().map(Object::toString).toList());

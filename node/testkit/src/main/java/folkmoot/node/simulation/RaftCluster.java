@@ -93,8 +93,8 @@ final class RaftCluster extends SimulatedCluster {
     return seed.isEvery(7) ? TimeoutFactors.MOST : 1;
   }
 
-  static NodeRules withDrawnBackOff(NodeRules rules, SeededRandom seed) {
-    return mostFactor(seed) > 1
+  static NodeRules withBackOff(NodeRules rules, int mostFactor) {
+    return mostFactor > 1
         ? rules
         : rules.with(
             new BackOffRule() {
@@ -339,24 +339,32 @@ final class RaftCluster extends SimulatedCluster {
   }
 
   /** Three copies bear one disk that is lost or damaged. Moves may bring any two disks together. */
-  boolean mayLoseDisk() {
-    return !isAnyDamaged() && !isAnyGone();
+  boolean mayLoseDisk(SimulatedMachine machine) {
+    return members().stream().noneMatch(other -> other != machine && other.disk().isDamaged())
+        && goneCopies().findAny().isEmpty();
   }
 
   private boolean isAnyDamaged() {
     return members().stream().anyMatch(machine -> machine.disk().isDamaged());
   }
 
-  private boolean isAnyGone() {
+  private Stream<Voter> goneCopies() {
     Catalog catalog = latestCatalog();
     return Stream.concat(
             memberDisks().stream(),
             catalog.groups().stream().flatMap(group -> group.copies().stream()))
-        .anyMatch(copy -> isGone(copy) || catalog.disks().objectionTo(copy.disk()).isPresent());
+        .filter(copy -> isGone(copy) || catalog.disks().objectionTo(copy.disk()).isPresent());
+  }
+
+  /** No group needs a new disk before it has given up the copy that this disk replaces. */
+  private boolean replaces(SimulatedMachine machine, Voter gone) {
+    return member(gone) == machine && memberDisks().contains(machine.voter);
   }
 
   private boolean mayAlsoBeDamaged(SimulatedMachine machine) {
-    if (!damagesDisks || (hosting.isPresent() && isAnyGone())) return false;
+    if (!damagesDisks) return false;
+    if (hosting.isPresent() && !goneCopies().allMatch(gone -> replaces(machine, gone)))
+      return false;
     long damaged =
         members().stream().filter(each -> each != machine && each.disk().isDamaged()).count();
     int copies = hosting.isPresent() ? Math.min(COPIES, members().size()) : members().size();

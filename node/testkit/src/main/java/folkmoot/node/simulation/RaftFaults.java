@@ -73,11 +73,16 @@ final class RaftFaults extends Faults {
   /** Damages a log or a state within a time, since few of the other faults do. */
   void damageWithin(Duration span) {
     Random chance = seededRandom.of("damage", 0);
+    if (isToHappen("r1")) later(chance.nextInt((int) span.toMillis()), () -> damage(chance));
+  }
+
+  /** Tries again while no disk may be damaged, or the chosen one has nothing durable yet. */
+  private void damage(Random chance) {
+    if (machines().isCalm || machines().counts().containsKey("disk_damaged")) return;
     RaftFault fault = fault("r1", chance);
-    if (isToHappen("r1"))
-      later(
-          chance.nextInt((int) span.toMillis()),
-          chance.nextBoolean() ? fault::rot : fault::rotState);
+    if (chance.nextBoolean()) fault.rot();
+    else fault.rotState();
+    later(100, () -> damage(chance));
   }
 
   /** Hits a leader between two steps of a move, before the others know of the last one. */

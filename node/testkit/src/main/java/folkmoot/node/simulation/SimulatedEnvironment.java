@@ -100,7 +100,7 @@ class SimulatedEnvironment implements NodeEnvironment {
   final SortedMap<String, StateStore> stores = new TreeMap<>();
 
   /** The same by their storage names: a group that moves away and back gets a new store. */
-  final SortedMap<String, StateStore> storesOfCopies = new TreeMap<>();
+  final SortedMap<String, SortedMapStateStore> storesOfCopies = new TreeMap<>();
 
   private final Machines.World world;
   private final NodeRules rules;
@@ -274,7 +274,7 @@ class SimulatedEnvironment implements NodeEnvironment {
   @Override
   public StateStores states() {
     return storage -> {
-      StateStore store = open(storage);
+      SortedMapStateStore store = open(storage);
       stores.put(Keyspace.groupOfStorage(storage), store);
       storesOfCopies.put(storage, store);
       return store;
@@ -282,7 +282,7 @@ class SimulatedEnvironment implements NodeEnvironment {
   }
 
   /** Mutants of the rules of time need the clock of the node. */
-  private StateStore open(String storage) {
+  private SortedMapStateStore open(String storage) {
     SortedMapStateStore.Medium medium = machine.disk().medium(storage);
     StateRules plain = stateRules();
     StateRules timed =

@@ -65,7 +65,8 @@ final class SimulatedNode implements NodeActors.Guardian {
         .keyspaces
         .group(group)
         .filter(known -> !machine.isClosing() && known.isAt(machine.voter.nodeId()))
-        .map(known -> environment.storesOfCopies.get(known.storageOn(machine.voter)));
+        .map(known -> environment.storesOfCopies.get(known.storageOn(machine.voter)))
+        .map(store -> store.isOpen() ? store : null);
   }
 
   StateStore store() {

@@ -134,7 +134,8 @@ final class SimulatedOperator implements Workload {
                       ? members().last().nodeId()
                       : members().first().nodeId()));
     }
-    if (scene != Scene.LOSSES || plan.has(WorkloadKind.REPAIRS) || !cluster.mayLoseDisk()) return;
+    if (scene != Scene.LOSSES || plan.has(WorkloadKind.REPAIRS) || !cluster.mayLoseDisk(machine))
+      return;
     machines.count("disk_lost");
     machines.crash(machine);
     machine.staysDown();

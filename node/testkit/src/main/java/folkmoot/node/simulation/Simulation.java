@@ -182,12 +182,11 @@ public final class Simulation extends SimulationDriver {
     this.plan = plan;
     conditions = Conditions.draw(lots, plan);
     history = new History(this::nowNanos);
-    invariants =
-        new RaftInvariants(
-            log, conditions.nodes(), conditions.applied(), RaftCluster.mostFactor(lots));
+    int mostFactor = RaftCluster.mostFactor(lots);
+    invariants = new RaftInvariants(log, conditions.nodes(), conditions.applied(), mostFactor);
     NodeRules rules =
-        RaftCluster.withDrawnBackOff(
-            NodeRules.STANDARD.with(plan.rules()).with(plan.journal()), lots);
+        RaftCluster.withBackOff(
+            NodeRules.STANDARD.with(plan.rules()).with(plan.journal()), mostFactor);
     cluster =
         new RaftCluster(
             world,
