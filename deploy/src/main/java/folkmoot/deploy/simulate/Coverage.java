@@ -50,11 +50,15 @@ final class Coverage {
   void add(Simulation.Report report) {
     seeds++;
     Predicate<String> isReached = probe -> report.faults().getOrDefault(probe, 0) > 0;
-    reached.replaceAll((probe, count) -> isReached.test(probe) ? count + 1 : count);
-    pairs(
-            workloads.apply(report.seed()).stream()
-                .filter(kind -> isReached.test(kind.probes().get(0)))
-                .toList())
+    Set<WorkloadKind> kinds = workloads.apply(report.seed());
+    kinds.stream()
+        .flatMap(kind -> kind.probes().stream())
+        .filter(isReached)
+        .forEach(probe -> reached.merge(probe, 1, Integer::sum));
+    // The other workloads of a seed with a recovery get no final verdict.
+    String needed = kinds.contains(WorkloadKind.RECOVERY) ? WorkloadKind.RECOVERY.label() : "";
+    pairs(kinds.stream().filter(kind -> isReached.test(kind.probes().get(0))).toList()).stream()
+        .filter(pair -> pair.contains(needed))
         .forEach(pair -> met.merge(pair, 1, Integer::sum));
   }
 
@@ -69,7 +73,8 @@ final class Coverage {
 
   List<String> lines() {
     List<String> lines = new ArrayList<>();
-    lines.add("seeds in which the rarest pairs made progress together: " + rarest(met));
+    if (!met.isEmpty())
+      lines.add("seeds in which the rarest pairs made progress together: " + rarest(met));
     lines.add("seeds that reached the rarest probes: " + rarest(reached));
     if (!gaps().isEmpty()) lines.add("too rare for so many seeds: " + String.join(", ", gaps()));
     return lines;

@@ -137,8 +137,13 @@ final class Backups implements Workload {
 
   private void next() {
     steps.remove();
-    if (steps.isEmpty()) world.count("backup_restored");
-    else world.within(200, steps.element());
+    if (!steps.isEmpty()) world.within(200, steps.element());
+    else if (isJudged()) world.count("backup_restored");
+  }
+
+  /** A recovery may lose the writes of a restore. */
+  private boolean isJudged() {
+    return !world.cluster().hasLostMajority();
   }
 
   @Override
@@ -278,13 +283,18 @@ final class Backups implements Workload {
       ((ClientReply.Page) page).items().forEach(item -> found.put(item.key(), item.value()));
       for (BackupRecord record : backup) {
         byte[] value = found.remove(record.key());
-        if (value == null ? record.expiresAt() == 0 : !Arrays.equals(value, record.value()))
+        if (value == null ? !mayHaveExpired(record) : !Arrays.equals(value, record.value()))
           found.put(record.key(), value);
       }
       List<String> wrong = found.keySet().stream().filter(this::isContent).toList();
       world.log().check(wrong.isEmpty(), "restore: %s differs in %s", group(), wrong);
-      if (!world.isHealed()) world.count("restored_under_faults");
+      if (!world.isHealed() && isJudged()) world.count("restored_under_load");
       next();
+    }
+
+    /** The clocks of the nodes differ by seconds, unless they jump. */
+    private boolean mayHaveExpired(BackupRecord record) {
+      return record.isExpiredAt(run.late.isPresent() ? Long.MAX_VALUE : nowMillis() + 10_000);
     }
 
     private void submit(Operation call, Optional<IdempotencyKey> key, Consumer<ClientReply> then) {

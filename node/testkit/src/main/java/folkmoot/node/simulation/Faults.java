@@ -138,7 +138,14 @@ abstract class Faults {
     machines.heal();
   }
 
-  final void calmNetwork() {
+  /** Ends the faults that need admission, and heals the network. The load goes on. */
+  final void calmDown() {
+    machines.isCalm = true;
+    admit(() -> false);
+    calmNetwork();
+  }
+
+  private void calmNetwork() {
     network.healAll();
     network.weather(Weather.FAIR);
     network.stragglers().end();

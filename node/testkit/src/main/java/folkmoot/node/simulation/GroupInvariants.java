@@ -34,6 +34,7 @@ final class GroupInvariants {
   /** From now on what befalls a node befalls this group of it, too. */
   void add(String group, RaftInvariants invariants) {
     groups.put(group, invariants);
+    invariants.inGroup = TraceFormatter.inGroup(group);
     listen(group, invariants);
     rotten.forEach(invariants::rots);
     stateRotten.forEach(invariants::stateRots);

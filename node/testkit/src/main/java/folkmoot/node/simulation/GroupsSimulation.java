@@ -37,6 +37,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
@@ -285,26 +286,68 @@ public final class GroupsSimulation extends SimulationDriver {
   }
 
   private void addFaults() {
-    workloads.add(() -> faults.begin(invariants.find(Keyspace.SYSTEM).orElseThrow()));
+    workloads.add(() -> faults.begin(drawTarget()));
     if (plan.has(MEMBERSHIP, DAMAGE))
       workloads.add(
           new SimulatedOperator(
               world, cluster, hosting, scene.orElse(SimulatedOperator.Scene.DAMAGE), plan));
     // Otherwise the first disk is lost at once, and leaves no room for damage to the others.
-    boolean isDamageFirst = plan.has(DAMAGE) && plan.has(REPAIRS);
     if (plan.has(REPAIRS))
-      workloads.add(new DiskLosses(world, cluster, hosting, isDamageFirst ? 1000 : 0));
+      workloads.add(new DiskLosses(world, cluster, hosting, plan.has(DAMAGE) ? 1000 : 0));
     // A timer that has fired would seem early after a jump back.
     late.ifPresent(calls -> workloads.add(() -> calls.beginJumps(!plan.has(ENTITIES))));
     if (plan.has(FULL_DISKS))
       workloads.add(new FullDisks(worldOf("full disks"), conditions.journal().reserveBytes()));
-    if (plan.has(DAMAGE))
-      workloads.add(
-          () -> faults.damageWithin(isDamageFirst ? Duration.ofSeconds(2) : plan.faulty()));
+    if (plan.has(DAMAGE)) workloads.add(() -> faults.damageWithin(Duration.ofSeconds(2)));
     if (plan.has(SLOW_DISK)) workloads.add(this::slowDownOneDisk);
+    if (plan.isCombined()) workloads.add(this::countWritesAfterFaults);
     split.map(this::splitsOf).ifPresent(workloads::add);
     if (plan.has(RECOVERY)) workloads.add(new LostMajority(this));
-    else if (split.isEmpty()) workloads.add(() -> go(plan.faulty()));
+    else if (split.isEmpty()) workloads.add(this::bearFaults);
+  }
+
+  /** Draws the group at whose elections and snapshots some faults are aimed. */
+  private RaftInvariants drawTarget() {
+    if (!plan.isCombined()) return invariants.find(Keyspace.SYSTEM).orElseThrow();
+    List<RaftInvariants> groups = List.copyOf(invariants.all().values());
+    return groups.get(lots.of("target", 0).nextInt(groups.size()));
+  }
+
+  /** In a combined seed the load outlasts the faults, so the cluster must catch up under load. */
+  private void bearFaults() {
+    go(plan.faulty());
+    if (!plan.isCombined()) return;
+    faults.calmDown();
+    go(Duration.ofSeconds(plan.has(BACKUPS) ? 4 : 2));
+  }
+
+  private void countWritesAfterFaults() {
+    Machines machines = cluster.machines();
+    if (plan.has(DAMAGE)) countWriteAfter("disk_damaged", () -> machines.isCalm);
+    if (plan.has(FULL_DISKS)) countWriteAfter("low_disk", () -> machines.isCalm);
+    if (plan.has(CLOCK_JUMPS)) countWriteAfter("clock_jump", machines::isHealed);
+    if (plan.has(SLOW_DISK)) countWriteAfter("lasting_slow_disk", machines::isHealed);
+  }
+
+  /** A fault has met the other workloads only if a write has succeeded under it. */
+  private void countWriteAfter(String fault, BooleanSupplier isOver) {
+    if (isOver.getAsBoolean()) return;
+    long before = cluster.machines().counts().containsKey(fault) ? acknowledged() : Long.MAX_VALUE;
+    world.after(
+        100,
+        () -> {
+          if (acknowledged() > before) faults.count("write_after_" + fault);
+          else countWriteAfter(fault, isOver);
+        });
+  }
+
+  private long acknowledged() {
+    return keys.groups().histories().values().stream().mapToLong(History::acknowledged).sum()
+        + acknowledgedWithoutHistory();
+  }
+
+  private long acknowledgedWithoutHistory() {
+    return cluster.machines().acknowledged + faults.counts().getOrDefault("command_answered", 0);
   }
 
   private Workload splitsOf(WorkloadKind kind) {
@@ -315,13 +358,13 @@ public final class GroupsSimulation extends SimulationDriver {
 
   private void slowDownOneDisk() {
     Random chance = lots.of("slow disk", 0);
-    faults.count("lasting_slow_disk");
+    cluster.machines().count("lasting_slow_disk");
     cluster.members().get(chance.nextInt(3)).disk().staySlow(1000 << chance.nextInt(5));
   }
 
   /** Draws one of the workloads that have a keyspace of their own. */
   private Optional<WorkloadKind> drawUser(String purpose) {
-    return Stream.of(ENTITIES, TRANSACTIONS, BUNDLES, RANGES)
+    return WorkloadKind.WITH_KEYSPACE.stream()
         .filter(plan::has)
         .min(Comparator.comparingInt(kind -> lots.of(purpose + " of " + kind, 0).nextInt()));
   }
@@ -400,11 +443,9 @@ public final class GroupsSimulation extends SimulationDriver {
     if (scene.isPresent())
       counts.put("configuration", rafts.stream().mapToInt(each -> each.changes().changes()).sum());
     Collection<History> histories = keys.groups().histories().values();
-    long others =
-        cluster.machines().acknowledged + faults.counts().getOrDefault("command_answered", 0);
     return new Totals(
-        histories.stream().mapToLong(History::operations).sum() + others,
-        histories.stream().mapToLong(History::acknowledged).sum() + others,
+        histories.stream().mapToLong(History::operations).sum() + acknowledgedWithoutHistory(),
+        acknowledged(),
         histories.stream().mapToLong(History::unknown).sum(),
         keys.lost(),
         rafts.stream().mapToInt(RaftInvariants::termsLed).sum());
@@ -417,8 +458,7 @@ public final class GroupsSimulation extends SimulationDriver {
     if (plan.has(MEMBERSHIP, REPAIRS) && lots.of("held log", 0).nextInt(3) == 0)
       drawn = drawn.with(LITTLE_LOG);
     // The load goes on until a split ends, and that waits for moves. A new copy catches up only if
-    // the
-    // retained log lasts for its snapshot: see "Speed of moves" in docs/operations.md.
+    // the retained log lasts for its snapshot: see "Speed of moves" in docs/operations.md.
     if (plan.has(SPLITS) && movesCopies()) drawn = drawn.withRetention(1 << 20);
     if (hasLateCalls()) {
       RaftSettings.Memory memory = drawn.memory();

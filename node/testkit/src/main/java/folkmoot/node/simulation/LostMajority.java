@@ -56,12 +56,9 @@ final class LostMajority implements Workload {
   public void start() {
     run.go(run.plan.faulty().minusMillis(chance.nextInt(3000)));
     String step = chance.nextInt(3) == 0 ? "split_switching" : "split_swapped";
-    if (run.plan.has(WorkloadKind.SPLITS)) {
-      // Under all faults, few splits come so far.
-      cluster.machines().isCalm = true;
-      run.faults.calmNetwork();
-      run.goUntil(() -> cluster.machines().counts().containsKey(step), Duration.ofMillis(20), 500);
-    }
+    if (run.plan.has(WorkloadKind.BACKUPS) && chance.nextBoolean()) await("restored_under_load");
+    if (run.plan.has(WorkloadKind.REPAIRS) && chance.nextBoolean()) await("node_repaired");
+    if (run.plan.has(WorkloadKind.SPLITS)) await(step);
     List<SimulatedMachine> machines = new ArrayList<>(cluster.members());
     Collections.shuffle(machines, chance);
     run.goUntil(() -> machines.stream().anyMatch(this::maySurvive), Duration.ofMillis(50), 1200);
@@ -80,6 +77,12 @@ final class LostMajority implements Workload {
       if (chance.nextInt(3) == 0) cluster.machines().wipe(machine);
     }
     inFlight().forEach(open -> run.faults.count("lost_with_" + ViolationLog.kind(open)));
+  }
+
+  /** Under all faults, few seeds come so far before the loss. */
+  private void await(String event) {
+    run.faults.calmDown();
+    run.goUntil(() -> cluster.machines().counts().containsKey(event), Duration.ofMillis(20), 500);
   }
 
   /** The manual promises nothing without a sound copy of what cannot be dropped. */

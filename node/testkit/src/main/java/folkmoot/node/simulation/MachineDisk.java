@@ -155,6 +155,11 @@ final class MachineDisk {
     lastingDelayMicros = micros;
   }
 
+  /** A disk that was made slow keeps a delay of at least a millisecond. */
+  void halveLastingDelay() {
+    if (lastingDelayMicros >= 2000) staySlow(lastingDelayMicros / 2);
+  }
+
   /**
    * The machine has stopped: what was not synced is lost, or there in part.
    *

@@ -172,7 +172,7 @@ final class RaftFault extends Fault {
   }
 
   void hitStep(SimulatedMachine leader) {
-    tell("step_hit", "%s is hit while it changes the voters", leader);
+    tell("step_hit", "%s is hit between two steps of a move or a transaction", leader);
     int kind = chance.nextInt(4);
     if (kind < 3) partitions.cutOff(leader, 300 + chance.nextInt(600));
     if (kind > 0) later(0, 60, () -> crash(leader));

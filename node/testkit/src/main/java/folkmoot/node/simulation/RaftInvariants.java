@@ -64,6 +64,9 @@ final class RaftInvariants implements ReplicaObserver {
   private Consumer<Voter> onStanding = voter -> {};
   private BiConsumer<Voter, Long> onInstalling = (voter, index) -> {};
 
+  /** Names the group in the trace. */
+  String inGroup = "";
+
   /**
    * @param rules by which entries are to be applied
    * @param mostFactor by how much replicas may stretch their timeouts
@@ -100,7 +103,7 @@ final class RaftInvariants implements ReplicaObserver {
 
   /** From now on this is told of everyone who begins its log after a snapshot, and which. */
   void onInstalling(BiConsumer<Voter, Long> listener) {
-    onInstalling = listener;
+    onInstalling = onInstalling.andThen(listener);
   }
 
   /** From now on the voters may change, see {@link ReconfigurationInvariants}. */
@@ -295,7 +298,7 @@ final class RaftInvariants implements ReplicaObserver {
 
   @Override
   public void role(Voter self, ReplicaView view) {
-    findings.note("%s is now %s", self.nodeId(), TraceFormatter.lazily(view));
+    findings.note("%s is now %s%s", self.nodeId(), TraceFormatter.lazily(view), inGroup);
     check(
         !forgetful.remove(self) || view.role() == Role.RECOVERING,
         "memory: %s takes itself for new, and has lost what it had said",

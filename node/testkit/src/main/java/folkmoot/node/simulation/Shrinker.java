@@ -99,7 +99,7 @@ public final class Shrinker {
     workloads.addAll(all);
     for (WorkloadKind workload : all) {
       workloads.remove(workload);
-      if (workloads.isEmpty() || !mayGoOn() || !stillFails(selection, true))
+      if (!WorkloadKind.canRun(workloads) || !mayGoOn() || !stillFails(selection, true))
         workloads.add(workload);
     }
     int before;

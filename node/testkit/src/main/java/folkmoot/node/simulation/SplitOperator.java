@@ -66,14 +66,16 @@ final class SplitOperator implements Workload {
     begin();
     allFaults.ifPresentOrElse(driver::go, () -> driver.goUntil(this::isDone, STEP, FAULTY_STEPS));
     if (!isDone()) {
-      machines.isCalm = true;
-      faults.calmNetwork();
+      faults.calmDown();
       driver.goUntil(this::isDone, STEP, WRONG_REPORT_STEPS);
     }
     if (!isDone()) {
       // A split waits for moves, and a slow move may begin again under each new leader.
       machines.endWrongReports();
-      driver.goUntil(this::isDone, STEP, CALM_STEPS - WRONG_REPORT_STEPS);
+      for (int taken = WRONG_REPORT_STEPS; taken < CALM_STEPS && !isDone(); taken += FAULTY_STEPS) {
+        speedUpNewCopies();
+        driver.goUntil(this::isDone, STEP, FAULTY_STEPS);
+      }
     }
     if (driver.log.none())
       driver.log.check(
@@ -81,10 +83,21 @@ final class SplitOperator implements Workload {
     driver.go(Duration.ofMillis(700));
   }
 
+  /**
+   * A move needs a disk that keeps up with the load: see "Speed of moves" in docs/operations.md.
+   */
+  private void speedUpNewCopies() {
+    cluster.latestCatalog().groups().stream()
+        .flatMap(group -> group.members().stream().filter(copy -> !group.settled().contains(copy)))
+        .map(machines::member)
+        .distinct()
+        .forEach(machine -> machine.disk().halveLastingDelay());
+  }
+
   /** Asks for the splits, and does not wait for them. */
   void begin() {
     int oneIn = allFaults.isPresent() ? 1 : 1 << chance.nextInt(4);
-    faults.admit(() -> !machines.isCalm && chance.nextInt(oneIn) == 0);
+    faults.admit(() -> chance.nextInt(oneIn) == 0);
     judge.follow();
     askLater();
   }

@@ -37,7 +37,7 @@ final class TraceFormatter {
   static String of(Object thing) {
     if (thing instanceof Operation operation) return operation(operation);
     if (thing instanceof ClientReply reply) return reply(reply);
-    if (thing instanceof RaftMessage message) return message(message);
+    if (thing instanceof RaftMessage message) return message(message) + inGroup(message.group());
     if (thing instanceof ReplicaView view) return view(view);
     if (thing instanceof SignedMessage signed)
       return signed.signer() + " signs " + MessageCodec.decode(signed.group(), signed.message());
@@ -49,6 +49,11 @@ final class TraceFormatter {
           message.epoch(),
           QuorumMessageCodec.decode(message.message()));
     return String.valueOf(thing);
+  }
+
+  /** Returns nothing for the group of a cluster that has only one. */
+  static String inGroup(String group) {
+    return group.equals(RaftCluster.GROUP) ? "" : " (" + group + ")";
   }
 
   private static String view(ReplicaView view) {

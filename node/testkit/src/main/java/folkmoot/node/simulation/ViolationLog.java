@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /** What was found broken, and what happened lately: the end of the story that led there. */
 final class ViolationLog {
@@ -27,7 +28,7 @@ final class ViolationLog {
 
     String line() {
       if (line.isEmpty()) {
-        String text = String.format(Locale.ROOT, what, facts);
+        String text = IDENTITY.matcher(String.format(Locale.ROOT, what, facts)).replaceAll("");
         line = String.format(Locale.ROOT, "%10.3f ms  %s", atNanos / 1e6, text);
       }
       return line;
@@ -35,6 +36,9 @@ final class ViolationLog {
   }
 
   private static final int REMEMBERED = 80;
+
+  /** The hashes of arrays and the ids of actors differ between two runs of a seed. */
+  private static final Pattern IDENTITY = Pattern.compile("(?<=\\[B)@\\p{XDigit}+|#-?\\d{4,}(?=])");
 
   private final LongSupplier nowNanos;
   private final Consumer<String> listener;

@@ -28,11 +28,11 @@ public enum WorkloadKind {
   RANGES("range_scanned", "range_deleted", "copies_equal"),
   BUNDLES("bundle_judged", "bundle_repeated"),
   BACKUPS(
-      "restored_under_faults", "backup_restored", "load_adopted", "load_aborted", "restored_turn"),
-  CLOCK_JUMPS("clock_jump", "late_attempt", "late_commit", "stamp_too_old"),
-  DAMAGE("disk_damaged", "repaired", "rebuilt", "crash_while_recovering"),
-  FULL_DISKS("low_disk", "full_spare", "full_target", "copy_waits_for_room"),
-  SLOW_DISK("lasting_slow_disk"),
+      "restored_under_load", "backup_restored", "load_adopted", "load_aborted", "restored_turn"),
+  CLOCK_JUMPS("write_after_clock_jump", "late_attempt", "late_commit", "stamp_too_old"),
+  DAMAGE("write_after_disk_damaged", "repaired", "rebuilt", "crash_while_recovering"),
+  FULL_DISKS("write_after_low_disk", "full_spare", "full_target", "copy_waits_for_room"),
+  SLOW_DISK("write_after_lasting_slow_disk"),
   SPLITS("split_swapped", "split_under_faults", "split_reopened", "children_compared"),
   RECOVERY(
       "majority_recovered",
@@ -42,6 +42,10 @@ public enum WorkloadKind {
       "lost_with_move",
       "lost_with_split",
       "group_without_survivor");
+
+  /** These have a keyspace of their own, which can be split and backed up. */
+  static final Set<WorkloadKind> WITH_KEYSPACE =
+      EnumSet.of(ENTITIES, TRANSACTIONS, BUNDLES, RANGES);
 
   @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable.
   private final List<String> probes;
@@ -73,7 +77,15 @@ public enum WorkloadKind {
               .findFirst()
               .orElseThrow(
                   () -> new IllegalArgumentException("'" + word + "' is none of " + words(all))));
+    if (!canRun(kinds))
+      throw new IllegalArgumentException(
+          "splits needs one of " + words(WITH_KEYSPACE) + " beside it");
     return kinds;
+  }
+
+  static boolean canRun(Set<WorkloadKind> kinds) {
+    return !kinds.isEmpty()
+        && !(kinds.contains(SPLITS) && Collections.disjoint(kinds, WITH_KEYSPACE));
   }
 
   /** A seed with a recovery lacks the final verdicts of the other workloads, so it is rarer. */
