@@ -99,7 +99,7 @@ public final class SyncedRocks implements AutoCloseable {
     }
   }
 
-  private static Options options() {
+  private Options options() {
     return new Options()
         .setParanoidChecks(true)
         // What was synced is never passed over; only the end may be torn, which nobody was told of.
@@ -109,8 +109,8 @@ public final class SyncedRocks implements AutoCloseable {
         .setMaxTotalWalSize(32 << 20)
         .setMaxOpenFiles(64)
         .setMaxManifestFileSize(4 << 20)
-        // RocksDB would take 13 MiB in advance, even the last ones of a disk.
-        .setAllowFAllocate(false)
+        // This makes syncs faster, but takes 13 MiB in advance, even the last ones of a disk.
+        .setAllowFAllocate(folder.toAbsolutePath().getParent().toFile().getUsableSpace() > 1L << 30)
         .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
         .setMaxLogFileSize(1 << 20)
         .setKeepLogFileNum(2)

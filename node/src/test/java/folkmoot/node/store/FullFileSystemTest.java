@@ -35,7 +35,7 @@ class FullFileSystemTest {
   }
 
   @Test
-  void noDatabaseTakesRoomInAdvance() throws Exception {
+  void noDatabaseTakesRoomInAdvanceOnASmallDisk() throws Exception {
     SmallFileSystem.run(NewDatabases.class, folder, 64);
   }
 
