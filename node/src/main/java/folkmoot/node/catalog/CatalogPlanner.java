@@ -51,6 +51,9 @@ record CatalogPlanner(
   /** The catalog must become {@code next}. */
   record Write(Catalog next) implements Plan {}
 
+  /** The catalog must first become {@code next}, and the request is then decided again. */
+  record Prepare(Catalog next) implements Plan {}
+
   /** It is a {@link Write} if the idempotency keys of this keyspace fit after its split. */
   record CountKeys(Catalog next, Keyspace keyspace) implements Plan {}
 

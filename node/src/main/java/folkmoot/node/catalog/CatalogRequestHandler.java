@@ -76,6 +76,7 @@ final class CatalogRequestHandler {
   private CatalogPlanner planner;
 
   private int looksForNews;
+  private boolean isPreparing;
 
   private CatalogRequestHandler(
       ActorContext<Command> context,
@@ -134,6 +135,8 @@ final class CatalogRequestHandler {
   private Behavior<Command> decide(Catalog catalog, long version) {
     if (request instanceof CatalogRequest.Show show) return show(show, version);
     CatalogPlanner.Plan plan = planner.plan(request, catalog);
+    isPreparing = plan instanceof CatalogPlanner.Prepare;
+    if (plan instanceof CatalogPlanner.Prepare prepare) return write(prepare.next(), version);
     if (plan instanceof CatalogPlanner.Write write) return write(write.next(), version);
     if (plan instanceof CatalogPlanner.CountKeys count)
       return countKeys(count, new TreeMap<>(), version);
@@ -230,7 +233,8 @@ final class CatalogRequestHandler {
 
   private Behavior<Command> onWritten(Written written) {
     ClientReply reply = reply(written.answer());
-    if (reply instanceof ClientReply.Written done) return await(done.version());
+    if (reply instanceof ClientReply.Written done)
+      return isPreparing ? read() : await(done.version());
     if (reply instanceof ClientReply.Undone) return read();
     boolean nothing =
         written.answer() instanceof Answer.NoLeader

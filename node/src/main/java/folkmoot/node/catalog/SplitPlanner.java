@@ -71,14 +71,13 @@ record SplitPlanner(CatalogPlanner planner, Catalog catalog) {
     if (!behind.isEmpty())
       return new Refuse(planner.notAllUpdated(keyspace.settings().strategy(), level, behind));
     // The moves that spread the children need the nodes in the catalog.
-    Catalog next =
-        catalog
-            .with(planner.membership().nodes().topology(catalog))
-            .atLevel(level)
-            .splitting(keyspace, partitions);
+    Catalog withNodes = catalog.with(planner.membership().nodes().topology(catalog));
+    Catalog next = withNodes.atLevel(level).splitting(keyspace, partitions);
     boolean moves =
         PlacementRule.pending(next, planner.types()).stream()
             .anyMatch(move -> keyspace.group(move.group()).isPresent());
+    // The keyspace was placed by other locations of the nodes. Its moves begin with this write.
+    if (moves && catalog.topology().isEmpty()) return new CatalogPlanner.Prepare(withNodes);
     if (moves || keyspace.next().isPresent())
       return conflict(
           "Copies of "

@@ -1,11 +1,15 @@
 package folkmoot.node.raft;
 
 import folkmoot.protocol.Invariants;
+import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.Role;
 import folkmoot.protocol.raft.AppendRule;
 import folkmoot.protocol.raft.LogEntry;
+import folkmoot.protocol.raft.LogPosition;
+import folkmoot.protocol.raft.LogTerms;
 import folkmoot.protocol.raft.RaftMessage;
 import folkmoot.protocol.raft.RevealRule.Revealed;
+import folkmoot.protocol.raft.SurvivorRule;
 import folkmoot.protocol.raft.Voter;
 import folkmoot.protocol.store.StoreCommandCodec;
 import java.time.Duration;
@@ -208,6 +212,7 @@ final class Follower extends NonLeaderRole {
 
   @Override
   void onAppendEntries(RaftMessage.AppendEntries message) {
+    if (replica.settings().group().equals(Keyspace.SYSTEM)) refuseLostEntries(message);
     hear(message.from());
     rests = message.rests();
     if (rests) replica.candidacy().demand(false);
@@ -216,6 +221,14 @@ final class Follower extends NonLeaderRole {
     AppendRule.Decision decision = replica.rules().append().decide(replica.log().terms(), message);
     if (decision instanceof AppendRule.Accept accept) accept(message, accept);
     else refuse(withFirstEntries(message, 0), (AppendRule.Refuse) decision);
+  }
+
+  /** A recovery needs no answer from a node that is no member, but such a node has the catalog. */
+  private void refuseLostEntries(RaftMessage.AppendEntries message) {
+    LogTerms log = replica.log().terms();
+    long index = Math.min(Math.max(replica.commitIndex(), log.base().index()), log.lastIndex());
+    if (SurvivorRule.hasLost(new LogPosition(log.termAt(index), index), message))
+      throw new DivergedCatalogException();
   }
 
   @Override

@@ -31,6 +31,23 @@ public final class SurvivorRule {
   public record Refuse(String reason) implements Decision {}
 
   /**
+   * Tells whether a leader shows that a recovery has given up an entry which a copy knows to be
+   * committed. That can happen only to a copy that the recovery has not inspected.
+   */
+  public static boolean hasLost(LogPosition committed, RaftMessage.AppendEntries message) {
+    return message.term() - committed.term() > LEAP / 2
+        && (excludes(committed, message.previousIndex(), message.previousTerm())
+            || message.entries().stream()
+                .anyMatch(entry -> excludes(committed, entry.index(), entry.term())));
+  }
+
+  /** The terms in one log never fall. */
+  private static boolean excludes(LogPosition committed, long index, long term) {
+    return (index <= committed.index() && term > committed.term())
+        || (index >= committed.index() && term < committed.term());
+  }
+
+  /**
    * @param copies of all nodes that run, learners included
    * @param isGone whether the disk of a voter is lost
    */

@@ -41,6 +41,23 @@ class SurvivorRuleTest {
   }
 
   @Test
+  void aLeaderShowsALostEntryByATermThatCannotBeInOneLogWithIt() {
+    LogPosition committed = new LogPosition(5, 10);
+    long leap = 5 + SurvivorRule.LEAP;
+    assertThat(SurvivorRule.hasLost(committed, heartbeat(leap, 10, leap))).isTrue();
+    assertThat(SurvivorRule.hasLost(committed, heartbeat(leap, 8, leap))).isTrue();
+    assertThat(SurvivorRule.hasLost(committed, heartbeat(leap, 12, 4))).isTrue();
+    assertThat(SurvivorRule.hasLost(committed, heartbeat(leap, 10, 5))).isFalse();
+    assertThat(SurvivorRule.hasLost(committed, heartbeat(leap, 8, 4))).isFalse();
+    assertThat(SurvivorRule.hasLost(committed, heartbeat(leap, 11, leap))).isFalse();
+  }
+
+  private static RaftMessage.AppendEntries heartbeat(long term, long index, long termAtIndex) {
+    return new RaftMessage.AppendEntries(
+        "system", term, ALL.get(0), index, termAtIndex, List.of(), 0, 0, false);
+  }
+
+  @Test
   void aGroupWithAMajorityIsLeftAlone() {
     assertThat(SurvivorRule.decide(List.of(copy(0, 1, 1)), ALL.subList(3, 5)::contains))
         .isInstanceOf(SurvivorRule.HasMajority.class);

@@ -4,6 +4,7 @@ import folkmoot.node.journal.CorruptJournalException;
 import folkmoot.node.journal.DiskFullException;
 import folkmoot.node.journal.JournalFailedException;
 import folkmoot.node.journal.VoteLostException;
+import folkmoot.node.raft.DivergedCatalogException;
 import folkmoot.node.store.StoreFailedException;
 import folkmoot.node.time.Clock;
 import folkmoot.protocol.raft.Voter;
@@ -184,6 +185,11 @@ final class SimulatedMachine implements Clock {
     boolean opening = false;
     boolean noRoom = false;
     for (Throwable next = cause; next != null; next = next.getCause()) {
+      if (next instanceof DivergedCatalogException && disk.states().size() == 1) {
+        // The operator does as the message says. That is allowed only if the disk has no data.
+        time.laterForNobody(0, () -> machines.wipe(this));
+        return;
+      }
       byJournal |= next instanceof JournalFailedException;
       byRot |= next instanceof CorruptJournalException || next instanceof VoteLostException;
       forgotten |= next instanceof VoteLostException;
