@@ -61,17 +61,18 @@ final class LostMajority implements Workload {
     if (run.plan.has(WorkloadKind.SPLITS)) await(step);
     List<SimulatedMachine> machines = new ArrayList<>(cluster.members());
     Collections.shuffle(machines, chance);
-    run.goUntil(() -> machines.stream().anyMatch(this::maySurvive), Duration.ofMillis(50), 1200);
-    survivor = machines.stream().filter(this::maySurvive).findFirst().orElse(null);
-    if (run.log.none()) run.log.check(survivor != null, "liveness: no sound member runs");
+    run.goUntil(() -> !survivors(machines).isEmpty(), Duration.ofMillis(50), 1200);
+    List<SimulatedMachine> survivors = survivors(machines);
+    if (run.log.none()) run.log.check(!survivors.isEmpty(), "liveness: no sound member runs");
     if (!run.log.none()) return;
+    survivor = survivors.get(0);
     run.clients.forEach(ClientLoop::stop);
     run.log.keepOnly(List.of("recovery", "failure", "no storm"));
     cluster.loseMajority();
     Configuration members = Configuration.of(cluster.memberDisks());
     for (SimulatedMachine machine : machines) {
       boolean isNeeded = members.isVoter(machine.voter) && !members.isQuorum(cluster::isGone);
-      if (machine == survivor || !(isNeeded || machine.disk().isDamaged())) continue;
+      if (survivors.contains(machine) || !(isNeeded || machine.disk().isDamaged())) continue;
       cluster.machines().crash(machine);
       machine.staysDown();
       if (chance.nextInt(3) == 0) cluster.machines().wipe(machine);
@@ -86,8 +87,20 @@ final class LostMajority implements Workload {
   }
 
   /** The manual promises nothing without a sound copy of what cannot be dropped. */
-  private boolean maySurvive(SimulatedMachine machine) {
-    List<String> kept = List.of(Keyspace.DEFAULT, Keyspace.SERVICES);
+  private List<SimulatedMachine> survivors(List<SimulatedMachine> machines) {
+    Function<List<String>, Optional<SimulatedMachine>> first =
+        kept -> machines.stream().filter(machine -> keeps(machine, kept)).findFirst();
+    Optional<SimulatedMachine> one = first.apply(List.of(Keyspace.DEFAULT, Keyspace.SERVICES));
+    if (one.isPresent() || run.plan.harmsDisks()) return one.stream().toList();
+    // Keyspaces with few copies may have no node in common. Two of five nodes are a minority, too.
+    return first
+        .apply(List.of(Keyspace.DEFAULT))
+        .flatMap(a -> first.apply(List.of(Keyspace.SERVICES)).map(b -> List.of(a, b)))
+        .filter(both -> cluster.memberDisks().size() >= 5)
+        .orElse(List.of());
+  }
+
+  private boolean keeps(SimulatedMachine machine, List<String> kept) {
     return !machine.disk().isDamaged()
         && cluster.memberDisks().contains(machine.voter)
         && cluster.latestCatalog().find(Keyspace.DEFAULT).isPresent()
@@ -232,11 +245,13 @@ final class LostMajority implements Workload {
     return cluster.members().stream().flatMap(machine -> store(machine, group).stream()).toList();
   }
 
-  /** A copy that a move removes does not count. */
+  /** A copy that a move removes does not count, nor one on a disk that the catalog refuses. */
   private Optional<StateStore> store(SimulatedMachine machine, String group) {
     SimulatedNode node = cluster.node(machine).orElse(null);
     if (node == null || machine.isClosing()) return Optional.empty();
-    if (group.equals(Keyspace.SYSTEM)) return Optional.ofNullable(node.store(group));
+    if (group.equals(Keyspace.SYSTEM))
+      return Optional.ofNullable(node.store(group))
+          .filter(any -> cluster.latestCatalog().disks().objectionTo(machine.voter).isEmpty());
     Optional<Voter> copy =
         node.actors.keyspaces.group(group).map(it -> it.replicaOn(machine.voter));
     return cluster

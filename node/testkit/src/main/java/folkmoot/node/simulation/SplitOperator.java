@@ -72,10 +72,7 @@ final class SplitOperator implements Workload {
     if (!isDone()) {
       // A split waits for moves, and a slow move may begin again under each new leader.
       machines.endWrongReports();
-      for (int taken = WRONG_REPORT_STEPS; taken < CALM_STEPS && !isDone(); taken += FAULTY_STEPS) {
-        speedUpNewCopies();
-        driver.goUntil(this::isDone, STEP, FAULTY_STEPS);
-      }
+      awaitEnd();
     }
     if (driver.log.none())
       driver.log.check(
@@ -83,12 +80,25 @@ final class SplitOperator implements Workload {
     driver.go(Duration.ofMillis(700));
   }
 
-  /**
-   * A move needs a disk that keeps up with the load: see "Speed of moves" in docs/operations.md.
-   */
-  private void speedUpNewCopies() {
+  /** A second split waits for the moves of the first, so it has a time limit of its own. */
+  private void awaitEnd() {
+    int ended = endedSplits();
+    for (int taken = WRONG_REPORT_STEPS; taken < CALM_STEPS && !isDone(); taken += FAULTY_STEPS) {
+      speedUpDisksOfMoves();
+      driver.goUntil(this::isDone, STEP, FAULTY_STEPS);
+    }
+    if (!isDone() && endedSplits() > ended) awaitEnd();
+  }
+
+  private int endedSplits() {
+    return cluster.latestCatalog().find(name).map(now -> now.splits().former().size()).orElse(0);
+  }
+
+  /** A move needs disks that keep up with the load: see "Speed of moves" in docs/operations.md. */
+  private void speedUpDisksOfMoves() {
     cluster.latestCatalog().groups().stream()
-        .flatMap(group -> group.members().stream().filter(copy -> !group.settled().contains(copy)))
+        .filter(group -> group.move().isPresent())
+        .flatMap(group -> group.copies().stream())
         .map(machines::member)
         .distinct()
         .forEach(machine -> machine.disk().halveLastingDelay());
