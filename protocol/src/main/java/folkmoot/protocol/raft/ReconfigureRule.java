@@ -94,9 +94,12 @@ public interface ReconfigureRule {
             !joining.isEmpty() && !leaving.isEmpty(),
             Math.min(voters.size(), facts.wanted().size()));
     List<Voter> added = joining.stream().filter(facts.isReady()).limit(size).toList();
-    // Voters that do not answer go first, and the leader goes last.
+    // The former copy of a node goes first, or that node would count twice for a majority. Voters
+    // that do not answer follow, and the leader goes last.
+    List<String> replacing = added.stream().map(Voter::nodeId).toList();
     leaving.sort(
-        Comparator.comparing((Voter each) -> facts.answers().test(each))
+        Comparator.comparing((Voter each) -> !replacing.contains(each.nodeId()))
+            .thenComparing(facts.answers()::test)
             .thenComparing(facts.leader()::equals));
     SortedSet<Voter> next = new TreeSet<>(voters);
     next.addAll(added);
