@@ -71,6 +71,8 @@ class OverloadTest {
   @Test
   void asManyRequestsAsMayWaitAreHeldAndNoMore() {
     try (GatewayServerFixture door = new GatewayServerFixture("max-in-flight = 8")) {
+      // The first write opens a session, which takes one of the places meanwhile.
+      assertThat(door.put("/key/a", "1").statusCode()).isEqualTo(200);
       door.stopTheClock();
       List<CompletableFuture<Integer>> held =
           Stream.generate(() -> door.putUnanswered("1")).limit(8).toList();

@@ -29,7 +29,7 @@ class ReconfigureRuleTest {
             1,
             voters(LEADER, FOLLOWER, NEW_DISK),
             NEW_DISK::equals,
-            voters(LEADER, FOLLOWER, NEW_DISK)::contains);
+            List.of(LEADER, FOLLOWER, NEW_DISK)::contains);
     assertThat(new ReconfigureRule() {}.next(facts).orElseThrow().configuration().majorities())
         .containsExactly(present, voters(SILENT, LEADER, FOLLOWER, NEW_DISK));
   }
