@@ -94,7 +94,12 @@ public enum Format {
   /** The host of a node has an underscore. Older nodes cannot reach it. */
   UNDERSCORES(19),
   /** A hold has the marker of a saga step. Older nodes cannot apply it. */
-  SAGAS_ACROSS_PARTITIONS(19);
+  SAGAS_ACROSS_PARTITIONS(19),
+  /**
+   * Pauses, version pins, compatible versions, events, erasures, named activities and derived
+   * nonces.
+   */
+  ENTITY_CONTROLS(19);
 
   private final int level;
 

@@ -38,6 +38,11 @@ public final class Activity<I, R> {
     int number();
 
     Instant deadline();
+
+    /** Returns the version of the entity type that has written the input. */
+    default int typeVersion() {
+      return 1;
+    }
   }
 
   private final String name;

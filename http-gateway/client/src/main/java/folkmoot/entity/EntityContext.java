@@ -85,6 +85,41 @@ public interface EntityContext<C> {
   }
 
   /**
+   * Runs an activity under a name, by which it can be cancelled until its answer comes. The command
+   * fails if the name is in use, or if the entity has 16 such names.
+   */
+  default <I> void run(
+      String name, Activity<I, ?> activity, I input, Duration deadline, C onSuccess, C onFailure) {
+    throw new UnsupportedOperationException("this context has no named activities");
+  }
+
+  /**
+   * Frees the name of an activity, if it is in use, and interrupts a running attempt within 5 s.
+   * This entity still gets one answer: the result if that came first, or else {@link
+   * Answer.Kind#UNKNOWN}.
+   */
+  default void cancelActivity(String name) {
+    throw new UnsupportedOperationException("this context has no named activities");
+  }
+
+  /**
+   * Appends a record to the events of this entity. It is limited as a message is. The command fails
+   * unless the type declares {@link EntityType#events}.
+   */
+  default void emit(Object event) {
+    throw new UnsupportedOperationException("this context has no events");
+  }
+
+  /**
+   * Turns the deletion of this entity into an erasure, which also deletes its events, calls and
+   * parked items. The command must return {@link Effect#delete}, and may only {@link #send}
+   * besides.
+   */
+  default void erase() {
+    throw new UnsupportedOperationException("this context has no erasures");
+  }
+
+  /**
    * Returns how the call, the activity or the ask has ended that this command is the result of.
    *
    * @throws IllegalStateException if the command is no such result

@@ -2,6 +2,7 @@ package folkmoot.entity;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.Module;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -12,6 +13,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -44,20 +46,38 @@ public final class EntityType<C, S, R> {
       SortedMap<String, Class<?>> aliases,
       List<Module> modules) {}
 
+  /** A version is 0 if it was not declared. */
+  private record Policies(
+      int compatibleWith, int retiredBelow, Optional<Duration> keep, Predicate<String> parks) {}
+
   /** Each index is written with each state. */
   private static final int MAX_INDEXES = 4;
 
   private final Definition<C, S, R> definition;
   private final Options<S> options;
   private final Migrations migrations;
+  private final Policies policies;
 
   /** It is kept, since each instance of a type with modules or aliases gets mappers of its own. */
   private volatile EntityType<C, S, R> afterIndex;
 
-  private EntityType(Definition<C, S, R> definition, Migrations migrations, Options<S> options) {
+  private EntityType(
+      Definition<C, S, R> definition,
+      Migrations migrations,
+      Options<S> options,
+      Policies policies) {
     this.definition = definition;
     this.options = options;
     this.migrations = migrations;
+    this.policies = policies;
+  }
+
+  private EntityType<C, S, R> with(Migrations otherSteps, Options<S> otherOptions) {
+    return new EntityType<>(definition, otherSteps, otherOptions, policies);
+  }
+
+  private EntityType<C, S, R> with(Policies other) {
+    return new EntityType<>(definition, migrations, options, other);
   }
 
   /**
@@ -90,7 +110,8 @@ public final class EntityType<C, S, R> {
             Objects.requireNonNull(handler, "handler")),
         Migrations.NONE,
         new Options<S>(
-            Collections.emptySortedMap(), List.of(), Collections.emptySortedMap(), List.of()));
+            Collections.emptySortedMap(), List.of(), Collections.emptySortedMap(), List.of()),
+        new Policies(0, 0, Optional.empty(), reason -> false));
   }
 
   private static <C> void collect(
@@ -111,7 +132,7 @@ public final class EntityType<C, S, R> {
   /** Returns this type at another version. Raise it whenever state, commands or replies change. */
   public EntityType<C, S, R> version(int version) {
     if (version < 1) throw new IllegalArgumentException("a version is 1 or more, not " + version);
-    return new EntityType<>(definition, changed(() -> migrations.at(version)), options);
+    return with(changed(() -> migrations.at(version)), options);
   }
 
   /** Puts the name of the type before the reason of a refusal. */
@@ -137,7 +158,7 @@ public final class EntityType<C, S, R> {
    */
   public EntityType<C, S, R> migrateTo(int version, BiFunction<Integer, JsonNode, JsonNode> step) {
     Objects.requireNonNull(step, "step");
-    return new EntityType<>(definition, changed(() -> migrations.to(version, step)), options);
+    return with(changed(() -> migrations.to(version, step)), options);
   }
 
   /**
@@ -154,13 +175,13 @@ public final class EntityType<C, S, R> {
   @Deprecated
   public EntityType<C, S, R> migrate(BiFunction<Integer, JsonNode, JsonNode> migration) {
     Objects.requireNonNull(migration, "migration");
-    return new EntityType<>(definition, changed(() -> migrations.with(migration)), options);
+    return with(changed(() -> migrations.with(migration)), options);
   }
 
   /** Returns this type as it reads the states of a keyspace in which it has had an index. */
   public EntityType<C, S, R> afterIndex() {
     if (migrations.doubtfulStep().orElse(0) < 2) return this;
-    if (afterIndex == null) afterIndex = new EntityType<>(definition, migrations.exact(), options);
+    if (afterIndex == null) afterIndex = with(migrations.exact(), options);
     return afterIndex;
   }
 
@@ -194,7 +215,101 @@ public final class EntityType<C, S, R> {
 
   /** Returns the lowest version from which on no migration changes a state. */
   public int lastMigratedVersion() {
-    return migrations.lastVersion();
+    return Math.max(migrations.lastVersion(), policies.retiredBelow());
+  }
+
+  /**
+   * Returns this type with the promise that the code of an older version may run what this one
+   * writes. Since that version it must only have added fields. Null, 0 or false in them must mean
+   * the old behavior, and they must stay right whatever the older code changes.
+   */
+  public EntityType<C, S, R> compatibleWith(int version) {
+    require(version >= 1, "can be compatible with version 1 or more, not " + version);
+    return with(new Policies(version, policies.retiredBelow(), policies.keep(), policies.parks()));
+  }
+
+  /** Returns the lowest version that may run what this one writes. */
+  public int compatibleWith() {
+    return policies.compatibleWith() == 0 ? version() : policies.compatibleWith();
+  }
+
+  /**
+   * Returns this type so that it refuses the states below a version, whose migrations it has
+   * dropped.
+   */
+  public EntityType<C, S, R> retiredBelow(int version) {
+    require(version >= 1, "can retire the states below version 1 or more, not " + version);
+    return with(
+        new Policies(policies.compatibleWith(), version, policies.keep(), policies.parks()));
+  }
+
+  /** Returns the lowest version whose states this type reads. */
+  public int retiredBelow() {
+    return Math.max(1, policies.retiredBelow());
+  }
+
+  /**
+   * Returns this type with events, which its handler can {@linkplain EntityContext#emit emit}.
+   *
+   * @param keep an event is deleted when it is older than this and all consumers have passed it;
+   *     from zero to 100 years
+   */
+  public EntityType<C, S, R> events(Duration keep) {
+    require(
+        !keep.isNegative() && keep.toDays() <= 36_525,
+        "can keep its events for zero to 100 years, not " + keep);
+    return with(
+        new Policies(
+            policies.compatibleWith(),
+            policies.retiredBelow(),
+            Optional.of(keep),
+            policies.parks()));
+  }
+
+  /** Returns for how long its events are kept, if it has any. */
+  public Optional<Duration> eventRetention() {
+    return policies.keep();
+  }
+
+  /**
+   * Returns this type so that it parks a message of {@link EntityContext#send} that it rejects for
+   * such a reason. Otherwise the message is logged and dropped. Timers, asks and answers are never
+   * parked for a rejection.
+   */
+  public EntityType<C, S, R> parkRejected(Predicate<String> reason) {
+    Objects.requireNonNull(reason, "reason");
+    return with(
+        new Policies(policies.compatibleWith(), policies.retiredBelow(), policies.keep(), reason));
+  }
+
+  public boolean parksRejected(String reason) {
+    return policies.parks().test(reason);
+  }
+
+  /**
+   * Checks what depends on several declarations, which may come in any order. A node does so when
+   * it gets the type.
+   *
+   * @throws IllegalArgumentException if they contradict each other
+   */
+  public void requireConsistent() {
+    String compatible = "cannot be compatible with version " + compatibleWith();
+    require(compatibleWith() <= version(), compatible + ", since its own is " + version());
+    require(
+        retiredBelow() <= version(),
+        "cannot retire the states below version "
+            + retiredBelow()
+            + ", since its own is "
+            + version());
+    require(retiredBelow() <= compatibleWith(), compatible + ", whose states it has retired");
+    require(
+        lastMigratedVersion() <= compatibleWith(),
+        compatible + ", since it has a migration to version " + lastMigratedVersion());
+  }
+
+  private void require(boolean condition, String otherwise) {
+    if (!condition)
+      throw new IllegalArgumentException("the entity type " + name() + " " + otherwise);
   }
 
   /**
@@ -215,8 +330,7 @@ public final class EntityType<C, S, R> {
       throw new IllegalArgumentException(this + " has two indexes named " + name);
     if (indexes.size() > MAX_INDEXES)
       throw new IllegalArgumentException(this + " has more than " + MAX_INDEXES + " indexes");
-    return new EntityType<>(
-        definition,
+    return with(
         changed(() -> migrations.exact().checked()),
         new Options<S>(
             Collections.unmodifiableSortedMap(indexes),
@@ -239,8 +353,7 @@ public final class EntityType<C, S, R> {
     List<Class<?>> internal = new ArrayList<>(options.internal());
     for (Class<? extends C> command : commands)
       internal.add(Objects.requireNonNull(command, "command"));
-    return new EntityType<>(
-        definition,
+    return with(
         migrations,
         new Options<S>(
             options.indexes(), List.copyOf(internal), options.aliases(), options.modules()));
@@ -264,8 +377,7 @@ public final class EntityType<C, S, R> {
     if (commands().containsKey(oldName)
         || aliases.put(oldName, Objects.requireNonNull(type, "type")) != null)
       throw new IllegalArgumentException(this + " has the name " + oldName + " already");
-    return new EntityType<>(
-        definition,
+    return with(
         migrations,
         new Options<S>(
             options.indexes(),
@@ -282,8 +394,7 @@ public final class EntityType<C, S, R> {
   public EntityType<C, S, R> modules(Module... more) {
     List<Module> modules = new ArrayList<>(options.modules());
     modules.addAll(List.of(more));
-    return new EntityType<>(
-        definition,
+    return with(
         migrations,
         new Options<S>(
             options.indexes(), options.internal(), options.aliases(), List.copyOf(modules)));

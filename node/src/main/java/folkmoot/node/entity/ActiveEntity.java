@@ -90,6 +90,7 @@ final class ActiveEntity {
   private static final int MOST_ATTEMPTS = 3;
   static final String DROPPED = "The keyspace was dropped";
   static final String PAUSED = "The keyspace is being restored";
+  private static final String SUSPENDED = "An operator has paused the entities";
 
   private final HostParts host;
   private final Shared shared;
@@ -142,10 +143,17 @@ final class ActiveEntity {
     verdicts = new TreeMap<>();
     isUncertain = false;
     refusedAt = Optional.empty();
+    Optional<String> pin = node.hosts().excludingPin(group, entity.type());
     if (node.keyspace(group).isEmpty()) end(new Verdict.Held(DROPPED));
-    else if (take.task() == Task.LOOK_UP) check(Optional.empty());
+    else if (pin.isPresent()) end(new Verdict.Held(EntityRefusals.noHost(pin.get())));
+    else if (take.task() == Task.LOOK_UP || mayBeSuspended()) check(Optional.empty());
     else if (known.isPresent()) begin();
     else shared.reads().read(address, reply -> whenRead(reply, this::onLoaded));
+  }
+
+  private boolean mayBeSuspended() {
+    return node.suspended().contains(group)
+        && take.inputs().stream().anyMatch(Due.class::isInstance);
   }
 
   private void whenRead(
@@ -174,7 +182,7 @@ final class ActiveEntity {
     Optional<StoredEntity> stored = host.readable(known.orElseThrow());
     List<Input> readable =
         take.inputs().stream()
-            .takeWhile(input -> input.message().version() <= host.code().version())
+            .takeWhile(input -> input.message().code().compatibleWith() <= host.code().version())
             .toList();
     if (stored.isEmpty() && replacesNewerState()) {
       stored = Stored.read(() -> StoredEntity.decode(known.orElseThrow().bytes()));
@@ -204,7 +212,7 @@ final class ActiveEntity {
   private boolean replacesNewerState() {
     return take.inputs().get(0) instanceof Asked asked
         && Repairs.isChange(asked.message().command())
-        && !node.hosts().hasNewer(entity.type(), host.code().version());
+        && !node.hosts().hasNewer(group, entity.type(), host.code().version());
   }
 
   /** The list of indexes may be old. Then the turn fails, and it is read again. */
@@ -231,11 +239,11 @@ final class ActiveEntity {
                   node.random().nextLong(),
                   spans,
                   inActor(this::onRan)));
-    } else if (node.hosts().mayReplace(entity.type(), list)) {
+    } else if (node.hosts().mayReplace(group, entity.type(), list)) {
       node.store()
           .write(
               group,
-              IndexRule.replace(entity.type(), listed.version(), list.within(code.offered())),
+              IndexRule.replace(entity.type(), listed.version(), list.within(node.listed(code))),
               inActor(reply -> onListWritten()));
     } else {
       node.indexLists().remove(ofType);
@@ -262,6 +270,12 @@ final class ActiveEntity {
     verdicts.putAll(result.verdicts());
     if (result.awaitedFormat().isPresent()) {
       result.awaitedFormat().get().raise(() -> shared.actor().execute(() -> end(Optional.empty())));
+      return;
+    }
+    if (verdicts.get(0) instanceof Verdict.Held) {
+      known = Optional.empty();
+      if (take.inputs().get(0) instanceof Due) forgetAttempts();
+      else check(Optional.empty());
       return;
     }
     // The command may have a receipt, or may have run on an old state.
@@ -342,7 +356,11 @@ final class ActiveEntity {
     known = Optional.empty();
     List<String> keys =
         new ArrayList<>(
-            List.of(EntityKeys.record(entity), EntityKeys.PAUSED, IndexKeys.list(entity.type())));
+            List.of(
+                EntityKeys.record(entity),
+                EntityKeys.PAUSED,
+                IndexKeys.list(entity.type()),
+                EntityKeys.SUSPENDED));
     take.inputs().forEach(input -> keys.add(input.key()));
     node.store()
         .read(
@@ -360,11 +378,15 @@ final class ActiveEntity {
     else node.indexLists().put(ofType, values.get(2));
     doubtful.ifPresent(turn -> host.announce(group, List.of(turn), turn.transaction(), List.of()));
     boolean isPaused = EntityKeys.isPaused(values.get(1).bytes());
+    boolean isSuspended = values.get(3).version() != 0;
+    if (isSuspended) node.suspended().add(group);
+    else node.suspended().remove(group);
     for (int index = 0; index < take.inputs().size(); index++) {
+      Input input = take.inputs().get(index);
       Optional<Verdict> verdict =
-          isPaused
-              ? Optional.of(new Verdict.Held(PAUSED))
-              : verdict(take.inputs().get(index), values.get(index + 3));
+          isPaused ? Optional.of(new Verdict.Held(PAUSED)) : verdict(input, values.get(index + 4));
+      if (verdict.isEmpty() && isSuspended && input instanceof Due)
+        verdict = Optional.of(new Verdict.Held(SUSPENDED));
       if (verdict.isPresent()) verdicts.put(index, verdict.get());
     }
     end(Optional.empty());
@@ -410,7 +432,7 @@ final class ActiveEntity {
           .write(
               group,
               new Transaction(
-                  List.of(EntityKeys.notPaused()),
+                  List.of(EntityKeys.notPaused(), EntityKeys.notSuspended()),
                   List.of(
                       new Step.PutFor(
                           attemptsKey(),
@@ -419,6 +441,21 @@ final class ActiveEntity {
                   List.of(),
                   0),
               inActor(reply -> end(new Verdict.Counted())));
+  }
+
+  /**
+   * A command that waits has ended no host, and must not be parked because several have tried it.
+   */
+  private void forgetAttempts() {
+    Transaction forget =
+        new Transaction(
+            List.of(EntityKeys.notPaused()), List.of(new Step.Delete(attemptsKey())), List.of(), 0);
+    Consumer<List<EntityStore.Value>> onCount =
+        values -> {
+          if (values.get(0).version() == 0) end(Optional.empty());
+          else node.store().write(group, forget, inActor(reply -> end(Optional.empty())));
+        };
+    node.store().read(group, List.of(attemptsKey()), inActor(reply -> whenRead(reply, onCount)));
   }
 
   /** Ends the turn with a verdict on its first input. */

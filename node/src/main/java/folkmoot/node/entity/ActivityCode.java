@@ -1,12 +1,14 @@
 package folkmoot.node.entity;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectReader;
 import folkmoot.client.tracing.Tracing;
 import folkmoot.entity.Activity;
 import folkmoot.entity.ActivityRejected;
 import folkmoot.entity.ActivityWorker;
 import folkmoot.entity.EntityType;
 import folkmoot.entity.json.EntityJson;
+import folkmoot.entity.json.NewerJson;
 import folkmoot.entity.json.TypeJson;
 import folkmoot.gateway.outgoing.EntitySpans;
 import folkmoot.node.time.Clock;
@@ -32,7 +34,8 @@ final class ActivityCode<I, R> {
   private static final Logger LOG = LoggerFactory.getLogger(ActivityCode.class);
   private static final long BETWEEN_STACK_TRACES_NANOS = Duration.ofSeconds(10).toNanos();
 
-  private record Attempt(String idempotencyKey, String entityId, int number, Instant deadline)
+  private record Attempt(
+      String idempotencyKey, String entityId, int number, Instant deadline, int typeVersion)
       implements Activity.Attempt {}
 
   private final ActivityWorker<I, R> worker;
@@ -80,8 +83,9 @@ final class ActivityCode<I, R> {
               request.idempotencyKey(),
               origin.id(),
               origin.attempt(),
-              Instant.ofEpochMilli(origin.deadlineMillis()));
-      R result = worker.code().run(attempt, input(type, request.body()));
+              Instant.ofEpochMilli(origin.deadlineMillis()),
+              origin.typeVersion());
+      R result = worker.code().run(attempt, input(type, origin.typeVersion(), request.body()));
       byte[] json =
           BoundedJson.writeFaithfully(
               result,
@@ -110,9 +114,13 @@ final class ActivityCode<I, R> {
     }
   }
 
-  private I input(EntityType<?, ?, ?> type, byte[] json) throws IOException {
+  private I input(EntityType<?, ?, ?> type, int version, byte[] json) throws IOException {
     try {
-      return TypeJson.of(type).stored().readValue(json, worker.activity().inputClass());
+      ObjectReader reader = TypeJson.of(type).stored().reader();
+      Class<I> input = worker.activity().inputClass();
+      return version > type.version()
+          ? NewerJson.whole(type, reader, input, json)
+          : reader.readValue(json, input);
     } catch (JsonProcessingException unfit) {
       throw new LimitExceeded(
           "The input does not fit the " + worker.activity() + ": " + EntityJson.describe(unfit));

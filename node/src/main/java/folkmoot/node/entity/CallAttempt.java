@@ -1,5 +1,6 @@
 package folkmoot.node.entity;
 
+import folkmoot.entity.ActivityWorker;
 import folkmoot.protocol.call.CallRequest;
 import folkmoot.protocol.call.CallResult;
 import folkmoot.protocol.data.ScanRange;
@@ -10,6 +11,8 @@ import folkmoot.protocol.entity.Due;
 import folkmoot.protocol.entity.EntityId;
 import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.entity.Message;
+import folkmoot.protocol.entity.Stored;
+import folkmoot.protocol.entity.StoredEntity;
 import folkmoot.protocol.saga.Attempts;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -25,7 +28,7 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
  * Makes one attempt at a call or an activity. It reads the call first, so nothing is sent for one
- * that has ended, during a restore, or by a node that is cut off.
+ * that has ended, during a restore or a pause, or by a node that is cut off.
  */
 final class CallAttempt {
   sealed interface Command {}
@@ -37,9 +40,14 @@ final class CallAttempt {
 
   private record Told(CallResult result) implements Command {}
 
-  private record Check() implements Command {}
+  /** Looks whether the call has ended, or its deadline has passed. */
+  record Check() implements Command {}
 
-  private record Checked(boolean isGone) implements Command {}
+  private record Begun() implements Command {}
+
+  private record TimedOut(Duration after) implements Command {}
+
+  private record Checked(Optional<List<EntityStore.Value>> values) implements Command {}
 
   /** Says how an attempt has ended. An {@code alert} says why the target takes no calls. */
   sealed interface Result {
@@ -104,14 +112,16 @@ final class CallAttempt {
     node.store()
         .read(
             task.subject().group(),
-            List.of(EntityKeys.PAUSED, task.key()),
+            List.of(EntityKeys.PAUSED, task.key(), EntityKeys.SUSPENDED),
             reply -> self.tell(new Read(reply.value())));
     return Behaviors.receive(Command.class)
         .onMessage(Read.class, this::onRead)
         .onMessage(Told.class, told -> onResult(told.result()))
+        .onMessage(Check.class, check -> open.isEmpty(), early -> Behaviors.same())
         .onMessage(Check.class, check -> left().isZero() ? onDeadline() : checkCall())
-        .onMessage(
-            Checked.class, checked -> checked.isGone() ? end(new Result.Gone()) : Behaviors.same())
+        .onMessage(Checked.class, this::onChecked)
+        .onMessage(Begun.class, begun -> onBegun())
+        .onMessage(TimedOut.class, this::onTimedOut)
         .onMessage(Stop.class, stop -> end(new Result.Gone()))
         .onSignal(PostStop.class, stopped -> onStopped())
         .build();
@@ -132,7 +142,50 @@ final class CallAttempt {
     due = DueQueue.CALLS.decode(task.subject().type(), item).orElse(null);
     if (due == null) return end(new Result.Gone());
     call = Call.of(item);
+    if (read.values().get().get(2).version() != 0 && rule.waitsDuringPause())
+      return end(new Result.NotSent("the end of a pause", EntityNode.POLL, Optional.empty()));
+    if (node.hosts().excludingPin(task.subject().group(), task.subject().type()).isPresent())
+      return end(
+          new Result.NotSent("a host of the pinned version", EntityNode.POLL, Optional.empty()));
+    if (node.targets().needsNewerCode(call)) {
+      String code = "version " + call.onFailure().version() + " of its type";
+      return end(
+          new Result.NotSent(code, EntityNode.POLL, Optional.of(call.target() + " needs " + code)));
+    }
+    if (left().isZero()) return onDeadline();
+    return call.name().isPresent() ? checkCall() : send();
+  }
+
+  private Behavior<Command> onChecked(Checked checked) {
+    List<EntityStore.Value> values = checked.values().orElse(List.of());
+    if (values.isEmpty())
+      return open.isPresent()
+          ? Behaviors.same()
+          : end(new Result.NotSent(PARTITION, EntityNode.PAUSE, Optional.empty()));
+    if (values.get(0).version() == 0) return end(new Result.Gone());
+    if (call.name().isPresent()
+        && rule.isCancelled(
+            call,
+            Stored.read(() -> StoredEntity.decode(values.get(1).bytes()))
+                .orElse(StoredEntity.NONE)))
+      return answerUnknown(task.earlier().explain("the entity has cancelled it"));
+    if (open.isPresent()) return Behaviors.same();
     return left().isZero() ? onDeadline() : send();
+  }
+
+  /** The wait for a thread does not count towards the timeout. */
+  private Behavior<Command> onBegun() {
+    node.targets()
+        .worker(call.participant())
+        .flatMap(ActivityWorker::attemptTimeout)
+        .ifPresent(timeout -> timers.startSingleTimer(new TimedOut(timeout), timeout));
+    return Behaviors.same();
+  }
+
+  private Behavior<Command> onTimedOut(TimedOut timeout) {
+    String error = "the attempt has taken more than " + timeout.after().toMillis() + " ms";
+    return onFailure(
+        new CallResult.Failed(CallResult.Cause.ERROR, error, Duration.ZERO), Duration.ZERO);
   }
 
   private Duration left() {
@@ -157,23 +210,30 @@ final class CallAttempt {
             true,
             Optional.of(
                 new CallRequest.Origin(
-                    entity.type(), entity.id(), number, call.deadlineMillis(due.atMillis()))),
+                    entity.type(),
+                    entity.id(),
+                    number,
+                    call.deadlineMillis(due.atMillis()),
+                    call.onFailure().version())),
             call.trace());
     open = Optional.of(request);
-    node.targets().call(request, result -> self.tell(new Told(result)));
+    node.targets()
+        .call(request, () -> self.tell(new Begun()), result -> self.tell(new Told(result)));
     return call.hasDeadline() ? checkLater() : Behaviors.same();
   }
 
-  /** Another host, or an operator who has told only that host, may have ended the call. */
+  /**
+   * Another host, or an operator who has told only that host, may have ended the call. Its entity
+   * may have cancelled it.
+   */
   private Behavior<Command> checkCall() {
     node.store()
         .read(
             task.subject().group(),
-            List.of(task.key()),
-            reply ->
-                reply
-                    .value()
-                    .ifPresent(values -> self.tell(new Checked(values.get(0).version() == 0))));
+            call.name().isPresent()
+                ? List.of(task.key(), EntityKeys.record(due.message().to()))
+                : List.of(task.key()),
+            reply -> self.tell(new Checked(reply.value())));
     return checkLater();
   }
 
@@ -241,6 +301,10 @@ final class CallAttempt {
   private Behavior<Command> giveUp(Attempts attempts, String why) {
     String reason = attempts.explain(why);
     log("is given up", reason);
+    return answerUnknown(reason);
+  }
+
+  private Behavior<Command> answerUnknown(String reason) {
     Message command = rule.answer(call, Outcome.withoutBody(Outcome.Kind.UNKNOWN, 0, reason));
     return end(new Result.Answered(due.with(command), false));
   }

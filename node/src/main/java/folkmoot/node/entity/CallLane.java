@@ -19,6 +19,10 @@ final class CallLane {
   private static final int OVERDUE_PLACES = 64;
 
   final String name;
+
+  /** Its participant or activity; empty text if this node lacks it. */
+  final String target;
+
   final CallLine first;
   final CallLine retries;
 
@@ -48,6 +52,7 @@ final class CallLane {
   /** Creates a lane that keeps twice as many attempts ready as its target takes at a time. */
   CallLane(String name, int maxInFlight) {
     this.name = name;
+    this.target = name.substring(0, name.lastIndexOf('/'));
     first = new CallLine(this, Math.max(LEAST_PLACES, 2 * maxInFlight));
     retries = new CallLine(this, Math.max(LEAST_PLACES, maxInFlight));
     overdue = new CallLine(this, OVERDUE_PLACES);

@@ -49,6 +49,7 @@ final class CallLine {
   OpenCall begin(HeapAccount share) {
     OpenCall call = calls.remove();
     call.stage = OpenCall.Stage.SENDING;
+    call.mayBeCancelled = false;
     sending++;
     sendingBytes += call.storedBytes;
     share.add(call.storedBytes);

@@ -4,12 +4,15 @@ import folkmoot.protocol.call.Backoff;
 import folkmoot.protocol.entity.Call;
 import folkmoot.protocol.entity.Due;
 import folkmoot.protocol.entity.Repairs;
+import folkmoot.protocol.entity.StoredEntity;
 import folkmoot.protocol.heap.HeapAccount;
 import folkmoot.protocol.stream.StreamKeys;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -42,6 +45,11 @@ final class CallQueue {
   private final NavigableSet<OpenCall> calls =
       new TreeSet<>(Comparator.comparingLong(call -> call.number));
 
+  /** The activities with a name, by their tags, and the reverse. Each takes twice the room. */
+  private final Map<Long, OpenCall> named = new HashMap<>();
+
+  private final Map<OpenCall, Long> tags = new HashMap<>();
+
   CallQueue(EntityNode node, HeapAccount share) {
     this.node = node;
     this.share = share;
@@ -67,10 +75,25 @@ final class CallQueue {
         .filter(call -> call.number == number);
   }
 
+  /** Returns a number that is not negative, by which a wake names an activity. */
+  static long tagOf(StoredEntity.Answers activity) {
+    return activity.onFailure() >>> 1;
+  }
+
+  /** Lets the activity with this tag be read at once, if it waits, and returns it. */
+  Optional<OpenCall> onNameFreed(long tag) {
+    OpenCall call = named.get(tag);
+    if (call == null) return Optional.empty();
+    call.mayBeCancelled = true;
+    if (call.stage == OpenCall.Stage.WAITING && call.line.calls.remove(call)) again(call, 0);
+    return Optional.of(call);
+  }
+
   String laneOf(Call call) {
     return (node.targets().has(call.participant()) ? call.participant() : "")
         + "/"
-        + Long.numberOfLeadingZeros(call.limitMillis());
+        + Long.numberOfLeadingZeros(call.limitMillis())
+        + (node.targets().needsNewerCode(call) ? " of newer code" : "");
   }
 
   /**
@@ -95,6 +118,11 @@ final class CallQueue {
     lane.size++;
     share.add(OpenCall.HEAP_BYTES);
     lane.add(open, lane.first, 0);
+    if (call.name().isPresent()) {
+      tags.put(open, tagOf(StoredEntity.Answers.of(call)));
+      named.put(tags.get(open), open);
+      share.add(OpenCall.HEAP_BYTES);
+    }
     return true;
   }
 
@@ -128,7 +156,11 @@ final class CallQueue {
       next = Math.min(next, lane.sweep(now, wallMillis));
       if (lane.answered >= MAX_ANSWERED) continue;
       for (CallLine line : lane.lines()) {
-        while (line.nextMillis(share) <= now) attempt.accept(line.begin(share));
+        if (line != lane.overdue && node.targets().isDraining(lane.target)) continue;
+        while (line.nextMillis(share) <= now) {
+          node.targets().countOpen(lane.target, 1);
+          attempt.accept(line.begin(share));
+        }
         next = Math.min(next, line.nextMillis(share));
       }
     }
@@ -139,6 +171,7 @@ final class CallQueue {
     CallLine line = call.line;
     CallLane lane = line.lane;
     line.end(call, share);
+    if (!(result instanceof CallAttempt.Result.Answered)) node.targets().countOpen(lane.target, -1);
     if (result instanceof CallAttempt.Result.NotSent notSent) {
       line.rest(nowMillis() + notSent.pause().toMillis(), notSent.waitsFor());
       notSent.alert().ifPresent(why -> noteUnsent(lane, why));
@@ -148,7 +181,12 @@ final class CallQueue {
       failed.alert().ifPresentOrElse(why -> noteUnsent(lane, why), () -> noteSent(lane));
       call.failures++;
       call.lastError = kept(failed.error(), lane);
-      Duration backOff = Backoff.ACTION.after(call.failures, node.random().nextDouble());
+      Duration backOff =
+          node.targets()
+              .worker(lane.target)
+              .map(worker -> new Backoff(worker.firstPause(), worker.longestPause()))
+              .orElse(Backoff.ACTION)
+              .after(call.failures, node.random().nextDouble());
       again(call, Math.max(backOff.toMillis(), failed.retryAfter().toMillis()));
     } else if (result instanceof CallAttempt.Result.Answered answered) {
       line.resume();
@@ -179,13 +217,16 @@ final class CallQueue {
   /** A call that is overdue pauses, too, or it might never rest. */
   private void again(OpenCall call, long pauseMillis) {
     CallLane lane = call.line.lane;
-    lane.add(
-        call, call.line == lane.overdue ? lane.overdue : lane.retries, nowMillis() + pauseMillis);
+    if (call.mayBeCancelled) lane.add(call, lane.overdue, 0);
+    else
+      lane.add(
+          call, call.line == lane.overdue ? lane.overdue : lane.retries, nowMillis() + pauseMillis);
   }
 
   /** The host has finished with an answer. One that it could not take is asked for again. */
   void onDone(OpenCall call, boolean isHeld) {
     call.line.lane.answered--;
+    node.targets().countOpen(call.line.lane.target, -1);
     if (!isHeld) {
       remove(call);
       return;
@@ -222,13 +263,20 @@ final class CallQueue {
   private void remove(OpenCall call) {
     calls.remove(call);
     call.line.lane.size--;
+    Long tag = tags.remove(call);
+    if (tag != null) {
+      named.remove(tag);
+      share.add(-OpenCall.HEAP_BYTES);
+    }
     share.add(-OpenCall.HEAP_BYTES);
   }
 
   /** Gives back the room of all calls. Nothing may be called afterwards. */
   void close() {
+    share.add((long) -OpenCall.HEAP_BYTES * tags.size());
     for (OpenCall call : calls) {
       if (call.stage == OpenCall.Stage.SENDING) call.line.end(call, share);
+      if (call.stage != OpenCall.Stage.WAITING) node.targets().countOpen(call.line.lane.target, -1);
       share.add(-OpenCall.HEAP_BYTES);
     }
   }

@@ -80,6 +80,13 @@ final class CallSender {
     queue.onDone(queue.find(StreamKeys.numberOf(done.due().key())).orElseThrow(), done.isHeld());
   }
 
+  void onNameFreed(long tag) {
+    queue
+        .onNameFreed(tag)
+        .map(attempts::get)
+        .ifPresent(attempt -> attempt.tell(new CallAttempt.Check()));
+  }
+
   /** Tells whether this node has calls, and can attempt them. */
   boolean isAtWork() {
     return !queue.isEmpty() && !isCutOff;

@@ -20,14 +20,21 @@ import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /**
  * Passes each attempt on to a participant, or to the worker of an activity. Any thread may use it.
  */
 final class CallTargets {
+  /** A worker has {@code open} attempts that run, or whose answers are not committed yet. */
   private record Running(
-      int concurrency, Participants caller, ActivityThreads threads, Gauge stuck, boolean isLate) {}
+      ActivityWorker<?, ?> worker,
+      Participants caller,
+      ActivityThreads threads,
+      Gauge stuck,
+      boolean isLate,
+      AtomicInteger open) {}
 
   private final Entities.Setup setup;
   private final Entities.Dependencies parts;
@@ -40,7 +47,10 @@ final class CallTargets {
   private final SortedMap<String, Running> activities = new ConcurrentSkipListMap<>();
 
   /** An attempt that is given up while it waits for a thread must not begin. */
-  private final Set<CallRequest> awaited = ConcurrentHashMap.newKeySet();
+  private final Map<CallRequest, Runnable> awaited = new ConcurrentHashMap<>();
+
+  /** When the drain time of each worker ends that begins no attempts. */
+  private final Map<String, Long> drainEndNanos = new ConcurrentSkipListMap<>();
 
   CallTargets(Entities.Setup setup, Entities.Dependencies parts, LateCode late) {
     this.setup = setup;
@@ -76,19 +86,21 @@ final class CallTargets {
                 () -> isLate ? runUnlessWithdrawn(code, request) : run(code, request),
                 result);
     return new Running(
-        worker.concurrency(),
+        worker,
         ParticipantClient.ofActivity(
             name, worker.concurrency(), onThreads, parts.clock()::nanos, spawner, parts.meters()),
         threads,
         MeterFamily.of(parts.meters(), "folkmoot_activity_", "activity", name)
             .gauge("stuck_threads", "Threads that were interrupted 10 s ago, and still run."),
-        isLate);
+        isLate,
+        new AtomicInteger());
   }
 
   private CallResult run(ActivityCode<?, ?> code, CallRequest request) {
-    return awaited.contains(request)
-        ? code.run(types.get(request.origin().orElseThrow().type()), request)
-        : notBegun(request);
+    Runnable onBegun = awaited.get(request);
+    if (onBegun == null || isDraining(request.participant())) return notBegun(request);
+    onBegun.run();
+    return code.run(types.get(request.origin().orElseThrow().type()), request);
   }
 
   private CallResult runUnlessWithdrawn(ActivityCode<?, ?> code, CallRequest request) {
@@ -116,19 +128,69 @@ final class CallTargets {
 
   int maxInFlight(String target) {
     return activities.containsKey(target)
-        ? activities.get(target).concurrency()
+        ? activities.get(target).worker().concurrency()
         : participants.limits(target).map(Participants.Limits::maxInFlight).orElse(1);
+  }
+
+  Optional<ActivityWorker<?, ?>> worker(String target) {
+    return Optional.ofNullable(activities.get(target)).map(Running::worker);
+  }
+
+  /** Tells whether a call is an activity whose input the code of this node could misread. */
+  boolean needsNewerCode(Call call) {
+    return call.activity().isPresent()
+        && !setup
+            .rules()
+            .rollout()
+            .mayAttempt(call, types.get(call.onFailure().to().type()).version());
+  }
+
+  /** Counts attempts that have begun or, if the number is negative, are over. */
+  void countOpen(String target, int more) {
+    Running activity = activities.get(target);
+    if (activity != null) activity.open().addAndGet(more);
+  }
+
+  /** Stops the workers that have a drain time, and returns the longest one. */
+  Duration beginDrain(boolean ofAll) {
+    long now = parts.clock().nanos();
+    activities.forEach(
+        (target, activity) -> {
+          Duration time = activity.worker().drain();
+          if (!time.isZero() && (ofAll || activity.isLate()))
+            drainEndNanos.putIfAbsent(target, now + time.toNanos());
+        });
+    return Duration.ofNanos(
+        drainEndNanos.values().stream().mapToLong(end -> end - now).reduce(0, Math::max));
+  }
+
+  boolean isDraining(String target) {
+    return drainEndNanos.containsKey(target);
+  }
+
+  boolean isDrained() {
+    long now = parts.clock().nanos();
+    return drainEndNanos.entrySet().stream()
+        .allMatch(
+            end -> end.getValue() - now <= 0 || activities.get(end.getKey()).open().get() == 0);
+  }
+
+  void endDrain() {
+    drainEndNanos.clear();
   }
 
   Optional<Duration> timeout(String target) {
     return participants.limits(target).flatMap(Participants.Limits::timeout);
   }
 
-  /** Tells the result once. An activity tells it only when its code has returned. */
-  void call(CallRequest request, Consumer<CallResult> result) {
+  /**
+   * Tells the result once. An activity tells when its code begins, and its result only when that
+   * has returned.
+   */
+  void call(CallRequest request, Runnable onBegun, Consumer<CallResult> result) {
     String target = request.participant();
     if (activities.containsKey(target)) {
-      awaited.add(request);
+      awaited.put(request, onBegun);
       activities.get(target).caller().call(request, result.andThen(any -> awaited.remove(request)));
     } else if (has(target)) participants.call(request, result);
     else
@@ -143,12 +205,13 @@ final class CallTargets {
 
   /** Nobody waits for this attempt any longer. */
   void interrupt(CallRequest request) {
-    if (awaited.remove(request)) activities.get(request.participant()).threads().interrupt(request);
+    if (awaited.remove(request) != null)
+      activities.get(request.participant()).threads().interrupt(request);
   }
 
   /** Interrupts the attempts of the workers that were offered after the start. */
   void interruptLate() {
-    for (CallRequest request : awaited)
+    for (CallRequest request : awaited.keySet())
       if (activities.get(request.participant()).isLate()) interrupt(request);
   }
 

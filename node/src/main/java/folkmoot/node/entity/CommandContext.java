@@ -8,13 +8,14 @@ import folkmoot.gateway.outgoing.PathRule;
 import folkmoot.protocol.TextRule;
 import folkmoot.protocol.entity.Attachment;
 import folkmoot.protocol.entity.Call;
+import folkmoot.protocol.entity.CodeVersion;
 import folkmoot.protocol.entity.Effects;
-import folkmoot.protocol.entity.EntityId;
 import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.entity.EntityLimits;
 import folkmoot.protocol.entity.Message;
 import folkmoot.protocol.entity.Receipt;
 import folkmoot.protocol.entity.StoredEntity;
+import folkmoot.protocol.entity.StoredEvent;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -31,20 +32,25 @@ final class CommandContext<C> implements EntityContext<C> {
 
   private final EntityType<C, ?, ?> type;
   private final EntityCode.Invocation invocation;
-  private final SplittableRandom nonces;
+  private final Requests<C> requests;
   private final RandomGenerator random;
   private final SortedMap<String, Long> timers;
   private final SortedMap<String, Message> scheduled = new TreeMap<>();
   private final List<Message> sent = new ArrayList<>();
   private final List<Call> calls = new ArrayList<>();
   private final SortedMap<String, Long> parkedTimers;
+  private final SortedMap<String, StoredEntity.Answers> activities;
+  private final List<StoredEvent> events = new ArrayList<>();
   private boolean hasReadAnswer;
+  private boolean erases;
 
   CommandContext(EntityType<C, ?, ?> type, EntityCode.Invocation invocation) {
     this.type = type;
     this.invocation = invocation;
-    this.nonces = new SplittableRandom(invocation.seed());
-    this.random = nonces.split();
+    SplittableRandom numbers = new SplittableRandom(invocation.seed());
+    this.random = numbers.split();
+    this.requests = new Requests<>(type, id(), new Nonces(invocation, numbers));
+    this.activities = new TreeMap<>(invocation.stored().activities());
     this.timers = new TreeMap<>(invocation.stored().timers());
     this.parkedTimers = new TreeMap<>(invocation.stored().parkedTimers());
   }
@@ -68,7 +74,7 @@ final class CommandContext<C> implements EntityContext<C> {
   public <T> void send(EntityType<T, ?, ?> target, String id, T command) {
     requireName(id, "An id");
     requireRoom();
-    sent.add(message(target, id, command));
+    sent.add(requests.send(target, id, command));
   }
 
   @Override
@@ -102,12 +108,10 @@ final class CommandContext<C> implements EntityContext<C> {
       boolean hasDeadline) {
     requireName(id, "An id");
     requireRoom();
-    Message message = message(target, id, command);
-    Attachment.Question question =
-        new Attachment.Question(
-            message(type, id(), onReply), message(type, id(), onFailure), hasDeadline);
-    sent.add(message.with(question));
-    return question;
+    Message message =
+        requests.ask(target, id, command, requests.results(onReply, onFailure), hasDeadline);
+    sent.add(message);
+    return message.attached(Attachment.Question.class).orElseThrow();
   }
 
   private long deadlines() {
@@ -137,16 +141,31 @@ final class CommandContext<C> implements EntityContext<C> {
 
   @Override
   public void schedule(String name, Duration delay, C command) {
+    addTimer(name, delay, Optional.empty(), command);
+  }
+
+  @Override
+  public void scheduleAt(String name, Instant time, C command) {
+    addTimer(name, Duration.between(now(), time), Optional.of(time), command);
+  }
+
+  /** The nonce has the given time even if that has passed, so a late replay gives the same one. */
+  private void addTimer(String name, Duration delay, Optional<Instant> given, C command) {
     requireName(name, "The name of a timer");
     LimitExceeded.check(delay.compareTo(LONGEST_DELAY) <= 0, "A timer is due within 100 years");
     LimitExceeded.check(
         timers.size() - deadlines() < EntityLimits.TIMERS || timers.containsKey(name),
         "An entity has at most " + EntityLimits.TIMERS + " timers");
-    scheduled.put(name, message(type, id(), command));
+    long dueMillis =
+        invocation.nowMillis() + (delay.isNegative() ? 0 : delay.plusNanos(999_999).toMillis());
+    // Unlike toEpochMilli, this does not fail for Instant.MIN.
+    long namedMillis =
+        given
+            .map(time -> time.getEpochSecond() * 1000 + time.getNano() / 1_000_000)
+            .orElse(dueMillis);
+    scheduled.put(name, requests.timer(name, namedMillis, command));
     parkedTimers.remove(name);
-    timers.put(
-        name,
-        invocation.nowMillis() + (delay.isNegative() ? 0 : delay.plusNanos(999_999).toMillis()));
+    timers.put(name, dueMillis);
   }
 
   @Override
@@ -179,78 +198,120 @@ final class CommandContext<C> implements EntityContext<C> {
               throw new LimitExceeded("The path of a call is not allowed: " + objection);
             });
     requireRoom();
+    Nonces.Body json =
+        new Nonces.Body(
+            "",
+            body == null ? Void.class : body.getClass(),
+            BoundedJson.write(body, "The body of a call", type));
     calls.add(
-        new Call(
-            participant,
-            path,
-            BoundedJson.write(body, "The body of a call", type),
-            message(type, id(), onSuccess),
-            message(type, id(), onFailure),
-            limitMillis));
+        requests.call(
+            participant, path, json, requests.results(onSuccess, onFailure), limitMillis));
   }
 
   @Override
   public <I> void run(
       Activity<I, ?> activity, I input, Duration deadline, C onSuccess, C onFailure) {
-    calls.add(
-        new Call(
-            target(activity),
-            "",
-            input(activity, input),
-            message(type, id(), onSuccess),
-            message(type, id(), onFailure),
-            limitMillis(deadline, "an activity")));
+    calls.add(activity("", activity, input, deadline, requests.results(onSuccess, onFailure)));
   }
 
   @Override
   public <I> void run(Activity<I, ?> activity, I input, Duration deadline) {
-    Message origin =
-        new Message(nonces.nextLong(), invocation.message().to(), type.version(), "", new byte[0]);
-    calls.add(
-        Call.unanswered(
-            target(activity),
-            input(activity, input),
-            origin,
-            nonces.nextLong(),
-            limitMillis(deadline, "an activity")));
+    calls.add(activity("", activity, input, deadline, Requests.Results.NONE));
   }
 
-  private String target(Activity<?, ?> activity) {
+  @Override
+  public <I> void run(
+      String name, Activity<I, ?> activity, I input, Duration deadline, C onSuccess, C onFailure) {
+    requireName(name, "The name of an activity");
+    LimitExceeded.check(
+        !activities.containsKey(name),
+        "The name " + name + " is in use by an activity: await its answer, or cancel it");
+    LimitExceeded.check(
+        activities.size() < EntityLimits.NAMED_ACTIVITIES,
+        "An entity has at most " + EntityLimits.NAMED_ACTIVITIES + " activities with a name");
+    Call call = activity(name, activity, input, deadline, requests.results(onSuccess, onFailure));
+    calls.add(call);
+    activities.put(name, StoredEntity.Answers.of(call));
+  }
+
+  private <I> Call activity(
+      String name, Activity<I, ?> activity, I input, Duration deadline, Requests.Results results) {
     String target = Call.ACTIVITY + activity.name();
     LimitExceeded.check(
         invocation.participants().contains(target),
         "The host of " + type.name() + " has no worker for the " + activity);
     requireRoom();
-    return target;
+    String what = "The input of the " + activity + " from an entity";
+    byte[] json =
+        BoundedJson.writeFaithfully(
+            input, activity.inputClass(), EntityLimits.MESSAGE_BYTES, what, type);
+    Nonces.Body body = new Nonces.Body("", activity.inputClass(), json);
+    return requests.call(target, name, body, results, limitMillis(deadline, "an activity"));
   }
 
-  private <I> byte[] input(Activity<I, ?> activity, I input) {
-    return BoundedJson.writeFaithfully(
-        input,
-        activity.inputClass(),
-        EntityLimits.MESSAGE_BYTES,
-        "The input of the " + activity + " from an entity",
-        type);
+  @Override
+  public void cancelActivity(String name) {
+    activities.remove(name);
   }
 
-  /** Drops all timers, also those of this command. Open asks keep their deadlines. */
-  void cancelAll() {
+  @Override
+  public void emit(Object event) {
+    LimitExceeded.check(
+        type.eventRetention().isPresent(),
+        "The type " + type.name() + " has no events: declare them with events(keep)");
+    LimitExceeded.check(event instanceof java.lang.Record, "An event is a record");
+    LimitExceeded.check(
+        events.size() < EntityLimits.EVENTS,
+        "A command emits at most " + EntityLimits.EVENTS + " events");
+    events.add(requests.emitted(event));
+  }
+
+  /** Tells the consumers of a repair or an erasure, if the type has events. */
+  void addEvent(StoredEvent.Kind kind, String name) {
+    if (type.eventRetention().isPresent())
+      events.add(requests.event(kind, new Nonces.Body(name, Void.class, new byte[0])));
+  }
+
+  @Override
+  public void erase() {
+    erases = true;
+  }
+
+  /** Drops the state and all timers, also those of this command. Open asks keep their deadlines. */
+  Effects deleted(byte[] answer) {
+    if (erases) return erased(answer);
     timers.keySet().removeIf(name -> !EntityKeys.isDeadline(name));
     scheduled.keySet().removeIf(name -> !EntityKeys.isDeadline(name));
     parkedTimers.clear();
+    return accepted(Requests.versionOf(type), new byte[0], new TreeMap<>(), answer);
   }
 
-  Effects accepted(byte[] state, SortedMap<String, String> indexValues, byte[] answer) {
+  private Effects erased(byte[] answer) {
+    LimitExceeded.check(
+        scheduled.isEmpty()
+            && calls.isEmpty()
+            && events.isEmpty()
+            && sent.stream().allMatch(message -> message.attachment().isEmpty()),
+        "A command that erases may send messages, but has no timers, asks, calls, activities or events");
+    addEvent(StoredEvent.Kind.ERASED, "erased");
+    return effects(StoredEntity.TOMBSTONE, answer);
+  }
+
+  Effects accepted(
+      CodeVersion code, byte[] state, SortedMap<String, String> indexValues, byte[] answer) {
+    LimitExceeded.check(!erases, "A command that erases must return Effect.delete");
     return effects(
-        new StoredEntity(type.version(), state, timers, indexValues, parkedTimers), answer);
+        new StoredEntity(code, state, timers, indexValues, parkedTimers, activities, false),
+        answer);
   }
 
   /** The stored bytes keep their version, so older code can go on with them. */
   Effects acceptedWithSameState(byte[] answer) {
     StoredEntity stored = invocation.stored();
-    int version = stored.isEmpty() ? type.version() : stored.version();
-    return effects(
-        new StoredEntity(version, stored.state(), timers, stored.indexValues(), parkedTimers),
+    return accepted(
+        stored.isEmpty() ? Requests.versionOf(type) : stored.code(),
+        stored.state(),
+        stored.indexValues(),
         answer);
   }
 
@@ -260,20 +321,11 @@ final class CommandContext<C> implements EntityContext<C> {
         new TreeMap<>(scheduled),
         List.copyOf(sent),
         List.copyOf(calls),
+        List.copyOf(events),
         Receipt.REPLIED,
         answer,
         "",
         false);
-  }
-
-  private <T> Message message(EntityType<T, ?, ?> target, String id, T command) {
-    return new Message(
-        nonces.nextLong(),
-        new EntityId(target.name(), id),
-        target.version(),
-        command.getClass().getSimpleName(),
-        BoundedJson.writeFaithfully(
-            command, command.getClass(), EntityLimits.MESSAGE_BYTES, "A message", target));
   }
 
   private void requireRoom() {

@@ -106,7 +106,8 @@ public final class Entities implements Consumer<ClientRequest> {
             parts.client().keyspaces(),
             parts.clock(),
             parts.presence(),
-            parts.isSpare());
+            parts.isSpare(),
+            setup.rules().rollout());
     node =
         new EntityNode(
             setup,
@@ -114,6 +115,7 @@ public final class Entities implements Consumer<ClientRequest> {
             table,
             new FormatGate(Format.ASK_AND_INDEX, parts),
             new FormatGate(Format.ACTIVITIES, parts),
+            new FormatGate(Format.ENTITY_CONTROLS, parts),
             new CallTargets(setup, parts, table.late()),
             new CallLog(parts.clock()),
             parts.clock(),
@@ -124,6 +126,8 @@ public final class Entities implements Consumer<ClientRequest> {
             new ConcurrentHashMap<>(),
             new ConcurrentHashMap<>(),
             new ConcurrentHashMap<>(),
+            new ConcurrentHashMap<>(),
+            ConcurrentHashMap.newKeySet(),
             new Semaphore(IndexBuilder.MAX_PAGES),
             parts.heap(),
             new Room(parts.heap().account(Share.ENTITY_MESSAGES)));
@@ -165,6 +169,7 @@ public final class Entities implements Consumer<ClientRequest> {
   /** Runs further code, and that which was withdrawn. It skips the names that it has already. */
   public void offer(List<EntityCode<?, ?, ?>> types, List<ActivityWorker<?, ?>> workers) {
     table().late().offer(types);
+    node.targets().endDrain();
     partitions.tell(new EntityPartitions.Offer(types, workers, maxCommands));
   }
 
@@ -188,6 +193,20 @@ public final class Entities implements Consumer<ClientRequest> {
     onWithdrawal();
   }
 
+  /**
+   * Begins no further attempt, and lets those that run finish and commit within the drain times of
+   * their workers. The types stay here meanwhile, or the next host would repeat the attempts.
+   *
+   * @param ofAll false if only the workers of {@link #offer} stop
+   * @return the longest time until {@code then} runs, unless the node ends
+   */
+  public Duration drain(boolean ofAll, Runnable then) {
+    Duration longest = node.targets().beginDrain(ofAll);
+    if (longest.isZero()) then.run();
+    else partitions.tell(new EntityPartitions.Drain(then));
+    return longest;
+  }
+
   private void onWithdrawal() {
     node.targets().interruptLate();
     partitions.tell(new EntityPartitions.HostsChanged(Optional.empty()));
@@ -196,12 +215,17 @@ public final class Entities implements Consumer<ClientRequest> {
   /** Returns what the monitor must know. */
   public NodeReport.Entities report() {
     List<NodeReport.Finding> waiting = findings(node.unsent());
+    List<NodeReport.Finding> paused = new ArrayList<>();
     node.queues()
         .forEach(
-            (group, queues) ->
+            (group, queues) -> {
+              if (queues.contains(QueueSurvey.Queue.PAUSE))
+                paused.add(finding(group, Keyspace.nameOf(group)));
+              else
                 queues.stream()
                     .filter(this::hasWaitedLong)
-                    .forEach(queue -> waiting.add(finding(group, queue.type()))));
+                    .forEach(queue -> waiting.add(finding(group, queue.type())));
+            });
     List<NodeReport.Finding> unindexed = findings(node.unindexed());
     return new NodeReport.Entities(
         node.parked(),
@@ -209,7 +233,9 @@ public final class Entities implements Consumer<ClientRequest> {
         some(waiting.stream().map(NodeReport.Finding::text)),
         some(unindexed.stream().map(NodeReport.Finding::text)),
         some(node.targets().checkThreads().stream()),
-        Optional.of(Stream.concat(first(waiting), first(unindexed)).toList()));
+        Optional.of(Stream.concat(first(waiting), first(unindexed)).toList()),
+        Optional.of(first(paused).toList()),
+        Optional.of(first(findings(node.lagging())).toList()));
   }
 
   private static List<NodeReport.Finding> findings(Map<EntityNode.TypeInGroup, String> texts) {
@@ -281,6 +307,11 @@ public final class Entities implements Consumer<ClientRequest> {
               id, EntityRefusals.UNKNOWN_TYPE, "No node has the entity type " + ask.type()));
     if (!isOwnHost && !table().candidates(group, ask.type()).isEmpty())
       return Optional.of(new ClientReply.NotLeader(id, served(host)));
+    String pinned =
+        table()
+            .pin(group, ask.type())
+            .map(pin -> " at its pinned version " + pin.version())
+            .orElse("");
     String cause =
         isOwnHost
             ? "the node that is asked hosts the entities of a pbft keyspace, and this one does not"
@@ -288,7 +319,7 @@ public final class Entities implements Consumer<ClientRequest> {
             : "no node that answers runs ";
     return Optional.of(
         new ClientReply.Unavailable(
-            id, EntityRefusals.noHost(cause + ask.type()), served(Optional.empty())));
+            id, EntityRefusals.noHost(cause + ask.type() + pinned), served(Optional.empty())));
   }
 
   private ClientReply.Served served(Optional<String> host) {

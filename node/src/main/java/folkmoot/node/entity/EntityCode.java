@@ -3,9 +3,11 @@ package folkmoot.node.entity;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectReader;
 import folkmoot.entity.Effect;
 import folkmoot.entity.EntityType;
 import folkmoot.entity.json.EntityJson;
+import folkmoot.entity.json.NewerJson;
 import folkmoot.entity.json.SealedTypes;
 import folkmoot.entity.json.SortedJson;
 import folkmoot.entity.json.TypeJson;
@@ -16,12 +18,14 @@ import folkmoot.protocol.entity.Asked;
 import folkmoot.protocol.entity.Attachment;
 import folkmoot.protocol.entity.Effects;
 import folkmoot.protocol.entity.EntityLimits;
-import folkmoot.protocol.entity.IndexKeys;
+import folkmoot.protocol.entity.EntityRefusals;
+import folkmoot.protocol.entity.EntityRules;
 import folkmoot.protocol.entity.Message;
 import folkmoot.protocol.entity.OfferedCode;
 import folkmoot.protocol.entity.Receipt;
 import folkmoot.protocol.entity.Repairs;
 import folkmoot.protocol.entity.StoredEntity;
+import folkmoot.protocol.entity.StoredEvent;
 import folkmoot.protocol.membership.TypeDetails;
 import folkmoot.protocol.once.Digest;
 import java.io.IOException;
@@ -45,8 +49,24 @@ public final class EntityCode<C, S, R> {
   /** The status of a command of a client that is not one of the type. */
   static final int INVALID = 400;
 
+  /** The status of a command that must wait for newer code. Nothing of it is committed. */
+  static final int WAITS = 503;
+
   private static final Logger LOG = LoggerFactory.getLogger(EntityCode.class);
   private static final int ERROR_CHARS = 300;
+
+  /** Answers all that comes to a tombstone. */
+  static final Attachment.Outcome ERASED =
+      new Attachment.Outcome(
+          Attachment.Outcome.Kind.REJECTED,
+          Receipt.REJECTED,
+          EntityRefusals.ERASED,
+          "",
+          error(
+                  "The entity was erased. Its id is free again after ten minutes",
+                  EntityRefusals.ERASED)
+              .field("reason", EntityRefusals.ERASED)
+              .toBytes());
 
   /**
    * All that a command depends on.
@@ -61,21 +81,36 @@ public final class EntityCode<C, S, R> {
       long nowMillis,
       long seed,
       Set<String> participants,
-      Optional<Set<String>> listed) {
+      Optional<Set<String>> listed,
+      Options options) {
     Set<String> indexes() {
       return listed.orElse(Set.of());
     }
   }
 
+  /**
+   * Says how the host runs a command.
+   *
+   * @param keyspaceOfNonces is present if the nonces follow from the command
+   * @param isPlainMessage true if nobody would learn of a rejection
+   * @param hasCompatibleNewer true if a client may have sent the fields of such code
+   */
+  public record Options(
+      EntityRules rules,
+      Optional<String> keyspaceOfNonces,
+      boolean isPlainMessage,
+      boolean hasCompatibleNewer) {}
+
   private final EntityType<C, S, R> type;
   private final OfferedCode offered;
   private final AtomicLong loggedSecond = new AtomicLong();
 
-  private volatile byte[] emptyState = new byte[0];
+  private final StateCodec<S> states;
 
   /** Takes a type that is known to be sound, and loads nothing of Jackson yet. */
   public EntityCode(EntityType<C, S, R> type) {
     this.type = type;
+    this.states = new StateCodec<>(type);
     this.offered = new OfferedCode(type.version(), Optional.of(details()));
   }
 
@@ -83,14 +118,15 @@ public final class EntityCode<C, S, R> {
    * Tries the empty state of a type.
    *
    * @throws IllegalArgumentException if it does not survive JSON, or a migration or a module would
-   *     be ignored
+   *     be ignored, or its declarations contradict each other
    */
   public static EntityCode<?, ?, ?> checked(EntityType<?, ?, ?> type) {
     EntityCode<?, ?, ?> code = new EntityCode<>(type);
+    type.requireConsistent();
     type.doubtAboutMigration().ifPresent(LOG::warn);
     TypeJson unused = TypeJson.of(type); // It refuses the modules that would be skipped.
     try {
-      code.state(StoredEntity.NONE, false);
+      code.states.read(StoredEntity.NONE, false);
       return code;
     } catch (IOException | RuntimeException unfit) {
       throw new IllegalArgumentException(
@@ -115,7 +151,10 @@ public final class EntityCode<C, S, R> {
   }
 
   TypeDetails details() {
-    return new TypeDetails(type.lastMigratedVersion(), List.copyOf(indexes()));
+    return new TypeDetails(
+        type.lastMigratedVersion(),
+        List.copyOf(indexes()),
+        Optional.of(type.compatibleWith()).filter(older -> older < type.version()));
   }
 
   OfferedCode offered() {
@@ -146,41 +185,11 @@ public final class EntityCode<C, S, R> {
   SortedMap<String, String> indexValuesOf(StoredEntity stored, Set<String> names) {
     try {
       return stored.hasState() && !names.isEmpty()
-          ? indexValues(state(stored, true), names)
+          ? states.indexValues(states.read(stored, true).state(), names)
           : new TreeMap<>();
     } catch (Throwable failed) {
       throw new LimitExceeded(brief(describe(failed)));
     }
-  }
-
-  private SortedMap<String, String> indexValues(S state, Set<String> names) {
-    SortedMap<String, String> values = new TreeMap<>();
-    type.indexes()
-        .forEach(
-            (name, function) -> {
-              if (names.contains(name))
-                indexValue(name, function, state).ifPresent(value -> values.put(name, value));
-            });
-    return values;
-  }
-
-  private Optional<String> indexValue(String name, Function<? super S, String> function, S state) {
-    String index = "The index " + name + " of " + type.name();
-    String value;
-    try {
-      value = function.apply(state);
-    } catch (RuntimeException failed) {
-      LimitExceeded refusal = new LimitExceeded(index + " has failed: " + failed);
-      refusal.initCause(failed);
-      throw refusal;
-    }
-    LimitExceeded.check(
-        value == null || IndexKeys.isValue(value),
-        index
-            + " has a value that is not text of at most "
-            + EntityLimits.INDEX_VALUE_BYTES
-            + " bytes");
-    return Optional.ofNullable(value);
   }
 
   ClassLoader classes() {
@@ -193,6 +202,11 @@ public final class EntityCode<C, S, R> {
     // An activity without result commands has ended.
     if (message.command().isEmpty())
       return Effects.none(invocation.stored(), Receipt.REPLIED, new byte[0], "");
+    if (invocation.options().rules().turn().rejectsAll(invocation.stored()))
+      return answering(
+          invocation,
+          Effects.none(invocation.stored(), Receipt.REJECTED, ERASED.body(), ""),
+          ERASED);
     if (message.attachment().orElse(null) instanceof Attachment.FailedActivity failed)
       return failure(invocation.stored(), failed.error());
     CommandContext<C> context = new CommandContext<>(type, invocation);
@@ -202,14 +216,18 @@ public final class EntityCode<C, S, R> {
         return change(invocation, context);
       C command;
       try {
-        command = command(message);
+        command = command(message, invocation.options());
       } catch (JsonProcessingException | LimitExceeded unfit) {
+        if (message.version() > type.version())
+          throw new NeedsNewerCode(type, "command", message.version(), describe(unfit));
         String error = brief("The command does not fit " + type + ": " + describe(unfit));
         return message.version() == Message.FROM_CLIENT
             ? Effects.none(invocation.stored(), INVALID, new byte[0], error)
             : failure(invocation.stored(), error);
       }
       return handle(invocation, context, command);
+    } catch (NeedsNewerCode needed) {
+      return Effects.none(invocation.stored(), WAITS, new byte[0], brief(needed.getMessage()));
     } catch (Throwable failed) {
       // A broken handler fails thousands of times a second.
       long second = invocation.nowMillis() / 1000;
@@ -231,18 +249,30 @@ public final class EntityCode<C, S, R> {
     }
   }
 
-  /** Sets or deletes the state for an operator. The stored state is not read. */
+  /** Sets, deletes or erases the state for an operator, even one that cannot be read. */
   private Effects change(Invocation invocation, CommandContext<C> context) throws IOException {
     byte[] done = new JsonWriter(20).field("success", true).toBytes();
-    if (invocation.message().command().equals(Repairs.DELETE)) {
-      context.cancelAll();
-      return context.accepted(new byte[0], new TreeMap<>(), done);
+    String command = invocation.message().command();
+    StoredEntity stored = invocation.stored();
+    if (!command.startsWith(Repairs.SET)) {
+      if (command.equals(Repairs.ERASE)) context.erase();
+      else if (stored.hasState()) context.addEvent(StoredEvent.Kind.REPAIRED, "deleted");
+      return context.deleted(done);
     }
     try {
-      byte[] json = Repairs.Change.decode(invocation.message().body()).state();
-      S state = TypeJson.of(type).readerOfClients().readValue(json, type.stateClass());
-      LimitExceeded.check(state != null, "a state is never null");
-      return context.accepted(encode(state), indexValues(state, invocation.indexes()), done);
+      boolean hasHadIndex = invocation.listed().isPresent();
+      StateCodec.Read<S> given =
+          states.given(
+              Repairs.Change.decode(invocation.message().body()).state(),
+              Repairs.stateVersionOf(command).orElse(type.version()),
+              stored,
+              hasHadIndex);
+      LimitExceeded.check(given.state() != null, "a state is never null");
+      byte[] json = states.write(given.state(), given, invocation.options().rules().rollout());
+      if (type.eventRetention().isPresent() && !states.isSame(stored, hasHadIndex, json))
+        context.addEvent(StoredEvent.Kind.REPAIRED, "set");
+      return context.accepted(
+          given.code(), json, states.indexValues(given.state(), invocation.indexes()), done);
     } catch (JsonProcessingException | LimitExceeded | StackOverflowError unfit) {
       String error = brief("The state does not fit " + type + ": " + describe(unfit));
       return Effects.none(invocation.stored(), INVALID, new byte[0], error);
@@ -256,7 +286,7 @@ public final class EntityCode<C, S, R> {
     return Effects.none(unchanged, Receipt.OUTDATED, answer.toBytes(), "");
   }
 
-  private C command(Message message) throws IOException {
+  private C command(Message message, Options options) throws IOException {
     Class<? extends C> record =
         type.command(Repairs.plainName(message.command()))
             .orElseThrow(
@@ -266,10 +296,14 @@ public final class EntityCode<C, S, R> {
     TypeJson mappers = TypeJson.of(type);
     // A stored command may lack the fields that were added since.
     try {
+      boolean isOfClient = message.version() == Message.FROM_CLIENT;
+      ObjectReader reader = isOfClient ? mappers.readerOfClients() : mappers.stored().reader();
+      boolean mayBeNewer =
+          isOfClient ? options.hasCompatibleNewer() : message.version() > type.version();
       C command =
-          message.version() == Message.FROM_CLIENT
-              ? mappers.readerOfClients().readValue(message.body(), record)
-              : mappers.stored().readValue(message.body(), record);
+          mayBeNewer
+              ? NewerJson.whole(type, reader, record, message.body())
+              : reader.readValue(message.body(), record);
       LimitExceeded.check(command != null, "a command is a JSON object");
       return command;
     } catch (StackOverflowError tooDeep) {
@@ -279,30 +313,23 @@ public final class EntityCode<C, S, R> {
 
   private Effects handle(Invocation invocation, CommandContext<C> context, C command)
       throws IOException {
-    Effect<S, R> effect =
-        type.handler()
-            .handle(context, state(invocation.stored(), invocation.listed().isPresent()), command);
-    if (effect instanceof Effect.Persist<S, R> persist)
+    StateCodec.Read<S> before = states.read(invocation.stored(), invocation.listed().isPresent());
+    Effect<S, R> effect = type.handler().handle(context, before.state(), command);
+    if (effect instanceof Effect.Persist<S, R> persist) {
+      byte[] json = states.write(persist.state(), before, invocation.options().rules().rollout());
+      SortedMap<String, String> values = states.indexValues(persist.state(), invocation.indexes());
       return replied(
           invocation,
           persist.reply(),
-          answer ->
-              context.accepted(
-                  encode(persist.state()),
-                  indexValues(persist.state(), invocation.indexes()),
-                  answer));
+          answer -> context.accepted(before.code(), json, values, answer));
+    }
     if (effect instanceof Effect.Reply<S, R> reply)
       return replied(
           invocation,
           reply.reply(),
           answer -> indexed(invocation, context.acceptedWithSameState(answer)));
-    if (effect instanceof Effect.Delete<S, R> delete) {
-      context.cancelAll();
-      return replied(
-          invocation,
-          delete.reply(),
-          answer -> context.accepted(new byte[0], new TreeMap<>(), answer));
-    }
+    if (effect instanceof Effect.Delete<S, R> delete)
+      return replied(invocation, delete.reply(), context::deleted);
     return rejected(
         invocation,
         (Effect.Reject<S, R>) Objects.requireNonNull(effect, "it has returned no effect"));
@@ -336,7 +363,11 @@ public final class EntityCode<C, S, R> {
             Attachment.Outcome.Kind.SUCCEEDED, Receipt.REPLIED, "", replyType.orElse(""), json));
   }
 
-  private static Effects rejected(Invocation invocation, Effect.Reject<?, ?> reject) {
+  private Effects rejected(Invocation invocation, Effect.Reject<?, ?> reject) {
+    if (invocation.options().isPlainMessage() && type.parksRejected(reject.reason()))
+      return failure(
+          invocation.stored(),
+          "The message was rejected: " + reject.reason() + ": " + reject.text());
     byte[] json =
         error(reject.text(), "command_rejected").field("reason", reject.reason()).toBytes();
     LimitExceeded.check(
@@ -355,33 +386,6 @@ public final class EntityCode<C, S, R> {
         .attached(Attachment.Question.class)
         .map(question -> effects.sending(question.answered(outcome)))
         .orElse(effects);
-  }
-
-  private S state(StoredEntity stored, boolean hasHadIndex) throws IOException {
-    try {
-      if (stored.hasState())
-        return TypeJson.state(
-            hasHadIndex ? type.afterIndex() : type, stored.version(), stored.state());
-    } catch (JsonProcessingException unfit) {
-      LimitExceeded refusal =
-          new LimitExceeded(
-              "The state of version "
-                  + stored.version()
-                  + " does not fit "
-                  + type
-                  + ": "
-                  + EntityJson.describe(unfit));
-      refusal.initCause(unfit);
-      throw refusal;
-    }
-    if (emptyState.length == 0) emptyState = encode(type.emptyState());
-    return TypeJson.state(type, type.version(), emptyState);
-  }
-
-  private byte[] encode(S state) {
-    Objects.requireNonNull(state, "the state is null");
-    return BoundedJson.writeFaithfully(
-        state, type.stateClass(), EntityLimits.STATE_BYTES, "The state", type);
   }
 
   static Effects failure(StoredEntity unchanged, String error) {

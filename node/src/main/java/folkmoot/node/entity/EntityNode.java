@@ -1,19 +1,21 @@
 package folkmoot.node.entity;
 
 import folkmoot.node.time.Clock;
-import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Role;
 import folkmoot.protocol.entity.Effects;
 import folkmoot.protocol.entity.EntityFormat;
 import folkmoot.protocol.entity.EntityKeys;
+import folkmoot.protocol.entity.OfferedCode;
 import folkmoot.protocol.heap.Heap;
+import folkmoot.protocol.membership.TypeDetails;
 import folkmoot.protocol.metrics.Meters;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.concurrent.Semaphore;
 import java.util.random.RandomGenerator;
@@ -29,6 +31,8 @@ import org.apache.pekko.actor.typed.ChildFailed;
  * @param indexLists as they were last read; none for one that is absent
  * @param unindexed why an index is not finished; {@link IndexBuilder} writes it
  * @param unsent why calls cannot be sent; {@link CallSender} writes it
+ * @param lagging the consumer that keeps old events; {@link EventExpiry} writes it
+ * @param suspended the groups in which the last turn that looked has found a pause
  * @param walks limits the pages that all builders of indexes hold
  * @param relays limits the pages that all relays hold
  */
@@ -38,6 +42,7 @@ record EntityNode(
     HostTable hosts,
     FormatGate format,
     FormatGate formatOfActivities,
+    FormatGate formatOfControls,
     CallTargets targets,
     CallLog callLog,
     Clock clock,
@@ -48,6 +53,8 @@ record EntityNode(
     Map<TypeInGroup, EntityStore.Value> indexLists,
     Map<TypeInGroup, String> unindexed,
     Map<TypeInGroup, String> unsent,
+    Map<TypeInGroup, String> lagging,
+    Set<String> suspended,
     Semaphore walks,
     Heap heap,
     Room relays) {
@@ -65,7 +72,21 @@ record EntityNode(
 
   /** Returns the gate of the format that a command needs, if it needs one. */
   FormatGate gateFor(Effects effects) {
-    return EntityFormat.of(effects) == Format.ACTIVITIES ? formatOfActivities : format;
+    return switch (EntityFormat.of(effects)) {
+      case ENTITY_CONTROLS -> formatOfControls;
+      case ACTIVITIES -> formatOfActivities;
+      default -> format;
+    };
+  }
+
+  /** Returns some code as a list of indexes may name it in the present format. */
+  OfferedCode listed(EntityCode<?, ?, ?> code) {
+    OfferedCode offered = code.offered();
+    return formatOfControls.isInUse()
+        ? offered
+        : new OfferedCode(
+            offered.version(),
+            Optional.of(new TypeDetails(offered.lastMigrated(), offered.indexes())));
   }
 
   /** Returns the keyspace of a group, unless it was dropped. */

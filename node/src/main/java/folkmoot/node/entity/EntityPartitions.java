@@ -6,6 +6,7 @@ import folkmoot.protocol.ByteReader;
 import folkmoot.protocol.ByteWriter;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceContent;
+import folkmoot.protocol.catalog.VersionPin;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.Operation;
@@ -14,12 +15,14 @@ import folkmoot.protocol.data.StepResult;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.data.Transaction.Step;
 import folkmoot.protocol.entity.EntityKeys;
+import folkmoot.protocol.entity.EventKeys;
 import folkmoot.protocol.entity.Repairs;
 import folkmoot.protocol.entity.Stored;
 import folkmoot.protocol.wire.EngineMessage;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -66,6 +69,14 @@ final class EntityPartitions {
 
   record Scheduled(String group, String type, long dueMillis) implements Command {}
 
+  record Erased(String group, String type) implements Command {}
+
+  /** An activity with this {@linkplain CallQueue#tagOf tag} was answered or cancelled. */
+  record NameFreed(String group, String type, long tag) implements Command {}
+
+  /** Goes on when the workers that stop have no open attempts, or no time left. */
+  record Drain(Runnable then) implements Command {}
+
   record QueuesChanged() implements Command {}
 
   record IndexTakenOff(String group, String type) implements Command {}
@@ -85,16 +96,22 @@ final class EntityPartitions {
   /** Begins the message that tells of attempts at calls. No queue has this name. */
   private static final String AT_WORK = "";
 
+  /** Comes before a queue of calls in a wake that has the tag of an activity in place of a time. */
+  private static final String FREED = "freed/";
+
   /**
    * The actors of one partition.
    *
    * @param schedulers by the names of their queues
    * @param builders by their types
+   * @param erasures by their types, as the {@code expiries} are
    */
   private record Partition(
       ActorRef<Outboxes.Command> outboxes,
       SortedMap<String, ActorRef<EntityScheduler.Command>> schedulers,
-      SortedMap<String, ActorRef<IndexBuilder.Command>> builders) {}
+      SortedMap<String, ActorRef<IndexBuilder.Command>> builders,
+      SortedMap<String, ActorRef<Cleanup.Command>> erasures,
+      SortedMap<String, ActorRef<Cleanup.Command>> expiries) {}
 
   /** Tells another node that a queue has a command. */
   private record Wake(String queue, long dueMillis) {}
@@ -106,6 +123,7 @@ final class EntityPartitions {
   private final QueueMeters meters;
   private final List<EntityCode<?, ?, ?>> types;
   private boolean isUpdateDue;
+  private Map<String, SortedMap<String, VersionPin>> pins = Map.of();
   private final SortedMap<String, Partition> partitions = new TreeMap<>();
   private SortedMap<String, ActorRef<EntityHost.Command>> hosts = new TreeMap<>();
 
@@ -151,6 +169,13 @@ final class EntityPartitions {
     else if (command instanceof IndexTakenOff off) onTakenOff(off);
     else if (command instanceof Operate operate) onOperate(operate.request());
     else if (command instanceof AtWork atWork) announce(atWork);
+    else if (command instanceof Erased erased) onErased(erased);
+    else if (command instanceof Drain drain) onDrain(drain);
+    else if (command instanceof NameFreed freed)
+      wakeHost(
+          freed.group(),
+          freed.type(),
+          new Wake(FREED + EntityKeys.calls(freed.type()), freed.tag()));
     else if (command instanceof QueuesChanged) onQueuesChanged();
     else updateMeters();
     return Behaviors.same();
@@ -209,6 +234,16 @@ final class EntityPartitions {
         transport.tell(new Transport.Send(other, new EngineMessage(ENGINE, work.group(), body)));
   }
 
+  private void onErased(Erased erased) {
+    Partition partition = partitions.get(erased.group());
+    if (partition != null) partition.erasures().get(erased.type()).tell(Cleanup.Signal.WAKE);
+  }
+
+  private void onDrain(Drain drain) {
+    if (node.targets().isDrained()) drain.then().run();
+    else context.scheduleOnce(JointTurn.TICK, context.getSelf(), drain);
+  }
+
   private void onTakenOff(IndexTakenOff off) {
     Partition partition = partitions.get(off.group());
     if (partition != null) partition.builders().get(off.type()).tell(IndexBuilder.Signal.TAKEN_OFF);
@@ -242,16 +277,24 @@ final class EntityPartitions {
       if (node.keyspace(group).isPresent()) continue;
       Partition dropped = partitions.remove(group);
       context.stop(dropped.outboxes());
+      node.suspended().remove(group);
       stopWorkOnTypes(dropped);
     }
     for (Keyspace keyspace : node.store().client().keyspaces().all())
       if (KeyspaceContent.of(keyspace.settings()) == KeyspaceContent.ENTITIES)
         keyspace.groups().forEach(group -> partitions.computeIfAbsent(group.id(), this::open));
+    Map<String, SortedMap<String, VersionPin>> before = pins;
+    pins = new TreeMap<>();
+    for (Keyspace keyspace : node.store().client().keyspaces().all())
+      if (!keyspace.pins().isEmpty()) pins.put(keyspace.name(), keyspace.pins());
+    if (!pins.equals(before)) onHostsChanged(Optional.empty());
   }
 
   private void stopWorkOnTypes(Partition partition) {
     partition.schedulers().values().forEach(context::stop);
     partition.builders().values().forEach(context::stop);
+    partition.erasures().values().forEach(context::stop);
+    partition.expiries().values().forEach(context::stop);
   }
 
   private Partition open(String group) {
@@ -277,7 +320,19 @@ final class EntityPartitions {
     for (EntityCode<?, ?, ?> code : types)
       builders.put(
           code.name(), watched(IndexBuilder.create(node, group, code, hosts.get(code.name()))));
-    return new Partition(outboxes.get(), schedulers, builders);
+    Partition partition =
+        new Partition(outboxes.get(), schedulers, builders, new TreeMap<>(), new TreeMap<>());
+    for (EntityCode<?, ?, ?> code : types) {
+      EntityNode.TypeInGroup subject = new EntityNode.TypeInGroup(group, code.name());
+      partition
+          .erasures()
+          .put(code.name(), watched(Cleanup.create(node, subject, self, Erasures::new)));
+      code.type()
+          .eventRetention()
+          .map(keep -> Cleanup.create(node, subject, self, steps -> new EventExpiry(steps, keep)))
+          .ifPresent(expiry -> partition.expiries().put(code.name(), watched(expiry)));
+    }
+    return partition;
   }
 
   private void onHostsChanged(Optional<String> only) {
@@ -289,6 +344,7 @@ final class EntityPartitions {
           .values()
           .forEach(scheduler -> scheduler.tell(EntityScheduler.Signal.HOST_CHANGED));
       partition.builders().values().forEach(builder -> builder.tell(IndexBuilder.Signal.POLL));
+      partition.expiries().values().forEach(expiry -> expiry.tell(Cleanup.Signal.POLL));
       if (only.isPresent()) partition.outboxes().tell(new Outboxes.Poll());
     }
   }
@@ -299,6 +355,7 @@ final class EntityPartitions {
     for (int index = 0; index < steps.size() && partition != null; index++) {
       if (!(steps.get(index) instanceof Step.Append append)) continue;
       String stream = append.key();
+      if (stream.startsWith(EventKeys.STREAMS)) continue;
       if (!appended.results().isEmpty())
         backlogs.tell(
             new Backlogs.Appended(
@@ -371,7 +428,11 @@ final class EntityPartitions {
   }
 
   private void wakeHere(String group, Wake wake) {
-    scheduler(group, wake.queue())
-        .ifPresent(scheduler -> scheduler.tell(new EntityScheduler.Wake(wake.dueMillis())));
+    if (wake.queue().startsWith(FREED))
+      scheduler(group, wake.queue().substring(FREED.length()))
+          .ifPresent(calls -> calls.tell(new EntityScheduler.NameFreed(wake.dueMillis())));
+    else
+      scheduler(group, wake.queue())
+          .ifPresent(scheduler -> scheduler.tell(new EntityScheduler.Wake(wake.dueMillis())));
   }
 }

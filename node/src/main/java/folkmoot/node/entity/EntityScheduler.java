@@ -44,6 +44,9 @@ final class EntityScheduler {
   /** An operator asks about calls. */
   record Operate(ClientRequest request) implements Command {}
 
+  /** An activity with this {@linkplain CallQueue#tagOf tag} may have been cancelled. */
+  record NameFreed(long tag) implements Command {}
+
   enum Signal implements Command {
     HOST_CHANGED,
     POLL,
@@ -171,6 +174,7 @@ final class EntityScheduler {
     else if (command instanceof Done done) onDone(done);
     else if (command instanceof CallSender.Ended ended) sender.onEnded(ended);
     else if (command instanceof Operate operate) sender.serve(operate.request());
+    else if (command instanceof NameFreed freed) sender.onNameFreed(freed.tag());
     else if (command instanceof Scanned scanned) onScanned(scanned.page());
     else if (command instanceof GapScanned scanned) onGap(scanned.gap(), scanned.page());
     else if (command instanceof GapFailed failed)
@@ -232,7 +236,7 @@ final class EntityScheduler {
 
   /** The sender takes this node for the host, so it is active until the next poll. */
   private void onWake(long dueMillis) {
-    setActive(node.hosts().runsHere(subject.type()));
+    setActive(node.hosts().mayRun(subject.group(), subject.type()));
     earliestWakeMillis = Math.min(earliestWakeMillis, dueMillis);
     setAlarm(dueMillis);
   }
@@ -263,7 +267,7 @@ final class EntityScheduler {
     boolean isCandidate =
         node.store().isMember(subject.group())
             || node.hosts().candidates(subject.group(), subject.type()).contains(node.self());
-    if (isActive || !isCandidate || !node.hosts().runsHere(subject.type())) return;
+    if (isActive || !isCandidate || !node.hosts().mayRun(subject.group(), subject.type())) return;
     ActorRef<Command> self = context.getSelf();
     node.store()
         .scan(

@@ -3,8 +3,9 @@ package folkmoot.node.entity;
 import folkmoot.protocol.data.StepResult;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.data.Transaction.Step;
+import folkmoot.protocol.entity.Asked;
 import folkmoot.protocol.entity.Effects;
-import folkmoot.protocol.entity.Message;
+import folkmoot.protocol.entity.Input;
 import folkmoot.protocol.entity.Stored;
 import folkmoot.protocol.entity.StoredEntity;
 import folkmoot.protocol.entity.Turn;
@@ -33,14 +34,31 @@ record HostParts(
   Optional<StoredEntity> readable(EntityStore.Value value) {
     if (value.version() == 0) return Optional.of(StoredEntity.NONE);
     return Stored.read(() -> StoredEntity.decode(value.bytes()))
-        .filter(record -> record.version() <= code.version());
+        .filter(record -> record.code().compatibleWith() <= code.version());
   }
 
   /** Runs one command on a worker. */
-  HandlerRun run(StoredEntity stored, Message message, long seed, Optional<Set<String>> indexes) {
+  HandlerRun run(
+      StoredEntity stored,
+      Input input,
+      long seed,
+      Optional<Set<String>> indexes,
+      Optional<String> keyspaceOfNonces) {
+    EntityCode.Options options =
+        new EntityCode.Options(
+            node.setup().rules(),
+            keyspaceOfNonces,
+            input.isPlainMessage(),
+            input instanceof Asked && node.hosts().hasCompatibleNewer(code.name(), code.version()));
     EntityCode.Invocation invocation =
         new EntityCode.Invocation(
-            stored, message, node.clock().wallMillis(), seed, node.targets().names(), indexes);
+            stored,
+            input.message(),
+            node.clock().wallMillis(),
+            seed,
+            node.targets().names(),
+            indexes,
+            options);
     Effects effects = code.run(invocation);
     node.setup().observer().ran(code, invocation, effects);
     return new HandlerRun(invocation, effects);
@@ -54,6 +72,7 @@ record HostParts(
   void announce(String group, List<Turn> turns, Transaction transaction, List<StepResult> results) {
     if (transaction.then().stream().anyMatch(Step.Append.class::isInstance))
       partitions.tell(new EntityPartitions.Appended(group, transaction, results));
+    for (Turn turn : turns) announceEnds(group, turn);
     long firstDueMillis = Long.MAX_VALUE;
     for (Turn turn : turns)
       for (Turn.Taken taken : turn.taken())
@@ -61,5 +80,14 @@ record HostParts(
           firstDueMillis = Math.min(firstDueMillis, taken.effects().next().timers().get(timer));
     if (firstDueMillis != Long.MAX_VALUE)
       partitions.tell(new EntityPartitions.Scheduled(group, code.name(), firstDueMillis));
+  }
+
+  private void announceEnds(String group, Turn turn) {
+    if (turn.after().isErased() && !turn.before().isErased())
+      partitions.tell(new EntityPartitions.Erased(group, code.name()));
+    for (StoredEntity.Answers activity : turn.before().activities().values())
+      if (!turn.after().activities().containsValue(activity))
+        partitions.tell(
+            new EntityPartitions.NameFreed(group, code.name(), CallQueue.tagOf(activity)));
   }
 }

@@ -4,10 +4,13 @@ import folkmoot.gateway.KeyspaceCache;
 import folkmoot.node.time.Clock;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.catalog.VersionPin;
 import folkmoot.protocol.engine.EngineType;
+import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.entity.HostRule;
 import folkmoot.protocol.entity.IndexList;
 import folkmoot.protocol.entity.OfferedCode;
+import folkmoot.protocol.entity.RolloutRule;
 import folkmoot.protocol.membership.TypeDetails;
 import java.time.Duration;
 import java.util.Map;
@@ -36,6 +39,7 @@ public final class HostTable {
   private final Clock clock;
   private final Duration presence;
   private final Predicate<String> isSpare;
+  private final RolloutRule rollout;
   private final LateCode late = new LateCode();
   private final long startedNanos;
   private final SortedMap<String, Integer> own = new ConcurrentSkipListMap<>();
@@ -48,7 +52,9 @@ public final class HostTable {
       KeyspaceCache keyspaces,
       Clock clock,
       Duration presence,
-      Predicate<String> isSpare) {
+      Predicate<String> isSpare,
+      RolloutRule rollout) {
+    this.rollout = rollout;
     this.isSpare = isSpare;
     this.self = self;
     this.keyspaces = keyspaces;
@@ -169,15 +175,66 @@ public final class HostTable {
     return ownVersion(type) != HostRule.STUCK;
   }
 
-  boolean hasNewer(String type, int version) {
-    return versions(type).values().stream().anyMatch(other -> other > version);
+  /** Tells whether newer code may host a group. */
+  boolean hasNewer(String group, String type, int version) {
+    return hostCode(group, type).filter(code -> code.version() > version).isPresent();
+  }
+
+  /** Each command of a client asks this, so it builds no table. */
+  boolean hasCompatibleNewer(String type, int version) {
+    for (Offer offer : offers.values()) {
+      int other = offer.versions().getOrDefault(type, HostRule.STUCK);
+      if (other > version
+          && isRecent(offer)
+          && new OfferedCode(other, Optional.ofNullable(offer.details().get(type))).serves(version))
+        return true;
+    }
+    return false;
+  }
+
+  Optional<VersionPin> pin(String group, String type) {
+    return keyspaces.find(Keyspace.nameOf(group)).map(keyspace -> keyspace.pins().get(type));
+  }
+
+  /** A node that has just started does not know yet whether another one has the pinned version. */
+  private Optional<OfferedCode> hostCode(String group, String type) {
+    Optional<VersionPin> pin = pin(group, type);
+    int partition = EntityKeys.partitionOf(group);
+    return rollout
+        .hostCode(code(type).values(), pin, partition)
+        .filter(
+            code ->
+                pin.isEmpty()
+                    || code.version() == pin.get().version()
+                    || pin.get().excepts(partition)
+                    || knowsWhoAnswers());
+  }
+
+  /** Describes the pin that keeps the code of this node from running in a group, if one does. */
+  Optional<String> excludingPin(String group, String type) {
+    return pin(group, type)
+        .filter(
+            pin -> runsHere(type) && !rollout.mayRun(pin, ownVersion(type), hostCode(group, type)))
+        .map(pin -> type + " is pinned to version " + pin.version());
+  }
+
+  boolean mayRun(String group, String type) {
+    return runsHere(type) && excludingPin(group, type).isEmpty();
+  }
+
+  /** Tells whether this node may add an index, which locks out all code that lacks it. */
+  boolean mayAddIndexes(String group, String type, Set<String> indexes) {
+    int version = ownVersion(type);
+    return pin(group, type)
+        .map(pin -> rollout.mayChangeIndexes(pin, version))
+        .orElseGet(() -> isOfferedByAll(type, version, indexes));
   }
 
   /**
    * Tells whether no node that answers has an older version of a type, or lacks one of its indexes.
    * A node that has just started waits for the others.
    */
-  boolean isOfferedByAll(String type, int version, Set<String> indexes) {
+  private boolean isOfferedByAll(String type, int version, Set<String> indexes) {
     return knowsWhoAnswers()
         && code(type).values().stream()
             .allMatch(
@@ -188,9 +245,14 @@ public final class HostTable {
 
   /**
    * Tells whether this node may replace a list of indexes: its code is newer, or no node that
-   * answers has the code of the list any more.
+   * answers has the code of the list any more. Under a pin, only the pinned code may remove an
+   * index.
    */
-  boolean mayReplace(String type, IndexList list) {
+  boolean mayReplace(String group, String type, IndexList list) {
+    Optional<VersionPin> pin = pin(group, type);
+    if (pin.isPresent())
+      return rollout.mayChangeIndexes(pin.get(), ownVersion(type))
+          || ownDetails.get(type).indexes().containsAll(list.names());
     return ownVersion(type) > list.version()
         || (knowsWhoAnswers()
             && code(type).values().stream()
@@ -226,7 +288,12 @@ public final class HostTable {
 
   /** Returns the nodes that are fit to run a type in a group. */
   SortedSet<String> candidates(String group, String type) {
-    return HostRule.candidates(versions(type), members(group));
+    SortedMap<String, Integer> versions = versions(type);
+    if (pin(group, type).isPresent())
+      versions
+          .values()
+          .retainAll(hostCode(group, type).map(OfferedCode::version).stream().toList());
+    return HostRule.candidates(versions, members(group));
   }
 
   SortedSet<String> members(String group) {

@@ -141,7 +141,7 @@ final class IndexBuilder {
   }
 
   private boolean isActive() {
-    return node.hosts().runsHere(code.name())
+    return node.hosts().mayRun(group, code.name())
         && (hasTakenOff
             || node.hosts().host(group, code.name()).filter(node.self()::equals).isPresent());
   }
@@ -180,22 +180,23 @@ final class IndexBuilder {
         Stored.read(() -> IndexList.decode(values.get(0).bytes())).orElse(IndexList.NONE);
     Walk walk = new Walk(list, values.get(0).version(), values.get(1).version());
     boolean isOwn = node.setup().rules().index().mayRun(list, code.offered());
-    boolean isOfferedByAll =
-        node.hosts().isOfferedByAll(code.name(), code.version(), code.indexes());
+    boolean mayAdd = node.hosts().mayAddIndexes(group, code.name(), code.indexes());
+    // From this format on, no node runs a command under a list that does not fit its code.
+    boolean mayRebuild = mayAdd || node.formatOfControls().isInUse();
     // An index function may have changed with the version.
     boolean isOutdated =
         !list.names().containsAll(code.indexes())
             || (!list.names().isEmpty() && list.version() != code.version());
     boolean lists =
         isOutdated
-            && (isOwn || node.hosts().mayReplace(code.name(), list))
-            && isOfferedByAll
+            && (isOwn || node.hosts().mayReplace(group, code.name(), list))
+            && (mayAdd || (mayRebuild && !isOwn))
             && (node.format().isInUse() || node.format().obstacle().isEmpty());
     // Older code of an older release could store an entry of its own behind the walk.
     boolean walks =
         isOwn
             && list.needsWalk(walk.pausedVersion())
-            && (isOfferedByAll || list.built().containsAll(list.names()));
+            && (mayRebuild || list.built().containsAll(list.names()));
     if (EntityKeys.isPaused(values.get(1).bytes()) || !(lists || walks)) {
       node.unindexed().remove(subject);
       rest();
@@ -210,7 +211,11 @@ final class IndexBuilder {
     else
       write(
           IndexRule.replace(
-              code.name(), walk.listVersion(), list.with(code.offered(), code.indexes())),
+              code.name(),
+              walk.listVersion(),
+              mayAdd
+                  ? list.with(node.listed(code), code.indexes())
+                  : list.within(node.listed(code))),
           () -> look(true));
   }
 

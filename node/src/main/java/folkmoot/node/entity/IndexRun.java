@@ -64,7 +64,7 @@ record IndexRun(
    * code has no migration, they serve it when it comes back; otherwise it builds the index anew.
    */
   private SortedMap<String, String> valuesOf(StoredEntity stored) {
-    if (stored.version() <= code.version()) return code.indexValuesOf(stored, names);
+    if (stored.code().compatibleWith() <= code.version()) return code.indexValuesOf(stored, names);
     LimitExceeded.check(
         stored.indexValues().keySet().equals(names), "no node has version " + stored.version());
     try {

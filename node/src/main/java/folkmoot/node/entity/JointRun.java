@@ -107,7 +107,8 @@ final class JointRun {
       return spans.run(
           next.command().input(),
           () -> {
-            latest = host.run(stored, next.message(), next.seed(), indexes);
+            latest =
+                host.run(stored, next.command().input(), next.seed(), indexes, Optional.empty());
             return latest.effects();
           });
     }
@@ -170,6 +171,7 @@ final class JointRun {
     // Only a turn of its own can refuse a command in the right words, or raise the format.
     boolean isLeftOut =
         effects.status() == EntityCode.INVALID
+            || effects.status() == EntityCode.WAITS
             || (!host.node().gateFor(effects).isInUse()
                 && EntityFormat.isNeeded(task.command().input(), effects));
     if (!isLeftOut) hasRoom &= builder.add(task.bundle(), task.command(), effects);

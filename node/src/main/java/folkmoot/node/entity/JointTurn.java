@@ -213,7 +213,10 @@ final class JointTurn {
     EntityRules rules = node.setup().rules();
     IndexList list = Stored.read(() -> IndexList.decode(listed.bytes())).orElse(IndexList.NONE);
     Map<EntityId, EntityStore.Value> usable = new HashMap<>();
-    if (!wasCut && conflicts < MAX_RUNS && rules.index().mayRun(list, host.code().offered())) {
+    if (!wasCut
+        && conflicts < MAX_RUNS
+        && node.hosts().excludingPin(take.group(), host.code().name()).isEmpty()
+        && rules.index().mayRun(list, host.code().offered())) {
       Iterator<EntityId> entities = take.entities().iterator();
       for (EntityStore.Value record : records) usable.put(entities.next(), record);
     }

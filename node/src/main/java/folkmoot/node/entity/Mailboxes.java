@@ -193,7 +193,7 @@ final class Mailboxes {
           });
     } else if (!(verdict instanceof Verdict.Invalid invalid)) {
       pending.answer(id -> forgotten(id, served(mailbox)));
-    } else if (node.hosts().hasNewer(code.name(), code.version())) {
+    } else if (node.hosts().hasNewer(mailbox.address.group(), code.name(), code.version())) {
       refuse(
           mailbox,
           pending,

@@ -26,6 +26,9 @@ final class OpenCall {
   /** When its next attempt may begin, by the monotonic clock of its queue. */
   long dueMillis;
 
+  /** Its entity may have cancelled it since its last attempt began. */
+  boolean mayBeCancelled;
+
   int failures;
   String lastError = "";
 

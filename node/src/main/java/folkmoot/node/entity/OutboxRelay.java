@@ -130,7 +130,16 @@ final class OutboxRelay {
     if (!copied.isEmpty()) return trim(copied);
     if (waitsForInbox()) return later();
     ActorRef<Command> self = context.getSelf();
-    Transaction copy = rule.copy(EntityKeys.partitionOf(source), watermark.version(), page.get());
+    FormatGate format = node.formatOfControls();
+    // This node may not know yet that the nonces of these messages follow from their causes.
+    if (!format.isInUse() && format.obstacle().isEmpty()) {
+      room.release();
+      format.raise(() -> self.tell(new Begin()));
+      return Behaviors.same();
+    }
+    int level = node.store().client().keyspaces().level();
+    Transaction copy =
+        rule.copy(EntityKeys.partitionOf(source), watermark.version(), page.get(), level);
     node.store()
         .write(target, copy, reply -> self.tell(new Copied(page.get(), copy, reply.value())));
     return Behaviors.same();
@@ -157,7 +166,7 @@ final class OutboxRelay {
     watermark =
         new EntityStore.Value(
             ran.get().results().get(0).version(),
-            rule.watermark(copied.page().get(copied.page().size() - 1)),
+            rule.timedWatermark(copied.page().get(copied.page().size() - 1)),
             Point.NONE);
     return trim(copied.page());
   }

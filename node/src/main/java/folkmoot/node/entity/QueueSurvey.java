@@ -4,6 +4,7 @@ import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.entity.Due;
 import folkmoot.protocol.entity.EntityKeys;
+import folkmoot.protocol.entity.EventKeys;
 import folkmoot.protocol.entity.Stored;
 import folkmoot.protocol.stream.StreamEvent;
 import folkmoot.protocol.stream.StreamKeys;
@@ -35,6 +36,9 @@ final class QueueSurvey {
    */
   record Queue(String name, int length, long ageMillis) {
     private static final long LONG_MILLIS = 15_000;
+
+    /** Is among the queues of a partition that an operator has paused. */
+    static final Queue PAUSE = new Queue(EntityKeys.SUSPENDED, 0, 0);
 
     /** Returns the label of its metrics, if it belongs to a type. */
     Optional<String> kind() {
@@ -81,7 +85,7 @@ final class QueueSurvey {
     return Behaviors.setup(
         context -> {
           QueueSurvey survey = new QueueSurvey(context.getSelf(), node, group, then);
-          survey.find(EVENTS, Optional.empty());
+          survey.find(EntityKeys.SUSPENDED, Optional.empty());
           return Behaviors.receive(Command.class)
               .onMessage(
                   Found.class,
@@ -112,8 +116,16 @@ final class QueueSurvey {
   }
 
   private Behavior<Command> onFound(String prefix, ClientReply.Page page) {
+    if (prefix.equals(EntityKeys.SUSPENDED)) {
+      if (!page.items().isEmpty()) queues.add(Queue.PAUSE);
+      return find(EVENTS, Optional.empty());
+    }
+    // The events of entities come behind all queues.
     Optional<Queue> first =
-        page.items().stream().findFirst().flatMap(item -> Stored.read(() -> queueOf(item)));
+        page.items().stream()
+            .findFirst()
+            .filter(item -> EventKeys.ownerOf(item.key()).isEmpty())
+            .flatMap(item -> Stored.read(() -> queueOf(item)));
     if (first.isPresent() && queues.size() < MOST_QUEUES) {
       Queue queue = first.get();
       if (queue.name().startsWith(EntityKeys.OUTBOXES)) queues.add(queue);

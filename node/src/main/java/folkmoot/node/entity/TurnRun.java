@@ -1,5 +1,6 @@
 package folkmoot.node.entity;
 
+import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.entity.Asked;
 import folkmoot.protocol.entity.Attachment;
@@ -89,7 +90,23 @@ record TurnRun(
         break;
       }
       StoredEntity stored = withoutTimerOf(input);
-      Effects effects = effects(input, stored, seeds.nextLong());
+      FormatGate controls = host.node().formatOfControls();
+      boolean derivesNonces = input instanceof Due && controls.isInUse();
+      Effects effects = effects(input, stored, seeds.nextLong(), derivesNonces);
+      if (effects.status() == EntityCode.WAITS) {
+        if (builder.isEmpty())
+          verdicts.put(index, new Verdict.Held(EntityRefusals.noHost(effects.error())));
+        break;
+      }
+      // Random nonces would change in a replay, so they serve only while the format cannot rise.
+      if (input instanceof Due
+          && !derivesNonces
+          && effects.hasNonces()
+          && (controls.isInUse() || controls.obstacle().isEmpty())) {
+        added = Added.NO_FORMAT;
+        unasked = Optional.of(controls);
+        break;
+      }
       if (effects.status() == EntityCode.INVALID) {
         verdicts.put(index, new Verdict.Invalid(effects.error()));
         continue;
@@ -164,10 +181,11 @@ record TurnRun(
             .isEmpty();
   }
 
-  private Effects effects(Input input, StoredEntity stored, long ownSeed) {
+  private Effects effects(Input input, StoredEntity stored, long ownSeed, boolean derivesNonces) {
     if (isDropped(input.message())) return Effects.none(stored, Receipt.REJECTED, new byte[0], "");
-    if (isOutdated(input.message())) return EntityCode.outdated(stored, builder.basis().version());
-    if (take.failures().containsKey(input.key()))
+    if (!stored.isErased() && isOutdated(input.message()))
+      return EntityCode.outdated(stored, builder.basis().version());
+    if (!stored.isErased() && take.failures().containsKey(input.key()))
       return EntityCode.failure(stored, take.failures().get(input.key()));
     HandlerRun earlier = take.earlierRuns().get(input.key());
     return spans.run(
@@ -175,7 +193,13 @@ record TurnRun(
         () ->
             earlier != null && earlier.beganWith(stored, indexes)
                 ? earlier.effects()
-                : host.run(stored, withPlainAnswer(input).message(), ownSeed, indexes).effects());
+                : host.run(
+                        stored,
+                        withPlainAnswer(input),
+                        ownSeed,
+                        indexes,
+                        derivesNonces ? Optional.of(Keyspace.nameOf(group)) : Optional.empty())
+                    .effects());
   }
 
   /**
@@ -223,9 +247,10 @@ record TurnRun(
 
   /**
    * A timer is over when it fires, is retried, or its ask is answered, whatever the handler does.
+   * An answer frees the name of its activity in the same way.
    */
   private StoredEntity withoutTimerOf(Input input) {
-    StoredEntity stored = builder.present();
+    StoredEntity stored = builder.present().withoutAnswered(input.message().nonce());
     if (input instanceof Due due && due.timer().isPresent())
       return stored.withoutTimer(due.timer().get(), due.atMillis());
     Optional<Attachment.Awaited> answer = input.message().attached(Attachment.Awaited.class);

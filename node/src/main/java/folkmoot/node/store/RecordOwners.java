@@ -5,6 +5,7 @@ import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.entity.Call;
 import folkmoot.protocol.entity.EntityId;
 import folkmoot.protocol.entity.EntityKeys;
+import folkmoot.protocol.entity.EventKeys;
 import folkmoot.protocol.entity.KeyKind;
 import folkmoot.protocol.entity.Message;
 import folkmoot.protocol.entity.Parked;
@@ -73,7 +74,10 @@ record RecordOwners(SplitCommand split) {
       case EVENT -> ofEvent(key, records);
       case POSITION -> named(key, records).map(event -> ofEvent(event, records)).orElse(NONE);
       case WATERMARK, ATTEMPTS -> NONE;
-      case LAST_POSITION, STREAM_VERSION, INDEX_LIST, INDEX_WALK, PAUSED -> ALL;
+      case STREAM_VERSION -> ofOwner(key).orElse(ALL);
+      case ERASURE -> hashed(EventKeys.erasedBy(key).toString());
+      case LAST_POSITION, INDEX_LIST, INDEX_WALK, PAUSED -> ALL;
+      case SUSPENDED, CONSUMER, FEED, HISTORY_START -> ALL;
     };
   }
 
@@ -82,7 +86,14 @@ record RecordOwners(SplitCommand split) {
     return entity.indexOf('|') == entity.length() - 1 ? ALL : hashed(entity);
   }
 
+  /** The events of an entity and their counter follow it, whereas each child has all queues. */
+  private Optional<Integer> ofOwner(String key) {
+    return EventKeys.ownerOf(key).map(entity -> hashed(entity.toString()));
+  }
+
   private int ofEvent(String key, UnaryOperator<byte[]> records) {
+    Optional<Integer> owner = ofOwner(key);
+    if (owner.isPresent()) return owner.get();
     if (key.startsWith(OUTGOING)) return NONE;
     return value(key, records)
         .map(value -> StreamEvent.of(new ScanRange.Item(key, 0, value)))

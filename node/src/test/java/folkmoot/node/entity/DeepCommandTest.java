@@ -7,6 +7,7 @@ import folkmoot.entity.Effect;
 import folkmoot.entity.EntityType;
 import folkmoot.protocol.entity.Effects;
 import folkmoot.protocol.entity.EntityId;
+import folkmoot.protocol.entity.EntityRules;
 import folkmoot.protocol.entity.Message;
 import folkmoot.protocol.entity.StoredEntity;
 import java.util.Optional;
@@ -37,6 +38,13 @@ class DeepCommandTest {
     byte[] body = ("{\"next\":".repeat(depth) + "null" + "}".repeat(depth)).getBytes(UTF_8);
     Message command = new Message(1, new EntityId("t", "1"), Message.FROM_CLIENT, "Chain", body);
     return code.run(
-        new EntityCode.Invocation(StoredEntity.NONE, command, 0, 0, Set.of(), Optional.empty()));
+        new EntityCode.Invocation(
+            StoredEntity.NONE,
+            command,
+            0,
+            0,
+            Set.of(),
+            Optional.empty(),
+            new EntityCode.Options(EntityRules.STANDARD, Optional.empty(), false, false)));
   }
 }

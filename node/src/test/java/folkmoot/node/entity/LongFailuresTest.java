@@ -13,6 +13,7 @@ import folkmoot.entity.EntityType;
 import folkmoot.node.time.Clock;
 import folkmoot.protocol.call.CallRequest;
 import folkmoot.protocol.entity.EntityId;
+import folkmoot.protocol.entity.EntityRules;
 import folkmoot.protocol.entity.Message;
 import folkmoot.protocol.entity.StoredEntity;
 import java.io.IOException;
@@ -74,7 +75,7 @@ class LongFailuresTest {
             Duration.ofHours(1),
             false,
             true,
-            Optional.of(new CallRequest.Origin("huge", "1", 1, 0)),
+            Optional.of(new CallRequest.Origin("huge", "1", 1, 0, 1)),
             Optional.empty());
     ActivityCode<Long, Long> activity =
         new ActivityCode<>(
@@ -88,7 +89,14 @@ class LongFailuresTest {
     Message go =
         new Message(1, new EntityId("huge", "1"), Message.FROM_CLIENT, "Go", "{}".getBytes(UTF_8));
     EntityCode.Invocation invocation =
-        new EntityCode.Invocation(StoredEntity.NONE, go, 1000, 0, Set.of(), Optional.empty());
+        new EntityCode.Invocation(
+            StoredEntity.NONE,
+            go,
+            1000,
+            0,
+            Set.of(),
+            Optional.empty(),
+            new EntityCode.Options(EntityRules.STANDARD, Optional.empty(), false, false));
     EntityCode<Go, Long, Long> code = new EntityCode<>(throwing(huge(part)));
     assertShort(EntityCode.class, () -> code.run(invocation).error());
   }

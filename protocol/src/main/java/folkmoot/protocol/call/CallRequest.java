@@ -33,8 +33,9 @@ public record CallRequest(
    *
    * @param attempt 1 for the first
    * @param deadlineMillis of all attempts
+   * @param typeVersion of the code that has written the body
    */
-  public record Origin(String type, String id, int attempt, long deadlineMillis) {}
+  public record Origin(String type, String id, int attempt, long deadlineMillis, int typeVersion) {}
 
   public CallRequest(
       String participant,

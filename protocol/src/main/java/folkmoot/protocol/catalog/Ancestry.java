@@ -112,7 +112,9 @@ public record Ancestry(Keyspace keyspace) {
             .startingAt(keyspace.groups().get(0).versionBase())
             .with(settings, keyspace.sizing(), Optional.empty());
     return new Ancestry(
-            created.with(keyspace.splits().after(new Splits.Former(keyspace.number(), seals))))
+            created
+                .withPins(keyspace.pins())
+                .with(keyspace.splits().after(new Splits.Former(keyspace.number(), seals))))
         .withSeals();
   }
 
@@ -131,7 +133,8 @@ public record Ancestry(Keyspace keyspace) {
         groups,
         keyspace.sizing(),
         keyspace.next(),
-        keyspace.splits());
+        keyspace.splits(),
+        keyspace.pins());
   }
 
   private Division division() {

@@ -11,7 +11,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -21,6 +23,7 @@ import java.util.TreeSet;
  * @param groups one a partition
  * @param sizing how its number of replicas follows the nodes
  * @param next its settings once the present moves have ended; they differ only in their levels
+ * @param pins by the types of entities
  */
 public record Keyspace(
     String name,
@@ -29,7 +32,8 @@ public record Keyspace(
     List<Group> groups,
     Sizing sizing,
     Optional<KeyspaceSettings> next,
-    @Internal Splits splits) {
+    @Internal Splits splits,
+    @Internal SortedMap<String, VersionPin> pins) {
   /** Says how the number of replicas follows the nodes that may keep the keyspace. */
   public enum Sizing {
     FIXED,
@@ -68,6 +72,7 @@ public record Keyspace(
   @Internal
   public Keyspace {
     groups = List.copyOf(groups);
+    pins = Collections.unmodifiableSortedMap(new TreeMap<>(pins));
     Invariants.check(
         groups.size() == settings.partitions(),
         "%s has %s partitions, and %s groups",
@@ -84,7 +89,7 @@ public record Keyspace(
       List<Group> groups,
       Sizing sizing,
       Optional<KeyspaceSettings> next) {
-    this(name, number, settings, groups, sizing, next, Splits.NONE);
+    this(name, number, settings, groups, sizing, next, Splits.NONE, new TreeMap<>());
   }
 
   /** Creates one that was never altered. */
@@ -93,12 +98,17 @@ public record Keyspace(
   }
 
   public Keyspace with(KeyspaceSettings now, Sizing other, Optional<KeyspaceSettings> later) {
-    return new Keyspace(name, number, now, groups, other, later, splits);
+    return new Keyspace(name, number, now, groups, other, later, splits, pins);
   }
 
   @Internal
   public Keyspace with(Splits changed) {
-    return new Keyspace(name, number, settings, groups, sizing, next, changed);
+    return new Keyspace(name, number, settings, groups, sizing, next, changed, pins);
+  }
+
+  @Internal
+  public Keyspace withPins(SortedMap<String, VersionPin> changed) {
+    return new Keyspace(name, number, settings, groups, sizing, next, splits, changed);
   }
 
   /** Returns how many partitions it has, or will have after its running split. */
@@ -287,7 +297,8 @@ public record Keyspace(
         groups.stream().map(group -> group.id().equals(changed.id()) ? changed : group).toList(),
         sizing,
         next,
-        splits.cancelled(SplitFailure.MEMBERS));
+        splits.cancelled(SplitFailure.MEMBERS),
+        pins);
   }
 
   /**

@@ -34,7 +34,7 @@ public record Asked(
         new Message(
             0,
             entity,
-            Message.FROM_CLIENT,
+            CodeVersion.of(Message.FROM_CLIENT),
             ask.command(),
             ask.body(),
             Optional.empty(),

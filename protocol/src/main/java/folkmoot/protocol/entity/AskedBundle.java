@@ -34,7 +34,7 @@ public record AskedBundle(Asked whole, List<Entry> commands) {
               new Message(
                   0,
                   entity,
-                  Message.FROM_CLIENT,
+                  CodeVersion.of(Message.FROM_CLIENT),
                   each.name(),
                   each.body(),
                   Optional.empty(),

@@ -39,7 +39,7 @@ public sealed interface Attachment {
               ? " was rejected: " + outcome.reason() + ": " + new String(outcome.body(), UTF_8)
               : " was given up: " + outcome.reason();
       return new Message(
-              origin.nonce(), origin.to(), origin.version(), call.participant(), call.body())
+              origin.nonce(), origin.to(), origin.code(), call.participant(), call.body())
           .with(origin.trace())
           .with(
               new FailedActivity(

@@ -11,6 +11,7 @@ import java.util.Optional;
  * A call of a participant, or an activity, that an entity has asked for.
  *
  * @param participant its name, or {@link #ACTIVITY} and the name of an activity
+ * @param path of a call, or the {@link #name} of an activity
  * @param body JSON in UTF-8
  * @param limitMillis the time from its commit to its deadline; 0 for none
  */
@@ -33,7 +34,7 @@ public record Call(
   }
 
   private static Message blank(Message origin, long nonce) {
-    return new Message(nonce, origin.to(), origin.version(), "", new byte[0]);
+    return new Message(nonce, origin.to(), origin.code(), "", new byte[0]);
   }
 
   public static Call of(ScanRange.Item stored) {
@@ -59,6 +60,11 @@ public record Call(
   public Call with(Optional<Trace> trace) {
     return new Call(
         participant, path, body, onSuccess.with(trace), onFailure.with(trace), limitMillis);
+  }
+
+  /** Returns the name under which its entity can cancel it, if it is such an activity. */
+  public Optional<String> name() {
+    return activity().map(any -> path).filter(name -> !name.isEmpty());
   }
 
   public boolean hasResultCommands() {

@@ -100,4 +100,14 @@ public interface CallRule {
     Long dueMillis = asker.timers().get(answer.deadline());
     return dueMillis == null ? asker : asker.withoutTimer(answer.deadline(), dueMillis);
   }
+
+  /** An attempt that reads its call during a pause does not begin. */
+  default boolean waitsDuringPause() {
+    return true;
+  }
+
+  /** The nonces tell a cancelled activity from a successor of the same name. */
+  default boolean isCancelled(Call named, StoredEntity entity) {
+    return !StoredEntity.Answers.of(named).equals(entity.activities().get(named.path()));
+  }
 }

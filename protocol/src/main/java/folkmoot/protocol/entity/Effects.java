@@ -21,6 +21,7 @@ public record Effects(
     SortedMap<String, Message> scheduled,
     List<Message> sent,
     List<Call> calls,
+    List<StoredEvent> events,
     int status,
     byte[] json,
     String error,
@@ -28,18 +29,23 @@ public record Effects(
   /** Describes a command that is rejected or has failed. */
   public static Effects none(StoredEntity unchanged, int status, byte[] json, String error) {
     return new Effects(
-        unchanged, new TreeMap<>(), List.of(), List.of(), status, json, error, false);
+        unchanged, new TreeMap<>(), List.of(), List.of(), List.of(), status, json, error, false);
+  }
+
+  /** Tells whether it stores anything that has a nonce. */
+  public boolean hasNonces() {
+    return !(scheduled.isEmpty() && sent.isEmpty() && calls.isEmpty() && events.isEmpty());
   }
 
   public Effects withNext(StoredEntity other) {
-    return new Effects(other, scheduled, sent, calls, status, json, error, needsAnswer);
+    return new Effects(other, scheduled, sent, calls, events, status, json, error, needsAnswer);
   }
 
   /** Adds a message behind all others. */
   public Effects sending(Message last) {
     List<Message> all = new ArrayList<>(sent);
     all.add(last);
-    return new Effects(next, scheduled, all, calls, status, json, error, needsAnswer);
+    return new Effects(next, scheduled, all, calls, events, status, json, error, needsAnswer);
   }
 
   /** Gives a trace to all that it stores. A timer only links to it, or a trace might never end. */
@@ -61,6 +67,7 @@ public record Effects(
         timers,
         sent.stream().map(message -> message.with(trace)).toList(),
         calls.stream().map(call -> call.with(trace)).toList(),
+        events,
         status,
         json,
         error,
@@ -68,6 +75,6 @@ public record Effects(
   }
 
   public Effects needingAnswer() {
-    return new Effects(next, scheduled, sent, calls, status, json, error, true);
+    return new Effects(next, scheduled, sent, calls, events, status, json, error, true);
   }
 }

@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
+import java.util.Optional;
 
 /**
  * Names the keys and streams of a partition of entities. Ids and names have no control characters.
@@ -19,6 +20,11 @@ import java.util.HexFormat;
 public final class EntityKeys {
   /** Is {@code true} while a backup is restored. No turn and no relay commits meanwhile. */
   public static final String PAUSED = "paused";
+
+  /**
+   * Exists while an operator has paused the timers, messages and calls. Its value is {@code true}.
+   */
+  public static final String SUSPENDED = "suspended";
 
   /** The stream of the messages and timers whose handlers have failed. */
   public static final String PARKED = "parked";
@@ -123,10 +129,13 @@ public final class EntityKeys {
       case INDEX_LIST -> IndexList.decode(value);
       case POSITION, LAST_POSITION, STREAM_VERSION -> value;
       case WATERMARK, ATTEMPTS, INDEX_ENTRY, INDEX_WALK, PAUSED -> value;
+      case SUSPENDED, CONSUMER, FEED, HISTORY_START -> value;
+      case ERASURE -> EventKeys.erasedBy(key);
     };
   }
 
   private static Object checkEvent(ScanRange.Item item) {
+    if (EventKeys.ownerOf(item.key()).isPresent()) return StoredEvent.of(StreamEvent.of(item));
     if (item.key().startsWith(StreamKeys.events(PARKED)))
       return Due.ofEvent(item, data -> Parked.decode(data).message());
     if (!item.key().startsWith(KeyKind.EVENT.prefix + CALLS))
@@ -140,7 +149,11 @@ public final class EntityKeys {
   public static boolean fits(String key, byte[] value, Keyspace keyspace, String group) {
     if (key.startsWith(KeyKind.RECORD.prefix))
       return keyspace.groupOf(KeyKind.RECORD.rest(key)).id().equals(group);
-    if (!(check(key, value) instanceof Due due)) return true;
+    Object content = check(key, value);
+    Optional<EntityId> owner =
+        content instanceof EntityId erased ? Optional.of(erased) : EventKeys.ownerOf(key);
+    if (owner.isPresent()) return keyspace.groupOf(owner.get().toString()).id().equals(group);
+    if (!(content instanceof Due due)) return true;
     EntityId target = due.message().to();
     return key.startsWith(KeyKind.EVENT.prefix + OUTBOXES)
         ? key.startsWith(StreamKeys.events(streamTo(target, keyspace, group)))
@@ -154,13 +167,22 @@ public final class EntityKeys {
         && call.activity().isEmpty();
   }
 
-  /** Tells whether a restore copies a key. The hosts build the indexes again afterwards. */
+  /**
+   * Tells whether a restore copies a key. The hosts build the indexes again afterwards. The start
+   * of a history is a version of the old cluster.
+   */
   public static boolean isRestored(String key) {
-    return !key.equals(PAUSED) && !IndexKeys.isProgress(key);
+    return !key.equals(PAUSED)
+        && !IndexKeys.isProgress(key)
+        && !key.startsWith(KeyKind.HISTORY_START.prefix);
   }
 
   public static Comparison notPaused() {
     return Comparison.ofValue(PAUSED, Comparison.Relation.NE, TRUE);
+  }
+
+  public static Comparison notSuspended() {
+    return Comparison.of(SUSPENDED, Comparison.Relation.ABSENT);
   }
 
   public static boolean isPaused(byte[] value) {

@@ -11,6 +11,13 @@ public final class EntityLimits {
   public static final int MESSAGE_BYTES = 32 << 10;
 
   public static final int TIMERS = 16;
+  public static final int NAMED_ACTIVITIES = 16;
+
+  /** Events that one command emits. */
+  public static final int EVENTS = 64;
+
+  /** Consumers of the events of one type. */
+  public static final int CONSUMERS = 64;
 
   /** Asks with a deadline that one entity awaits. Each takes a place in its record. */
   public static final int OPEN_ASKS = 256;

@@ -8,6 +8,7 @@ public final class EntityRefusals {
   public static final String INTERNAL_COMMAND = "internal_command";
   public static final String NOT_ALL_UPDATED = "not_all_updated";
   public static final String BUSY = "entity_busy";
+  public static final String ERASED = "entity_erased";
 
   private static final String NO_HOST = "No node can host the entity: ";
 

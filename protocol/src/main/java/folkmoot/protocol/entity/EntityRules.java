@@ -3,7 +3,8 @@ package folkmoot.protocol.entity;
 /**
  * Holds the rules of entities, so that a test can replace one.
  *
- * @param walkPage so many records get their entries of a new index together
+ * @param walkPage so many records get their entries of a new index together, and a page of a
+ *     cleanup has four times as many
  * @param crowd the turns of stored commands share commits while a host has so many of them
  */
 public record EntityRules(
@@ -12,6 +13,9 @@ public record EntityRules(
     IndexRule index,
     JointTurnRule bundle,
     CallRule call,
+    NonceRule nonce,
+    RolloutRule rollout,
+    CleanupRule cleanup,
     int walkPage,
     int crowd) {
   public static final EntityRules STANDARD =
@@ -21,11 +25,14 @@ public record EntityRules(
           IndexRule.STANDARD,
           JointTurnRule.STANDARD,
           CallRule.STANDARD,
+          NonceRule.STANDARD,
+          RolloutRule.STANDARD,
+          CleanupRule.STANDARD,
           64,
           8);
 
   /** Returns the rules with sizes that a few entities reach. */
   public EntityRules scaledDown() {
-    return new EntityRules(turn, relay, index, bundle, call, 2, 2);
+    return new EntityRules(turn, relay, index, bundle, call, nonce, rollout, cleanup, 2, 2);
   }
 }

@@ -11,19 +11,20 @@ import java.util.TreeSet;
 /**
  * Names the indexes that every turn of a type must write in one partition.
  *
- * @param version of the code that has last replaced the list
+ * @param code that has last replaced the list
  * @param built the names whose entries are complete
  * @param isWalked true if a walk has seen all records since the names have changed
  * @param restoreVersion that of {@link EntityKeys#PAUSED} at the end of that walk. A restore
  *     changes it, and may bring records without entries
  */
 public record IndexList(
-    int version,
+    CodeVersion code,
     SortedSet<String> names,
     SortedSet<String> built,
     boolean isWalked,
     long restoreVersion) {
-  public static final IndexList NONE = new IndexList(0, new TreeSet<>(), new TreeSet<>(), true, 0);
+  public static final IndexList NONE =
+      new IndexList(CodeVersion.of(0), new TreeSet<>(), new TreeSet<>(), true, 0);
 
   public IndexList {
     names = Collections.unmodifiableSortedSet(new TreeSet<>(names));
@@ -32,17 +33,22 @@ public record IndexList(
 
   /**
    * Tells whether some code would give each state the values that it has. A migration may change
-   * them, and older code cannot know whether newer code had one.
+   * them, and older code cannot know whether newer code had one, unless that is compatible.
    */
-  public boolean fits(OfferedCode code) {
-    return names.isEmpty() || (code.lastMigrated() <= version && version <= code.version());
+  public boolean fits(OfferedCode offered) {
+    return names.isEmpty()
+        || (offered.lastMigrated() <= version() && code.compatibleWith() <= offered.version());
+  }
+
+  public int version() {
+    return code.number();
   }
 
   /** Returns the list with other names. The indexes that stay serve on, if their values fit. */
   public IndexList with(OfferedCode code, Set<String> others) {
     SortedSet<String> stillBuilt = fits(code) ? new TreeSet<>(built) : new TreeSet<>();
     stillBuilt.retainAll(others);
-    return new IndexList(code.version(), new TreeSet<>(others), stillBuilt, false, restoreVersion);
+    return new IndexList(code.code(), new TreeSet<>(others), stillBuilt, false, restoreVersion);
   }
 
   /** Returns the list without the names that some code lacks. */
@@ -62,11 +68,11 @@ public record IndexList(
   }
 
   public IndexList walked(long pausedVersion) {
-    return new IndexList(version, names, names, true, pausedVersion);
+    return new IndexList(code, names, names, true, pausedVersion);
   }
 
   public byte[] encode() {
-    ByteWriter into = new ByteWriter().number(version).number(names.size());
+    ByteWriter into = new ByteWriter().number(code.encode()).number(names.size());
     names.forEach(into::text);
     into.number(built.size());
     built.forEach(into::text);
@@ -81,7 +87,7 @@ public record IndexList(
             bytes,
             from ->
                 new IndexList(
-                    from.smallNumber(),
+                    CodeVersion.read(from),
                     new TreeSet<>(from.list(from::text)),
                     new TreeSet<>(from.list(from::text)),
                     from.flag(),

@@ -6,4 +6,12 @@ public sealed interface Input permits Asked, Due {
 
   /** Returns the key that tells whether it was taken. */
   String key();
+
+  /** Tells whether it comes from {@code send}, and is neither a timer, an ask nor an answer. */
+  default boolean isPlainMessage() {
+    return this instanceof Due due
+        && due.timer().isEmpty()
+        && message().attachment().isEmpty()
+        && !message().command().isEmpty();
+  }
 }

@@ -12,7 +12,9 @@ public enum KeyKind {
   RECEIPT("r/"),
   /** A timer with its command, sorted by type and time. */
   TIMER("t/"),
-  /** A message in an inbox or an outbox, an open call, or a parked command. */
+  /**
+   * A message in an inbox or an outbox, an open call, a parked command, or an event of an entity.
+   */
   EVENT(StreamKeys.EVENTS),
   POSITION(StreamKeys.POSITIONS),
   LAST_POSITION(StreamKeys.LAST_POSITION),
@@ -23,7 +25,13 @@ public enum KeyKind {
   INDEX_ENTRY("i/"),
   INDEX_LIST("x/"),
   INDEX_WALK("y/"),
-  PAUSED(EntityKeys.PAUSED);
+  PAUSED(EntityKeys.PAUSED),
+  SUSPENDED(EntityKeys.SUSPENDED),
+  /** The position up to which a consumer has processed the events of a type, as a counter. */
+  CONSUMER("c/"),
+  FEED("f/"),
+  ERASURE("z/"),
+  HISTORY_START("h/");
 
   private static final List<KeyKind> ALL = List.of(values());
 

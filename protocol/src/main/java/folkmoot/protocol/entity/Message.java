@@ -7,8 +7,8 @@ import java.util.Optional;
 /**
  * A command for an entity, from a client, a timer or another entity.
  *
- * @param nonce random; it tells this message from all others
- * @param version of the code that has written the command, or {@link #FROM_CLIENT}
+ * @param nonce tells this message from all others; see {@link NonceRule}
+ * @param code that has written the command, or {@link #FROM_CLIENT}
  * @param command the simple name of its record
  * @param body JSON in UTF-8
  */
@@ -16,7 +16,7 @@ import java.util.Optional;
 public record Message(
     long nonce,
     EntityId to,
-    int version,
+    CodeVersion code,
     String command,
     byte[] body,
     Optional<Attachment> attachment,
@@ -24,19 +24,27 @@ public record Message(
   public static final int FROM_CLIENT = 0;
 
   public Message(long nonce, EntityId to, int version, String command, byte[] body) {
-    this(nonce, to, version, command, body, Optional.empty(), Optional.empty());
+    this(nonce, to, CodeVersion.of(version), command, body);
+  }
+
+  public Message(long nonce, EntityId to, CodeVersion code, String command, byte[] body) {
+    this(nonce, to, code, command, body, Optional.empty(), Optional.empty());
+  }
+
+  public int version() {
+    return code.number();
   }
 
   public Message with(Attachment other) {
-    return new Message(nonce, to, version, command, body, Optional.of(other), trace);
+    return new Message(nonce, to, code, command, body, Optional.of(other), trace);
   }
 
   public Message with(Optional<Trace> other) {
-    return new Message(nonce, to, version, command, body, attachment, other);
+    return new Message(nonce, to, code, command, body, attachment, other);
   }
 
   public Message withoutAttachment() {
-    return new Message(nonce, to, version, command, body, Optional.empty(), trace);
+    return new Message(nonce, to, code, command, body, Optional.empty(), trace);
   }
 
   /** Returns the attachment if it is of this kind. */
@@ -67,7 +75,12 @@ public record Message(
   }
 
   ByteWriter write(ByteWriter into) {
-    return into.bits(nonce).text(to.type()).text(to.id()).number(version).text(command).block(body);
+    return into.bits(nonce)
+        .text(to.type())
+        .text(to.id())
+        .number(code.encode())
+        .text(command)
+        .block(body);
   }
 
   public static Message decode(byte[] bytes) {
@@ -78,7 +91,7 @@ public record Message(
     return new Message(
         from.bits(),
         new EntityId(from.text(), from.text()),
-        from.smallNumber(),
+        CodeVersion.read(from),
         from.text(),
         from.block());
   }

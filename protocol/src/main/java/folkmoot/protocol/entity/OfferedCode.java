@@ -13,6 +13,15 @@ import java.util.Optional;
  * @param details older releases do not tell them
  */
 public record OfferedCode(int version, Optional<TypeDetails> details) {
+  public CodeVersion code() {
+    return new CodeVersion(version, details.flatMap(TypeDetails::compatibleWith).orElse(version));
+  }
+
+  /** Tells whether this is the code of a version, or newer code that is compatible with it. */
+  public boolean serves(int other) {
+    return code().compatibleWith() <= other && other <= version;
+  }
+
   public List<String> indexes() {
     return details.map(TypeDetails::indexes).orElse(List.of());
   }

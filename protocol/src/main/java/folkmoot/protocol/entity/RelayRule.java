@@ -1,6 +1,7 @@
 package folkmoot.protocol.entity;
 
 import folkmoot.protocol.ByteWriter;
+import folkmoot.protocol.Format;
 import folkmoot.protocol.data.Comparison;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.data.Transaction;
@@ -44,6 +45,21 @@ public interface RelayRule {
         .toBytes();
   }
 
+  /** A replay after a recovery also gives a nonce again, so the time of storing is added. */
+  default byte[] timedWatermark(Due last) {
+    return new ByteWriter().fixed(watermark(last)).bits(last.atMillis()).toBytes();
+  }
+
+  /** An older relay would take a watermark with a time for none, and copy its page again. */
+  default byte[] watermarkAt(int level, Due last) {
+    return level >= Format.ENTITY_CONTROLS.level() ? timedWatermark(last) : watermark(last);
+  }
+
+  /** The number of a message has at most eight bytes in practice. */
+  static boolean hasTime(byte[] watermark) {
+    return watermark.length > 2 * Long.BYTES;
+  }
+
   /**
    * Returns the messages of the page that were copied.
    *
@@ -51,7 +67,9 @@ public interface RelayRule {
    */
   default List<Due> copied(byte[] watermark, List<Due> page) {
     int count = page.size();
-    while (count > 0 && !Arrays.equals(watermark, watermark(page.get(count - 1)))) count--;
+    while (count > 0
+        && !Arrays.equals(watermark, watermark(page.get(count - 1)))
+        && !Arrays.equals(watermark, timedWatermark(page.get(count - 1)))) count--;
     return page.subList(0, count);
   }
 
@@ -66,7 +84,7 @@ public interface RelayRule {
   }
 
   /** Copies a page. The first step sets the watermark. */
-  default Transaction copy(int source, long watermarkVersion, List<Due> page) {
+  default Transaction copy(int source, long watermarkVersion, List<Due> page, int level) {
     SortedMap<String, List<byte[]>> inboxes = new TreeMap<>();
     for (Due due : page) {
       Step.Append append =
@@ -74,7 +92,7 @@ public interface RelayRule {
       inboxes.computeIfAbsent(append.key(), first -> new ArrayList<>()).addAll(append.events());
     }
     List<Step> steps =
-        new ArrayList<>(List.of(remember(source, watermark(page.get(page.size() - 1)))));
+        new ArrayList<>(List.of(remember(source, watermarkAt(level, page.get(page.size() - 1)))));
     inboxes.forEach((inbox, events) -> steps.add(new Step.Append(inbox, events)));
     List<Comparison> comparisons = new ArrayList<>(requiresWatermark(source, watermarkVersion));
     comparisons.add(EntityKeys.notPaused());

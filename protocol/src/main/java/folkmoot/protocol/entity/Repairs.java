@@ -5,6 +5,7 @@ import folkmoot.protocol.ByteWriter;
 import folkmoot.protocol.client.IdempotencyKey;
 import folkmoot.protocol.client.Operation;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Writes and reads what an operator asks of a host. Each request travels as a command whose name no
@@ -16,6 +17,12 @@ public final class Repairs {
 
   /** Deletes the state and the timers. Its body is a {@link Change} without a state. */
   public static final String DELETE = "\1delete";
+
+  /** Does the same, and erases all else that the entity has. */
+  public static final String ERASE = "\1erase";
+
+  /** Is followed by the version of the state, which the host migrates before it sets it. */
+  private static final String SET_OLDER = SET + "/";
 
   /** Asks for the {@link Status} of the calls whose {@linkplain #numbers numbers} its body has. */
   public static final String SHOW_CALLS = "\1calls/show";
@@ -88,7 +95,18 @@ public final class Repairs {
   }
 
   public static boolean isChange(String command) {
-    return command.equals(SET) || command.equals(DELETE);
+    return command.startsWith(SET) || command.equals(DELETE) || command.equals(ERASE);
+  }
+
+  /** Returns the command that sets a state of this version. */
+  public static String set(int stateVersion) {
+    return SET_OLDER + stateVersion;
+  }
+
+  public static Optional<Integer> stateVersionOf(String command) {
+    return command.startsWith(SET_OLDER)
+        ? Optional.of(Integer.valueOf(command.substring(SET_OLDER.length())))
+        : Optional.empty();
   }
 
   public static boolean isAboutCalls(String command) {

@@ -11,29 +11,57 @@ import java.util.function.Supplier;
 /**
  * The record of an entity.
  *
- * @param version of the code that has written it
+ * @param code the newest that has written it
  * @param state JSON in UTF-8; no bytes if the entity has persisted none
  * @param timers the times at which they are due, by their names
  * @param indexValues by the names of the indexes; exactly these entries are stored
  * @param parkedTimers the nonces of those that are neither cancelled nor replaced, by their names
+ * @param activities those that have a name, and are neither answered nor cancelled
+ * @param isErased true for the tombstone of an erasure, which has nothing else
  */
 @SuppressWarnings("ArrayRecordComponent") // Nobody calls equals.
 public record StoredEntity(
-    int version,
+    CodeVersion code,
     byte[] state,
     SortedMap<String, Long> timers,
     SortedMap<String, String> indexValues,
-    SortedMap<String, Long> parkedTimers) {
-  public static final StoredEntity NONE =
-      new StoredEntity(0, new byte[0], new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
+    SortedMap<String, Long> parkedTimers,
+    SortedMap<String, Answers> activities,
+    boolean isErased) {
+  /** Holds the nonces of the two result commands of an activity. */
+  public record Answers(long onSuccess, long onFailure) {
+    public static Answers of(Call call) {
+      return new Answers(call.onSuccess().nonce(), call.onFailure().nonce());
+    }
+  }
+
+  public static final StoredEntity NONE = blank(false);
+  public static final StoredEntity TOMBSTONE = blank(true);
 
   private static final int PLAIN = 1;
   private static final int EXTENDED = 2;
+  private static final int WITH_CONTROLS = 3;
 
   public StoredEntity {
     timers = frozen(timers);
     indexValues = frozen(indexValues);
     parkedTimers = frozen(parkedTimers);
+    activities = frozen(activities);
+  }
+
+  private static StoredEntity blank(boolean isErased) {
+    return new StoredEntity(
+        CodeVersion.of(0),
+        new byte[0],
+        new TreeMap<>(),
+        new TreeMap<>(),
+        new TreeMap<>(),
+        new TreeMap<>(),
+        isErased);
+  }
+
+  public int version() {
+    return code.number();
   }
 
   private static <V> SortedMap<String, V> frozen(SortedMap<String, V> map) {
@@ -46,9 +74,17 @@ public record StoredEntity(
     return state.length > 0;
   }
 
-  /** An entity without a state and without timers has no record. */
+  /** An entity without a state, timers or named activities has no record. */
   public boolean isEmpty() {
-    return !hasState() && timers.isEmpty() && parkedTimers.isEmpty();
+    return !hasState()
+        && timers.isEmpty()
+        && parkedTimers.isEmpty()
+        && activities.isEmpty()
+        && !isErased;
+  }
+
+  boolean hasControls() {
+    return isErased || !activities.isEmpty() || (code.admitsOlder() && !isEmpty());
   }
 
   boolean isExtended() {
@@ -60,18 +96,20 @@ public record StoredEntity(
         && timers.equals(other.timers)
         && indexValues.equals(other.indexValues)
         && parkedTimers.equals(other.parkedTimers)
-        && (isEmpty() || version == other.version);
+        && activities.equals(other.activities)
+        && isErased == other.isErased
+        && (isEmpty() || code.equals(other.code));
   }
 
   public StoredEntity withIndexValues(SortedMap<String, String> values) {
-    return new StoredEntity(version, state, timers, values, parkedTimers);
+    return new StoredEntity(code, state, timers, values, parkedTimers, activities, isErased);
   }
 
   /** Returns this without a timer, unless that was set to another time meanwhile. */
   public StoredEntity withoutTimer(String name, long dueMillis) {
     SortedMap<String, Long> others = new TreeMap<>(timers);
     others.remove(name, dueMillis);
-    return new StoredEntity(version, state, others, indexValues, parkedTimers);
+    return new StoredEntity(code, state, others, indexValues, parkedTimers, activities, isErased);
   }
 
   public boolean hasParked(String timer, long nonce) {
@@ -81,29 +119,38 @@ public record StoredEntity(
   public StoredEntity withParked(String timer, long nonce) {
     SortedMap<String, Long> parked = new TreeMap<>(parkedTimers);
     parked.put(timer, nonce);
-    return new StoredEntity(version, state, timers, indexValues, parked);
+    return new StoredEntity(code, state, timers, indexValues, parked, activities, isErased);
   }
 
   public StoredEntity withoutParked(String timer) {
     SortedMap<String, Long> parked = new TreeMap<>(parkedTimers);
     parked.remove(timer);
-    return new StoredEntity(version, state, timers, indexValues, parked);
+    return new StoredEntity(code, state, timers, indexValues, parked, activities, isErased);
+  }
+
+  /** Frees the name of the activity that the message with this nonce answers, if there is one. */
+  public StoredEntity withoutAnswered(long nonce) {
+    if (activities.isEmpty()) return this;
+    SortedMap<String, Answers> open = new TreeMap<>(activities);
+    open.values().removeIf(answers -> answers.onSuccess() == nonce || answers.onFailure() == nonce);
+    return new StoredEntity(code, state, timers, indexValues, parkedTimers, open, isErased);
   }
 
   public byte[] encode() {
+    int format = hasControls() ? WITH_CONTROLS : isExtended() ? EXTENDED : PLAIN;
     ByteWriter into =
-        new ByteWriter()
-            .code(isExtended() ? EXTENDED : PLAIN)
-            .number(version)
-            .block(state)
-            .number(timers.size());
+        new ByteWriter().code(format).number(code.encode()).block(state).number(timers.size());
     timers.forEach((name, dueMillis) -> into.text(name).number(dueMillis));
-    if (!isExtended()) return into.toBytes();
+    if (format == PLAIN) return into.toBytes();
     into.number(indexValues.size());
     indexValues.forEach((name, value) -> into.text(name).text(value));
     into.number(parkedTimers.size());
     parkedTimers.forEach((name, nonce) -> into.text(name).bits(nonce));
-    return into.toBytes();
+    if (format == EXTENDED) return into.toBytes();
+    into.number(activities.size());
+    activities.forEach(
+        (name, answers) -> into.text(name).bits(answers.onSuccess()).bits(answers.onFailure()));
+    return into.flag(isErased).toBytes();
   }
 
   public static StoredEntity decode(byte[] bytes) {
@@ -111,14 +158,18 @@ public record StoredEntity(
         bytes,
         from -> {
           int format = from.code();
-          if (format != PLAIN && format != EXTENDED)
+          if (format < PLAIN || format > WITH_CONTROLS)
             throw new IllegalArgumentException("an unknown format of an entity");
           return new StoredEntity(
-              from.smallNumber(),
+              CodeVersion.read(from),
               from.block(),
               byName(from, from::number),
               format == PLAIN ? NONE.indexValues : byName(from, from::text),
-              format == PLAIN ? NONE.parkedTimers : byName(from, from::bits));
+              format == PLAIN ? NONE.parkedTimers : byName(from, from::bits),
+              format < WITH_CONTROLS
+                  ? NONE.activities
+                  : byName(from, () -> new Answers(from.bits(), from.bits())),
+              format == WITH_CONTROLS && from.flag());
         });
   }
 

@@ -22,7 +22,12 @@ public record Turn(
     Transaction transaction,
     boolean changesAnything) {
   /** One command, and what it has come to. */
-  public record Taken(Input input, Effects effects) {}
+  public record Taken(Input input, Effects effects) {
+    /** Tells whether the handler has rejected a message whose sender learns nothing of that. */
+    public boolean isRejectedMessage() {
+      return effects.status() == Receipt.REJECTED && input.isPlainMessage();
+    }
+  }
 
   /**
    * Says on what a turn has run.

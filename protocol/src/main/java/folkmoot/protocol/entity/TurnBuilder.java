@@ -1,6 +1,7 @@
 package folkmoot.protocol.entity;
 
 import folkmoot.protocol.data.Comparison;
+import folkmoot.protocol.data.Counters;
 import folkmoot.protocol.data.TimeWindow;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.data.Transaction.Step;
@@ -42,6 +43,7 @@ public final class TurnBuilder {
   private Optional<TimeWindow> window = Optional.empty();
   private int bytes;
   private int events;
+  private boolean hasStoredCommand;
 
   /**
    * Begins a turn. {@code streamTo} gives the inbox or the outbox for the messages to an entity.
@@ -93,6 +95,8 @@ public final class TurnBuilder {
     bytes += conditionBytes;
     otherwise.addAll(onConflict);
     comparisons.addAll(rule.requires(input));
+    if (input instanceof Due && !hasStoredCommand) comparisons.addAll(rule.requiresNoPause());
+    hasStoredCommand |= input instanceof Due;
     if (input instanceof Asked asked) window = TimeWindow.both(window, rule.window(asked));
     return true;
   }
@@ -176,6 +180,8 @@ public final class TurnBuilder {
       appended.add(append(streamTo.apply(message.to()), message.encode()));
     for (Call call : effects.calls())
       appended.add(append(EntityKeys.calls(entity.type()), call.encode()));
+    for (StoredEvent event : effects.events())
+      appended.add(append(EventKeys.stream(entity), event.encode()));
     if (input instanceof Due && effects.status() == Receipt.FAILED)
       appended.add(
           append(EntityKeys.PARKED, new Parked(input.message(), effects.error()).encode()));
@@ -189,7 +195,10 @@ public final class TurnBuilder {
 
   private static int recordBytes(StoredEntity stored) {
     return stored.state().length
-        + (stored.timers().size() + stored.parkedTimers().size())
+        + (stored.timers().size()
+                + stored.parkedTimers().size()
+                + stored.activities().size()
+                + (stored.isErased() ? 2 : 0))
             * (EntityLimits.ID_BYTES + OVERHEAD_BYTES)
         + stored.indexValues().size() * INDEX_BYTES;
   }
@@ -218,6 +227,8 @@ public final class TurnBuilder {
       all.add(present.isEmpty() ? new Step.Delete(key) : new Step.Put(key, present.encode()));
     all.addAll(indexRule.entries(entity, before, present));
     all.addAll(steps);
+    if (present.isErased() && !before.isErased())
+      all.add(new Step.Put(EventKeys.erasure(entity, 0), Counters.encode(0)));
     appends.forEach((stream, some) -> all.add(new Step.Append(stream, some)));
     return new Turn(
         entity,

@@ -73,4 +73,14 @@ public interface TurnRule {
   default boolean failsWhenRefused() {
     return false;
   }
+
+  /** No timer, message or answer runs while an operator has paused the keyspace. */
+  default List<Comparison> requiresNoPause() {
+    return List.of(EntityKeys.notSuspended());
+  }
+
+  /** A command could bring the data of an erased entity back. */
+  default boolean rejectsAll(StoredEntity stored) {
+    return stored.isErased();
+  }
 }

@@ -98,6 +98,8 @@ public record NodeReport(
    * @param stuckActivities those with threads that do not end
    * @param findings the keyspaces of {@code waitingTypes} and {@code unindexed}; empty below level
    *     19
+   * @param paused the keyspaces whose timers, messages and calls an operator has stopped
+   * @param laggingConsumers those that keep old events from being deleted
    */
   public record Entities(
       int parked,
@@ -105,7 +107,9 @@ public record NodeReport(
       Optional<List<String>> waitingTypes,
       Optional<List<String>> unindexed,
       Optional<List<String>> stuckActivities,
-      Optional<List<Finding>> findings) {
+      Optional<List<Finding>> findings,
+      Optional<List<Finding>> paused,
+      Optional<List<Finding>> laggingConsumers) {
     public Entities {
       stuckTypes = List.copyOf(stuckTypes);
     }
@@ -117,7 +121,15 @@ public record NodeReport(
         Optional<List<String>> waitingTypes,
         Optional<List<String>> unindexed,
         Optional<List<String>> stuckActivities) {
-      this(parked, stuckTypes, waitingTypes, unindexed, stuckActivities, Optional.empty());
+      this(
+          parked,
+          stuckTypes,
+          waitingTypes,
+          unindexed,
+          stuckActivities,
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty());
     }
 
     /** Creates the report of a release that knows only these two. */

@@ -6,6 +6,7 @@ import folkmoot.protocol.data.TimeWindow;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.data.VersionRule;
 import folkmoot.protocol.entity.EntityLimits;
+import folkmoot.protocol.entity.EventKeys;
 import folkmoot.protocol.once.Keeping;
 import folkmoot.protocol.once.Keyed;
 import folkmoot.protocol.once.Turn;
@@ -16,6 +17,7 @@ import folkmoot.protocol.store.StoreCommandCodec;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Decides whether members execute a request. The client checks its own requests by the same rule
@@ -44,8 +46,21 @@ public interface RequestRule {
     if (EndOfHistory.is(request)) return EndOfHistory.isAllowedAt(level);
     if (level < Format.EARLIER_STAMPS.level()
         && request.operations().stream().anyMatch(RequestRule::concernsEarlierStamps)) return false;
+    if (level < Format.ENTITY_CONTROLS.level()
+        && request.operations().stream().anyMatch(RequestRule::appendsEventOfEntity)) return false;
     return level >= Format.BYTES_OF_STORED_ANSWERS.level()
         || request.operations().stream().noneMatch(RequestRule::limitsAnswersOrHasStamp);
+  }
+
+  private static boolean appendsEventOfEntity(ClientOperation operation) {
+    return operation instanceof ClientOperation.Write write
+        && decode(write).map(Growth::bare).orElse(null) instanceof StoreCommand.Transact all
+        && Stream.concat(all.transaction().then().stream(), all.transaction().otherwise().stream())
+            .anyMatch(RequestRule::isEventOfEntity);
+  }
+
+  private static boolean isEventOfEntity(Transaction.Step step) {
+    return step instanceof Transaction.Step.Append && step.key().startsWith(EventKeys.STREAMS);
   }
 
   private static boolean concernsEarlierStamps(ClientOperation operation) {
@@ -142,11 +157,12 @@ public interface RequestRule {
 
   /** An append stores the name of its stream with each event, so a small request can be huge. */
   private static boolean mayAppend(Transaction transaction, int mostEvents) {
-    int mostNameBytes = 80;
+
     long events = 0;
     for (boolean side : List.of(true, false))
       for (Transaction.Step step : transaction.steps(side)) {
         if (!(step instanceof Transaction.Step.Append append)) continue;
+        int mostNameBytes = 80 + (isEventOfEntity(append) ? EntityLimits.ID_BYTES : 0);
         if (append.key().getBytes(StandardCharsets.UTF_8).length > mostNameBytes) return false;
         events += Math.max(1, append.events().size());
       }

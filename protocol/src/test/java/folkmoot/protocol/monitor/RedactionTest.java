@@ -157,7 +157,9 @@ class RedactionTest {
                 Optional.empty(),
                 Optional.of(List.of(found).stream().map(NodeReport.Finding::text).toList()),
                 Optional.empty(),
-                Optional.of(List.of(found)).filter(any -> namesKeyspaces)));
+                Optional.of(List.of(found)).filter(any -> namesKeyspaces),
+                Optional.empty(),
+                Optional.empty()));
   }
 
   @Test

@@ -1,5 +1,7 @@
 package folkmoot.entity.json;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
@@ -51,6 +53,19 @@ public final class SortedJson {
       return sorting.isUnordered ? Optional.of(text) : Optional.empty();
     } catch (IOException | IllegalArgumentException invalid) {
       return Optional.empty();
+    }
+  }
+
+  /** Sorts any value, also the fields of its records. Stored nonces depend on the result. */
+  public static String always(Class<?> type, byte[] json) {
+    if (json.length == 0) return "";
+    try {
+      return new SortedJson()
+          .text(
+              EntityJson.MAPPER.readValue(json, JsonNode.class),
+              EntityJson.MAPPER.constructType(type));
+    } catch (IOException | IllegalArgumentException unsortable) {
+      return new String(json, UTF_8);
     }
   }
 

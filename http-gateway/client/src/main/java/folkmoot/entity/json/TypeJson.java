@@ -121,6 +121,12 @@ public final class TypeJson {
 
   private static <S> S migrated(EntityType<?, S, ?> type, int storedVersion, byte[] json)
       throws IOException {
+    if (storedVersion < type.retiredBelow() && type.retiredBelow() > 1)
+      throw new JsonMappingException(
+          null,
+          "the states below version "
+              + type.retiredBelow()
+              + " are retired: run code that has their migration");
     ObjectMapper mapper = of(type).stored;
     boolean isMigrated = storedVersion >= type.lastMigratedVersion();
     if (isMigrated && storedVersion >= type.version())

@@ -1,0 +1,206 @@
+package folkmoot.node.entity;
+
+import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.data.Comparison;
+import folkmoot.protocol.data.Counters;
+import folkmoot.protocol.data.ScanRange;
+import folkmoot.protocol.data.Transaction;
+import folkmoot.protocol.data.Transaction.Step;
+import folkmoot.protocol.entity.Attachment;
+import folkmoot.protocol.entity.Call;
+import folkmoot.protocol.entity.Due;
+import folkmoot.protocol.entity.EntityId;
+import folkmoot.protocol.entity.EntityKeys;
+import folkmoot.protocol.entity.EventKeys;
+import folkmoot.protocol.entity.Parked;
+import folkmoot.protocol.entity.Stored;
+import folkmoot.protocol.entity.StoredEntity;
+import folkmoot.protocol.entity.StoredEvent;
+import folkmoot.protocol.entity.Turn;
+import folkmoot.protocol.entity.TurnBuilder;
+import folkmoot.protocol.stream.StreamEvent;
+import folkmoot.protocol.stream.StreamKeys;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Finishes the erasures of a type. It deletes the parked items, calls and events of each entity,
+ * and after the quarantine its tombstone. All erasures of a page share one search of the queues.
+ * Each deletion compares the key of its erasure, so a late one cannot harm a new entity of that id.
+ */
+final class Erasures implements Cleanup.Job {
+  private final Cleanup cleanup;
+  private final String type;
+
+  Erasures(Cleanup cleanup) {
+    this.cleanup = cleanup;
+    this.type = cleanup.subject.type();
+  }
+
+  @Override
+  public void begin(boolean isFresh) {
+    String later = EventKeys.erasures(type, cleanup.node.clock().wallMillis() + 1);
+    ScanRange due =
+        cleanup
+            .page(EventKeys.erasures(type), Optional.empty())
+            .within(new ScanRange.Bounds("", Optional.of(later), false, ScanRange.Content.VALUES));
+    cleanup.scan(due, isFresh, this::onDue);
+  }
+
+  private void onDue(ClientReply.Page page) {
+    Map<EntityId, Comparison> begun = new LinkedHashMap<>();
+    for (ScanRange.Item item : page.items())
+      if (item.key().startsWith(EventKeys.erasures(type, 0)))
+        begun.put(EventKeys.erasedBy(item.key()), Cleanup.unchanged(item.key(), item.version()));
+    if (!begun.isEmpty()) search(cleanup.rule().erasedQueues(type), Optional.empty(), begun);
+    else if (!page.items().isEmpty()) endQuarantines(page.items());
+  }
+
+  private void search(
+      List<String> queues, Optional<String> after, Map<EntityId, Comparison> begun) {
+    if (queues.isEmpty()) {
+      deleteEventsOfNext(begun.entrySet().iterator());
+      return;
+    }
+    cleanup.scan(
+        cleanup.page(StreamKeys.events(queues.get(0)), after),
+        true,
+        page ->
+            deleteItems(
+                page,
+                begun,
+                () ->
+                    search(queues.subList(page.more() ? 0 : 1, queues.size()), rest(page), begun)));
+  }
+
+  private static Optional<String> rest(ClientReply.Page page) {
+    return page.more()
+        ? Optional.of(page.items().get(page.items().size() - 1).key())
+        : Optional.empty();
+  }
+
+  /** The sender of a parked ask gets its answer in the same transaction. */
+  private void deleteItems(ClientReply.Page page, Map<EntityId, Comparison> begun, Runnable then) {
+    String group = cleanup.subject.group();
+    Optional<Keyspace> keyspace = cleanup.node.keyspace(group);
+    if (keyspace.isEmpty()) return;
+    List<Comparison> conditions = new ArrayList<>();
+    List<Step> steps = new ArrayList<>();
+    for (ScanRange.Item item : page.items()) {
+      Due due = Stored.read(() -> decode(item)).orElse(null);
+      if (due == null || !begun.containsKey(due.message().to())) continue;
+      conditions.addAll(List.of(begun.get(due.message().to()), due.isThere()));
+      steps.addAll(due.deletion());
+      due.message()
+          .attached(Attachment.Question.class)
+          .map(question -> question.answered(EntityCode.ERASED))
+          .map(
+              answer ->
+                  TurnBuilder.append(
+                      EntityKeys.streamTo(answer.to(), keyspace.get(), group), answer.encode()))
+          .ifPresent(steps::add);
+    }
+    cleanup.write(conditions, steps, List.of(), then);
+  }
+
+  private static Due decode(ScanRange.Item item) {
+    boolean isParked = StreamKeys.isEvent(item.key(), EntityKeys.PARKED);
+    return Due.ofEvent(
+        item, data -> isParked ? Parked.decode(data).message() : Call.decode(data).onFailure());
+  }
+
+  private void deleteEventsOfNext(Iterator<Map.Entry<EntityId, Comparison>> begun) {
+    if (begun.hasNext())
+      deleteEvents(begun.next(), Optional.empty(), () -> deleteEventsOfNext(begun));
+    else begin(true);
+  }
+
+  /** The last page also begins the quarantine. */
+  private void deleteEvents(
+      Map.Entry<EntityId, Comparison> erasure, Optional<String> after, Runnable then) {
+    String stream = EventKeys.stream(erasure.getKey());
+    cleanup.scan(
+        cleanup.page(StreamKeys.events(stream), after),
+        true,
+        page -> {
+          List<Step> steps = new ArrayList<>();
+          for (ScanRange.Item item : page.items())
+            steps.addAll(
+                Stored.read(() -> deletion(item)).orElse(List.of(new Step.Delete(item.key()))));
+          if (!page.more())
+            steps.addAll(quarantine(erasure.getKey(), erasure.getValue().version().orElseThrow()));
+          cleanup.write(
+              List.of(erasure.getValue()),
+              steps,
+              List.of(),
+              page.more() ? () -> deleteEvents(erasure, rest(page), then) : then);
+        });
+  }
+
+  private List<Step> deletion(ScanRange.Item item) {
+    StreamEvent event = StreamEvent.of(item);
+    return cleanup.rule().survivesErasure(StoredEvent.of(event))
+        ? List.of()
+        : Cleanup.deletion(event);
+  }
+
+  private List<Step> quarantine(EntityId entity, long erasedAt) {
+    long endMillis = cleanup.node.clock().wallMillis() + cleanup.rule().quarantine().toMillis();
+    return List.of(
+        new Step.Delete(EventKeys.erasure(entity, 0)),
+        new Step.Put(EventKeys.erasure(entity, endMillis), Counters.encode(erasedAt)));
+  }
+
+  /** A message from before an erasure could bring the data back, so the inbox must have none. */
+  private void endQuarantines(List<ScanRange.Item> due) {
+    cleanup.scan(
+        EntityStore.keys(StreamKeys.events(EntityKeys.inbox(type)), Optional.empty(), 1),
+        true,
+        inbox -> {
+          long oldest = inbox.items().isEmpty() ? Long.MAX_VALUE : inbox.items().get(0).version();
+          List<ScanRange.Item> free =
+              due.stream().filter(erasure -> erasure.version() < oldest).toList();
+          if (!free.isEmpty())
+            cleanup.read(
+                List.of(EventKeys.historyStart(type)),
+                true,
+                start -> deleteTombstones(free, start.get(0)));
+        });
+  }
+
+  private void deleteTombstones(List<ScanRange.Item> erasures, EntityStore.Value historyStart) {
+    List<Comparison> conditions =
+        new ArrayList<>(
+            List.of(Cleanup.unchanged(EventKeys.historyStart(type), historyStart.version())));
+    List<Step> steps = new ArrayList<>();
+    List<Turn> turns = new ArrayList<>();
+    long start = Counters.decode(historyStart.bytes());
+    for (ScanRange.Item erasure : erasures) {
+      EntityId entity = EventKeys.erasedBy(erasure.key());
+      Transaction own =
+          new Transaction(
+              List.of(Cleanup.unchanged(erasure.key(), erasure.version())),
+              List.of(new Step.Delete(EntityKeys.record(entity)), new Step.Delete(erasure.key())),
+              List.of(),
+              0);
+      turns.add(new Turn(entity, StoredEntity.TOMBSTONE, StoredEntity.NONE, List.of(), own, true));
+      conditions.addAll(own.compare());
+      steps.addAll(own.then());
+      start = Math.max(start, erasedAt(erasure));
+    }
+    steps.add(new Step.Put(EventKeys.historyStart(type), Counters.encode(start)));
+    cleanup.write(conditions, steps, turns, () -> begin(true));
+  }
+
+  /**
+   * Returns the version of the erasing turn. After a restore, the stored one is of another cluster.
+   */
+  private static long erasedAt(ScanRange.Item erasure) {
+    return Math.min(erasure.version(), Counters.decode(erasure.value()));
+  }
+}

@@ -1,0 +1,108 @@
+package folkmoot.node.entity;
+
+import folkmoot.entity.EntityType;
+import folkmoot.protocol.entity.Attachment;
+import folkmoot.protocol.entity.Call;
+import folkmoot.protocol.entity.CodeVersion;
+import folkmoot.protocol.entity.EntityId;
+import folkmoot.protocol.entity.EntityLimits;
+import folkmoot.protocol.entity.Message;
+import folkmoot.protocol.entity.StoredEvent;
+import folkmoot.protocol.once.Digest;
+import java.util.function.ToLongFunction;
+
+/** Turns what a handler asks for into the messages, calls and events that are stored. */
+record Requests<C>(EntityType<C, ?, ?> type, String id, Nonces nonces) {
+  private static final String MESSAGE = "message";
+  private static final String SUCCESS = "onSuccess";
+  private static final String FAILURE = "onFailure";
+
+  /** Holds the two result commands of an ask, a call or an activity. */
+  record Results(Nonces.Body onSuccess, Nonces.Body onFailure) {
+    private static final Nonces.Body BLANK = new Nonces.Body("", Void.class, new byte[0]);
+    static final Results NONE = new Results(BLANK, BLANK);
+  }
+
+  Results results(C onSuccess, C onFailure) {
+    return new Results(command(type, onSuccess), command(type, onFailure));
+  }
+
+  <T> Message send(EntityType<T, ?, ?> target, String targetId, T command) {
+    Nonces.Body body = command(target, command);
+    return message(
+        target,
+        targetId,
+        body,
+        nonces.of("send", target.name(), targetId, 0, body).applyAsLong(MESSAGE));
+  }
+
+  <T> Message ask(
+      EntityType<T, ?, ?> target,
+      String targetId,
+      T command,
+      Results results,
+      boolean hasDeadline) {
+    Nonces.Body body = command(target, command);
+    ToLongFunction<String> nonce =
+        nonces.of(
+            "ask", target.name(), targetId, 0, body, results.onSuccess(), results.onFailure());
+    return message(target, targetId, body, nonce.applyAsLong(MESSAGE))
+        .with(
+            new Attachment.Question(
+                message(type, id, results.onSuccess(), nonce.applyAsLong(SUCCESS)),
+                message(type, id, results.onFailure(), nonce.applyAsLong(FAILURE)),
+                hasDeadline));
+  }
+
+  Message timer(String name, long dueMillis, C command) {
+    Nonces.Body body = command(type, command);
+    return message(
+        type, id, body, nonces.of("timer", "", name, dueMillis, body).applyAsLong(MESSAGE));
+  }
+
+  Call call(String target, String path, Nonces.Body body, Results results, long limitMillis) {
+    ToLongFunction<String> nonce =
+        nonces.of("call", target, path, 0, body, results.onSuccess(), results.onFailure());
+    return new Call(
+        target,
+        path,
+        body.json(),
+        message(type, id, results.onSuccess(), nonce.applyAsLong(SUCCESS)),
+        message(type, id, results.onFailure(), nonce.applyAsLong(FAILURE)),
+        limitMillis);
+  }
+
+  StoredEvent emitted(Object event) {
+    return event(StoredEvent.Kind.EMITTED, body(type, event, "An event"));
+  }
+
+  StoredEvent event(StoredEvent.Kind kind, Nonces.Body body) {
+    ToLongFunction<String> nonce = nonces.of("event", "", kind.name(), 0, body);
+    Digest eventId = new Digest(nonce.applyAsLong("high"), nonce.applyAsLong("low"));
+    return new StoredEvent(kind, eventId, type.version(), body.name(), body.json());
+  }
+
+  private static Nonces.Body command(EntityType<?, ?, ?> target, Object command) {
+    return body(target, command, "A message");
+  }
+
+  private static Nonces.Body body(EntityType<?, ?, ?> reader, Object value, String what) {
+    Class<?> record = value.getClass();
+    return new Nonces.Body(
+        record.getSimpleName(),
+        record,
+        BoundedJson.writeFaithfully(value, record, EntityLimits.MESSAGE_BYTES, what, reader));
+  }
+
+  private static Message message(
+      EntityType<?, ?, ?> target, String targetId, Nonces.Body body, long nonce) {
+    return new Message(
+        nonce, new EntityId(target.name(), targetId), versionOf(target), body.name(), body.json());
+  }
+
+  /** The target of a message may be a type that this node does not run, and has not checked. */
+  static CodeVersion versionOf(EntityType<?, ?, ?> type) {
+    if (type.compatibleWith() != type.version()) type.requireConsistent();
+    return new CodeVersion(type.version(), type.compatibleWith());
+  }
+}

@@ -1,0 +1,161 @@
+package folkmoot.node.entity;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import folkmoot.entity.EntityType;
+import folkmoot.entity.json.EntityJson;
+import folkmoot.entity.json.NewerJson;
+import folkmoot.entity.json.TypeJson;
+import folkmoot.protocol.entity.CodeVersion;
+import folkmoot.protocol.entity.EntityLimits;
+import folkmoot.protocol.entity.IndexKeys;
+import folkmoot.protocol.entity.RolloutRule;
+import folkmoot.protocol.entity.StoredEntity;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/** Reads and writes the states of one type, and computes the values of their indexes. */
+final class StateCodec<S> {
+  /**
+   * Holds a state that was read.
+   *
+   * @param code under which the next state is stored
+   * @param newer has the unknown fields, if compatible newer code has written the state
+   */
+  record Read<S>(S state, CodeVersion code, Optional<NewerJson<S>> newer) {}
+
+  private final EntityType<?, S, ?> type;
+  private volatile byte[] emptyState = new byte[0];
+
+  StateCodec(EntityType<?, S, ?> type) {
+    this.type = type;
+  }
+
+  Read<S> read(StoredEntity stored, boolean hasHadIndex) throws IOException {
+    if (!isCompatibleNewer(stored)) return own(state(stored, hasHadIndex));
+    try {
+      return newer(stored.code(), stored.state());
+    } catch (JsonProcessingException unfit) {
+      throw new NeedsNewerCode(type, "state", stored.version(), EntityJson.describe(unfit));
+    }
+  }
+
+  /** Reads the state that an operator gives, and migrates it if that is of an older version. */
+  Read<S> given(byte[] json, int version, StoredEntity stored, boolean hasHadIndex)
+      throws IOException {
+    if (version == type.version())
+      return own(TypeJson.of(type).readerOfClients().readValue(json, type.stateClass()));
+    if (version < type.version())
+      return own(TypeJson.state(hasHadIndex ? type.afterIndex() : type, version, json));
+    LimitExceeded.check(
+        version == stored.version() && isCompatibleNewer(stored),
+        "it cannot read a state of version " + version);
+    return newer(stored.code(), json);
+  }
+
+  private boolean isCompatibleNewer(StoredEntity stored) {
+    return stored.hasState()
+        && stored.version() > type.version()
+        && stored.code().compatibleWith() <= type.version();
+  }
+
+  private Read<S> own(S state) {
+    return new Read<>(state, Requests.versionOf(type), Optional.empty());
+  }
+
+  private Read<S> newer(CodeVersion code, byte[] json) throws IOException {
+    NewerJson<S> newer = NewerJson.state(type, json);
+    return new Read<>(newer.value(), code, Optional.of(newer));
+  }
+
+  /** Returns the JSON of the state that follows one which was read. */
+  byte[] write(S next, Read<S> before, RolloutRule rule) throws IOException {
+    byte[] json = encode(next);
+    if (before.newer().isEmpty() || !rule.keepsUnknownFields()) return json;
+    try {
+      byte[] whole = before.newer().get().keptIn(next, json);
+      LimitExceeded.check(
+          whole.length <= EntityLimits.STATE_BYTES,
+          "The state has more than "
+              + (EntityLimits.STATE_BYTES >> 10)
+              + " KiB as JSON, in "
+              + type.name());
+      return whole;
+    } catch (NewerJson.UnknownField lost) {
+      throw new NeedsNewerCode(type, "state", before.code().number(), EntityJson.describe(lost));
+    }
+  }
+
+  /** Tells whether a stored state has this JSON once it is migrated. */
+  boolean isSame(StoredEntity stored, boolean hasHadIndex, byte[] json) {
+    try {
+      Read<S> read = read(stored, hasHadIndex);
+      return stored.hasState()
+          && Arrays.equals(json, write(read.state(), read, RolloutRule.STANDARD));
+    } catch (IOException | RuntimeException unreadable) {
+      return false;
+    }
+  }
+
+  private S state(StoredEntity stored, boolean hasHadIndex) throws IOException {
+    try {
+      if (stored.hasState())
+        return TypeJson.state(
+            hasHadIndex ? type.afterIndex() : type, stored.version(), stored.state());
+    } catch (JsonProcessingException unfit) {
+      LimitExceeded refusal =
+          new LimitExceeded(
+              "The state of version "
+                  + stored.version()
+                  + " does not fit "
+                  + type
+                  + ": "
+                  + EntityJson.describe(unfit));
+      refusal.initCause(unfit);
+      throw refusal;
+    }
+    if (emptyState.length == 0) emptyState = encode(type.emptyState());
+    return TypeJson.state(type, type.version(), emptyState);
+  }
+
+  private byte[] encode(S state) {
+    Objects.requireNonNull(state, "the state is null");
+    return BoundedJson.writeFaithfully(
+        state, type.stateClass(), EntityLimits.STATE_BYTES, "The state", type);
+  }
+
+  SortedMap<String, String> indexValues(S state, Set<String> names) {
+    SortedMap<String, String> values = new TreeMap<>();
+    type.indexes()
+        .forEach(
+            (name, function) -> {
+              if (names.contains(name))
+                indexValue(name, function, state).ifPresent(value -> values.put(name, value));
+            });
+    return values;
+  }
+
+  private Optional<String> indexValue(String name, Function<? super S, String> function, S state) {
+    String index = "The index " + name + " of " + type.name();
+    String value;
+    try {
+      value = function.apply(state);
+    } catch (RuntimeException failed) {
+      LimitExceeded refusal = new LimitExceeded(index + " has failed: " + failed);
+      refusal.initCause(failed);
+      throw refusal;
+    }
+    LimitExceeded.check(
+        value == null || IndexKeys.isValue(value),
+        index
+            + " has a value that is not text of at most "
+            + EntityLimits.INDEX_VALUE_BYTES
+            + " bytes");
+    return Optional.ofNullable(value);
+  }
+}

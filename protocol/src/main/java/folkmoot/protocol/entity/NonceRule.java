@@ -1,0 +1,48 @@
+package folkmoot.protocol.entity;
+
+import folkmoot.protocol.ByteWriter;
+import folkmoot.protocol.once.Digest;
+import java.util.List;
+
+/**
+ * Derives the nonces of a command's requests from their cause, so that a replay after a restore
+ * gives the same idempotency keys. In doubt two nonces must differ: work is then repeated, whereas
+ * an equal key makes a provider drop it silently. The hash must never change.
+ */
+public interface NonceRule {
+  NonceRule STANDARD = new NonceRule() {};
+
+  /**
+   * Describes all that a handler has asked for in one call of its context.
+   *
+   * @param name of a timer or an activity, or the path of a call
+   * @param bodies of the request and of its result commands, each with its name and as sorted JSON
+   * @param dueMillis of a timer; otherwise 0
+   */
+  record Request(String kind, String target, String name, List<String> bodies, long dueMillis) {}
+
+  /** Returns what makes two requests equal. */
+  default Request identity(Request request) {
+    return request;
+  }
+
+  /**
+   * Returns one nonce of a request.
+   *
+   * @param earlier the number of equal requests earlier in the same command
+   * @param role tells the nonces of one request apart
+   */
+  default long derive(String keyspace, Message cause, Request request, int earlier, String role) {
+    ByteWriter all =
+        new ByteWriter()
+            .text(keyspace)
+            .text(cause.to().toString())
+            .text(cause.command())
+            .bits(cause.nonce());
+    all.text(request.kind())
+        .text(request.target())
+        .text(request.name())
+        .list(request.bodies(), all::text);
+    return Digest.of(all.bits(request.dueMillis()).number(earlier).text(role).toBytes()).high();
+  }
+}

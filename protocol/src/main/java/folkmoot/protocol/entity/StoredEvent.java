@@ -1,0 +1,53 @@
+package folkmoot.protocol.entity;
+
+import folkmoot.protocol.ByteReader;
+import folkmoot.protocol.ByteWriter;
+import folkmoot.protocol.once.Digest;
+import folkmoot.protocol.stream.StreamEvent;
+import java.util.HexFormat;
+
+/**
+ * Holds an event of an entity. Its stream adds the number, the position and the time.
+ *
+ * @param id is made as a nonce is, so a replay after a restore gives it again
+ * @param name the simple name of its record; otherwise {@code set}, {@code deleted} or {@code
+ *     erased}
+ * @param body JSON in UTF-8; no bytes unless it was emitted
+ */
+@SuppressWarnings("ArrayRecordComponent") // Nobody calls equals.
+public record StoredEvent(Kind kind, Digest id, int typeVersion, String name, byte[] body) {
+  /** The position of a constant is stored. */
+  public enum Kind {
+    EMITTED,
+    REPAIRED,
+    ERASED
+  }
+
+  public String idText() {
+    return HexFormat.of().toHexDigits(id.high()) + HexFormat.of().toHexDigits(id.low());
+  }
+
+  @SuppressWarnings("EnumOrdinal") // The reader takes the constant by its position.
+  public byte[] encode() {
+    return new ByteWriter()
+        .code(kind.ordinal())
+        .bits(id.high())
+        .bits(id.low())
+        .number(typeVersion)
+        .text(name)
+        .block(body)
+        .toBytes();
+  }
+
+  public static StoredEvent of(StreamEvent stored) {
+    return ByteReader.readAll(
+        stored.data(),
+        from ->
+            new StoredEvent(
+                from.oneOf(Kind.values()),
+                new Digest(from.bits(), from.bits()),
+                from.smallNumber(),
+                from.text(),
+                from.block()));
+  }
+}
