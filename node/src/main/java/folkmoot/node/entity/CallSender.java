@@ -3,6 +3,7 @@ package folkmoot.node.entity;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.entity.CallRule;
 import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.entity.Receipt;
 import folkmoot.protocol.entity.Repairs;
@@ -77,6 +78,9 @@ final class CallSender {
   }
 
   void onDone(EntityScheduler.Done done) {
+    // The next attempt finds out whether the call is gone.
+    if (done.isHeld() && node.formatOfControls().isInUse())
+      node.store().write(subject.group(), CallRule.keep(done.due()), reply -> {});
     queue.onDone(queue.find(StreamKeys.numberOf(done.due().key())).orElseThrow(), done.isHeld());
   }
 

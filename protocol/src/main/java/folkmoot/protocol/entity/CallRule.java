@@ -1,5 +1,6 @@
 package folkmoot.protocol.entity;
 
+import folkmoot.protocol.data.Comparison;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.data.Transaction.Step;
 import java.time.Duration;
@@ -80,9 +81,19 @@ public interface CallRule {
             + (lastError.isEmpty() ? "" : "; last failure: " + lastError);
     Message failure =
         answer(call, Attachment.Outcome.withoutBody(Attachment.Outcome.Kind.UNKNOWN, 0, reason));
-    List<Step> steps = new ArrayList<>(stored.deletion());
-    steps.add(TurnBuilder.append(EntityKeys.inbox(failure.to().type()), failure.encode()));
-    return new Transaction(List.of(stored.isThere()), steps, List.of(), 0);
+    return toInbox(stored.with(failure), List.of(stored.isThere()));
+  }
+
+  /** Stores an answer that its entity cannot take now, so that the work is not done again. */
+  static Transaction keep(Due answer) {
+    return toInbox(answer, List.of(answer.isThere(), EntityKeys.notPaused()));
+  }
+
+  private static Transaction toInbox(Due answer, List<Comparison> conditions) {
+    Message message = answer.message();
+    List<Step> steps = new ArrayList<>(answer.deletion());
+    steps.add(TurnBuilder.append(EntityKeys.inbox(message.to().type()), message.encode()));
+    return new Transaction(conditions, steps, List.of(), 0);
   }
 
   /** Other nodes leave the calls to a host that says that it makes attempts. */
