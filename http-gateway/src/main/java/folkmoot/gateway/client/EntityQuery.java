@@ -11,10 +11,12 @@ import folkmoot.protocol.entity.IndexKeys;
 import folkmoot.protocol.entity.IndexList;
 import folkmoot.protocol.entity.IndexRule;
 import folkmoot.protocol.entity.OfferedCode;
+import folkmoot.protocol.entity.RolloutRule;
 import folkmoot.protocol.entity.Stored;
 import folkmoot.protocol.entity.StoredEntity;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -165,14 +167,29 @@ public record EntityQuery(
         .orElse(IndexList.NONE);
   }
 
-  private static boolean isComplete(
+  /** Returns the code that hosts a partition, of that which the nodes offer. */
+  private Optional<OfferedCode> hostCode(Collection<OfferedCode> offered, int partition) {
+    return RolloutRule.STANDARD.hostCode(
+        offered, Optional.ofNullable(keyspace.pins().get(type)), partition);
+  }
+
+  /** Returns the oldest code that hosts a partition. That of all others is compatible with it. */
+  public Optional<OfferedCode> oldestHostCode(Collection<OfferedCode> offered) {
+    return IntStream.range(0, keyspace.groups().size())
+        .boxed()
+        .flatMap(partition -> hostCode(offered, partition).stream())
+        .min(Comparator.comparingInt(OfferedCode::version));
+  }
+
+  private boolean isComplete(
       IndexRule rule, Collection<OfferedCode> code, String index, List<Key> keys) {
     return IntStream.range(0, keys.size() / 2)
         .allMatch(
             partition ->
                 rule.isComplete(
                         listOf(keys, partition), index, keys.get(2 * partition + 1).version())
-                    && rule.isCurrent(listOf(keys, partition), code));
+                    && rule.isCurrent(
+                        listOf(keys, partition), hostCode(code, partition).stream().toList()));
   }
 
   private static Incomplete incomplete(String index, List<Key> keys) {

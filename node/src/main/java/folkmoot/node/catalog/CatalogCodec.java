@@ -12,6 +12,7 @@ import folkmoot.protocol.catalog.FormerNames;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceSettings;
 import folkmoot.protocol.catalog.NodeKey;
+import folkmoot.protocol.catalog.VersionPin;
 import folkmoot.protocol.membership.DiskAssignments;
 import folkmoot.protocol.raft.Voter;
 import java.io.IOException;
@@ -32,8 +33,8 @@ import java.util.TreeSet;
  * disks}, {@code level}, {@code keys} and {@code keyspaces}. A keyspace has its settings and, in
  * {@code placement}, the members of each partition as {@code [node id, disk id]}.
  *
- * <p>{@code formerNames} and a keyspace's {@code versionBase}, {@code sizing} and {@code next} are
- * absent while they say nothing.
+ * <p>{@code formerNames} and a keyspace's {@code versionBase}, {@code sizing}, {@code pins} and
+ * {@code next} are absent while they say nothing.
  *
  * <p>Later releases may add fields and strategies to this format. A node keeps fields that it does
  * not know: it writes a catalog on top of the one that it has read. Every release gives each
@@ -130,7 +131,12 @@ public final class CatalogCodec {
   private static ObjectNode withChanges(Keyspace keyspace, ObjectNode json) {
     write(keyspace.settings(), json);
     SplitCodec.write(keyspace.splits(), json);
-    json.remove(List.of("sizing", "next"));
+    json.remove(List.of("sizing", "next", "pins"));
+    for (Map.Entry<String, VersionPin> each : keyspace.pins().entrySet()) {
+      ObjectNode pin = json.withObjectProperty("pins").putObject(each.getKey());
+      pin.put("version", each.getValue().version()).put("partitions", each.getValue().partitions());
+      each.getValue().except().forEach(pin.putArray("except")::add);
+    }
     if (keyspace.sizing() != Keyspace.Sizing.usualOf(keyspace.name()))
       json.put("sizing", keyspace.sizing().name());
     keyspace.next().ifPresent(next -> write(next, json.putObject("next")));
@@ -155,7 +161,7 @@ public final class CatalogCodec {
       SortedMap<String, Keyspace> keyspaces = new TreeMap<>();
       for (JsonNode each : root.required("keyspaces")) {
         Keyspace keyspace = new Ancestry(keyspace(each).with(SplitCodec.read(each))).withSeals();
-        keyspaces.put(keyspace.name(), keyspace);
+        keyspaces.put(keyspace.name(), keyspace.withPins(pins(each.path("pins"))));
       }
       return new Catalog(
           root.required("created").asLong(),
@@ -186,6 +192,18 @@ public final class CatalogCodec {
           new NodeKey(key.required("diskId").asText(), key.required("publicKey").asText()));
     }
     return keys;
+  }
+
+  private static SortedMap<String, VersionPin> pins(JsonNode from) {
+    SortedMap<String, VersionPin> pins = new TreeMap<>();
+    for (Map.Entry<String, JsonNode> each : from.properties()) {
+      JsonNode pin = each.getValue();
+      SortedSet<Integer> except = new TreeSet<>();
+      pin.required("except").forEach(partition -> except.add(partition.asInt()));
+      int partitions = pin.required("partitions").asInt();
+      pins.put(each.getKey(), new VersionPin(pin.required("version").asInt(), except, partitions));
+    }
+    return pins;
   }
 
   private static SortedMap<String, String> texts(JsonNode from) {

@@ -9,6 +9,7 @@ import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceRule;
 import folkmoot.protocol.catalog.KeyspaceSettings;
 import folkmoot.protocol.catalog.NodeLocation;
+import folkmoot.protocol.catalog.VersionPin;
 import folkmoot.protocol.client.CatalogReply;
 import folkmoot.protocol.client.CatalogRequest;
 import folkmoot.protocol.data.Transaction;
@@ -22,7 +23,9 @@ import folkmoot.protocol.raft.Voter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 
@@ -44,6 +47,8 @@ record CatalogPlanner(
 
   /** The bases of the services fill at most half of the versions that a fencing token holds. */
   private static final long MAX_RECOVERIES = 1L << (LockRule.VERSION_BITS - 1 - Integer.SIZE);
+
+  private static final int MAX_PINS = 256;
 
   /** What is to be done for a request. */
   sealed interface Plan {}
@@ -76,6 +81,7 @@ record CatalogPlanner(
    */
   Plan plan(CatalogRequest request, Catalog catalog) {
     if (request instanceof CatalogRequest.Drop drop) return drop(drop.name(), catalog);
+    if (request instanceof CatalogRequest.Pin pin) return pin(pin, catalog);
     if (request instanceof CatalogRequest.Alter alter)
       return new AlterPlanner(this, catalog).plan(alter.name(), alter.change());
     if (request instanceof CatalogRequest.Split split)
@@ -106,6 +112,22 @@ record CatalogPlanner(
       return new Refuse(new CatalogReply.Refused("name", "\"" + name + "\" cannot be dropped"));
     if (catalog.find(name).isEmpty()) return new Refuse(new CatalogReply.NoKeyspace(name));
     return new Write(catalog.without(name));
+  }
+
+  private Plan pin(CatalogRequest.Pin asked, Catalog catalog) {
+    Keyspace keyspace = catalog.find(asked.name()).orElse(null);
+    if (keyspace == null) return new Refuse(new CatalogReply.NoKeyspace(asked.name()));
+    SortedMap<String, VersionPin> pins = new TreeMap<>(keyspace.pins());
+    pins.compute(asked.type(), (type, before) -> asked.pin().orElse(null));
+    if (pins.equals(keyspace.pins())) return new Unchanged();
+    if (types().of(keyspace).filter(RaftStrategy.class::isInstance).isEmpty())
+      return new Refuse(new CatalogReply.Refused("pin", "needs a keyspace of Raft groups"));
+    if (pins.size() > MAX_PINS)
+      return new Refuse(
+          new CatalogReply.Refused("pin", "is allowed for at most " + MAX_PINS + " types"));
+    Plan raised = raise(Format.ENTITY_CONTROLS.level(), catalog);
+    if (raised instanceof Write write) return new Prepare(write.next());
+    return raised instanceof Refuse ? raised : new Write(catalog.with(keyspace.withPins(pins)));
   }
 
   private Plan create(CatalogRequest.Create asked, Catalog catalog) {

@@ -274,6 +274,7 @@ final class CatalogRequestHandler {
       return altered(alter.name(), known.catalog());
     if (request instanceof CatalogRequest.Split split)
       return altered(split.name(), known.catalog());
+    if (request instanceof CatalogRequest.Pin pin) return altered(pin.name(), known.catalog());
     if (request instanceof CatalogRequest.RecordKeys) return end(new CatalogReply.KeysRecorded());
     if (request instanceof CatalogRequest.RecordRecovery recovery)
       return end(new CatalogReply.Recovered(recovery.survivors()));

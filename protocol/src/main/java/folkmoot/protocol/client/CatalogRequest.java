@@ -1,9 +1,11 @@
 package folkmoot.protocol.client;
 
+import folkmoot.protocol.Internal;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceChange;
 import folkmoot.protocol.catalog.KeyspaceSettings;
+import folkmoot.protocol.catalog.VersionPin;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -42,6 +44,16 @@ public sealed interface CatalogRequest {
   /** Records the next step of a split. No client asks for it, and {@code Advanced} answers it. */
   record AdvanceSplit(
       String name, UnaryOperator<Keyspace> step, Duration timeLeft, ActorRef<CatalogReply> replyTo)
+      implements CatalogRequest {}
+
+  /** Sets or removes the pin of a type of entities. {@code Altered} answers it. */
+  @Internal
+  record Pin(
+      String name,
+      String type,
+      Optional<VersionPin> pin,
+      Duration timeLeft,
+      ActorRef<CatalogReply> replyTo)
       implements CatalogRequest {}
 
   /** Drop a keyspace with all that is in it. */

@@ -74,9 +74,9 @@ record EntityListRoute(RouteDependencies shared, StepGate gate, IndexHistory his
       throw BadRequest.bad(
           "The parameter value is too long: at most " + EntityLimits.INDEX_VALUE_BYTES + " bytes",
           "invalid_parameter");
-    if (!index.get().matches("[A-Za-z0-9-]{1,64}")) throw unknownIndex(type, index.get());
+    if (!index.get().matches("[A-Za-z0-9-]{1,64}")) throw unknownIndex(query, index.get());
     // Without that format the index is never built, and waiting for it would not help.
-    int format = offeredIndexes(type).contains(index.get()) ? Format.ASK_AND_INDEX.level() : 0;
+    int format = offeredIndexes(query).contains(index.get()) ? Format.ASK_AND_INDEX.level() : 0;
     return gate.require(
         format,
         request,
@@ -108,17 +108,18 @@ record EntityListRoute(RouteDependencies shared, StepGate gate, IndexHistory his
     CompletableFuture<EntityQuery.Result> result = new CompletableFuture<>();
     start.accept(result::complete);
     return result.thenApplyAsync(
-        found -> response(request, query.type(), index, hadIndex, level, found),
+        found -> response(request, query, index, hadIndex, level, found),
         shared.submitter().responders());
   }
 
   private HttpResponse response(
       RequestInfo request,
-      String type,
+      EntityQuery query,
       String index,
       boolean hadIndex,
       ReadLevel level,
       EntityQuery.Result result) {
+    String type = query.type();
     if (result instanceof EntityQuery.Failed failed)
       return shared.answers().failure(request, failed.answer());
     if (result instanceof EntityQuery.Page page)
@@ -129,10 +130,14 @@ record EntityListRoute(RouteDependencies shared, StepGate gate, IndexHistory his
               200,
               index.isEmpty()
                   ? StateAnswer.of(type, page, hadIndex, shared.behind().entityTypes().get())
-                  : StateAnswer.ofIndex(type, page, shared.behind().entityTypes().get()),
+                  : StateAnswer.ofIndex(
+                      type,
+                      page,
+                      shared.behind().entityTypes().get(),
+                      query.oldestHostCode(offeredCode(type))),
               shared.answers().headersOf(page.scan(), level));
-    if (!((EntityQuery.Incomplete) result).isListed() && !offeredIndexes(type).contains(index))
-      return shared.responses().refusal(request, unknownIndex(type, index));
+    if (!((EntityQuery.Incomplete) result).isListed() && !offeredIndexes(query).contains(index))
+      return shared.responses().refusal(request, unknownIndex(query, index));
     return shared
         .responses()
         .json(
@@ -147,18 +152,22 @@ record EntityListRoute(RouteDependencies shared, StepGate gate, IndexHistory his
     return shared.behind().entityTypes().get().getOrDefault(type, new TreeMap<>()).values();
   }
 
-  private List<String> offeredIndexes(String type) {
-    return offeredCode(type).stream()
+  /** An index of other code than that of the hosts is not being built. */
+  private List<String> offeredIndexes(EntityQuery query) {
+    Collection<OfferedCode> offered = offeredCode(query.type());
+    Optional<Integer> hosting = query.oldestHostCode(offered).map(OfferedCode::version);
+    return offered.stream()
+        .filter(code -> hosting.isEmpty() || hosting.get() == code.version())
         .flatMap(code -> code.indexes().stream())
         .distinct()
         .sorted()
         .toList();
   }
 
-  private BadRequest unknownIndex(String type, String index) {
+  private BadRequest unknownIndex(EntityQuery query, String index) {
     return BadRequest.unknown(
-        "index \"" + BadRequest.brief(index) + "\" of the entity type " + type,
+        "index \"" + BadRequest.brief(index) + "\" of the entity type " + query.type(),
         "unknown_index",
-        offeredIndexes(type));
+        offeredIndexes(query));
   }
 }

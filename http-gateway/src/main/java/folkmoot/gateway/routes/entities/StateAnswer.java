@@ -7,6 +7,7 @@ import folkmoot.protocol.entity.OfferedCode;
 import folkmoot.protocol.entity.StoredEntity;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /** Writes a state with the versions by which a client knows whether it can read it. */
@@ -28,9 +29,13 @@ public final class StateAnswer {
             .raw("state", stored.state())
             .field("stateVersion", stored.version());
     if (hadIndex && stored.version() > 1) answer.field("hadIndex", true);
+    int oldest = stored.code().compatibleWith();
+    if (stored.code().admitsOlder()) answer.field("compatibleWith", oldest);
     if (stored.version() > 1)
       Optional.ofNullable(code.get().get(type))
           .flatMap(nodes -> OfferedCode.migratedVersion(nodes.values(), stored.version()))
+          .or(() -> Optional.of(oldest).filter(any -> stored.code().admitsOlder()))
+          .map(version -> Math.min(version, oldest))
           .ifPresent(version -> answer.field("migratedVersion", version.intValue()));
     return answer;
   }
@@ -61,14 +66,22 @@ public final class StateAnswer {
   /** Returns a page of an index, with the versions of the code that has computed its values. */
   public static JsonWriter ofIndex(
       String type, EntityQuery.Page page, SortedMap<String, SortedMap<String, OfferedCode>> code) {
+    return ofIndex(
+        type, page, code, OfferedCode.newest(code.getOrDefault(type, new TreeMap<>()).values()));
+  }
+
+  /** Returns the same where a pin may have chosen the code of the hosts. */
+  public static JsonWriter ofIndex(
+      String type,
+      EntityQuery.Page page,
+      SortedMap<String, SortedMap<String, OfferedCode>> code,
+      Optional<OfferedCode> ofHosts) {
     JsonWriter answer = of(type, page, true, code);
-    Optional.ofNullable(code.get(type))
-        .flatMap(nodes -> OfferedCode.newest(nodes.values()))
-        .ifPresent(
-            newest ->
-                answer
-                    .field("typeVersion", newest.version())
-                    .field("migratedVersion", newest.lastMigrated()));
+    ofHosts.ifPresent(
+        host ->
+            answer
+                .field("typeVersion", host.version())
+                .field("migratedVersion", host.lastMigrated()));
     return answer;
   }
 }
