@@ -230,6 +230,11 @@ public final class ClusterAccess implements Closeable {
     return all;
   }
 
+  /** Is also true for a name that is hidden from the token. */
+  boolean mayHave(String keyspace) {
+    return get(keyspace, path(keyspace)).status() != 404;
+  }
+
   /** Returns the nodes that can get copies. */
   List<String> members() {
     List<String> members = new ArrayList<>();

@@ -2,6 +2,9 @@ package folkmoot.deploy.backup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import folkmoot.deploy.client.RetryingClient;
+import folkmoot.deploy.terminal.ExitCode;
+import folkmoot.deploy.terminal.Failure;
 import folkmoot.protocol.backup.BackupRecord;
 import folkmoot.protocol.backup.ExportKind;
 import folkmoot.protocol.entity.EntityKeys;
@@ -37,7 +40,7 @@ record EntityPause(ClusterAccess cluster, String keyspace, int partitions, Strin
   }
 
   void pause() {
-    write("true".getBytes(UTF_8));
+    write(EntityKeys.PAUSED, "true".getBytes(UTF_8));
   }
 
   /**
@@ -54,23 +57,52 @@ record EntityPause(ClusterAccess cluster, String keyspace, int partitions, Strin
     }
   }
 
+  /** Sets the pause of an operator, which outlasts the restore. */
+  void suspend() {
+    try {
+      write(EntityKeys.SUSPENDED, "true".getBytes(UTF_8));
+    } catch (Failure failure) {
+      if (failure.exitCode() != ExitCode.PRECONDITION) throw failure;
+      throw failure.because(List.of("It cannot be paused. With --resume its entities would run."));
+    }
+  }
+
+  /** Is false for an absent keyspace, and at an older release, which lacks the route. */
+  boolean isSuspended() {
+    return cluster.get(keyspace, route()).json().path("paused").asBoolean();
+  }
+
+  void resume() {
+    try (RetryingClient client = cluster.newClient()) {
+      ClusterAccess.requireOk(
+          keyspace,
+          ClusterAccess.repeating(
+              () ->
+                  ClusterAccess.written(keyspace, client.deliver("DELETE", route(), new byte[0]))));
+    }
+  }
+
+  private String route() {
+    return ClusterAccess.path(keyspace) + "/entity-pause";
+  }
+
   void release() {
-    write(marker());
+    write(EntityKeys.PAUSED, marker());
   }
 
   void finish() {
-    write("false".getBytes(UTF_8));
+    write(EntityKeys.PAUSED, "false".getBytes(UTF_8));
   }
 
   private byte[] marker() {
     return ('"' + checksum + '"').getBytes(UTF_8);
   }
 
-  private void write(byte[] value) {
+  private void write(String key, byte[] value) {
     for (int partition = 0; partition < partitions; partition++) {
       try (PartitionWriter writer =
           new PartitionWriter(cluster, keyspace, partition, ExportKind.SNAPSHOT)) {
-        writer.write(List.of(new BackupRecord(EntityKeys.PAUSED, value)));
+        writer.write(List.of(new BackupRecord(key, value)));
         writer.finish();
       }
     }

@@ -11,7 +11,9 @@ import folkmoot.protocol.backup.ExportKind;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceContent;
 import folkmoot.protocol.catalog.Partitioning;
+import folkmoot.protocol.entity.EntityFormat;
 import folkmoot.protocol.entity.EntityKeys;
+import folkmoot.protocol.entity.Stored;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -33,6 +35,7 @@ public final class Restore implements AutoCloseable {
   private final BackupFile file;
   private final Path temporaryFolder;
   private final Terminal terminal;
+  private final PauseChoice pauseChoice;
 
   /** By their names in the cluster, without the services. */
   private final SortedMap<String, Manifest.Entry> keyspaces;
@@ -44,6 +47,9 @@ public final class Restore implements AutoCloseable {
 
   /** The keyspaces of entities that an interrupted restore has loaded whole. */
   private final SortedSet<String> loaded = new TreeSet<>();
+
+  /** The keyspaces of entities that stay paused when the restore has ended. */
+  private final SortedSet<String> suspended = new TreeSet<>();
 
   private final List<String> warnings = new ArrayList<>();
 
@@ -57,12 +63,14 @@ public final class Restore implements AutoCloseable {
       ClusterAccess cluster,
       BackupFile file,
       SortedMap<String, Manifest.Entry> chosen,
+      PauseChoice pauseChoice,
       Path temporaryFolder,
       Terminal terminal) {
     this.cluster = cluster;
     this.file = file;
     this.temporaryFolder = temporaryFolder;
     this.terminal = terminal;
+    this.pauseChoice = pauseChoice;
     this.keyspaces = new TreeMap<>(chosen);
     terminal.progress("checking the cluster", "");
     this.services =
@@ -76,6 +84,49 @@ public final class Restore implements AutoCloseable {
                 name, new EntityPause(cluster, name, entry.partitions().size(), file.checksum()));
         });
     if (!areOnlySagasLeft()) plan();
+    pauses.keySet().forEach(this::planPause);
+  }
+
+  private void planPause(String name) {
+    Manifest.Entry entry = keyspaces.get(name);
+    int level = Format.ENTITY_CONTROLS.level();
+    boolean isHeld = cluster.isHeldBelow(level);
+    String obstacle = "format " + level + ", but a node has an older release or holds the format";
+    if (isHeld && has(entry, record -> isOfEntities(record) && levelOf(record) >= level))
+      throw Failure.of(ExitCode.PRECONDITION, name + " has records that need " + obstacle);
+    if (pauseChoice == PauseChoice.RESUMED) return;
+
+    boolean mustPause =
+        pauseChoice == PauseChoice.PAUSED
+            || pauses.get(name).isSuspended()
+            || has(entry, record -> record.key().equals(EntityKeys.SUSPENDED));
+    boolean isCopy = !name.equals(entry.name()) && cluster.mayHave(entry.name());
+    if (isHeld && mustPause)
+      throw Failure.of(
+          ExitCode.PRECONDITION,
+          name + " must stay paused, which needs " + obstacle + "; --resume lets its entities run");
+    if (isHeld && isCopy)
+      warnings.add(
+          name
+              + " is not paused, and repeats the timers, calls and activities of "
+              + entry.name()
+              + ": a pause needs "
+              + obstacle);
+    else if (mustPause || isCopy) suspended.add(name);
+  }
+
+  private static int levelOf(BackupRecord record) {
+    return Stored.read(() -> EntityFormat.levelOf(record.key(), record.value())).orElse(0);
+  }
+
+  /** A pause is neither copied nor compared, since all partitions must get it or none. */
+  private static boolean isOfEntities(BackupRecord record) {
+    return EntityKeys.isRestored(record.key()) && !record.key().equals(EntityKeys.SUSPENDED);
+  }
+
+  private boolean has(Manifest.Entry entry, Predicate<BackupRecord> wanted) {
+    return IntStream.range(0, entry.partitions().size())
+        .anyMatch(partition -> file.records(entry, partition).filter(wanted).next() != null);
   }
 
   /** Describes which keyspaces are left out or renamed; empty if none is. */
@@ -128,10 +179,7 @@ public final class Restore implements AutoCloseable {
   private void requireRightToCall(String name, Manifest.Entry entry) {
     Predicate<BackupRecord> isCall =
         record -> EntityKeys.callsParticipant(record.key(), record.value());
-    boolean hasCalls =
-        IntStream.range(0, entry.partitions().size())
-            .anyMatch(partition -> file.records(entry, partition).filter(isCall).next() != null);
-    if (hasCalls && !cluster.mayStartSagas())
+    if (has(entry, isCall) && !cluster.mayStartSagas())
       throw Failure.of(
           ExitCode.PRECONDITION,
           name
@@ -182,17 +230,27 @@ public final class Restore implements AutoCloseable {
     return List.copyOf(warnings);
   }
 
+  /** Returns the keyspaces that the restore leaves paused. */
+  public List<String> paused() {
+    return List.copyOf(suspended);
+  }
+
   /**
    * @param aboveToken new fencing tokens exceed this one, too
    */
   public void run(long aboveToken) {
     List<String> tooLarge = new ArrayList<>();
     try {
+      // An interrupted restore may have released some partitions without a pause.
+      for (String name : suspended)
+        if (areOnlySagasLeft() || loaded.contains(name)) pauses.get(name).suspend();
       // The services keep their versions, which are parts of fencing tokens.
       if (services.isPresent())
         warnOfStamps(PartitionRestore.renew(cluster, Keyspace.SERVICES, 0, "stamps"));
       services.ifPresent(all -> all.raiseGeneration(aboveToken));
       if (!areOnlySagasLeft()) loadUnlessSplit(tooLarge);
+      if (pauseChoice == PauseChoice.RESUMED)
+        pauses.values().stream().filter(EntityPause::isSuspended).forEach(EntityPause::resume);
       pauses.values().forEach(EntityPause::release);
       services.ifPresent(ServicesRestore::startSagas);
       pauses.values().forEach(EntityPause::finish);
@@ -238,6 +296,8 @@ public final class Restore implements AutoCloseable {
     for (String name : keyspaces.keySet()) {
       if (loaded.contains(name)) continue;
       if (toCreate.containsKey(name)) cluster.create(name, toCreate.remove(name));
+      // It comes first: a refusal blocks no commands, and a repeated restore finds the pause.
+      if (suspended.contains(name)) pauses.get(name).suspend();
       if (pauses.containsKey(name)) pauses.get(name).pause();
       Manifest.Entry entry = keyspaces.get(name);
       // A state can be read as soon as it is loaded, and its meaning may depend on this.
@@ -271,8 +331,7 @@ public final class Restore implements AutoCloseable {
   private List<PartitionRestore> partitions(String name) {
     Manifest.Entry entry = keyspaces.get(name);
     Repartitioned sorted = repartitioned.get(name);
-    Predicate<BackupRecord> isContent =
-        record -> !pauses.containsKey(name) || EntityKeys.isRestored(record.key());
+    Predicate<BackupRecord> isContent = record -> !pauses.containsKey(name) || isOfEntities(record);
     return IntStream.range(0, sorted == null ? entry.partitions().size() : sorted.partitions())
         .mapToObj(
             partition ->

@@ -26,12 +26,20 @@ final class EntityCommand extends MootCommand {
         new EntityCallsCommand(dependencies),
         new EntityParkedCommand(dependencies),
         new EntitySetCommand(dependencies),
-        new EntityDeleteCommand(dependencies));
+        new EntityDeleteCommand(dependencies),
+        new EntityEraseCommand(dependencies),
+        new EntityEventsCommand(dependencies),
+        new EntityConsumersCommand(dependencies),
+        new EntityPauseCommand(dependencies),
+        new EntityResumeCommand(dependencies),
+        new EntityPinCommand(dependencies),
+        new EntityUnpinCommand(dependencies),
+        new EntityMigrateCommand(dependencies));
   }
 
   @Override
   ExitCode run(Terminal terminal) {
     throw Failure.usage(
-        "entity: ask, get, show, list, types, calls, parked, set or delete (see `moot entity --help`)");
+        "entity: ask, get, show, list, types, calls, parked, set, delete, erase, events, consumers, pause, resume, pin, unpin or migrate (see `moot entity --help`)");
   }
 }

@@ -15,6 +15,6 @@ final class EntityDeleteCommand extends EntityRepairCommand {
 
   @Override
   ExitCode run(Terminal terminal) {
-    return repair("DELETE", new byte[0], "deleted", terminal);
+    return repair("DELETE", "", new byte[0], "deleted", terminal);
   }
 }

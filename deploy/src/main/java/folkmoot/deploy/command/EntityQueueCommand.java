@@ -10,6 +10,8 @@ import folkmoot.deploy.terminal.Table;
 import folkmoot.deploy.terminal.Terminal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import picocli.CommandLine.Option;
 
 /** Lists, retries or deletes the items of a queue: calls, or parked commands. */
@@ -39,13 +41,18 @@ abstract class EntityQueueCommand extends EntitySubcommand {
     return List.of();
   }
 
+  /** Narrows the list where its route cannot. */
+  boolean isWanted(JsonNode item) {
+    return true;
+  }
+
   abstract Table table(List<JsonNode> items);
 
   /** Says what the answer to a retry means. */
   abstract String retried(JsonNode answer);
 
   @Override
-  final ExitCode run(Terminal terminal) {
+  ExitCode run(Terminal terminal) {
     requireBetween("--limit", limit, 1, 10_000);
     if (retry != null && delete != null) throw Failure.usage("--retry, --delete: one or the other");
     if (retry != null)
@@ -54,27 +61,29 @@ abstract class EntityQueueCommand extends EntitySubcommand {
           true,
           body -> terminal.say(retried(body)),
           terminal);
-    if (delete != null)
-      return tell(
-          client().write("DELETE", path(queue, delete), new byte[0]),
-          true,
-          body -> terminal.say("deleted"),
-          terminal);
+    if (delete != null) return write("DELETE", path(queue, delete), "deleted", terminal);
     return list(terminal);
   }
 
-  private ExitCode list(Terminal terminal) {
-    List<JsonNode> found = new ArrayList<>();
-    for (String after = ""; after != null && found.size() <= limit; ) {
+  /** Collects items until it has more than so many. Returns the refusal of a page, if any. */
+  final <T> Optional<Reply> collect(List<T> found, int most, Function<JsonNode, T> kept) {
+    for (String after = ""; after != null && found.size() <= most; ) {
       List<String> query = new ArrayList<>(filters());
       if (!after.isEmpty()) query.add(KeyPath.query("cursor", after));
       Reply reply =
           client().read(path(queue) + (query.isEmpty() ? "" : "?" + String.join("&", query)));
-      if (!reply.answer().ok()) return tell(reply, false, body -> {}, terminal);
+      if (!reply.answer().ok()) return Optional.of(reply);
       JsonNode page = reply.answer().json();
-      page.path(queue).forEach(found::add);
+      for (JsonNode item : page.path(queue)) if (isWanted(item)) found.add(kept.apply(item));
       after = page.path("cursor").textValue();
     }
+    return Optional.empty();
+  }
+
+  private ExitCode list(Terminal terminal) {
+    List<JsonNode> found = new ArrayList<>();
+    Optional<Reply> refusal = collect(found, limit, item -> item);
+    if (refusal.isPresent()) return tell(refusal.get(), false, body -> {}, terminal);
     List<JsonNode> shown = found.subList(0, Math.min(limit, found.size()));
     table(shown).lines().forEach(terminal::say);
     if (found.size() > limit) terminal.say("there are more: use --limit");

@@ -21,12 +21,17 @@ abstract class EntityRepairCommand extends EntityWriteCommand {
     super(dependencies);
   }
 
-  final ExitCode repair(String method, byte[] state, String sentence, Terminal terminal) {
+  /** Runs when the arguments are known to be valid. */
+  void beforeRepair(Terminal terminal) {}
+
+  final ExitCode repair(
+      String method, String query, byte[] state, String sentence, Terminal terminal) {
     if (version < 0) throw Failure.usage("--if-version " + version + ": 0 or more");
+    beforeRepair(terminal);
     Map<String, String> condition =
         version == 0 ? Map.of("If-None-Match", "*") : Map.of("If-Match", "\"" + version + "\"");
     return tell(
-        deliver(method, path("entities", type, id), state, condition),
+        deliver(method, path("entities", type, id) + query, state, condition),
         true,
         body -> terminal.say(sentence),
         terminal);

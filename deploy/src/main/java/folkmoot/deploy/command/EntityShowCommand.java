@@ -30,6 +30,11 @@ final class EntityShowCommand extends EntitySubcommand {
         body -> {
           terminal.say("version: " + body.path("version").asLong());
           terminal.say("state: " + Terminal.plain(reply.answer().rawField("state").orElse("none")));
+          if (body.has("stateVersion")) terminal.say("state version: " + body.get("stateVersion"));
+          if (body.has("compatibleWith"))
+            terminal.say("compatible with: " + body.get("compatibleWith"));
+          if (body.path("erased").asBoolean()) terminal.say("erased: its id is not free yet");
+          sayIfPaused(reply, body, terminal);
           part("calls and activities", body.path("calls"), EntityTables::calls, terminal);
           part("parked", body.path("parked"), EntityTables::parked, terminal);
           part("timers", body.path("timers"), EntityTables::timers, terminal);

@@ -6,7 +6,9 @@ import folkmoot.deploy.terminal.Terminal;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
-/** Lays out what entities wait for. No cell has a control character. */
+/**
+ * Lays out what entities wait for, their events and the consumers. No cell has a control character.
+ */
 final class EntityTables {
   private EntityTables() {}
 
@@ -27,15 +29,19 @@ final class EntityTables {
           text(call, "id"),
           text(call, "type"),
           text(call, "entity"),
-          call.has("activity")
-              ? "activity " + text(call, "activity")
-              : text(call, "participant") + " " + text(call, "path"),
+          target(call) + (call.has("name") ? " as " + text(call, "name") : ""),
           time(call, "since"),
           time(call, "deadline"),
           text(call, "attempts"),
           text(call, "waitsFor"),
           text(call, "lastError"));
     return table;
+  }
+
+  private static String target(JsonNode call) {
+    return call.has("activity")
+        ? "activity " + text(call, "activity")
+        : text(call, "participant") + " " + text(call, "path");
   }
 
   static Table parked(Iterable<JsonNode> commands) {
@@ -64,6 +70,24 @@ final class EntityTables {
   static Table asks(Iterable<JsonNode> asks) {
     Table table = new Table("DEADLINE");
     for (JsonNode ask : asks) table.row(time(ask, "deadline"));
+    return table;
+  }
+
+  static Table events(Iterable<JsonNode> events) {
+    Table table = new Table("NUMBER", "TIME", "KIND", "NAME", "FIELDS");
+    for (JsonNode event : events)
+      table.row(
+          text(event, "number"),
+          time(event, "at"),
+          text(event, "kind"),
+          text(event, "name"),
+          Terminal.plain(event.path("body").toString()));
+    return table;
+  }
+
+  static Table consumers(Iterable<JsonNode> consumers) {
+    Table table = new Table("NAME", "LAG MS");
+    for (JsonNode each : consumers) table.row(text(each, "name"), text(each, "lagMillis"));
     return table;
   }
 

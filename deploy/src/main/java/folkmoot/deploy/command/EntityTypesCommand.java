@@ -1,6 +1,7 @@
 package folkmoot.deploy.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import folkmoot.deploy.client.ClusterClient.Reply;
 import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Table;
 import folkmoot.deploy.terminal.Terminal;
@@ -14,21 +15,30 @@ final class EntityTypesCommand extends EntitySubcommand {
 
   @Override
   ExitCode run(Terminal terminal) {
+    Reply reply = client().read(path("entity-types"));
     return tell(
-        client().read(path("entity-types")),
+        reply,
         false,
         body -> {
-          Table table = new Table("TYPE", "NODE", "VERSION");
-          for (JsonNode type : body.path("types")) {
-            String name = Terminal.plain(type.path("name").asText());
-            type.path("nodes")
-                .forEach(
-                    host ->
-                        table.row(name, host.path("id").asText(), host.path("version").asText()));
-            type.path("stuck").forEach(host -> table.row(name, host.asText(), "stuck"));
-          }
-          table.lines().forEach(terminal::say);
+          table(body.path("types")).lines().forEach(terminal::say);
+          sayIfPaused(reply, body, terminal);
         },
         terminal);
+  }
+
+  private static Table table(JsonNode types) {
+    Table table = new Table("TYPE", "NODE", "VERSION", "COMPATIBLE WITH", "PIN");
+    for (JsonNode type : types) {
+      String name = Terminal.plain(type.path("name").asText());
+      JsonNode except = type.at("/pin/except");
+      String pin = type.at("/pin/version").asText() + (except.isEmpty() ? "" : " except " + except);
+      for (JsonNode host : type.path("nodes"))
+        table.row(
+            name, host.path("id").asText(), host.path("version"), host.path("compatibleWith"), pin);
+      for (JsonNode host : type.path("stuck")) table.row(name, host.asText(), "stuck", "", pin);
+      if (type.path("nodes").isEmpty() && type.path("stuck").isEmpty())
+        table.row(name, "", "", "", pin);
+    }
+    return table;
   }
 }

@@ -2,6 +2,8 @@ package folkmoot.deploy.command;
 
 import folkmoot.deploy.client.ClusterClient.Reply;
 import folkmoot.deploy.client.RetryingClient;
+import folkmoot.deploy.terminal.Failure;
+import folkmoot.deploy.terminal.Terminal;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -46,6 +48,8 @@ abstract class EntityWriteCommand extends EntitySubcommand {
         new RetryingClient(
             candidates(), 0, Duration.ofSeconds(patienceSeconds), "moot", perhapsApplied -> {})) {
       RetryingClient.Delivery delivery = client.deliver(method, target, body, headers);
+      if (!delivery.settled() && method.equals("GET"))
+        throw Failure.unavailable(Terminal.plain(delivery.reason().orElseThrow()));
       if (!delivery.settled()) throw WriteCommand.unanswered(delivery);
       return delivery.last().orElseThrow();
     }

@@ -1,8 +1,10 @@
 package folkmoot.deploy.command;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import folkmoot.deploy.backup.BackupFile;
 import folkmoot.deploy.backup.ClusterAccess;
 import folkmoot.deploy.backup.Manifest;
+import folkmoot.deploy.backup.PauseChoice;
 import folkmoot.deploy.backup.Restore;
 import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Failure;
@@ -54,6 +56,14 @@ final class RestoreCommand extends BackupFileCommand {
       description = "Make new fencing tokens higher than this one, too.")
   long aboveToken;
 
+  @Option(names = "--paused", description = "Leave the keyspaces of entities paused.")
+  boolean isPaused;
+
+  @Option(
+      names = "--resume",
+      description = "Let entities run, even beside their original or if they were paused.")
+  boolean resumes;
+
   RestoreCommand(Dependencies dependencies) {
     super(dependencies);
   }
@@ -62,6 +72,7 @@ final class RestoreCommand extends BackupFileCommand {
   ExitCode run(Terminal terminal) {
     if (aboveToken < 0 || aboveToken > HIGHEST_TOKEN)
       throw Failure.usage("--above-token " + aboveToken + ": from 0 to " + HIGHEST_TOKEN);
+    if (isPaused && resumes) throw Failure.usage("--paused, --resume: one or the other");
     try (BackupFile backup = open()) {
       restore(backup, terminal);
       return ExitCode.OK;
@@ -100,19 +111,31 @@ final class RestoreCommand extends BackupFileCommand {
       throw Failure.usage("--above-token is allowed only if _services is restored");
     List<String> warnings = new ArrayList<>(manifest.warnings());
     warn(warnings, terminal);
+    List<String> paused = List.of();
     if (!checksOnly) {
       try (ClusterAccess cluster = connect();
-          Restore restore = new Restore(cluster, backup, chosen, temporaryFolder(), terminal)) {
+          Restore restore =
+              new Restore(cluster, backup, chosen, pauseChoice(), temporaryFolder(), terminal)) {
         warn(restore.warnings(), terminal);
         int shown = restore.warnings().size();
         if (!isDryRun) restore.run(aboveToken);
         warn(restore.warnings().stream().skip(shown).toList(), terminal);
         warnings.addAll(restore.warnings());
+        paused = restore.paused();
       }
     }
-    terminal.result(
-        summary(manifest, chosen, warnings, terminal).put("restored", !checksOnly && !isDryRun));
+    ObjectNode result = summary(manifest, chosen, warnings, terminal);
+    paused.forEach(result.putArray("paused")::add);
+    terminal.result(result.put("restored", !checksOnly && !isDryRun));
     terminal.say("the backup of " + Terminal.plain(manifest.createdAt()) + " " + outcome(manifest));
+    String state = isDryRun ? " would be paused" : " is paused";
+    for (String name : paused)
+      terminal.say(Terminal.plain(name + state + " until `moot entity resume " + name + "`"));
+  }
+
+  private PauseChoice pauseChoice() {
+    if (isPaused) return PauseChoice.PAUSED;
+    return resumes ? PauseChoice.RESUMED : PauseChoice.AUTOMATIC;
   }
 
   private String outcome(Manifest manifest) {
