@@ -3,6 +3,7 @@ package folkmoot.client;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import folkmoot.client.transport.Response;
 import folkmoot.client.transport.Transport;
+import folkmoot.entity.EntityEvent;
 import folkmoot.entity.EntityRef;
 import folkmoot.entity.EntityType;
 import java.time.Duration;
@@ -62,6 +63,11 @@ public final class Clients {
     return EntityValues.checkedPage(type, Fields.of(answer.body())).objects("entities").stream()
         .map(item -> EntityValues.versioned(type, item, ""))
         .toList();
+  }
+
+  /** Reads the answer that has a page of events, of an entity or of a feed. */
+  public static List<EntityEvent> events(EntityType<?, ?, ?> type, Response answer) {
+    return ReceivedEvent.allOf(type, Fields.of(answer.body()));
   }
 
   /** Waits for a state of an entity that has no watch, by reading it again and again. */

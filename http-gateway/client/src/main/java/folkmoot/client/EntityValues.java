@@ -60,11 +60,17 @@ final class EntityValues {
   static <S> S state(EntityType<?, S, ?> type, Fields found) {
     int stored = (int) found.number("stateVersion");
     String unfit = "The state of version " + stored + " does not fit " + type;
-    if (stored > type.version() && !found.has("migratedVersion"))
+    boolean isCompatible =
+        found.has("compatibleWith") && found.number("compatibleWith") <= type.version();
+    if (stored > type.version() && !isCompatible && !found.has("migratedVersion"))
       throw invalid(unfit + ": no node with that code says whether it was migrated");
-    if (stored > type.version() && found.number("migratedVersion") > type.version())
+    if (stored > type.version()
+        && !isCompatible
+        && found.number("migratedVersion") > type.version())
       throw invalid(unfit + ": a migration lies between them");
     try {
+      if (stored > type.version() && isCompatible)
+        return TypeJson.of(type).skippingReader(type.stateClass()).readValue(found.json("state"));
       return TypeJson.state(
           found.flag("hadIndex") ? type.afterIndex() : type,
           stored,

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.core.type.TypeReference;
 import folkmoot.client.transport.Bundle;
 import folkmoot.client.transport.Response;
+import folkmoot.entity.EntityEvent;
 import folkmoot.entity.EntityRef;
 import folkmoot.entity.EntityType;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -451,6 +453,22 @@ public final class KeyspaceClient {
                 after,
                 CHANGES),
         event -> EntityValues.change(type, event));
+  }
+
+  /**
+   * Gives a handler the events of a type, at least once and in order for each entity. It returns at
+   * once, and creates the consumer in the background, at the oldest event. Of all processes that
+   * use one name, only the holder of a lock reads, so the client also needs {@code write} in {@code
+   * _services}.
+   *
+   * @param consumer 1 to 64 letters, digits, {@code _} or {@code -}
+   * @param handler gets one batch at a time, and may block. If it throws, the events come again
+   * @return stops the reading, and waits for the running batch. The consumer keeps its position
+   * @throws IllegalArgumentException if the name is not allowed
+   */
+  public AutoCloseable consume(
+      EntityType<?, ?, ?> type, String consumer, Consumer<List<EntityEvent>> handler) {
+    return new FeedConsumer(calls, name, type, consumer, handler).start();
   }
 
   private CrdtKey crdt(String key, String type) {

@@ -38,7 +38,7 @@ final class LockAttempt {
     // A renewal must not wait behind the calls of a session.
     LockAttempt attempt =
         new LockAttempt(
-            new Calls(calls.cluster(), calls.cluster()::run, calls.values()),
+            new Calls(calls.cluster(), calls.cluster()::run, calls.values(), false, calls.begun()),
             name,
             owner,
             ttl,
@@ -72,7 +72,9 @@ final class LockAttempt {
         new Calls(
             calls.cluster(),
             call -> calls.cluster().run(call, response -> {}, isCancelled),
-            calls.values());
+            calls.values(),
+            false,
+            calls.begun());
     // The lock remembers the key while it is held. Afterwards the stamp keeps attempts out.
     return untilCancelled
         .run(

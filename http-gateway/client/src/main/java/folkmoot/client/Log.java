@@ -7,4 +7,8 @@ final class Log {
   static void warn(String sentence) {
     System.getLogger("folkmoot.client").log(System.Logger.Level.WARNING, sentence);
   }
+
+  static void warn(String sentence, Throwable cause) {
+    System.getLogger("folkmoot.client").log(System.Logger.Level.WARNING, sentence, cause);
+  }
 }

@@ -3,11 +3,14 @@ package folkmoot.client;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import folkmoot.client.transport.Bundle;
+import folkmoot.entity.EntityEvent;
 import folkmoot.entity.EntityRef;
 import folkmoot.entity.EntityType;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Flow;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -91,6 +94,23 @@ record RemoteEntity<C, S, R>(Calls calls, String keyspace, EntityType<C, S, R> t
     StateWait<S> wait = new StateWait<>(calls, type, () -> call("GET", "", ""), condition);
     calls.cluster().sharedWatch(watchPath(keyspace, type)).add(id, wait);
     return wait.within(timeout);
+  }
+
+  @Override
+  public Flow.Publisher<EntityEvent> events(long after) {
+    return calls.publish(
+        () -> calls.pages(() -> eventsAfter(after), "events", this::following),
+        event -> ReceivedEvent.of(type, event));
+  }
+
+  private Call eventsAfter(long number) {
+    return call("GET", "/events?limit=1000&after=" + number, "");
+  }
+
+  private Optional<Call> following(Fields page) {
+    if (!page.flag("more")) return Optional.empty();
+    List<Fields> events = page.objects("events");
+    return Optional.of(eventsAfter(events.get(events.size() - 1).requiredNumber("number")));
   }
 
   static String watchPath(String keyspace, EntityType<?, ?, ?> type) {

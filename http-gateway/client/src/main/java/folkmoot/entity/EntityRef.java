@@ -5,6 +5,7 @@ import folkmoot.client.Consistency;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Flow;
 import java.util.function.Predicate;
 
 /**
@@ -46,5 +47,15 @@ public interface EntityRef<C, S, R> {
    */
   default CompletableFuture<S> await(Predicate<? super S> condition, Duration timeout) {
     return Clients.poll(this, condition, timeout);
+  }
+
+  /**
+   * Publishes the events that are still kept, also those of a deleted entity, and ends after the
+   * last.
+   *
+   * @param after the number of the last event that the subscriber has, or 0
+   */
+  default Flow.Publisher<EntityEvent> events(long after) {
+    throw new UnsupportedOperationException("this entity has no events");
   }
 }

@@ -66,6 +66,11 @@ public final class TypeJson {
         .with(PlausibleTimes.OF_COMMANDS);
   }
 
+  /** Returns a reader of stored values that skips unknown fields. */
+  public ObjectReader skippingReader(Class<?> type) {
+    return stored.readerFor(type).without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+  }
+
   /** Returns the mapper of replies and of the bodies of calls, which other programs read. */
   public ObjectMapper plain() {
     return plain;
