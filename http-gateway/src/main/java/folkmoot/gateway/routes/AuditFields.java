@@ -24,7 +24,7 @@ final class AuditFields {
   private static final Pattern PARAMETERS =
       Pattern.compile(
           "partition|mode|versions|purpose|cut|step|name|load|page|node|records|hash|force"
-              + "|keyspace|deep");
+              + "|keyspace|deep|erase|stateVersion");
 
   /** A name of another form may be a secret that a client has put into the query by mistake. */
   private static final Pattern OTHER_PARAMETER = Pattern.compile("[a-z][a-zA-Z_-]{0,19}");
@@ -33,11 +33,11 @@ final class AuditFields {
       Pattern.compile(
           "strategy|content|replicas|partitions|partitionBy|members|w|r|conflicts|nodeId|diskId"
               + "|lost|preview|kind|groups|oneWay|durationSeconds|probability|delayMs|jitterMs"
-              + "|mode|bitsPerSecond|as|cut");
+              + "|mode|bitsPerSecond|as|cut|version|except");
 
   /** The bodies of these routes are no data, like those of the routes about the system. */
   private static final Set<Route> WITH_PLAIN_BODY =
-      Set.of(Route.SAGA_RESOLVE, Route.CUT_RENEWAL, Route.CUT_END);
+      Set.of(Route.SAGA_RESOLVE, Route.CUT_RENEWAL, Route.CUT_END, Route.ENTITY_PIN);
 
   private static final int MAX_OTHER_PARAMETERS = 4;
   private static final int HASH_DIGITS = 32;

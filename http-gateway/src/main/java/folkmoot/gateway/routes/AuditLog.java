@@ -48,7 +48,7 @@ final class AuditLog {
       KEYSPACE_STREAMS KEYSPACE_STREAM KEYSPACE_STREAM_EVENTS KEYSPACE_STREAM_SUBSCRIPTION
       KEYSPACE_SUBSCRIPTION STREAM_KEY ENTITIES ENTITY ENTITY_COMMAND ENTITY_TYPES PARKED CALLS
       LOCKS LOCK LOCK_WATCH LOCK_RENEWAL STREAMS STREAM_EVENTS STREAM_SUBSCRIPTION SUBSCRIPTION
-      CONSUMERS CONSUMER SAGAS SAGA
+      CONSUMERS CONSUMER SAGAS SAGA ENTITY_EVENTS ENTITY_PAUSE FEEDS FEED
       STATUS KEYSPACES KEYSPACE CONFLICTS CLUSTER EVENTS ALERTS CHECKS FORECAST RUNBOOKS ADVISE
       PAGE PAGE_FILE NODES LIVE READY METRICS CONTRACT OTHER
       """
@@ -91,7 +91,9 @@ final class AuditLog {
   }
 
   private static boolean isAudited(RequestInfo request) {
-    return !ORDINARY.contains(request.route()) || needsAdmin(request);
+    return !ORDINARY.contains(request.route())
+        || needsAdmin(request)
+        || (request.route() == Route.FEED && request.method().equals("DELETE"));
   }
 
   private static boolean needsAdmin(RequestInfo request) {

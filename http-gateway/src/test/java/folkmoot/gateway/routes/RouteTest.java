@@ -19,9 +19,7 @@ class RouteTest {
     for (Route route : ROUTES)
       for (Route other : ROUTES) {
         String path = filled(route, other);
-        assertThat(Route.of(route == Route.KEYSPACE_STREAM ? "DELETE" : "GET", path))
-            .as(path)
-            .isEqualTo(route);
+        assertThat(Route.of(route.methods().split(",", -1)[0], path)).as(path).isEqualTo(route);
       }
   }
 

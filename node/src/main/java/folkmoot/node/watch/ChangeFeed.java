@@ -2,6 +2,7 @@ package folkmoot.node.watch;
 
 import folkmoot.node.statemachine.StateMachine;
 import folkmoot.node.store.StateStore;
+import folkmoot.protocol.entity.KeyKind;
 import folkmoot.protocol.store.HistoryPage;
 import folkmoot.protocol.watch.Batch;
 import folkmoot.protocol.watch.ChangeEvent;
@@ -203,6 +204,11 @@ final class ChangeFeed {
     List<ChangeEvent> next = due(recentChanges.to(), changes);
     recentChanges.add(next, reached(recentChanges.to(), changes));
     for (Feed.Pull pull : List.copyOf(waiting.values())) serve(pull, next);
+    // A watch of other ids would otherwise keep an id from before the erasure, and could not
+    // resume.
+    if (next.stream().anyMatch(change -> KeyKind.of(change.key()).orElse(null) == KeyKind.ERASURE))
+      for (Feed.Pull pull : waiting.values())
+        pull.replyTo().tell(new Feed.Passed(group, pull.seen()));
     awaitNext();
   }
 

@@ -21,6 +21,8 @@ public enum AlertType {
   ENTITY_PARKED(0, "", Runbook.ENTITIES),
   ENTITY_WAITING(0, "", Runbook.ENTITIES),
   ENTITY_INDEX_FAILED(0, "", Runbook.ENTITIES),
+  ENTITY_PAUSED(0, "", Runbook.ENTITIES),
+  ENTITY_FEED_LAG(0, "", Runbook.ENTITIES),
   ACTIVITY_STUCK(0, "", Runbook.ENTITIES),
   REPLICATION_LAG(10, "ms", Runbook.REPLICATION_LAG),
   CONFLICTS(60, "%", Runbook.CONTENTION),

@@ -382,6 +382,20 @@ final class Diagnosis {
         "Correct the function of the index, or the state of that entity. The index is then finished.");
   }
 
+  RunbookStep pausedEntities() {
+    return ofAlert(
+        "pauses",
+        AlertType.ENTITY_PAUSED,
+        "Run moot entity resume, unless the keyspace is a copy whose original still runs.");
+  }
+
+  RunbookStep laggingConsumers() {
+    return ofAlert(
+        "consumers of events",
+        AlertType.ENTITY_FEED_LAG,
+        "See the lags with moot entity consumers. Start or repair the consumer, or delete it if nobody needs it.");
+  }
+
   RunbookStep stuckActivities() {
     return ofAlert(
         "stuck activities",

@@ -86,6 +86,16 @@ final class Measurements {
               NodeReport.Entities::unindexed,
               "No index of entities has failed.",
               "An index cannot be finished: ");
+      case ENTITY_PAUSED ->
+          ofEntities(
+              entities -> entities.paused().map(Measurements::texts),
+              "No keyspace of entities is paused.",
+              "Timers, messages and calls are paused in: ");
+      case ENTITY_FEED_LAG ->
+          ofEntities(
+              entities -> entities.laggingConsumers().map(Measurements::texts),
+              "No consumer keeps old events from being deleted.",
+              "These consumers keep old events from being deleted: ");
       case ACTIVITY_STUCK ->
           ofEntities(
               NodeReport.Entities::stuckActivities,
@@ -239,6 +249,10 @@ final class Measurements {
         stuck.isEmpty()
             ? "No type of entities is stuck."
             : "Handlers do not end, so these types no longer run: " + Phrases.list(stuck) + ".");
+  }
+
+  private static List<String> texts(List<NodeReport.Finding> findings) {
+    return findings.stream().map(NodeReport.Finding::text).toList();
   }
 
   private Measurement ofEntities(

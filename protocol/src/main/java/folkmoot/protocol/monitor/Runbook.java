@@ -82,6 +82,8 @@ public enum Runbook {
               check.parkedCommands(),
               check.waitingCommands(),
               check.failedIndexes(),
+              check.pausedEntities(),
+              check.laggingConsumers(),
               check.stuckActivities());
       case CAPACITY -> List.of(check.crdtMemory(), check.diskSpace());
       case ACCESS -> List.of(check.protection());

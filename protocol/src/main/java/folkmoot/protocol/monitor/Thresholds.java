@@ -24,6 +24,8 @@ public record Thresholds(
           ENTITY_PARKED,
           ENTITY_WAITING,
           ENTITY_INDEX_FAILED,
+          ENTITY_PAUSED,
+          ENTITY_FEED_LAG,
           ACTIVITY_STUCK,
           LESS_GUARDED,
           CRDT_MEMORY,

@@ -14,6 +14,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class AlertsTest {
+  private static final NodeReport.Finding SHOP = new NodeReport.Finding("shop", "shop");
+
   private static final String GROUP = "default.1.0";
 
   private final ObservedCluster cluster = ObservedCluster.withDefault();
@@ -86,6 +88,8 @@ class AlertsTest {
                       Optional.empty(),
                       Optional.of(List.of("order|7")),
                       Optional.empty()));
+      case ENTITY_PAUSED -> cluster.node(3).entities = findings(List.of(SHOP), List.of());
+      case ENTITY_FEED_LAG -> cluster.node(3).entities = findings(List.of(), List.of(SHOP));
       case ACTIVITY_STUCK ->
           cluster.node(3).entities =
               Optional.of(
@@ -280,5 +284,19 @@ class AlertsTest {
         .containsExactly(Availability.State.AVAILABLE);
     assertThat(new Diagnosis(cluster.assessment()).rejections().remedy().isPresent())
         .isEqualTo(type != AlertType.NO_REDUNDANCY);
+  }
+
+  static Optional<NodeReport.Entities> findings(
+      List<NodeReport.Finding> paused, List<NodeReport.Finding> lagging) {
+    return Optional.of(
+        new NodeReport.Entities(
+            0,
+            List.of(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.of(paused),
+            Optional.of(lagging)));
   }
 }

@@ -186,6 +186,22 @@ class RedactionTest {
   }
 
   @Test
+  void onlyAReaderOfItsKeyspaceSeesTheNameOfALaggingConsumer() {
+    cluster.node(2).entities =
+        AlertsTest.findings(
+            List.of(),
+            List.of(
+                new NodeReport.Finding("shop", "report of order in shop"),
+                new NodeReport.Finding("bank", "fraud of account in bank")));
+    Assessment all = cluster.assessment();
+
+    assertThat(firing(AlertType.ENTITY_FEED_LAG, all, new Redaction("shop"::equals)))
+        .contains("report of order")
+        .doesNotContain("fraud");
+    assertThat(firing(AlertType.ENTITY_FEED_LAG, all, NO_KEYSPACE)).endsWith(Redaction.HIDDEN);
+  }
+
+  @Test
   void aLessHotKeyDoesNotStandForTheHottest() {
     cluster.node(2).traffic =
         new Traffic(

@@ -1,5 +1,6 @@
 package folkmoot.gateway.routes.common;
 
+import folkmoot.gateway.client.EntityFeed;
 import folkmoot.gateway.json.InvalidJson;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.entity.EntityRefusals;
@@ -63,6 +64,7 @@ public final class BadRequest extends Exception {
   public static BadRequest of(ClientReply.Refused refused) {
     int status = refused.code().equals(ClientReply.Refused.TOO_LARGE) ? 413 : 400;
     if (refused.code().equals(EntityRefusals.UNKNOWN_TYPE)) status = 404;
+    if (refused.code().equals(EntityFeed.NO_CONSUMER)) status = 404;
     if (refused.code().equals(EntityRefusals.INTERNAL_COMMAND)) status = 403;
     return new BadRequest(status, refused.reason(), refused.code());
   }

@@ -9,7 +9,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Holds the fields of one object in a body. Each refusal names the field, and says what is allowed.
@@ -92,6 +94,20 @@ public final class JsonFields {
 
   public long number(String name, long least, long most, long otherwise) throws BadRequest {
     return has(name) ? number(name, least, most) : otherwise;
+  }
+
+  /** Returns the numbers of a list, or none for a field that is missing. */
+  public SortedSet<Integer> numbersBelow(String name, int end) throws BadRequest {
+    BadRequest shape = wrong(name, "must be a list of whole numbers from 0 to " + (end - 1));
+    String list = new String(raw(name, "[]"), UTF_8).replaceAll("\\s", "");
+    if (!list.startsWith("[")) throw shape;
+    SortedSet<Integer> numbers = new TreeSet<>();
+    if (list.equals("[]")) return numbers;
+    for (String item : list.substring(1, list.length() - 1).split(",", -1)) {
+      if (!item.matches("[0-9]{1,9}") || Integer.parseInt(item) >= end) throw shape;
+      numbers.add(Integer.valueOf(item));
+    }
+    return numbers;
   }
 
   /** Returns false for a field that is missing. */

@@ -39,6 +39,7 @@ public final class OriginRule {
     boolean repairsEntity =
         writes
             && (request.route() == Route.ENTITY
+                || request.route() == Route.ENTITY_PAUSE
                 || (request.route() == Route.ENTITY_COMMAND
                     && "true".equals(request.target().parameters().get("internal"))));
     boolean isForSome =

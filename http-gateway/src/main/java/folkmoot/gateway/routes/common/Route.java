@@ -74,6 +74,25 @@ public enum Route {
       "POST",
       Right.DATA),
   ENTITY_TYPES("/v1/keyspaces/{keyspace}/entity-types", Subject.ENTITIES, "GET", Right.DATA),
+  ENTITY_EVENTS(
+      "/v1/keyspaces/{keyspace}/entities/{type}/{id}/events", Subject.ENTITIES, "GET", Right.DATA),
+  ENTITY_PIN(
+      "/v1/keyspaces/{keyspace}/entity-types/{type}/pin",
+      Subject.ENTITIES,
+      "PUT, DELETE",
+      Right.KEYSPACE_ADMIN,
+      Trait.OPERATES_CLUSTER),
+  ENTITY_PAUSE(
+      "/v1/keyspaces/{keyspace}/entity-pause",
+      Subject.ENTITIES,
+      "GET, POST, DELETE",
+      Right.KEYSPACE_ADMIN),
+  FEEDS("/v1/keyspaces/{keyspace}/feeds/{type}", Subject.ENTITIES, "GET", Right.DATA),
+  FEED(
+      "/v1/keyspaces/{keyspace}/feeds/{type}/{consumer}",
+      Subject.ENTITIES,
+      "GET, PUT, DELETE",
+      Right.DATA),
   PARKED("/v1/keyspaces/{keyspace}/parked", Subject.ENTITIES, "GET", Right.DATA),
   PARKED_COMMAND(
       "/v1/keyspaces/{keyspace}/parked/{id}",
@@ -290,9 +309,15 @@ public enum Route {
     return of("GET", path);
   }
 
-  /** Does the same for a method, since "subscribe" is also the name of a stream. */
+  /**
+   * Does the same for a method, since "subscribe" is also the name of a stream, and "events" that
+   * of a command.
+   */
   public static Route of(String method, String path) {
     Route route = TREE.match(path);
+    if (route == ENTITY_COMMAND
+        && (method.equals("GET") || method.equals("HEAD"))
+        && path.endsWith("/events")) return ENTITY_EVENTS;
     return route == KEYSPACE_STREAM && !method.equals("DELETE") && path.endsWith("/subscribe")
         ? KEYSPACE_SUBSCRIPTION
         : route;

@@ -95,7 +95,8 @@ public record StepGate(KeyspaceCache keyspaces, CatalogAsker catalog, Responses 
         : require(ScanRange.BOUNDS_LEVEL, request, timeout, then);
   }
 
-  private HttpResponse refusal(RequestInfo request, CatalogReply reply) {
+  /** Answers a request for which the catalog could not be changed. */
+  public HttpResponse refusal(RequestInfo request, CatalogReply reply) {
     if (reply instanceof CatalogReply.NotAllUpdated behind) {
       String error =
           behind

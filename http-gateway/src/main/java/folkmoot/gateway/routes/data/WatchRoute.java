@@ -93,8 +93,13 @@ public final class WatchRoute {
   /** The type and the data of the event that tells of a change. */
   public record Shown(String type, JsonWriter data) {}
 
+  /** May replace each reply of a watch. */
+  public interface Check {
+    CompletionStage<WatchReply> apply(WatchReply reply);
+  }
+
   public CompletionStage<HttpResponse> serve(RequestInfo exchange) throws BadRequest {
-    return serve(exchange, "", RaftEvents::ofKey);
+    return serve(exchange, "", RaftEvents::ofKey, CompletableFuture::completedFuture);
   }
 
   /**
@@ -103,7 +108,8 @@ public final class WatchRoute {
    * @param stored what all those keys have before the prefix of the request
    */
   public CompletionStage<HttpResponse> serve(
-      RequestInfo exchange, String stored, Function<ChangeEvent, Shown> shown) throws BadRequest {
+      RequestInfo exchange, String stored, Function<ChangeEvent, Shown> shown, Check check)
+      throws BadRequest {
     Keyspace keyspace = exchange.keyspace().orElseThrow(WatchRoute::notKnown);
     EventIds ids =
         new EventIds(
@@ -119,11 +125,13 @@ public final class WatchRoute {
     return ask(
             to -> new WatchRequest.Open(groups, stored + query.prefix(), seen, query.timeout(), to),
             query.timeout())
+        .thenCompose(seen.isPresent() ? check::apply : CompletableFuture::completedFuture)
         .thenApply(
             reply ->
                 reply instanceof WatchReply.Opened opened
                     // Each watcher's order is that of the log, and it never goes back.
-                    ? streamed(exchange, opened, new RaftEvents(ids, shown), "sequential")
+                    ? streamed(
+                        exchange, opened, new RaftEvents(ids, shown), "sequential", new Told(check))
                     : refused(exchange, reply, ids));
   }
 
@@ -148,7 +156,12 @@ public final class WatchRoute {
         .thenApply(
             reply ->
                 reply instanceof WatchReply.Opened opened
-                    ? streamed(exchange, opened, new CrdtEvents(), "local")
+                    ? streamed(
+                        exchange,
+                        opened,
+                        new CrdtEvents(),
+                        "local",
+                        new Told(CompletableFuture::completedFuture))
                     : refused(exchange, reply));
   }
 
@@ -179,8 +192,7 @@ public final class WatchRoute {
    * @param level that it is given
    */
   private HttpResponse streamed(
-      RequestInfo exchange, WatchReply.Opened opened, EventStream stream, String level) {
-    Told told = new Told();
+      RequestInfo exchange, WatchReply.Opened opened, EventStream stream, String level, Told told) {
     Source<ByteString, NotUsed> coming =
         Source.unfoldAsync(
             opened.watch(),
@@ -219,6 +231,11 @@ public final class WatchRoute {
         Optional.of(() -> connection.abort(new StalledClientException()));
     private volatile boolean isOver;
     private volatile long events;
+    private final Check check;
+
+    Told(Check check) {
+      this.check = check;
+    }
 
     long millis() {
       return (System.nanoTime() - began) / 1_000_000;
@@ -233,6 +250,7 @@ public final class WatchRoute {
       ActorRef<WatchRequest.OfOne> watch, Told told, EventStream stream) {
     return AskPattern.<WatchRequest.OfOne, WatchReply>ask(
             watch, to -> new WatchRequest.Next(to, told.disconnect), SILENCE, system.scheduler())
+        .thenCompose(told.check::apply)
         .thenApply(reply -> Optional.of(Pair.create(watch, written(reply, told, stream))));
   }
 

@@ -218,6 +218,7 @@ record CallsRoute(RouteDependencies shared, StepGate gate) {
             .field("entity", stored.entity().id());
     if (call.activity().isPresent()) json.field("activity", call.activity().get());
     else json.field("participant", call.participant()).field("path", call.path());
+    call.name().ifPresent(name -> json.field("name", name));
     json.field("since", stored.due().atMillis());
     if (call.hasDeadline()) json.field("deadline", call.deadlineMillis(stored.due().atMillis()));
     json.field("attempts", status.attempts());

@@ -151,6 +151,7 @@ record EntityDetails(RouteDependencies shared, CallsRoute calls, IndexHistory hi
             waiting.parked().events().stream()
                 .map(event -> ParkedRoute.written(event.partition(), StreamEvent.of(event.item())))
                 .toList());
+    if (stored.isErased()) body.field("erased", true);
     if (isCutOff) body.field("more", true);
     HttpHeader[] etag =
         record.stream().map(item -> DataAnswers.etag(item.version())).toArray(HttpHeader[]::new);

@@ -20,9 +20,12 @@ import folkmoot.gateway.routes.common.Route;
 import folkmoot.gateway.routes.common.RouteDependencies;
 import folkmoot.gateway.routes.common.ServiceQuery;
 import folkmoot.gateway.routes.common.StepGate;
+import folkmoot.gateway.routes.data.ErasedHistory;
 import folkmoot.gateway.routes.data.WatchRoute;
 import folkmoot.protocol.TextRule;
 import folkmoot.protocol.access.AccessRole;
+import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.catalog.VersionPin;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.IdempotencyKey;
 import folkmoot.protocol.client.Operation;
@@ -35,15 +38,19 @@ import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.entity.EntityLimits;
 import folkmoot.protocol.entity.EntityRefusals;
 import folkmoot.protocol.entity.HostRule;
+import folkmoot.protocol.entity.OfferedCode;
 import folkmoot.protocol.entity.Repairs;
 import folkmoot.protocol.entity.StoredEntity;
 import folkmoot.protocol.once.Digest;
 import folkmoot.protocol.watch.ChangeEvent;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
@@ -65,6 +72,7 @@ public final class EntityRoute {
   private static final AtomicLong IDS = new AtomicLong();
 
   private final RouteDependencies shared;
+  private final StepGate gate;
   private final ParkedRoute parked;
   private final CallsRoute calls;
   private final EntityDetails details;
@@ -77,6 +85,7 @@ public final class EntityRoute {
     this.lists = new EntityListRoute(shared, gate, history);
     this.watches = watches;
     this.shared = shared;
+    this.gate = gate;
     this.parked = new ParkedRoute(shared);
     this.calls = new CallsRoute(shared, gate);
     this.details = new EntityDetails(shared, calls, history);
@@ -85,8 +94,7 @@ public final class EntityRoute {
   /**
    * Serves a route of a keyspace of entities.
    *
-   * @param rest the path after {@code /entities/}, {@code /calls/} or {@code /parked/}, still
-   *     percent-encoded
+   * @param rest the path after a segment such as {@code /entities/}, still percent-encoded
    */
   public CompletionStage<HttpResponse> serve(RequestInfo request, Body body, String rest)
       throws BadRequest {
@@ -107,11 +115,27 @@ public final class EntityRoute {
       case CALL_RETRY -> calls.change(request, segments[0], true);
       case ENTITIES -> lists.serve(request.reading(), type(PercentDecoding.decode(segments[0])));
       case ENTITY_TYPES -> types(request);
+      case ENTITY_PAUSE -> control(request).pause();
+      case ENTITY_PIN -> control(request).pin(type(PercentDecoding.decode(segments[0])), body);
+      case ENTITY_EVENTS -> feed(request, segments[0]).events(entity(segments).id());
+      case FEEDS -> feed(request, segments[0]).consumers();
+      case FEED ->
+          feed(request, segments[0])
+              .consumer(Names.require(PercentDecoding.decode(segments[1])), body);
       case PARKED -> parked.list(request);
       case PARKED_COMMAND -> parked.remove(request, segments[0], false);
       case PARKED_RETRY -> parked.remove(request, segments[0], true);
       default -> throw new IllegalStateException("no case for the route " + route);
     };
+  }
+
+  private ControlRoute control(RequestInfo request) throws BadRequest {
+    return new ControlRoute(new ControlRequest(shared, gate, request));
+  }
+
+  private FeedRoute feed(RequestInfo request, String segment) throws BadRequest {
+    return FeedRoute.of(
+        new ControlRequest(shared, gate, request), type(PercentDecoding.decode(segment)));
   }
 
   /** Follows the states of one type. A record without a state is told as a deletion. */
@@ -133,9 +157,12 @@ public final class EntityRoute {
   }
 
   private CompletionStage<HttpResponse> watch(RequestInfo request, String type, boolean hadIndex) {
+    Duration timeout = shared.settings().waits().defaultTimeout();
+    ErasedHistory erased =
+        new ErasedHistory(shared.submitter(), request.keyspace().orElseThrow(), type, timeout);
     try {
       return watches.serve(
-          request, EntityKeys.records(type), change -> shown(type, hadIndex, change));
+          request, EntityKeys.records(type), change -> shown(type, hadIndex, change), erased);
     } catch (BadRequest refused) {
       return CompletableFuture.completedFuture(shared.responses().refusal(request, refused));
     }
@@ -210,12 +237,16 @@ public final class EntityRoute {
     return submit(request, query, entity, isInternal ? Repairs.send(command) : command, json);
   }
 
-  /** Sets or deletes a state, in a turn without a handler. */
+  /** Sets, deletes or erases a state, in a turn without a handler. */
   private CompletionStage<HttpResponse> change(RequestInfo request, EntityId entity, Body body)
       throws BadRequest {
     ServiceQuery query = new ServiceQuery(request.target().parameters());
-    query.allow("remember");
     boolean sets = request.method().equals("PUT");
+    query.allow("remember", sets ? "stateVersion" : "erase");
+    String command =
+        sets ? Repairs.SET : query.flag("erase", false) ? Repairs.ERASE : Repairs.DELETE;
+    if (query.text("stateVersion").isPresent())
+      command = Repairs.set((int) query.number("stateVersion", 1, Integer.MAX_VALUE));
     byte[] state = sets ? body.bytes(EntityLimits.STATE_BYTES, "State") : new byte[0];
     if (sets) requireJson(state, shared.settings().limits());
     Precondition condition = request.conditions().parsed();
@@ -230,7 +261,7 @@ public final class EntityRoute {
             .ifMatch()
             .map(tags -> new Repairs.Change(List.copyOf(tags.versions()), tags.any(), state))
             .orElse(new Repairs.Change(List.of(0L), false, state));
-    return submit(request, query, entity, sets ? Repairs.SET : Repairs.DELETE, change.encode());
+    return submit(request, query, entity, command, change.encode());
   }
 
   private CompletionStage<HttpResponse> submit(
@@ -401,29 +432,32 @@ public final class EntityRoute {
 
   private CompletionStage<HttpResponse> types(RequestInfo request) throws BadRequest {
     new ServiceQuery(request.target().parameters()).allow();
+    Keyspace keyspace = request.keyspace().orElseThrow();
+    SortedMap<String, SortedMap<String, OfferedCode>> all =
+        new TreeMap<>(shared.behind().entityTypes().get());
+    keyspace.pins().keySet().forEach(type -> all.putIfAbsent(type, new TreeMap<>()));
     List<JsonWriter> types = new ArrayList<>();
-    shared
-        .behind()
-        .entityTypes()
-        .get()
-        .forEach(
-            (type, versions) -> {
-              List<JsonWriter> nodes = new ArrayList<>();
-              List<String> stuck = new ArrayList<>();
-              versions.forEach(
-                  (node, code) -> {
-                    if (code.version() == HostRule.STUCK) stuck.add(node);
-                    else
-                      nodes.add(
-                          new JsonWriter(48).field("id", node).field("version", code.version()));
-                  });
-              types.add(
-                  new JsonWriter(160)
-                      .field("name", type)
-                      .objects("nodes", nodes)
-                      .list("stuck", stuck));
-            });
+    all.forEach((type, byNode) -> types.add(written(type, byNode, keyspace)));
     return CompletableFuture.completedFuture(
         shared.responses().json(request, 200, new JsonWriter(256).objects("types", types)));
+  }
+
+  private static JsonWriter written(
+      String type, Map<String, OfferedCode> byNode, Keyspace keyspace) {
+    List<JsonWriter> nodes = new ArrayList<>();
+    List<String> stuck = new ArrayList<>();
+    byNode.forEach(
+        (id, code) -> {
+          JsonWriter node = new JsonWriter(48).field("id", id).field("version", code.version());
+          if (code.code().admitsOlder()) node.field("compatibleWith", code.code().compatibleWith());
+          if (code.version() == HostRule.STUCK) stuck.add(id);
+          else nodes.add(node);
+        });
+    JsonWriter json =
+        new JsonWriter(160).field("name", type).objects("nodes", nodes).list("stuck", stuck);
+    VersionPin pin = keyspace.pins().get(type);
+    if (pin == null) return json;
+    byte[] except = ControlRoute.partitions(keyspace.groups().size(), pin::excepts);
+    return json.begin("pin").field("version", pin.version()).raw("except", except).end();
   }
 }
