@@ -5,6 +5,7 @@ import folkmoot.client.Clients;
 import folkmoot.client.Versioned;
 import folkmoot.client.transport.Response;
 import folkmoot.entity.ActivityWorker;
+import folkmoot.entity.EntityEvent;
 import folkmoot.entity.EntityRef;
 import folkmoot.entity.EntityType;
 import folkmoot.gateway.outgoing.AnswerRule;
@@ -12,9 +13,12 @@ import folkmoot.node.entity.EntityCode;
 import folkmoot.node.simulation.ScriptedEntities;
 import folkmoot.protocol.call.CallResult;
 import folkmoot.protocol.entity.EntityId;
+import folkmoot.protocol.entity.Repairs;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -23,11 +27,13 @@ import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /**
  * Runs the user's entities on simulated nodes, with the code of real ones. It has no threads,
- * sockets or files, and its time passes only in {@link #await}, {@link #run}, {@link #skip} and
- * {@link #verify}. The same seed and the same calls do the same.
+ * sockets or files, and its time passes only in {@link #await}, {@link #run}, {@link #skip}, {@link
+ * #verify} and the other methods that wait for the nodes. The same seed and the same calls do the
+ * same.
  *
  * <p>Each command runs twice, and both results must be equal. A handler runs on the thread of the
  * test, so no time limit stops it.
@@ -317,9 +323,98 @@ public final class EntityCluster implements AutoCloseable {
         .toList();
   }
 
+  /** Describes the messages of {@code send} that their targets have rejected and dropped. */
+  public List<String> rejected() {
+    return cluster.controls.rejected();
+  }
+
+  /** Returns the events of a type that are still kept, by their entities' ids and their numbers. */
+  public List<EntityEvent> events(EntityType<?, ?, ?> type) {
+    List<EntityEvent> events = cluster.controls.events(type);
+    requireSound();
+    return events;
+  }
+
   /**
-   * Heals, starts all nodes, and waits until no call, message or due timer is left. Then it replays
-   * the committed turns of each entity in order.
+   * Creates a consumer, which polls each second while time passes. A batch comes again if the
+   * handler throws an exception.
+   *
+   * @return stops the reading. The consumer keeps its position
+   */
+  public AutoCloseable consume(
+      EntityType<?, ?, ?> type, String consumer, Consumer<List<EntityEvent>> handler) {
+    AutoCloseable reading = cluster.controls.consume(type, consumer, handler);
+    requireSound();
+    return reading;
+  }
+
+  /** Waits for the open commands, and takes a backup of one instant. It replaces the last one. */
+  public void backup() {
+    cluster.controls.backup();
+    requireSound();
+  }
+
+  /**
+   * Heals, starts all nodes, drops the keyspace with its pins, and restores the last backup. The
+   * clocks do not go back.
+   */
+  public void restore() {
+    cluster.controls.restore(false);
+    requireSound();
+  }
+
+  /** Does the same as {@link #restore}, but leaves the entities paused. */
+  public void restorePaused() {
+    cluster.controls.restore(true);
+    requireSound();
+  }
+
+  /** Stops all timers, messages and new attempts. The commands of clients still run. */
+  public void pauseEntities() {
+    cluster.controls.suspend(true);
+    requireSound();
+  }
+
+  /** Ends a pause. The hosts go on within 5 s. */
+  public void resumeEntities() {
+    cluster.controls.suspend(false);
+    requireSound();
+  }
+
+  /**
+   * Keeps a type at a version.
+   *
+   * @param except the partitions that run compatible newer code instead, if a node has any
+   * @throws IllegalArgumentException if no node can serve the version, a partition does not exist,
+   *     or the strategy is PBFT
+   */
+  public void pin(EntityType<?, ?, ?> type, int version, int... except) {
+    cluster.controls.pin(
+        type.name(), Optional.of(version), Set.copyOf(IntStream.of(except).boxed().toList()));
+    requireSound();
+  }
+
+  public void unpin(EntityType<?, ?, ?> type) {
+    cluster.controls.pin(type.name(), Optional.empty(), Set.of());
+    requireSound();
+  }
+
+  /** Sets a state as an operator does. The host migrates the JSON from this version of the type. */
+  public void setState(EntityRef<?, ?, ?> entity, int stateVersion, String json) {
+    if (stateVersion < 1)
+      throw new IllegalArgumentException("a version is 1 or more, not " + stateVersion);
+    await(((SimulatedEntity<?, ?, ?>) entity).repair(Repairs.set(stateVersion), json));
+  }
+
+  /** Erases an entity as an operator does. */
+  public void erase(EntityRef<?, ?, ?> entity) {
+    await(((SimulatedEntity<?, ?, ?>) entity).repair(Repairs.ERASE, ""));
+  }
+
+  /**
+   * Heals, starts all nodes, ends a pause, and waits until no call, message or due timer is left,
+   * and the open consumers have read all events. Then it replays the committed turns of each entity
+   * in order.
    *
    * @throws PromiseBroken if a command, a timer or a message was lost, repeated or out of order
    */

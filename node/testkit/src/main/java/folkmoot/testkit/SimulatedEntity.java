@@ -4,17 +4,23 @@ import folkmoot.client.Clients;
 import folkmoot.client.Consistency;
 import folkmoot.client.FolkmootException;
 import folkmoot.client.transport.Response;
+import folkmoot.entity.EntityEvent;
 import folkmoot.entity.EntityRef;
 import folkmoot.entity.EntityType;
 import folkmoot.node.simulation.ScriptedEntities;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.entity.EntityId;
 import folkmoot.protocol.entity.EntityLimits;
+import folkmoot.protocol.entity.Repairs;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Flow;
+import java.util.concurrent.SubmissionPublisher;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -81,6 +87,39 @@ record SimulatedEntity<C, S, R>(ScriptedEntities cluster, EntityType<C, S, R> ty
   @Override
   public CompletableFuture<S> await(Predicate<? super S> condition, Duration timeout) {
     return Clients.poll(this, condition, timeout, task -> cluster.after(50, task), cluster::nanos);
+  }
+
+  @Override
+  public Flow.Publisher<EntityEvent> events(long after) {
+    return subscriber -> {
+      List<EntityEvent> found = new ArrayList<>();
+      cluster.controls.events(
+          type,
+          id.id(),
+          after,
+          found,
+          () -> {
+            try (var all = new SubmissionPublisher<EntityEvent>(Runnable::run, found.size() + 1)) {
+              all.subscribe(subscriber);
+              found.forEach(all::submit);
+            }
+          });
+    };
+  }
+
+  /** Changes the entity as an operator does, whatever its version is. */
+  CompletableFuture<Void> repair(String command, String state) {
+    CompletableFuture<Void> done = new CompletableFuture<>();
+    byte[] change =
+        new Repairs.Change(List.of(0L), true, state.getBytes(StandardCharsets.UTF_8)).encode();
+    cluster.ask(
+        id,
+        command,
+        change,
+        Optional.empty(),
+        EntityLimits.LEAST_REMEMBER_MILLIS,
+        answer -> complete(done, answer, () -> null));
+    return done;
   }
 
   static <T> void complete(CompletableFuture<T> future, Response answer, Supplier<T> reading) {

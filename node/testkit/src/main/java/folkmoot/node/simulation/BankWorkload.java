@@ -7,6 +7,7 @@ import folkmoot.gateway.outgoing.AnswerRule;
 import folkmoot.gateway.services.ServiceClient;
 import folkmoot.node.entity.EntityCode;
 import folkmoot.protocol.Format;
+import folkmoot.protocol.Rules;
 import folkmoot.protocol.call.CallResult;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ReadLevel;
@@ -17,6 +18,7 @@ import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.data.Transaction.Step;
 import folkmoot.protocol.entity.Asked;
 import folkmoot.protocol.entity.Attachment;
+import folkmoot.protocol.entity.CleanupRule;
 import folkmoot.protocol.entity.EntityId;
 import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.entity.Message;
@@ -75,6 +77,13 @@ final class BankWorkload implements Workload {
   record Setting(
       EntitySimulation.Plan plan, boolean isPbft, List<Integer> growth, Duration faulty) {}
 
+  private static final class ShortQuarantine implements CleanupRule {
+    @Override
+    public Duration quarantine() {
+      return Duration.ofMillis(500);
+    }
+  }
+
   private final SimulationDriver driver;
   private final ViolationLog log;
   private final Duration faulty;
@@ -82,7 +91,7 @@ final class BankWorkload implements Workload {
   private final HoldRules holdRules;
   private final Random chance;
   final EntityNodes nodes;
-  private final EntityCalls calls;
+  final EntityCalls calls;
   private final EntityRepairs repairs;
 
   private final boolean isPbft;
@@ -133,7 +142,7 @@ final class BankWorkload implements Workload {
             participants,
             chance.nextInt(4) == 0 ? 30 : 100_000,
             // The bank is small, and its walks and shared commits must still meet faults.
-            plan.rules().scaledDown(),
+            Rules.replace(plan.rules().scaledDown(), new ShortQuarantine()),
             chance.nextInt(4) == 0);
     nodes = nodesWith.apply(parts);
     nodes.delaySomeJobs();
@@ -458,7 +467,7 @@ final class BankWorkload implements Workload {
 
   private void judgeMoney(String promise, long certain, long possible) {
     long money = 0;
-    for (ScanRange.Item item : nodes.storedInAll("n/")) {
+    for (ScanRange.Item item : nodes.storedInAll(EntityKeys.records(SimulatedBank.NAME))) {
       StoredEntity stored = StoredEntity.decode(item.value());
       if (!stored.hasState()) continue;
       money += SimulatedBank.field(stored.state(), "balance");
@@ -468,6 +477,7 @@ final class BankWorkload implements Workload {
           item.key());
     }
     for (Parked parked : nodes.parked()) {
+      if (!parked.message().to().type().equals(SimulatedBank.NAME)) continue;
       log.check(!parked.error().contains("another activity"), "activity: %s", parked.error());
       if (parked.message().attached(Attachment.FailedActivity.class).isPresent())
         faults.count("activity_parked");

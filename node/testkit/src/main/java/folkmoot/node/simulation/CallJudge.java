@@ -5,9 +5,12 @@ import folkmoot.protocol.entity.Attachment;
 import folkmoot.protocol.entity.Call;
 import folkmoot.protocol.entity.Due;
 import folkmoot.protocol.entity.Effects;
+import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.entity.Message;
 import folkmoot.protocol.entity.Receipt;
+import folkmoot.protocol.entity.StoredEntity;
 import folkmoot.protocol.entity.Turn;
+import folkmoot.protocol.stream.StreamKeys;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -17,8 +20,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
-/** Checks that each call, each activity and each ask with a deadline has exactly one answer. */
+/**
+ * Checks that each call, each activity and each ask with a deadline has exactly one answer, unless
+ * its entity is erased.
+ */
 final class CallJudge {
   static final String RERUNS = "rerun/";
 
@@ -41,6 +48,12 @@ final class CallJudge {
   /** How often a turn has taken a result command, by its nonce. */
   private final Map<Long, Integer> taken = new HashMap<>();
 
+  /** The lowest log time at which each call can have been stored. */
+  private final Map<Call, Long> madeMillis = new HashMap<>();
+
+  /** The nonces for a failure of the calls and asks from before an erasure. */
+  private final Set<Long> erased = new HashSet<>();
+
   CallJudge(ViolationLog log, Seen seen) {
     this.log = log;
     this.seen = seen;
@@ -56,17 +69,24 @@ final class CallJudge {
     return calls.containsKey(message.nonce());
   }
 
-  /** Takes the next committed command of an entity, whose host has sent it at this time. */
-  void add(Turn.Taken command, long wallMillis) {
+  /** Takes the next committed command of an entity. */
+  void add(StoredEntity before, Turn.Taken command, EntityJudge.Proposed turn) {
     Effects effects = command.effects();
     boolean isDropped = effects.status() == Receipt.REJECTED && effects.json().length == 0;
     if (command.input() instanceof Due due && !isDropped) {
       taken.merge(due.message().nonce(), 1, Integer::sum);
-      if (isResult(due.message())) judgeTime(due, calls.get(due.message().nonce()), wallMillis);
+      if (isResult(due.message())) judgeResult(before, due, turn);
     }
+    if (effects.next().isErased() && !before.isErased())
+      Stream.concat(
+              calls.values().stream().map(Call::onFailure),
+              asks.values().stream().map(Attachment.Question::onFailure))
+          .filter(answer -> answer.to().equals(turn.turn().entity()))
+          .forEach(answer -> erased.add(answer.nonce()));
     for (Call call : effects.calls()) {
       calls.put(call.onSuccess().nonce(), call);
       calls.put(call.onFailure().nonce(), call);
+      madeMillis.put(call, turn.clocks().getMin());
     }
     for (Message message : effects.sent())
       message
@@ -75,7 +95,19 @@ final class CallJudge {
           .ifPresent(ask -> asks.put(ask.onFailure().nonce(), ask));
   }
 
-  private void judgeTime(Due result, Call call, long wallMillis) {
+  private void judgeResult(StoredEntity before, Due result, EntityJudge.Proposed turn) {
+    Call call = calls.get(result.message().nonce());
+    log.check(
+        before.isErased() || !erased.contains(call.onFailure().nonce()),
+        "erasure: a call of %s has outlived it",
+        call.onFailure().to());
+    if (call.name().isPresent()
+        && !before.activities().containsValue(StoredEntity.Answers.of(call))) return;
+    // An answer that has waited in the inbox has lost the time of its call, and may be of any host.
+    boolean isLate =
+        StreamKeys.streamOf(result.key()).startsWith(EntityKeys.INBOXES)
+            ? turn.clocks().getMax() >= call.deadlineMillis(madeMillis.get(call))
+            : turn.wallMillis() >= call.deadlineMillis(result.atMillis());
     boolean isGivenUp =
         result
             .message()
@@ -83,10 +115,7 @@ final class CallJudge {
             .filter(outcome -> outcome.kind() == Attachment.Outcome.Kind.UNKNOWN)
             .isPresent();
     if (isGivenUp && call.hasDeadline() && !seen.cancelled().contains(call.idempotencyKey()))
-      log.check(
-          wallMillis >= call.deadlineMillis(result.atMillis()),
-          "call: that of %s was given up before its deadline",
-          call.onFailure().to());
+      log.check(isLate, "call: that of %s was given up before its deadline", call.onFailure().to());
   }
 
   /**
@@ -110,7 +139,8 @@ final class CallJudge {
     for (Attachment.Question ask : asks.values()) {
       int answers = times(ask.onReply()) + times(ask.onFailure());
       log.check(
-          answers == (awaited.contains(ask.onFailure().nonce()) ? 0 : 1),
+          answers == (awaited.contains(ask.onFailure().nonce()) ? 0 : 1)
+              || (answers == 0 && erased.contains(ask.onFailure().nonce())),
           "answer: an ask of %s with a deadline has %s answers, or still awaits one",
           ask.onReply().to(),
           answers);
@@ -120,8 +150,10 @@ final class CallJudge {
   private void judge(Call call, long reruns) {
     String key = call.idempotencyKey();
     int successes = times(call.onSuccess());
+    long missing = 1 + reruns - successes - times(call.onFailure());
+    if (missing == 1 && successes == 0 && erased.contains(call.onFailure().nonce())) return;
     log.check(
-        successes <= 1 && successes + times(call.onFailure()) == 1 + reruns,
+        successes <= 1 && missing == 0,
         "call: that of %s to %s has not one result",
         call.onFailure().to(),
         call.target());

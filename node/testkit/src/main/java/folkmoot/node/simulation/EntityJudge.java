@@ -10,10 +10,12 @@ import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.data.Transaction.Step;
 import folkmoot.protocol.entity.Asked;
+import folkmoot.protocol.entity.Attachment;
 import folkmoot.protocol.entity.Due;
 import folkmoot.protocol.entity.Effects;
 import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.entity.Message;
+import folkmoot.protocol.entity.Receipt;
 import folkmoot.protocol.entity.Turn;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -23,13 +25,14 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /**
  * Replays the committed turns of each entity in order, and compares them with what was stored and
@@ -41,8 +44,8 @@ import java.util.function.LongSupplier;
 final class EntityJudge {
   static final String WITNESSES = "witness/";
 
-  /** A turn that was sent, the time of its host, and that of the simulation. */
-  private record Proposed(Turn turn, long wallMillis, long nanos) {}
+  /** A turn that was sent, the time of its host, those of all nodes, and that of the simulation. */
+  record Proposed(Turn turn, long wallMillis, LongSummaryStatistics clocks, long nanos) {}
 
   /**
    * A command of a client, over all its attempts.
@@ -61,17 +64,60 @@ final class EntityJudge {
   private record Commit(Asked asked, Effects effects, long place) {}
 
   private final ViolationLog log;
-  private final LongSupplier nowNanos;
-  private final List<Proposed> proposed = new ArrayList<>();
+  private final SimulatedCluster cluster;
+  final List<Proposed> proposed = new ArrayList<>();
   private final List<Told> told = new ArrayList<>();
   private final CallJudge.Seen seen = new CallJudge.Seen();
 
   /** Counts the turns of a restored copy, which get no witnesses. */
   int restoredTurns;
 
-  EntityJudge(ViolationLog log, LongSupplier nowNanos) {
-    this.nowNanos = nowNanos;
-    this.log = log;
+  /** Also sees each run of a handler. */
+  EntityObserver watcher = EntityObserver.NONE;
+
+  /** The keys of the calls that a restored copy has made. */
+  private final Set<String> restoredCalls = new HashSet<>();
+
+  /** The committed turns in the backup from which the keyspace was restored. */
+  private List<Proposed> inherited = List.of();
+
+  EntityJudge(SimulatedCluster cluster) {
+    this.cluster = cluster;
+    this.log = cluster.world.findings();
+  }
+
+  /** Returns what makes this judge forget all that happens from now on, for a restore. */
+  Runnable checkpoint(List<ScanRange.Item> witnesses) {
+    List<Proposed> turns = committed(witnesses);
+    int commands = told.size();
+    return () -> {
+      inherited = turns;
+      told.subList(commands, told.size()).clear();
+      seen.attempted().removeIf(key -> !hasCall(turns, key));
+    };
+  }
+
+  static boolean hasCall(List<Proposed> turns, String key) {
+    return commands(turns)
+        .flatMap(taken -> taken.effects().calls().stream())
+        .anyMatch(call -> call.idempotencyKey().equals(key));
+  }
+
+  static Stream<Turn.Taken> commands(List<Proposed> turns) {
+    return turns.stream().flatMap(each -> each.turn().taken().stream());
+  }
+
+  /** Returns the committed turns, in their order within each partition. */
+  List<Proposed> committed(List<ScanRange.Item> witnesses) {
+    // A split gives the witnesses of a parent to all its children.
+    Set<String> known = new HashSet<>();
+    return Stream.concat(
+            inherited.stream(),
+            witnesses.stream()
+                .filter(witness -> known.add(witness.key() + "@" + witness.version()))
+                .sorted(Comparator.comparingLong(ScanRange.Item::version))
+                .map(this::turnOf))
+        .toList();
   }
 
   /** Returns the observer of a host. It runs {@code beforeCommit} for each transaction. */
@@ -85,15 +131,21 @@ final class EntityJudge {
                 + " context",
             invocation.message().command(),
             invocation.message().to());
+        watcher.ran(code, invocation, effects);
       }
 
       @Override
       public Transaction proposed(String group, List<Turn> turns, Transaction transaction) {
         if (group.startsWith(Backups.COPY)) {
           restoredTurns += turns.size();
+          for (Turn turn : turns)
+            for (Turn.Taken taken : turn.taken())
+              taken.effects().calls().forEach(call -> restoredCalls.add(call.idempotencyKey()));
           return transaction;
         }
         List<Step> steps = new ArrayList<>(transaction.then());
+        LongSummaryStatistics clocks =
+            cluster.members().stream().mapToLong(SimulatedMachine::wallMillis).summaryStatistics();
         for (Turn turn : turns) {
           log.note(
               "%s proposes turn %s of %s: %s",
@@ -102,7 +154,7 @@ final class EntityJudge {
               turn.entity(),
               turn.taken().stream().map(taken -> taken.input().message().command()).toList());
           steps.add(new Step.Put(WITNESSES + proposed.size(), new byte[] {'0'}));
-          proposed.add(new Proposed(turn, machine.wallMillis(), nowNanos.getAsLong()));
+          proposed.add(new Proposed(turn, machine.wallMillis(), clocks, log.nowNanos()));
         }
         beforeCommit.run();
         return new Transaction(
@@ -121,6 +173,7 @@ final class EntityJudge {
     effects.scheduled().values().forEach(message -> all.block(message.encode()));
     effects.sent().forEach(message -> all.block(message.encode()));
     effects.calls().forEach(call -> all.block(call.encode()));
+    effects.events().forEach(event -> all.block(event.encode()));
     return all.toBytes();
   }
 
@@ -134,7 +187,7 @@ final class EntityJudge {
 
   /** Notes an attempt at a call or an activity, and returns its result. */
   CallResult called(String idempotencyKey, CallResult result) {
-    seen.attempted().add(idempotencyKey);
+    if (!restoredCalls.contains(idempotencyKey)) seen.attempted().add(idempotencyKey);
     if (result instanceof CallResult.Succeeded) seen.succeeded().add(idempotencyKey);
     return result;
   }
@@ -164,17 +217,9 @@ final class EntityJudge {
   void judge(Function<String, List<ScanRange.Item>> stored) {
     EntityReplay replay = new EntityReplay(log, seen);
     Map<String, List<Commit>> commits = new HashMap<>();
-    // A split gives the witnesses of a parent to all its children.
-    Set<String> witnessed = new HashSet<>();
-    List<Proposed> committed =
-        stored.apply(WITNESSES).stream()
-            .filter(witness -> witnessed.add(witness.key() + "@" + witness.version()))
-            .sorted(Comparator.comparingLong(ScanRange.Item::version))
-            .map(this::turnOf)
-            .toList();
     long place = 0;
-    for (Proposed each : committed) {
-      replay.add(each.turn(), each.wallMillis());
+    for (Proposed each : committed(stored.apply(WITNESSES))) {
+      replay.add(each);
       for (Turn.Taken taken : each.turn().taken())
         if (taken.input() instanceof Asked asked)
           commits
@@ -206,6 +251,8 @@ final class EntityJudge {
   void judgeCut(List<BackupRecord> records) {
     Map<Long, Message> sent = new LinkedHashMap<>();
     Set<Long> received = new HashSet<>();
+    // An erasure answers a parked ask without a turn.
+    Set<Long> ofParked = new HashSet<>();
     StringBuilder values = new StringBuilder();
     for (BackupRecord record : records)
       values.append(new String(record.value(), StandardCharsets.ISO_8859_1));
@@ -213,12 +260,20 @@ final class EntityJudge {
       taken.effects().sent().forEach(message -> sent.put(message.nonce(), message));
       if (taken.input() instanceof Due due && due.timer().isEmpty())
         received.add(due.message().nonce());
+      if (taken.effects().status() == Receipt.FAILED)
+        taken
+            .input()
+            .message()
+            .attached(Attachment.Question.class)
+            .ifPresent(ask -> ofParked.add(ask.onFailure().nonce()));
     }
     for (Proposed each : proposed)
       for (Turn.Taken taken : each.turn().taken())
         for (Message message : taken.effects().sent())
           log.check(
-              sent.containsKey(message.nonce()) || !received.contains(message.nonce()),
+              sent.containsKey(message.nonce())
+                  || ofParked.contains(message.nonce())
+                  || !received.contains(message.nonce()),
               "cut: %s has come to %s, but was not sent",
               message.command(),
               message.to());

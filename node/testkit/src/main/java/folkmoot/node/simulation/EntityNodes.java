@@ -23,10 +23,10 @@ import folkmoot.protocol.client.CatalogReply;
 import folkmoot.protocol.client.CatalogRequest;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.entity.Call;
-import folkmoot.protocol.entity.Due;
 import folkmoot.protocol.entity.EntityId;
 import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.entity.EntityRules;
+import folkmoot.protocol.entity.EventKeys;
 import folkmoot.protocol.entity.IndexRule;
 import folkmoot.protocol.entity.OfferedCode;
 import folkmoot.protocol.entity.Parked;
@@ -55,6 +55,9 @@ import java.util.stream.Stream;
 final class EntityNodes {
   static final String KEYSPACE = "entities";
 
+  /** Begins the keys of the events of entities. */
+  static final String EVENTS = StreamKeys.EVENTS + EventKeys.STREAMS;
+
   /**
    * Says what the nodes run.
    *
@@ -70,9 +73,18 @@ final class EntityNodes {
       EntityRules rules,
       boolean frames) {}
 
+  /** Holds further code for one start of a node. */
+  record Extension(List<EntityCode<?, ?, ?>> types, List<ActivityWorker<?, ?>> workers) {
+    static final Extension NONE = new Extension(List.of(), List.of());
+  }
+
+  /** Is asked for each node that has any code. */
+  Function<SimulatedMachine, Extension> extension = machine -> Extension.NONE;
+
   final SimulatedCluster cluster;
   final Machines.World world;
   final EntityJudge judge;
+  final EntityOperator operator;
 
   /** The backup that {@link Backups} restores, if there is one. */
   List<BackupRecord> restored = List.of();
@@ -101,7 +113,8 @@ final class EntityNodes {
     this.world = cluster.world;
     cluster.entities = Optional.of(this);
     this.parts = parts;
-    this.judge = new EntityJudge(world.findings(), world.time()::nowNanos);
+    this.judge = new EntityJudge(cluster);
+    this.operator = new EntityOperator(this);
   }
 
   /** Gives all nodes these workers, from their next start on. */
@@ -230,10 +243,12 @@ final class EntityNodes {
   }
 
   Entities.Setup setupAt(SimulatedMachine machine) {
+    List<EntityCode<?, ?, ?>> types = installed.getOrDefault(machine.voter.nodeId(), parts.types());
+    Extension more = types.isEmpty() ? Extension.NONE : extension.apply(machine);
     return new Entities.Setup(
-        installed.getOrDefault(machine.voter.nodeId(), parts.types()),
+        Stream.concat(types.stream(), more.types().stream()).toList(),
         code -> delaysJobs ? delaying(machine.lot("workers")) : handlers,
-        activities,
+        Stream.concat(activities.stream(), more.workers().stream()).toList(),
         worker -> simulatedThreads(machine, machine.lot("activity " + worker.activity().name())),
         parts.participants().keySet(),
         parts.maxBacklog(),
@@ -411,24 +426,43 @@ final class EntityNodes {
     return cluster.members().stream().mapToLong(SimulatedMachine::wallMillis).min().orElseThrow();
   }
 
-  /** Returns the next time at which a timer is due, or a call has its deadline. */
+  /**
+   * Returns the next time at which a timer is due, a call has its deadline, or a quarantine ends.
+   */
   OptionalLong nextTimerMillis() {
     long now = wallMillis();
     return LongStream.concat(
-            storedInAll(EntityKeys.TIMERS).stream().mapToLong(item -> Due.ofTimer(item).atMillis()),
+            timed().mapToLong(EntityNodes::dueMillis),
             storedInAll("e/" + EntityKeys.CALLS).stream()
                 .mapToLong(item -> Call.of(item).deadlineMillis(StreamEvent.of(item).atMillis())))
         .filter(due -> due >= now && due < Long.MAX_VALUE)
         .min();
   }
 
-  /** Returns the keys of the messages, calls and due timers that wait. */
+  private Stream<ScanRange.Item> timed() {
+    return Stream.of(EntityKeys.TIMERS, "z/").flatMap(prefix -> storedInAll(prefix).stream());
+  }
+
+  private static long dueMillis(ScanRange.Item timed) {
+    return StreamKeys.numberOf(timed.key().substring(0, timed.key().indexOf('\1')));
+  }
+
+  boolean isSuspended() {
+    return !storedInAll(EntityKeys.SUSPENDED).isEmpty();
+  }
+
+  List<EntityJudge.Proposed> committed() {
+    return judge.committed(storedInAll(EntityJudge.WITNESSES));
+  }
+
+  /** Returns the keys of the messages, calls, due timers and steps of erasures that wait. */
   List<String> unfinished() {
     long now = wallMillis();
     return Stream.concat(
             storedInAll("e/").stream()
+                .filter(item -> !item.key().startsWith(EVENTS))
                 .filter(item -> !item.key().startsWith(StreamKeys.events(EntityKeys.PARKED))),
-            storedInAll("t/").stream().filter(item -> Due.ofTimer(item).atMillis() < now))
+            timed().filter(item -> dueMillis(item) < now))
         .map(item -> item.key().replace('\1', '/'))
         .toList();
   }

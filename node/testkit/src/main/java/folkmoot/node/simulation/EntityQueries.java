@@ -6,8 +6,10 @@ import folkmoot.gateway.client.RequestOptions;
 import folkmoot.node.NodeActors;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ReadLevel;
+import folkmoot.protocol.entity.OfferedCode;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -27,6 +29,9 @@ final class EntityQueries {
   private final int pageSize;
   private final Duration patience;
 
+  /** The oldest code of a host at the latest find. */
+  Optional<OfferedCode> hostCode = Optional.empty();
+
   /** Creates one that repeats each page until its patience is over. */
   EntityQueries(EntityNodes nodes, int pageSize, Duration patience) {
     this.nodes = nodes;
@@ -43,13 +48,12 @@ final class EntityQueries {
   void find(String type, String index, String value, Consumer<EntityQuery.Result> then) {
     new Pages(
             type,
-            (query, result) ->
-                query.find(
-                    nodes.indexRule(),
-                    nodes.offeredCode().getOrDefault(type, new TreeMap<>()).values(),
-                    index,
-                    value,
-                    result),
+            (query, result) -> {
+              Collection<OfferedCode> offered =
+                  nodes.offeredCode().getOrDefault(type, new TreeMap<>()).values();
+              hostCode = query.oldestHostCode(offered);
+              query.find(nodes.indexRule(), offered, index, value, result);
+            },
             then)
         .next();
   }

@@ -2,15 +2,19 @@ package folkmoot.node.simulation;
 
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.entity.Attachment;
+import folkmoot.protocol.entity.Call;
 import folkmoot.protocol.entity.Due;
 import folkmoot.protocol.entity.Effects;
 import folkmoot.protocol.entity.EntityId;
 import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.entity.IndexKeys;
 import folkmoot.protocol.entity.Message;
+import folkmoot.protocol.entity.Parked;
 import folkmoot.protocol.entity.Receipt;
 import folkmoot.protocol.entity.StoredEntity;
 import folkmoot.protocol.entity.Turn;
+import folkmoot.protocol.stream.StreamEvent;
+import folkmoot.protocol.stream.StreamKeys;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -35,6 +39,7 @@ final class EntityReplay {
 
   private final ViolationLog log;
   private final CallJudge calls;
+  private final EventJudge events = new EventJudge();
   private final SortedMap<String, StoredEntity> records = new TreeMap<>();
 
   /** The nonces of the timers that are set, by their keys. */
@@ -42,6 +47,11 @@ final class EntityReplay {
 
   private final Map<Long, Sent> sent = new LinkedHashMap<>();
   private final List<Message> received = new ArrayList<>();
+  private final Set<Long> nonces = new HashSet<>();
+  private final List<Message> parked = new ArrayList<>();
+
+  /** The nonces of the parked items that erasures must delete. */
+  private final Set<Long> erased = new HashSet<>();
 
   /** Begins with empty entities. */
   EntityReplay(ViolationLog log, CallJudge.Seen seen) {
@@ -49,8 +59,9 @@ final class EntityReplay {
     this.calls = new CallJudge(log, seen);
   }
 
-  /** Takes the next turn of its partition, which its host has sent at this time. */
-  void add(Turn turn, long wallMillis) {
+  /** Takes the next turn of its partition. */
+  void add(EntityJudge.Proposed proposed) {
+    Turn turn = proposed.turn();
     EntityId entity = turn.entity();
     StoredEntity stored = records.getOrDefault(EntityKeys.record(entity), StoredEntity.NONE);
     log.check(
@@ -60,7 +71,7 @@ final class EntityReplay {
         text(turn.before()),
         text(stored));
     for (Turn.Taken taken : turn.taken()) {
-      if (taken.input() instanceof Due due) take(due, wallMillis);
+      if (taken.input() instanceof Due due) take(due, proposed.wallMillis());
       taken
           .input()
           .message()
@@ -84,7 +95,10 @@ final class EntityReplay {
       effects
           .sent()
           .forEach(message -> sent.put(message.nonce(), new Sent(message, entity, sent.size())));
-      calls.add(taken, wallMillis);
+      calls.add(stored, taken, proposed);
+      events.add(entity, effects);
+      judgeNonces(entity, effects);
+      followErasure(stored, taken);
       stored = effects.next();
     }
     stored = turn.after();
@@ -92,17 +106,54 @@ final class EntityReplay {
     else records.put(EntityKeys.record(entity), stored);
   }
 
+  /** The deadline of an ask shares the nonce of its command for a failure. */
+  private void judgeNonces(EntityId entity, Effects effects) {
+    List<Long> given = new ArrayList<>();
+    effects
+        .scheduled()
+        .forEach(
+            (name, timer) -> {
+              if (!EntityKeys.isDeadline(name)) given.add(timer.nonce());
+            });
+    effects.sent().forEach(message -> given.add(message.nonce()));
+    effects.events().forEach(event -> given.add(event.id().high()));
+    for (Call call : effects.calls())
+      given.addAll(List.of(call.onSuccess().nonce(), call.onFailure().nonce()));
+    log.check(given.stream().allMatch(nonces::add), "nonce: %s gives one a second time", entity);
+  }
+
+  private void followErasure(StoredEntity before, Turn.Taken taken) {
+    EntityId entity = taken.input().message().to();
+    Effects effects = taken.effects();
+    log.check(
+        !before.isErased() || (effects.next().isErased() && effects.status() != Receipt.FAILED),
+        "erasure: the tombstone of %s has run or parked a command",
+        entity);
+    if (taken.input() instanceof Due due && effects.status() == Receipt.FAILED)
+      parked.add(due.message());
+    if (!effects.next().isErased()) return;
+    for (Message item : parked)
+      if (item.to().equals(entity) && erased.add(item.nonce()))
+        // No turn sends this answer, so it has no place among the messages of the entity.
+        item.attached(Attachment.Question.class)
+            .map(Attachment.Question::onFailure)
+            .ifPresent(
+                answer ->
+                    sent.put(
+                        answer.nonce(), new Sent(answer, new EntityId("erasure", entity.id()), 0)));
+  }
+
   /** A question whose command is parked has no answer yet. */
   private void judgeAnswer(Attachment.Question question, Effects effects) {
-    List<Long> nonces = List.of(question.onReply().nonce(), question.onFailure().nonce());
+    List<Long> answers = List.of(question.onReply().nonce(), question.onFailure().nonce());
     List<Long> wanted =
         effects.status() == Receipt.FAILED
             ? List.of()
-            : List.of(nonces.get(effects.status() == Receipt.REPLIED ? 0 : 1));
+            : List.of(answers.get(effects.status() == Receipt.REPLIED ? 0 : 1));
     log.check(
         effects.sent().stream()
             .map(Message::nonce)
-            .filter(nonces::contains)
+            .filter(answers::contains)
             .toList()
             .equals(wanted),
         "answer: the ask of %s has not the one answer of its outcome",
@@ -148,6 +199,11 @@ final class EntityReplay {
         "timer: %s are set, and %s are stored",
         timers.size(),
         storedTimers.size());
+    events.judgeStored(stored.apply(EntityNodes.EVENTS), log);
+    for (ScanRange.Item item : stored.apply(StreamKeys.events(EntityKeys.PARKED))) {
+      Message left = Parked.decode(StreamEvent.of(item).data()).message();
+      log.check(!erased.contains(left.nonce()), "erasure: %s has kept a parked item", left.to());
+    }
     judgeMessages();
     calls.finish(stored, timers.values());
   }

@@ -9,8 +9,8 @@ import java.util.Random;
 import java.util.function.Consumer;
 
 /**
- * Runs the {@link BankWorkload} alone, on the cluster that the test kit gives to the entities of
- * users. Every fifth seed has PBFT.
+ * Runs the {@link BankWorkload} on the cluster that the test kit gives to the entities of users.
+ * Every fifth seed has PBFT, and every fourth the {@link SubscriptionWorkload}.
  */
 public final class EntitySimulation extends SimulationDriver {
   private static final Duration FAULTY = Duration.ofSeconds(12);
@@ -55,6 +55,7 @@ public final class EntitySimulation extends SimulationDriver {
     if (LateCalls.isDrawn(lots))
       late = Optional.of(new LateCalls(world, setup.cluster().machines()));
     workloads.add(bank);
+    if (!isSplit && seed % 4 == 2) workloads.add(new SubscriptionWorkload(this, bank));
     // A timer that has fired would seem early after a jump back.
     late.ifPresent(calls -> workloads.add(() -> calls.beginJumps(false)));
     workloads.add(setup.faults()::begin);

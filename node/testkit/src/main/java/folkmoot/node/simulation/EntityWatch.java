@@ -46,6 +46,13 @@ final class EntityWatch {
     return seen.isPresent();
   }
 
+  /** Ends it, so that it can connect to a new keyspace. */
+  void reset() {
+    attempt++;
+    requests++;
+    seen = Optional.empty();
+  }
+
   void connect() {
     open.ifPresent(watch -> watch.tell(new WatchRequest.Close()));
     open = Optional.empty();

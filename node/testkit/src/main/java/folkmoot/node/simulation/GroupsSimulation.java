@@ -247,12 +247,15 @@ public final class GroupsSimulation extends SimulationDriver {
       EntitySimulation.Plan bank =
           new EntitySimulation.Plan(
               plan.services().entities(), plan.selection(), true, plan.nodes());
-      workloads.add(
+      BankWorkload accounts =
           new BankWorkload(
               this,
               new BankWorkload.Setting(bank, false, growth(ENTITIES, 2), plan.faulty()),
               lots.of("bank", 0),
-              parts -> new EntityNodes(any -> cluster, parts)));
+              parts -> new EntityNodes(any -> cluster, parts));
+      workloads.add(accounts);
+      if (plan.has(WorkloadKind.SUBSCRIPTIONS))
+        workloads.add(new SubscriptionWorkload(this, accounts));
     }
     if (plan.has(TRANSACTIONS)) {
       TransactionJudge judge =

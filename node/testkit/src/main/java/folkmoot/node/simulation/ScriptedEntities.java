@@ -21,6 +21,7 @@ import folkmoot.protocol.entity.StoredEntity;
 import folkmoot.protocol.watch.ChangeEvent;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -61,10 +62,15 @@ public final class ScriptedEntities implements AutoCloseable {
   private final LivelockInvariant livelock;
   private Optional<Faults> faults = Optional.empty();
   private int openCalls;
-  private int watches;
+  final List<EntityWatch> watches = new ArrayList<>();
+  public final ScriptedControls controls;
 
   /** Starts the nodes, and returns when they have the keyspace. */
   public ScriptedEntities(Settings settings) {
+    this(settings, EntityRules.STANDARD);
+  }
+
+  ScriptedEntities(Settings settings, EntityRules rules) {
     world = Machines.World.of(settings.seed(), Optional.empty());
     nodes =
         new EntityNodes(
@@ -76,12 +82,13 @@ public final class ScriptedEntities implements AutoCloseable {
                 settings.types(),
                 settings.participants(),
                 settings.maxBacklog(),
-                EntityRules.STANDARD,
+                rules,
                 false));
     nodes.installActivities(settings.activities());
     calls = new EntityCalls(nodes);
     queries = new EntityQueries(nodes, 1000, Duration.ofSeconds(20));
     livelock = new LivelockInvariant(world.time(), world.findings());
+    controls = new ScriptedControls(this);
     nodes.startAll();
   }
 
@@ -138,7 +145,7 @@ public final class ScriptedEntities implements AutoCloseable {
   /** Does the same by an index. */
   public void find(String type, String index, String value, Consumer<Response> then) {
     Function<EntityQuery.Page, JsonWriter> json =
-        page -> StateAnswer.ofIndex(type, page, nodes.offeredCode());
+        page -> StateAnswer.ofIndex(type, page, nodes.offeredCode(), queries.hostCode);
     queries.find(type, index, value, result -> then.accept(page(type, result, json)));
   }
 
@@ -169,7 +176,7 @@ public final class ScriptedEntities implements AutoCloseable {
     EntityWatch watch =
         new EntityWatch(
             nodes,
-            "entity-watch-" + ++watches,
+            "entity-watch-" + (watches.size() + 1),
             records + idPrefix,
             change -> {
               EntityId entity = new EntityId(type, change.key().substring(records.length()));
@@ -180,6 +187,7 @@ public final class ScriptedEntities implements AutoCloseable {
               listener.accept(
                   new Changed(entity.id(), change.position().index(), state(entity, stored)));
             });
+    watches.add(watch);
     watch.connect();
     return watch::hasBegun;
   }
@@ -214,7 +222,7 @@ public final class ScriptedEntities implements AutoCloseable {
   }
 
   private boolean isBusy() {
-    return openCalls > 0 || !nodes.unfinished().isEmpty();
+    return openCalls > 0 || (!nodes.isSuspended() && !nodes.unfinished().isEmpty());
   }
 
   private Response state(EntityId entity, StoredEntity stored) {
@@ -246,7 +254,7 @@ public final class ScriptedEntities implements AutoCloseable {
     return response(status, new JsonWriter(100).field("error", text).field("code", code).toBytes());
   }
 
-  private static Response response(int status, byte[] json) {
+  static Response response(int status, byte[] json) {
     return new Response(status, Map.of(), new String(json, StandardCharsets.UTF_8));
   }
 
@@ -305,12 +313,22 @@ public final class ScriptedEntities implements AutoCloseable {
     return nodes.parked();
   }
 
-  /** Heals, starts all nodes, lets all work end, and judges. */
-  public void judge() {
+  void awaitCalls() {
+    runUntil(() -> openCalls == 0, Duration.ofMinutes(1));
+  }
+
+  void recover() {
     heal();
     nodeIds().forEach(this::start);
-    runUntil(() -> openCalls == 0, Duration.ofMinutes(1));
+    awaitCalls();
+  }
+
+  /** Heals, starts all nodes, ends a pause, lets all work end, and judges. */
+  public void judge() {
+    recover();
+    if (controls.hasPaused) controls.suspend(false);
     if (world.findings().none()) nodes.drainAndJudge(span -> runUntil(() -> false, span));
+    controls.awaitConsumers();
   }
 
   public List<String> violations() {

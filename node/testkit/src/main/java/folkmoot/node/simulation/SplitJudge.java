@@ -8,7 +8,9 @@ import folkmoot.protocol.catalog.Partitioning;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.engine.EngineTypes;
 import folkmoot.protocol.engine.raft.RaftStrategy;
+import folkmoot.protocol.entity.EntityId;
 import folkmoot.protocol.entity.EntityKeys;
+import folkmoot.protocol.entity.EventKeys;
 import folkmoot.protocol.placement.PlacementRule;
 import folkmoot.protocol.raft.Voter;
 import folkmoot.protocol.split.Division;
@@ -216,9 +218,13 @@ final class SplitJudge {
   /** Where the other records of entities belong shows in what their judges find. */
   private static boolean mayHave(SplitCommand split, int place, String key) {
     boolean hasEntities = split.division() == Division.ENTITY;
-    return (hasEntities && !key.startsWith("n/"))
+    Optional<String> entity =
+        key.startsWith("n/")
+            ? Optional.of(key.substring(2))
+            : EventKeys.ownerOf(key).map(EntityId::toString);
+    return (hasEntities && entity.isEmpty())
         || (split.division() == Division.TAG ? Partitioning.TAG : Partitioning.KEY)
-                .partitionOf(hasEntities ? key.substring(2) : key, split.partitions())
+                .partitionOf(hasEntities ? entity.get() : key, split.partitions())
             == split.children().get(place);
   }
 

@@ -16,6 +16,19 @@ import java.util.stream.Collectors;
 public enum WorkloadKind {
   PINNED_FORMAT("format_refused", "format_unpinned"),
   ENTITIES("command_answered", "activity_rerun", "call_cancelled", "found", "downgrade", "parked"),
+  SUBSCRIPTIONS(
+      "order_answered",
+      "event_consumed",
+      "call_during_pause",
+      "version_pinned",
+      "canary",
+      "field_kept",
+      "key_kept_in_restore",
+      "activity_cancelled",
+      "erasure_ended",
+      "tombstone_hit",
+      "ask_erased",
+      "rejection_parked"),
   TRANSACTIONS("cross_committed", "cross_repeated", "cut_read", "late_hold", "lease_renewed"),
   KEYS("key_written", "keyspace_created", "keyspace_dropped", "snapshot"),
   ALTER("keyspace_altered", "copy_deleted"),
@@ -79,13 +92,20 @@ public enum WorkloadKind {
                   () -> new IllegalArgumentException("'" + word + "' is none of " + words(all))));
     if (!canRun(kinds))
       throw new IllegalArgumentException(
-          "splits needs one of " + words(WITH_KEYSPACE) + " beside it");
+          lacksBank(kinds)
+              ? "subscriptions needs entities beside it"
+              : "splits needs one of " + words(WITH_KEYSPACE) + " beside it");
     return kinds;
   }
 
   static boolean canRun(Set<WorkloadKind> kinds) {
     return !kinds.isEmpty()
+        && !lacksBank(kinds)
         && !(kinds.contains(SPLITS) && Collections.disjoint(kinds, WITH_KEYSPACE));
+  }
+
+  private static boolean lacksBank(Set<WorkloadKind> kinds) {
+    return kinds.contains(SUBSCRIPTIONS) && !kinds.contains(ENTITIES);
   }
 
   /** A seed with a recovery lacks the final verdicts of the other workloads, so it is rarer. */
@@ -99,6 +119,8 @@ public enum WorkloadKind {
     drawn.removeIf(
         kind -> new SeededRandom(seed).of("draws " + kind.label(), 0).nextInt(kind.oneIn()) > 0);
     if (Collections.disjoint(drawn, List.of(ENTITIES, TRANSACTIONS, RANGES))) drawn.add(BUNDLES);
+    if (drawn.contains(ENTITIES)) drawn.add(SUBSCRIPTIONS);
+    else drawn.remove(SUBSCRIPTIONS);
     return drawn;
   }
 }

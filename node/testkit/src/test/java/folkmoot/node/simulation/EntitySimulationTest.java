@@ -404,6 +404,11 @@ class EntitySimulationTest {
           public byte[] watermark(Due last) {
             return Counters.encode(StreamKeys.numberOf(last.key()));
           }
+
+          @Override
+          public byte[] timedWatermark(Due last) {
+            return watermark(last);
+          }
         });
     all.put(
         "a watermark is not compared",

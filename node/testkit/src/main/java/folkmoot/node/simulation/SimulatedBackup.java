@@ -1,30 +1,24 @@
 package folkmoot.node.simulation;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.assertj.core.api.Assertions.assertThat;
 
-import folkmoot.gateway.Answer;
-import folkmoot.gateway.client.RequestOptions;
-import folkmoot.gateway.services.ServiceClient;
+import folkmoot.gateway.client.StoreClient;
+import folkmoot.gateway.routes.backup.ImportRoute;
 import folkmoot.protocol.backup.BackupRecord;
 import folkmoot.protocol.client.ClientReply;
-import folkmoot.protocol.data.Transaction;
-import folkmoot.protocol.data.Transaction.Step;
+import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.entity.IndexKeys;
 import folkmoot.protocol.entity.IndexList;
-import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 
 /**
  * Holds the records of simulated entities at one instant, and restores them in the steps of {@code
- * moot restore}.
+ * moot restore}. It is no published API.
  *
  * @param partitions has the records of each
  */
 public record SimulatedBackup(List<List<BackupRecord>> partitions) {
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
 
   public static SimulatedBackup of(ScriptedEntities cluster) {
     return new SimulatedBackup(
@@ -33,7 +27,13 @@ public record SimulatedBackup(List<List<BackupRecord>> partitions) {
                 items ->
                     items.stream()
                         .filter(item -> !item.key().startsWith(EntityJudge.WITNESSES))
-                        .map(item -> new BackupRecord(item.key(), item.value()))
+                        .map(
+                            item ->
+                                new BackupRecord(
+                                    item.key(),
+                                    "",
+                                    item.value(),
+                                    item.expiresAtMillis().orElse(0L)))
                         .toList())
             .toList());
   }
@@ -59,20 +59,18 @@ public record SimulatedBackup(List<List<BackupRecord>> partitions) {
 
   private static void write(ScriptedEntities cluster, int partition, BackupRecord record) {
     EntityNodes nodes = cluster.nodes;
-    List<Step> put = List.of(new Step.Put(record.key(), record.value()));
-    CompletableFuture<Answer> answer = new CompletableFuture<>();
-    nodes
-        .cluster
-        .running(nodes.cluster.members().get(0))
-        .actors
-        .client
-        .submit(
-            nodes.keyspace().orElseThrow().groups().get(partition).id(),
-            ServiceClient.write(new Transaction(List.of(), put, List.of(), 0)),
-            RequestOptions.of(PATIENCE),
-            answer::complete);
-    cluster.runUntil(answer::isDone, PATIENCE);
-    assertThat(answer.getNow(new Answer.Timeout()).clientReply())
-        .containsInstanceOf(ClientReply.Ran.class);
+    if (record.isExpiredAt(nodes.wallMillis()) || !nodes.world.findings().none()) return;
+    Operation put = ImportRoute.write(List.of(record), nodes.wallMillis(), false);
+    String group = nodes.created().groups().get(partition).id();
+    StoreClient store = nodes.cluster.running(nodes.cluster.members().get(0)).actors.client;
+    cluster.controls.<ClientReply>await(
+        "a restore",
+        told ->
+            store.submit(
+                group,
+                put,
+                CrossWorld.OPTIONS,
+                answer ->
+                    told.accept(answer.clientReply().filter(ClientReply.Ran.class::isInstance))));
   }
 }
