@@ -47,6 +47,7 @@ public final class EmbeddedNode implements AutoCloseable {
   private final List<MeterRegistry> registries = new ArrayList<>();
 
   private PrometheusMeters meters;
+  private volatile RunningNode running;
   private final FolkmootClient client;
   private final CompletableFuture<Integer> started = new CompletableFuture<>();
   private final CompletableFuture<Void> ready = new CompletableFuture<>();
@@ -107,8 +108,9 @@ public final class EmbeddedNode implements AutoCloseable {
   }
 
   /**
-   * Stops running what {@link #offer} has given, so that other nodes take over. It interrupts those
-   * activities, and waits for them and for the handlers.
+   * Stops running what {@link #offer} has given, so that other nodes take over. It first waits for
+   * the {@linkplain ActivityWorker#drain(Duration) drain} of those activities, which {@code
+   * patience} does not limit. Then it interrupts them, and waits for them and for the handlers.
    *
    * <p>Until the next offer, this node answers a command of a type that no node runs with {@code
    * no_entity_host}, which clients repeat. So call it also at the start, if an offer will follow.
@@ -116,17 +118,19 @@ public final class EmbeddedNode implements AutoCloseable {
    * @return false if some of that code still runs after {@code patience}
    */
   public boolean withdraw(Duration patience) throws InterruptedException {
+    running.drainActivities(false);
     return offers.withdraw().await(patience.toMillis(), TimeUnit.MILLISECONDS);
   }
 
   /**
-   * Begins to {@link #withdraw}: it interrupts the activities and waits for them, and leaves the
-   * types to other nodes. The handlers of a type that no other node runs go on, so that the last
-   * requests of the application are served.
+   * Begins to {@link #withdraw}: it drains and interrupts the activities, waits for them, and
+   * leaves the types to other nodes. The handlers of a type that no other node runs go on, so that
+   * the last requests of the application are served.
    *
    * @return false if an activity still runs after {@code patience}
    */
   public boolean handOver(Duration patience) throws InterruptedException {
+    running.drainActivities(false);
     return offers.handOver().await(patience.toMillis(), TimeUnit.MILLISECONDS);
   }
 
@@ -141,7 +145,10 @@ public final class EmbeddedNode implements AutoCloseable {
     }
   }
 
-  /** Hands leaderships over, flushes the data, and waits until the node has ended. */
+  /**
+   * Drains the activities, hands leaderships over, flushes the data, and waits until the node has
+   * ended.
+   */
   @Override
   public void close() {
     supervisor.stop();
@@ -162,6 +169,7 @@ public final class EmbeddedNode implements AutoCloseable {
   }
 
   private void onStart(RunningNode node) {
+    running = node;
     offers.connect(node.entities());
     synchronized (registries) {
       meters = node.meters();

@@ -313,16 +313,37 @@ public final class RunningNode {
   }
 
   /**
-   * Stops in good order: hands leadership over, answers what is under way, flushes and closes.
-   * Returns when the process may end.
+   * Stops in good order: drains the activities, hands leadership over, answers what is under way,
+   * flushes and closes. Returns when the process may end.
    */
   public void stop() throws IOException {
+    drainActivities(true);
     CompletionStage<Engine.ReadyToStop> handedOver =
         AskPattern.ask(system, Node.PrepareStop::new, HAND_OVER, system.scheduler());
     waitQuietly(handedOver, HAND_OVER);
     waitQuietly(server.drain(drainTimeout), drainTimeout.plusSeconds(1));
     system.tell(new Node.Stop());
     release();
+  }
+
+  /**
+   * Lets running attempts finish and commit, within the drain times of their workers. The log tells
+   * of the wait, since whoever stops the process may allow it less time.
+   *
+   * @param ofAll false if only the workers stop that were offered after the start
+   */
+  public void drainActivities(boolean ofAll) {
+    CompletableFuture<Void> drained = new CompletableFuture<>();
+    Duration longest = entities.drain(ofAll, () -> drained.complete(null));
+    if (drained.isDone()) return;
+    LOG.info("the node drains its activities, for up to {} ms", longest.toMillis());
+    try {
+      CompletableFuture.anyOf(drained, system.getWhenTerminated().toCompletableFuture())
+          .get(longest.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (ExecutionException | TimeoutException | InterruptedException cut) {
+      LOG.warn("the drain ends early or has run out of time, so open attempts will be repeated");
+      if (cut instanceof InterruptedException) Thread.currentThread().interrupt();
+    }
   }
 
   /** Lets go of everything after the guardian has ended, or makes it end. */

@@ -2,6 +2,7 @@ package orders;
 
 import folkmoot.entity.ActivityWorker;
 import folkmoot.entity.EntityType;
+import java.time.Duration;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.annotation.Bean;
@@ -25,8 +26,9 @@ public class Application {
 
   @Bean
   ActivityWorker<?, ?> charge(Payments payments) {
-    return Orders.CHARGE.with(
-        (attempt, charge) -> payments.charge(charge, attempt.idempotencyKey()));
+    return Orders.CHARGE
+        .with((attempt, charge) -> payments.charge(charge, attempt.idempotencyKey()))
+        .drain(Duration.ofSeconds(5));
   }
 
   @Bean

@@ -6,19 +6,23 @@ import folkmoot.entity.Effect;
 import folkmoot.entity.EntityContext;
 import folkmoot.entity.EntityType;
 import java.time.Duration;
+import java.time.Instant;
 
 /** An order reserves its pieces, and then is paid. If the payment fails, the pieces go back. */
 public final class Orders {
   public sealed interface Command {}
 
-  public record Place(String sku, int count) implements Command {}
+  /** It is charged at {@code payAt}, or at once if that is null. */
+  public record Place(String sku, int count, Instant payAt) implements Command {}
 
-  /** Only the stock and the payment provider can cause these. */
+  /** Only the stock, the timer and the payment provider can cause these. */
   public sealed interface Result extends Command {}
 
   public record Reserved() implements Result {}
 
   public record OutOfStock() implements Result {}
+
+  public record Due(long cents) implements Result {}
 
   public record Paid() implements Result {}
 
@@ -31,6 +35,7 @@ public final class Orders {
   public enum Status {
     NEW,
     RESERVING,
+    WAITING,
     PAYING,
     VOIDING,
     PAID,
@@ -38,7 +43,7 @@ public final class Orders {
   }
 
   /** Its note is the id of the payment, or says why there is none. */
-  public record Order(Status status, String sku, int count, String note) {
+  public record Order(Status status, String sku, int count, Instant payAt, String note) {
     public boolean finished() {
       return status == Status.PAID || status == Status.CANCELLED;
     }
@@ -54,9 +59,10 @@ public final class Orders {
               Command.class,
               Order.class,
               Order.class,
-              new Order(Status.NEW, "", 0, ""),
+              new Order(Status.NEW, "", 0, null, ""),
               Orders::handle)
           .internal(Result.class)
+          .events(Duration.ofDays(1))
           .index("open", order -> order.finished() ? null : "yes");
 
   static final Activity<Charge, Receipt> CHARGE =
@@ -71,31 +77,45 @@ public final class Orders {
       EntityContext<Command> context, Order order, Command command) {
     if (command instanceof Place place) return place(context, order, place);
     if (command instanceof OutOfStock)
-      return become(order, Status.CANCELLED, context.answer().reason());
+      return become(context, order, Status.CANCELLED, context.answer().reason());
     if (command instanceof Reserved) {
       long cents =
           Math.multiplyExact(order.count(), context.answer().as(Stock.Article.class).cents());
-      context.run(CHARGE, new Charge(context.id(), cents), DEADLINE, new Paid(), new NotPaid());
-      return become(order, Status.PAYING, "");
+      if (order.payAt() == null) return charge(context, order, cents);
+      // With schedule(), the due time and so the key would depend on when a replay runs.
+      context.scheduleAt("pay", order.payAt(), new Due(cents));
+      return become(context, order, Status.WAITING, "");
     }
+    if (command instanceof Due due) return charge(context, order, due.cents());
     if (command instanceof Paid)
-      return become(order, Status.PAID, context.answer().as(Receipt.class).id());
-    if (command instanceof Voided) return become(order, Status.CANCELLED, "payment_timeout");
+      return become(context, order, Status.PAID, context.answer().as(Receipt.class).id());
+    if (command instanceof Voided)
+      return become(context, order, Status.CANCELLED, "payment_timeout");
     if (command instanceof NotPaid) {
       context.send(Stock.TYPE, order.sku(), new Stock.Release(order.count()));
       if (context.answer().kind() == Answer.Kind.REJECTED)
-        return become(order, Status.CANCELLED, context.answer().reason());
+        return become(context, order, Status.CANCELLED, context.answer().reason());
     }
     // The provider may have taken the money.
     context.run(VOID, context.id(), Duration.ofDays(1), new Voided(), new NotVoided());
-    return become(order, Status.VOIDING, "payment_timeout");
+    return become(context, order, Status.VOIDING, "payment_timeout");
+  }
+
+  /**
+   * Only an answer or a timer leads here, so a replay after a restore has the same idempotency key.
+   * A charge in {@link #place} would get a random one, as all that a client's command asks for.
+   */
+  private static Effect<Order, Order> charge(
+      EntityContext<Command> context, Order order, long cents) {
+    context.run(CHARGE, new Charge(context.id(), cents), DEADLINE, new Paid(), new NotPaid());
+    return become(context, order, Status.PAYING, "");
   }
 
   /** A customer may send an order twice. */
   private static Effect<Order, Order> place(
       EntityContext<Command> context, Order order, Place place) {
     if (order.status() != Status.NEW)
-      return place.equals(new Place(order.sku(), order.count()))
+      return place.equals(new Place(order.sku(), order.count(), order.payAt()))
           ? Effect.reply(order)
           : Effect.reject("taken", "Another order has this id");
     if (place.sku() == null || place.count() < 1)
@@ -106,11 +126,14 @@ public final class Orders {
         new Stock.Reserve(place.count()),
         new Reserved(),
         new OutOfStock());
-    return become(new Order(Status.NEW, place.sku(), place.count(), ""), Status.RESERVING, "");
+    Order placed = new Order(Status.NEW, place.sku(), place.count(), place.payAt(), "");
+    return become(context, placed, Status.RESERVING, "");
   }
 
-  private static Effect<Order, Order> become(Order order, Status status, String note) {
-    Order next = new Order(status, order.sku(), order.count(), note);
+  private static Effect<Order, Order> become(
+      EntityContext<Command> context, Order order, Status status, String note) {
+    Order next = new Order(status, order.sku(), order.count(), order.payAt(), note);
+    context.emit(next);
     return Effect.persist(next, next);
   }
 }

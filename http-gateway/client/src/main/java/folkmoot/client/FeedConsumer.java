@@ -20,7 +20,7 @@ import java.util.function.Consumer;
  * before a split could otherwise come after a later one.
  */
 final class FeedConsumer implements AutoCloseable, Cluster.Open {
-  private static final int PAGE_EVENTS = 1000;
+  private static final int PAGE_EVENTS = 10_000;
   private static final long POLL_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final long BETWEEN_WARNINGS_NANOS = TimeUnit.SECONDS.toNanos(10);
   private static final Duration LOCK_TTL = Duration.ofSeconds(10);

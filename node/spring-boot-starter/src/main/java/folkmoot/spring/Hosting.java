@@ -36,6 +36,7 @@ final class Hosting {
       List<EntityType<?, ?, ?>> types,
       List<ActivityWorker<?, ?>> workers,
       Duration stopWait) {
+    types.forEach(EntityType::requireConsistent);
     this.node = node;
     this.types = types;
     this.workers = workers;
@@ -53,8 +54,8 @@ final class Hosting {
   }
 
   /**
-   * Ends the activities of a context that closes. Spring tells of that before it stops any bean,
-   * and its executors hear of it after this listener.
+   * Drains and ends the activities of a context that closes. Spring tells of that before it stops
+   * any bean, and its executors hear of it after this listener.
    */
   GenericApplicationListener handOver(ApplicationContext own) {
     return new GenericApplicationListener() {

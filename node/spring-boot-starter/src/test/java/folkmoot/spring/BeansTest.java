@@ -8,7 +8,12 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import folkmoot.client.FolkmootClient;
 import folkmoot.client.KeyspaceClient;
 import folkmoot.embedded.EmbeddedNode;
+import folkmoot.entity.Activity;
+import folkmoot.entity.ActivityWorker;
+import folkmoot.entity.Effect;
+import folkmoot.entity.EntityType;
 import folkmoot.node.FreePorts;
+import folkmoot.node.Poll;
 import folkmoot.opentelemetry.OpenTelemetryTracing;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.opentelemetry.api.OpenTelemetry;
@@ -22,6 +27,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -173,6 +179,69 @@ class BeansTest {
             "folkmoot.urls=" + URL,
             "folkmoot.timeout=1ms")
         .close();
+  }
+
+  record Begin() {}
+
+  private static final Activity<String, String> WORK =
+      Activity.of("work", String.class, String.class);
+  private static final EntityType<Begin, String, String> JOB =
+      EntityType.of(
+          "job",
+          Begin.class,
+          String.class,
+          String.class,
+          "",
+          (context, state, begin) -> {
+            context.run(WORK, "", Duration.ofHours(1));
+            return Effect.reply("");
+          });
+
+  @Test
+  void aTypeThatContradictsItselfStopsTheStart() {
+    for (String mode : List.of("folkmoot.temporary=true", "folkmoot.urls=" + URL))
+      assertThatThrownBy(
+              () ->
+                  start(beans -> add(beans, "job", EntityType.class, JOB.compatibleWith(2)), mode))
+          .rootCause()
+          .hasMessage(
+              "the entity type job cannot be compatible with version 2, since its own is 1");
+  }
+
+  @Test
+  void aDrainOutlastsTheStopWait(@TempDir Path folder) throws InterruptedException {
+    Semaphore mayEnd = new Semaphore(0);
+    var worker =
+        WORK.with(
+                (attempt, input) -> {
+                  mayEnd.acquire();
+                  return input;
+                })
+            .drain(Poll.PATIENCE);
+    try (EmbeddedNode node = EmbeddedNode.builder(folder).timeout(Poll.PATIENCE).start()) {
+      var context =
+          start(
+              beans -> {
+                beans.getBeanFactory().registerSingleton("node", node);
+                add(beans, "job", EntityType.class, JOB);
+                add(beans, "work", ActivityWorker.class, worker);
+              },
+              "folkmoot.stop-wait=0s");
+      node.client().ensureKeyspace("jobs", Map.of("content", "entities")).join();
+      node.client().keyspace("jobs").entity(JOB, "a").ask(new Begin()).join();
+      Poll.until("the attempt runs", mayEnd::hasQueuedThreads);
+      Thread closing = new Thread(context::close);
+      closing.start();
+      Poll.until(
+          "the close waits",
+          () -> !closing.isAlive() || closing.getState() == Thread.State.TIMED_WAITING);
+      mayEnd.release();
+      closing.join();
+      node.offer(List.of(), List.of());
+      assertThat(mayEnd.availablePermits()).isZero();
+      assertThat(node.client().call("GET", "/v1/keyspaces/jobs/calls", "").join().get("calls"))
+          .isEmpty();
+    }
   }
 
   private static OpenTelemetry recordingSdk() {

@@ -1,70 +1,139 @@
 package folkmoot.entity.json;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonPointer;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.databind.DeserializationContext;
-import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
-import com.fasterxml.jackson.databind.deser.DeserializationProblemHandler;
+import com.fasterxml.jackson.databind.ObjectWriter;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import folkmoot.entity.EntityType;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 
 /**
  * Reads what compatible newer code has written, and keeps the fields that this code does not know.
+ *
+ * <p>Jackson does not report all that it skips: not under {@code ignoreUnknown} or {@code
+ * JsonUnwrapped}, nor in a deserializer of the user. So the value is written again, and compared.
  */
 public final class NewerJson<T> {
   /** This code can neither ignore nor keep a field. The message names it. */
   public static final class UnknownField extends JsonMappingException {
     private static final long serialVersionUID = 1L;
 
-    private UnknownField(String path) {
-      super(null, "the field " + path + " is unknown to this version");
+    private UnknownField(Place place) {
+      super(null, "the field " + place.path() + " is unknown to this version");
     }
   }
 
-  private final ObjectMapper mapper;
-  private final JsonNode stored;
+  /**
+   * Points to a field, or to an element if the name is null. The root has no parent.
+   *
+   * @param rewritten what this code has written at the same place
+   */
+  private record Place(Place parent, String name, int index, JsonNode value, JsonNode rewritten) {
+    String path() {
+      if (parent == null) return "";
+      String above = parent.path();
+      return name == null ? above + "[" + index + "]" : above + (above.isEmpty() ? "" : ".") + name;
+    }
 
-  /** The places of the unknown fields that are not null, 0 or false. */
-  private final List<JsonPointer> unknown = new ArrayList<>();
+    Place top() {
+      return parent.parent == null ? this : parent.top();
+    }
 
-  private final T value;
-  private JsonNode known;
-
-  private NewerJson(ObjectMapper mapper, ObjectReader reader, byte[] json) throws IOException {
-    this.mapper = mapper;
-    stored = mapper.readValue(json, JsonNode.class);
-    value =
-        reader
-            .withHandler(
-                new DeserializationProblemHandler() {
-                  @Override
-                  public boolean handleUnknownProperty(
-                      DeserializationContext context,
-                      JsonParser parser,
-                      JsonDeserializer<?> of,
-                      Object bean,
-                      String name)
-                      throws IOException {
-                    if (!isDefault(parser)) unknown.add(parser.getParsingContext().pathAsPointer());
-                    parser.skipChildren();
-                    return true;
-                  }
-                })
-            .readValue(json);
+    void set(JsonNode other) {
+      if (parent.value instanceof ObjectNode object) object.set(name, other);
+      else ((ArrayNode) parent.value).set(index, other);
+    }
   }
 
-  private static boolean isDefault(JsonParser parser) throws IOException {
-    return parser.currentToken().isNumeric()
-        ? parser.getDecimalValue().signum() == 0
-        : parser.hasToken(JsonToken.VALUE_NULL) || parser.hasToken(JsonToken.VALUE_FALSE);
+  private static final String MARK = "folkmoot-probe-of-a-field";
+
+  /** Each probe reads the whole command. Further doubtful fields count as unknown. */
+  private static final int MAX_PROBES = 500;
+
+  private final ObjectMapper mapper;
+  private final ObjectReader reader;
+  private final ObjectWriter writer;
+  private final T value;
+  private final JsonNode stored;
+  private final JsonNode known;
+
+  /** What was not written again, unless it is null, 0 or false. */
+  private final List<Place> lost = new ArrayList<>();
+
+  /** Also has all that may be lost if a constructor has reordered elements or filled fields. */
+  private final List<Place> doubtful = new ArrayList<>();
+
+  private NewerJson(TypeJson mappers, ObjectReader strict, Class<T> as, byte[] json)
+      throws IOException {
+    mapper = mappers.stored();
+    reader = strict.forType(as).without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+    writer = mappers.writerFor(as);
+    value = reader.readValue(json);
+    stored = mapper.readValue(json, JsonNode.class);
+    known = mapper.readValue(writer.writeValueAsBytes(value), JsonNode.class);
+    compare(
+        List.of(new Place(null, null, 0, stored, known)),
+        List.of(new Place(null, null, 0, known, known)));
+  }
+
+  /** Counts a field in all elements together, since a set may come back in another order. */
+  private void compare(List<Place> before, List<Place> after) {
+    boolean hasShrunk = after.size() < before.size();
+    for (Place place : before) {
+      if (hasShrunk && isAbsent(place.rewritten())) lost.add(place);
+      if (hasShrunk || place.rewritten().isMissingNode()) doubtful.add(place);
+    }
+    Map<String, List<Place>> written = children(after);
+    for (Map.Entry<String, List<Place>> field : children(before).entrySet())
+      compare(field.getValue(), written.getOrDefault(field.getKey(), List.of()));
+  }
+
+  private static Map<String, List<Place>> children(List<Place> parents) {
+    List<Place> all = new ArrayList<>();
+    for (Place parent : parents) {
+      JsonNode node = parent.value();
+      JsonNode other = parent.rewritten();
+      for (Map.Entry<String, JsonNode> field : node.properties())
+        all.add(new Place(parent, field.getKey(), 0, field.getValue(), other.path(field.getKey())));
+      for (int index = 0; node.isArray() && index < node.size(); index++)
+        all.add(new Place(parent, null, index, node.get(index), other.path(index)));
+    }
+    Map<String, List<Place>> byName = new LinkedHashMap<>();
+    for (Place child : all)
+      if (!isAbsent(child.value()))
+        byName.computeIfAbsent(child.name(), first -> new ArrayList<>()).add(child);
+    return byName;
+  }
+
+  private static boolean isAbsent(JsonNode node) {
+    if (node.isNumber()) return node.decimalValue().signum() == 0;
+    return node.isMissingNode() || node.isNull() || (node.isBoolean() && !node.booleanValue());
+  }
+
+  /**
+   * Tells whether this code reads any of these places, as it does an alias. A probe that fits no
+   * class then makes the reading fail, or shows in the value.
+   */
+  private boolean readsAny(List<Place> places) throws IOException {
+    JsonNode probe = mapper.createArrayNode().add(MARK).add(mapper.createObjectNode());
+    places.forEach(place -> place.set(probe));
+    byte[] probed = mapper.writeValueAsBytes(stored);
+    places.forEach(place -> place.set(place.value()));
+    try {
+      return writer.writeValueAsString(reader.readValue(probed)).contains(MARK);
+    } catch (IOException | RuntimeException unfit) {
+      return true;
+    }
   }
 
   /**
@@ -74,19 +143,24 @@ public final class NewerJson<T> {
    */
   public static <T> T whole(EntityType<?, ?, ?> type, ObjectReader reader, Class<T> as, byte[] json)
       throws IOException {
-    NewerJson<T> read = new NewerJson<>(TypeJson.of(type).stored(), reader.forType(as), json);
-    if (!read.unknown.isEmpty()) throw new UnknownField(read.unknown.get(0).toString());
+    NewerJson<T> read = new NewerJson<>(TypeJson.of(type), reader, as, json);
+    int probes = 0;
+    for (Place place : read.doubtful)
+      if (++probes > MAX_PROBES || !read.readsAny(List.of(place))) throw new UnknownField(place);
     return read.value;
   }
 
-  /** Reads a state, whatever unknown fields it has. */
+  /**
+   * Reads a state, and skips its unknown fields.
+   *
+   * @throws UnknownField if this code would take one for another field, or would merge elements of
+   *     a set that differ only in it
+   */
   public static <S> NewerJson<S> state(EntityType<?, S, ?> type, byte[] json) throws IOException {
     TypeJson mappers = TypeJson.of(type);
     NewerJson<S> read =
-        new NewerJson<>(mappers.stored(), mappers.stored().readerFor(type.stateClass()), json);
-    read.known =
-        read.mapper.readValue(
-            mappers.writerFor(type.stateClass()).writeValueAsBytes(read.value), JsonNode.class);
+        new NewerJson<>(mappers, mappers.stored().reader(), type.stateClass(), json);
+    if (!read.lost.isEmpty() && read.readsAny(read.lost)) throw new UnknownField(read.lost.get(0));
     return read;
   }
 
@@ -101,17 +175,25 @@ public final class NewerJson<T> {
    * @throws UnknownField if the handler has changed what contains one
    */
   public byte[] keptIn(T next, byte[] json) throws IOException {
-    if (unknown.isEmpty()) return json;
+    if (lost.isEmpty()) return json;
     JsonNode written = mapper.readValue(json, JsonNode.class);
-    JsonNode merged = written.deepCopy();
-    for (JsonPointer path : unknown) {
-      String top = path.getMatchingProperty();
-      if (next.getClass() != value.getClass()
-          || !stored.has(top)
-          || !(merged instanceof ObjectNode fields)
-          || !known.path(top).equals(written.path(top))) throw new UnknownField(path.toString());
-      fields.set(top, stored.get(top));
+    if (isSame(known, written)) return mapper.writeValueAsBytes(stored);
+    if (next.getClass() != value.getClass()
+        || !isSame(known.path("@type"), written.path("@type"))
+        || !stored.isObject()
+        || !(written instanceof ObjectNode fields)) throw new UnknownField(lost.get(0));
+    Set<String> kept = new HashSet<>();
+    for (Place place : lost) {
+      Place top = place.top();
+      if (kept.add(top.name()) && !isSame(top.rewritten(), fields.path(top.name())))
+        throw new UnknownField(place);
+      fields.set(top.name(), top.value());
     }
-    return mapper.writeValueAsBytes(merged);
+    return mapper.writeValueAsBytes(fields);
+  }
+
+  /** Equal trees may differ in the order of a map, and in the scale of a number. */
+  private static boolean isSame(JsonNode one, JsonNode other) {
+    return one.toString().equals(other.toString());
   }
 }

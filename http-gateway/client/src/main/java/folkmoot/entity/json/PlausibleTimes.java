@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoField;
@@ -59,6 +60,7 @@ final class PlausibleTimes extends BeanDeserializerModifier {
   @Override
   public JsonDeserializer<?> modifyDeserializer(
       DeserializationConfig config, BeanDescription bean, JsonDeserializer<?> plain) {
+    if (bean.getBeanClass() == LocalDateTime.class) return new DroppedZones(plain, "a value");
     return has(OF_COMMANDS.getAttribute(PlausibleTimes.class), bean.getBeanClass())
         ? new Checked(plain)
         : plain;
