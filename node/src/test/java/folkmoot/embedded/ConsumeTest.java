@@ -204,7 +204,7 @@ class ConsumeTest {
   void aSplitDuringABatchLosesNothing() {
     for (int id = 0; id < 24; id++) add("e" + id, 1);
     consumeAndBlock();
-    call("POST", "/split", "{\"partitions\":4}");
+    call("PATCH", "", "{\"partitions\":4}");
     Poll.until(
         "the split ends",
         () ->

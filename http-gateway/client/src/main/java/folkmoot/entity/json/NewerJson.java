@@ -79,7 +79,11 @@ public final class NewerJson<T> {
     reader = strict.forType(as).without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
     writer = mappers.writerFor(as);
     value = reader.readValue(json);
-    stored = mapper.readValue(json, JsonNode.class);
+    try {
+      stored = mapper.readValue(json, JsonNode.class);
+    } catch (NumberFormatException beyondBigDecimal) {
+      throw new JsonMappingException(null, "a number is out of range", beyondBigDecimal);
+    }
     known = mapper.readValue(writer.writeValueAsBytes(value), JsonNode.class);
     compare(
         List.of(new Place(null, null, 0, stored, known)),
