@@ -18,7 +18,7 @@ final class Billing {
 
   record Stop() implements Command {}
 
-  record Due() implements Command {}
+  record Due(YearMonth month) implements Command {}
 
   record Job(YearMonth month) {}
 
@@ -30,14 +30,13 @@ final class Billing {
 
   static Effect<Job, Void> handle(EntityContext<Command> context, Job job, Command command) {
     if (command instanceof Stop) return Effect.delete(null);
-    YearMonth month =
-        job.month() == null ? YearMonth.from(context.now().atZone(ZONE)) : job.month();
-    if (command instanceof Due) {
-      context.run(BILL, month, Duration.ofDays(1));
-      month = month.plusMonths(1);
-    }
+    YearMonth month = YearMonth.from(context.now().atZone(ZONE));
+    if (command instanceof Due due) {
+      context.run(BILL, due.month(), Duration.ofDays(1));
+      month = due.month().plusMonths(1);
+    } else if (job.month() != null) return Effect.reply(null);
     context.scheduleAt(
-        "due", month.plusMonths(1).atDay(1).atStartOfDay(ZONE).toInstant(), new Due());
+        "due", month.plusMonths(1).atDay(1).atStartOfDay(ZONE).toInstant(), new Due(month));
     return Effect.persist(new Job(month), null);
   }
 }

@@ -15,9 +15,9 @@ final class Payouts {
 
   record Pay(List<String> accounts, long cents) implements Command {}
 
-  record Answered(String account, boolean paid) implements Command {}
+  record Answered(int index, boolean paid) implements Command {}
 
-  record Payout(Pay pay, int next, int open, List<String> refused) {}
+  record Payout(Pay pay, int open, List<String> refused) {}
 
   static final EntityType<Command, Payout, Void> TYPE =
       EntityType.of(
@@ -25,34 +25,36 @@ final class Payouts {
               Command.class,
               Payout.class,
               Void.class,
-              new Payout(null, 0, 0, List.of()),
+              new Payout(null, 0, List.of()),
               Payouts::handle)
           .internal(Answered.class);
 
   static Effect<Payout, Void> handle(
       EntityContext<Command> context, Payout state, Command command) {
-    Pay pay = command instanceof Pay p ? p : state.pay();
-    int next = state.next();
-    int open = state.open();
-    var refused = new ArrayList<>(state.refused());
     if (command instanceof Answered a) {
-      open--;
-      if (!a.paid()) refused.add(a.account());
-    } else if (state.pay() != null) return Effect.reject("started", "Use a new id");
-    else if (pay.cents() < 1) return Effect.reject("invalid_amount", "An amount is 1 or more");
-    else if (pay.accounts() == null
+      var refused = new ArrayList<>(state.refused());
+      if (!a.paid()) refused.add(state.pay().accounts().get(a.index()));
+      credit(context, state.pay(), a.index() + 32);
+      return Effect.persist(new Payout(state.pay(), state.open() - 1, refused), null);
+    }
+    Pay pay = (Pay) command;
+    if (state.pay() != null) return Effect.reject("started", "Use a new id");
+    if (pay.cents() < 1) return Effect.reject("invalid_amount", "An amount is 1 or more");
+    if (pay.accounts() == null
         || !pay.accounts().stream().allMatch(id -> id != null && id.matches("[!-~]{1,128}"))
         || new HashSet<>(pay.accounts()).size() < pay.accounts().size())
       return Effect.reject("bad_account", "Name each account once, by a valid id");
-    for (; open < 32 && next < pay.accounts().size(); open++, next++) {
-      String id = pay.accounts().get(next);
+    for (int index = 0; index < 32; index++) credit(context, pay, index);
+    return Effect.persist(new Payout(pay, pay.accounts().size(), List.of()), null);
+  }
+
+  static void credit(EntityContext<Command> context, Pay pay, int index) {
+    if (index < pay.accounts().size())
       context.ask(
           Accounts.TYPE,
-          id,
+          pay.accounts().get(index),
           new Accounts.Deposit(pay.cents()),
-          new Answered(id, true),
-          new Answered(id, false));
-    }
-    return Effect.persist(new Payout(pay, next, open, refused), null);
+          new Answered(index, true),
+          new Answered(index, false));
   }
 }

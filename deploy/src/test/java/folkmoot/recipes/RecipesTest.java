@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import folkmoot.client.FolkmootException;
 import folkmoot.entity.Activity;
-import folkmoot.entity.ActivityRejected;
 import folkmoot.entity.ActivityWorker;
+import folkmoot.entity.EntityEvent;
 import folkmoot.entity.EntityRef;
 import folkmoot.entity.EntityType;
 import folkmoot.testkit.EntityCluster;
@@ -33,6 +33,10 @@ class RecipesTest {
 
   private void start(ActivityWorker<?, ?> worker, EntityType<?, ?, ?>... types) {
     cluster = EntityCluster.of(3).seed(42).partitions(2).types(types).activities(worker).start();
+  }
+
+  private void startBank() {
+    cluster = EntityCluster.of(3).seed(42).partitions(2).types(Payouts.TYPE, Accounts.TYPE).start();
   }
 
   @AfterEach
@@ -105,6 +109,24 @@ class RecipesTest {
   }
 
   @Test
+  void aRestoreBillsTheLostMonthsUnderTheirKeys() {
+    Map<String, YearMonth> bills = new LinkedHashMap<>();
+    start(recording(Billing.BILL, bills), Billing.TYPE);
+    var job = cluster.entity(Billing.TYPE, "ann");
+    cluster.await(job.ask(new Billing.Start()));
+    cluster.backup();
+    cluster.await(job.ask(new Billing.Start()));
+    cluster.skip(Duration.ofDays(125));
+    Map<String, YearMonth> lost = Map.copyOf(bills);
+    bills.clear();
+
+    cluster.restore();
+    cluster.verify();
+
+    assertThat(bills).hasSize(4).isEqualTo(lost);
+  }
+
+  @Test
   void anOutageSkipsNoMonth() {
     Map<String, YearMonth> bills = new LinkedHashMap<>();
     start(recording(Billing.BILL, bills), Billing.TYPE);
@@ -135,7 +157,10 @@ class RecipesTest {
     cluster.skip(Duration.ofHours(23));
     cluster.await(ann.ask(new SignUps.Confirm()));
     restartHost(bob);
+    cluster.backup();
     cluster.skip(Duration.ofDays(7));
+    cluster.restore();
+    cluster.verify();
 
     assertThat(mails.values())
         .containsExactlyInAnyOrder(
@@ -149,19 +174,9 @@ class RecipesTest {
 
   @Test
   void aPayoutCreditsEachAccountOnceAndNamesThoseThatRefuse() {
-    start(
-        Accounts.PUBLISH.with(
-            (attempt, event) -> {
-              if (event.account().equals("full")) throw new ActivityRejected("refused", null);
-              return null;
-            }),
-        Payouts.TYPE,
-        Accounts.TYPE);
+    startBank();
     var full = cluster.entity(Accounts.TYPE, "full");
-    IntStream.range(0, 100)
-        .mapToObj(i -> full.ask(new Accounts.Deposit(1)))
-        .toList()
-        .forEach(cluster::await);
+    cluster.await(full.ask(new Accounts.Deposit(Long.MAX_VALUE)));
     var pay =
         new Payouts.Pay(
             IntStream.range(0, 70).mapToObj(i -> i == 40 ? "full" : "user-" + i).toList(), 5);
@@ -172,10 +187,11 @@ class RecipesTest {
     assertRejected(payout.ask(new Payouts.Pay(List.of("ann"), -5)), "invalid_amount");
     assertRejected(payout.ask(new Payouts.Pay(List.of("ann", "ann"), 5)), "bad_account");
     assertRejected(payout.ask(new Payouts.Pay(null, 5)), "bad_account");
-    var rich = cluster.entity(Accounts.TYPE, "rich");
-    cluster.await(rich.ask(new Accounts.Deposit(Long.MAX_VALUE)));
-    assertRejected(rich.ask(new Accounts.Deposit(1)), "too_much");
+    assertRejected(full.ask(new Accounts.Deposit(1)), "too_much");
+    cluster.pauseEntities();
     cluster.await(payout.ask(pay));
+    cluster.backup();
+    cluster.resumeEntities();
     restartHost(payout);
     var finished = cluster.await(payout.await(state -> state.open() == 0, Duration.ofSeconds(50)));
 
@@ -184,6 +200,14 @@ class RecipesTest {
     assertThat(cluster.await(cluster.entities(Accounts.TYPE, "user-")))
         .hasSize(69)
         .allMatch(account -> account.value().balance() == 5);
+
+    List<String> ids = cluster.events(Accounts.TYPE).stream().map(EntityEvent::id).toList();
+    cluster.restore();
+    cluster.verify();
+    assertThat(cluster.events(Accounts.TYPE))
+        .extracting(EntityEvent::id)
+        .hasSize(70)
+        .isEqualTo(ids);
   }
 
   @Test
@@ -235,34 +259,28 @@ class RecipesTest {
 
   @Test
   void eventsArriveInOrderAfterAnOutageOfTheReceiverAndUnderFaults() {
-    List<Accounts.Event> taken = new ArrayList<>();
-    start(
-        Accounts.PUBLISH.with(
-            (attempt, event) -> {
-              if (isReceiverDown) throw new ActivityRejected("maintenance", null);
-              if (event.number() % 2 == 1 && attempt.number() == 1)
-                throw new IOException("timeout");
-              if (taken.stream().allMatch(earlier -> earlier.number() < event.number()))
-                taken.add(event);
-              return null;
-            }),
-        Accounts.TYPE);
+    Map<String, Long> taken = new LinkedHashMap<>();
+    startBank();
+    cluster.consume(
+        Accounts.TYPE,
+        "kafka",
+        events -> {
+          if (isReceiverDown) throw new IllegalStateException("maintenance");
+          events.forEach(
+              event -> taken.putIfAbsent(event.id(), event.as(Accounts.Deposited.class).cents()));
+        });
     var ann = cluster.entity(Accounts.TYPE, "ann");
     isReceiverDown = true;
     for (long i = 1; i <= 20; i++) cluster.await(ann.ask(new Accounts.Deposit(10 * i)));
     cluster.skip(Duration.ofSeconds(55));
-    assertThat(state(ann).outbox()).hasSize(20);
 
     isReceiverDown = false;
     cluster.startFaults();
     cluster.run(Duration.ofSeconds(15));
     cluster.verify();
 
-    assertThat(taken)
-        .isEqualTo(
-            IntStream.rangeClosed(1, 20)
-                .mapToObj(i -> new Accounts.Event("ann", i, 10L * i))
-                .toList());
-    assertThat(state(ann)).isEqualTo(new Accounts.Account(2100, 20, List.of()));
+    assertThat(taken.values())
+        .containsExactlyElementsOf(IntStream.rangeClosed(1, 20).mapToObj(i -> 10L * i).toList());
+    assertThat(state(ann)).isEqualTo(new Accounts.Account(2100));
   }
 }

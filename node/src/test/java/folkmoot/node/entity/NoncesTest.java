@@ -1,0 +1,141 @@
+package folkmoot.node.entity;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import folkmoot.entity.Activity;
+import folkmoot.entity.Effect;
+import folkmoot.entity.EntityContext;
+import folkmoot.entity.EntityType;
+import folkmoot.protocol.entity.Call;
+import folkmoot.protocol.entity.Effects;
+import folkmoot.protocol.entity.EntityId;
+import folkmoot.protocol.entity.EntityRules;
+import folkmoot.protocol.entity.Message;
+import folkmoot.protocol.entity.StoredEntity;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+
+/** Keeps the derived keys stable, since a backup may be replayed by a later release. */
+class NoncesTest {
+  record Tick(int month) {}
+
+  record Bill(Set<String> items, Map<String, BigDecimal> amounts) {}
+
+  private static final Duration DAY = Duration.ofDays(1);
+  private static final Activity<Bill, Void> BILL = Activity.of("bill", Bill.class, Void.class);
+  private static final Tick TICK = new Tick(1);
+
+  private static EntityType<Tick, String, Void> type(Consumer<EntityContext<Tick>> requests) {
+    return EntityType.of(
+            "job",
+            Tick.class,
+            String.class,
+            Void.class,
+            "",
+            (context, state, tick) -> {
+              requests.accept(context);
+              return Effect.reply(null);
+            })
+        .events(DAY);
+  }
+
+  /** The time is also the seed, so two runs share nothing but their cause. */
+  private static Effects run(
+      String keyspace, long nowMillis, Consumer<EntityContext<Tick>> requests) {
+    Message cause = new Message(42, new EntityId("job", "ann"), 1, "Tick", "{}".getBytes(UTF_8));
+    var options = new EntityCode.Options(EntityRules.STANDARD, Optional.of(keyspace), false, false);
+    Effects effects =
+        new EntityCode<>(type(requests))
+            .run(
+                new EntityCode.Invocation(
+                    StoredEntity.NONE,
+                    cause,
+                    nowMillis,
+                    nowMillis,
+                    Set.of("@bill", "pay"),
+                    Optional.empty(),
+                    options));
+    assertThat(effects.error()).isEmpty();
+    return effects;
+  }
+
+  private static Bill bill(String amount, String... items) {
+    Map<String, BigDecimal> amounts = new LinkedHashMap<>();
+    for (String item : items) amounts.put(item, new BigDecimal(amount));
+    return new Bill(new LinkedHashSet<>(List.of(items)), amounts);
+  }
+
+  private static List<String> keys(String keyspace, Bill... bills) {
+    return run(keyspace, 0, context -> List.of(bills).forEach(bill -> context.run(BILL, bill, DAY)))
+        .calls()
+        .stream()
+        .map(Call::idempotencyKey)
+        .toList();
+  }
+
+  @Test
+  void theHashNeverChanges() {
+    Effects effects =
+        run(
+            "shop",
+            0,
+            context -> {
+              context.run(BILL, bill("1.50", "tea", "café"), DAY);
+              context.call("pay", "/charges", 5, TICK, new Tick(2));
+              context.send(type(any -> {}), "bob", TICK);
+              context.ask(type(any -> {}), "bob", TICK, TICK, TICK);
+              context.scheduleAt("due", Instant.ofEpochMilli(1234), TICK);
+              context.emit(TICK);
+            });
+    List<String> all = new ArrayList<>();
+    effects.calls().forEach(call -> all.add(call.idempotencyKey()));
+    effects.sent().forEach(message -> all.add(Long.toHexString(message.nonce())));
+    all.add(Long.toHexString(effects.scheduled().get("due").nonce()));
+    all.add(effects.events().get(0).idText());
+    assertThat(all)
+        .containsExactly(
+            "entity-280848d2e74e20bccfb5fd3935495d74",
+            "entity-7d346660e92db25370f77a87dc63f19a",
+            "59a406c9bd4e59d3",
+            "89c93590d691100e",
+            "11dfb76dbf86331c",
+            "a8b8c8d9ed8af371f3ad821fad3c7c4e");
+  }
+
+  @Test
+  void aKeyFollowsItsRequestAndNotItsPlace() {
+    Bill ann = bill("1", "ann");
+    Bill bob = bill("1", "bob", "tea");
+    assertThat(keys("shop", bill("1", "tea", "bob")))
+        .containsExactly(keys("shop", ann, bob).get(1));
+    assertThat(keys("shop", ann, ann, bob))
+        .doesNotHaveDuplicates()
+        .doesNotContainAnyElementsOf(keys("copy", ann));
+    assertThat(keys("shop", bill("0.10000000000000000001", "a")))
+        .isNotEqualTo(keys("shop", bill("0.10000000000000000002", "a")));
+  }
+
+  private static long timer(long nowMillis, Consumer<EntityContext<Tick>> request) {
+    return run("shop", nowMillis, request).scheduled().get("fee").nonce();
+  }
+
+  @Test
+  void aLateTimerKeepsItsNonceOnlyIfItNamesItsTime() {
+    Consumer<EntityContext<Tick>> delayed = context -> context.schedule("fee", DAY, TICK);
+    Consumer<EntityContext<Tick>> dated =
+        context -> context.scheduleAt("fee", Instant.ofEpochMilli(5), TICK);
+    assertThat(timer(0, delayed)).isNotEqualTo(timer(9, delayed));
+    assertThat(timer(0, dated)).isEqualTo(timer(9, dated));
+  }
+}
