@@ -1,6 +1,5 @@
 package folkmoot.node.logs;
 
-
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.Appender;
