@@ -16,6 +16,7 @@ import folkmoot.protocol.entity.Repairs;
 import folkmoot.protocol.entity.StoredEntity;
 import folkmoot.protocol.entity.Turn;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -35,7 +36,7 @@ import java.util.regex.Pattern;
 final class SubscriptionJudge implements EntityObserver {
   /** Finds a bonus, or a discount together with its item. */
   private static final Pattern NEWER_FIELD =
-      Pattern.compile("(\"bonus\"|\\d+,\"discount\"):[1-9]\\d*");
+      Pattern.compile("bonus\":[1-9]\\d*|discount\":1,\"number\":\\d+");
 
   private final EntityNodes nodes;
   private final ViolationLog log;
@@ -95,7 +96,8 @@ final class SubscriptionJudge implements EntityObserver {
         text(run.stored().state()),
         run.message().to(),
         text(next.state()));
-    if (!fields.isEmpty()) count(next.isSameAs(run.stored()) ? "field_untouched" : "field_kept");
+    if (!fields.isEmpty() && !Arrays.equals(next.state(), run.stored().state()))
+      count("field_kept");
   }
 
   private static List<String> newerFields(StoredEntity stored) {

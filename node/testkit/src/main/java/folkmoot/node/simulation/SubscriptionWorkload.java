@@ -45,6 +45,7 @@ final class SubscriptionWorkload implements Workload {
   private final EntityOperator operator;
   private final List<Supplier<List<String>>> consumers = new ArrayList<>();
   private final Set<SimulatedMachine> older = new LinkedHashSet<>();
+  private final Subscriber subscriber;
   private boolean wantsPause;
 
   /** The nodes must not have started. */
@@ -59,6 +60,7 @@ final class SubscriptionWorkload implements Workload {
             Duration.ofDays(chance.nextBoolean() ? 0 : 36_500), chance.nextInt(4) > 0);
     judge = new SubscriptionJudge(nodes);
     operator = nodes.operator;
+    subscriber = new Subscriber();
     nodes.extension = this::extend;
   }
 
@@ -80,7 +82,7 @@ final class SubscriptionWorkload implements Workload {
 
   @Override
   public void start() {
-    driver.start(new Subscriber());
+    driver.start(subscriber);
     Faults faults = driver.setup().faults();
     consumers.add(judge.consume(types.older, "ledger"));
     faults.later(chance.nextInt(8000), () -> consumers.add(judge.consume(types.older, "report")));
@@ -95,7 +97,10 @@ final class SubscriptionWorkload implements Workload {
     operator.suspend(
         true,
         done -> {
-          if (done.isPresent()) judge.paused();
+          if (done.isPresent()) {
+            judge.paused();
+            if (!machines.isHealed()) subscriber.order(Act.CHARGE_ANEW);
+          }
           nodes.world.after(
               chance.nextInt(done.isPresent() ? 2000 : 200),
               () -> {
@@ -144,12 +149,16 @@ final class SubscriptionWorkload implements Workload {
       if (isFinishing || open == 4) return;
       // An id is out of use for seconds after its erasure, so that is rare.
       int lot = random.nextInt(40);
-      Act act = lot == 0 ? Act.ERASE : USUAL.get(lot % USUAL.size());
-      Order order =
-          new Order(act, random.nextInt(IDS), random.nextBoolean() ? 0 : nodes.wallMillis());
+
       if (lot == 1) ask(Repairs.ERASE, change(""));
       else if (lot == 2) ask(Repairs.set(1), change("{\"notes\":0,\"items\":[{\"number\":7}]}"));
-      else ask("Order", EntityJson.MAPPER.valueToTree(order).toString().getBytes(UTF_8));
+      else order(lot == 0 ? Act.ERASE : USUAL.get(lot % USUAL.size()));
+    }
+
+    void order(Act act) {
+      Order order =
+          new Order(act, random.nextInt(IDS), random.nextBoolean() ? 0 : nodes.wallMillis());
+      ask("Order", EntityJson.MAPPER.valueToTree(order).toString().getBytes(UTF_8));
     }
 
     private byte[] change(String state) {

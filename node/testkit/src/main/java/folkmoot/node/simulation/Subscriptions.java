@@ -43,9 +43,10 @@ final class Subscriptions {
 
   record Noted(long number) {}
 
-  record Item(long number, long discount) {}
+  record Item(long discount, long number) {}
 
-  record State(long notes, List<Item> items, long bonus) {}
+  /** Jackson reads an unknown field in another way if a known one follows it. */
+  record State(long bonus, long notes, List<Item> items) {}
 
   record OldItem(long number) {}
 
@@ -72,7 +73,7 @@ final class Subscriptions {
                 Order.class,
                 State.class,
                 Long.class,
-                new State(0, List.of(), 0),
+                new State(0, 0, List.of()),
                 this::handleNew)
             .version(2)
             .compatibleWith(isCompatible ? 1 : 2)
@@ -94,14 +95,14 @@ final class Subscriptions {
   }
 
   private Effect<State, Long> handleNew(EntityContext<Order> context, State state, Order order) {
-    List<Item> items = added(state.items(), order, new Item(order.number(), order.number() % 2));
+    List<Item> items = added(state.items(), order, new Item(order.number() % 2, order.number()));
     long bonus = state.bonus() + (order.act() == Act.REWARD ? 1 : 0);
     return act(
         newer,
         context,
         order,
         items.stream().map(Item::number).toList(),
-        new State(state.notes() + 1, items, bonus));
+        new State(bonus, state.notes() + 1, items));
   }
 
   /** A new item moves the others, and pushes the third out. */

@@ -24,6 +24,7 @@ public enum WorkloadKind {
       "canary",
       "field_kept",
       "key_kept_in_restore",
+      "key_kept_in_recovery",
       "activity_cancelled",
       "erasure_ended",
       "tombstone_hit",

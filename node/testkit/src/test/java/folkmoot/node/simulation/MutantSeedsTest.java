@@ -38,6 +38,7 @@ class MutantSeedsTest {
             KeptPromisesTest.hunts(),
             StagedLoadsTest.hunts(),
             BackupsTest.hunts(),
+            ControlMutantsTest.hunts(),
             SplitSeedsTest.hunts(),
             CombinedSimulationTest.hunts(),
             RepairSimulationTest.hunts(),
