@@ -93,20 +93,24 @@ final class SubscriptionWorkload implements Workload {
 
   /** Pauses once, since a late request to resume would end a second pause. */
   private void pause() {
-    wantsPause = true;
-    operator.suspend(
-        true,
-        done -> {
-          if (done.isPresent()) {
-            judge.paused();
-            if (!machines.isHealed()) subscriber.order(Act.CHARGE_ANEW);
-          }
-          nodes.world.after(
-              chance.nextInt(done.isPresent() ? 2000 : 200),
-              () -> {
-                judge.resumes();
-                wantsPause = false;
-              });
+    wantsPause = !machines.isHealed();
+    if (wantsPause)
+      operator.suspend(
+          true,
+          done -> {
+            if (done.isPresent()) onPaused();
+            else nodes.world.after(200, this::pause);
+          });
+  }
+
+  private void onPaused() {
+    judge.paused();
+    if (!machines.isHealed()) subscriber.order(Act.CHARGE_ANEW);
+    nodes.world.after(
+        500 + chance.nextInt(2000),
+        () -> {
+          judge.resumes();
+          wantsPause = false;
         });
   }
 
