@@ -2121,6 +2121,7 @@ paths:
       operationId: setEntity
       tags: [entities]
       parameters:
+        - { name: stateVersion, in: query, schema: { type: integer, format: int32, minimum: 1 }, description: "The version of the body, which the host migrates first. Without it, that of the host." }
         - { name: If-Match, in: header, schema: { type: string }, description: "The ETag of the entity, or * for any. Either this or If-None-Match is needed." }
         - { name: If-None-Match, in: header, schema: { type: string }, description: "Only *, which holds if the entity has neither a state nor timers." }
         - { name: remember, in: query, schema: { type: integer, minimum: 60000, maximum: 86400000 }, description: "As for a command." }
@@ -2148,6 +2149,7 @@ paths:
       operationId: deleteEntity
       tags: [entities]
       parameters:
+        - { name: erase, in: query, schema: { type: boolean }, description: "Also erases its events, calls, parked items and history." }
         - { name: If-Match, in: header, schema: { type: string }, description: "The ETag of the entity, or * for any. Either this or If-None-Match is needed." }
         - { name: If-None-Match, in: header, schema: { type: string }, description: "Only *, which holds if the entity has neither a state nor timers." }
         - { name: remember, in: query, schema: { type: integer, minimum: 60000, maximum: 86400000 }, description: "As for a command." }
@@ -2196,7 +2198,7 @@ paths:
           description: "entity_type_not_found"
           content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
         "409":
-          description: "command_rejected with its reason, idempotency_key_reused, or not_all_updated."
+          description: "command_rejected with its reason, entity_erased, idempotency_key_reused, or not_all_updated."
           content: { application/json: { schema: { $ref: "#/components/schemas/EntityRejection" } } }
         "422":
           description: "handler_failed"
@@ -2214,6 +2216,165 @@ paths:
         "200":
           description: "The types."
           content: { application/json: { schema: { $ref: "#/components/schemas/EntityTypes" } } }
+        default: { $ref: "#/components/responses/ServiceFailure" }
+  /v1/keyspaces/{keyspace}/entity-types/{type}/pin:
+    parameters:
+      - { $ref: "#/components/parameters/keyspace" }
+      - { name: type, in: path, required: true, schema: { type: string, pattern: "^[a-z0-9-]{1,64}$" } }
+      - { $ref: "#/components/parameters/timeout" }
+    put:
+      summary: Keep a type of entities at one version of its code.
+      description: It needs the role admin. PBFT keyspaces have no pins.
+      operationId: pinEntityType
+      tags: [entities]
+      requestBody: { required: true, content: { application/json: { schema: { $ref: "#/components/schemas/VersionPin" } } } }
+      responses:
+        "200":
+          description: "The catalog has the pin."
+          content: { application/json: { schema: { $ref: "#/components/schemas/Success" } } }
+        "404":
+          description: "entity_type_not_found"
+          content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
+        "409":
+          description: "not_compatible or not_all_updated"
+          content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
+        default: { $ref: "#/components/responses/ServiceFailure" }
+    delete:
+      summary: Let the newest code of a type run.
+      description: It needs the role admin.
+      operationId: unpinEntityType
+      tags: [entities]
+      responses:
+        "200":
+          description: "The type has no pin."
+          content: { application/json: { schema: { $ref: "#/components/schemas/Success" } } }
+        "404":
+          description: "entity_type_not_found"
+          content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
+        default: { $ref: "#/components/responses/ServiceFailure" }
+  /v1/keyspaces/{keyspace}/entity-pause:
+    parameters:
+      - { $ref: "#/components/parameters/keyspace" }
+      - { $ref: "#/components/parameters/timeout" }
+    get:
+      summary: Tell whether the entities of a keyspace are paused.
+      operationId: readEntityPause
+      tags: [entities]
+      responses:
+        "200":
+          description: "The pause."
+          content: { application/json: { schema: { $ref: "#/components/schemas/EntityPause" } } }
+        default: { $ref: "#/components/responses/ServiceFailure" }
+    post:
+      summary: Stop the timers, messages and new attempts of all entities of a keyspace.
+      description: It needs the role admin. Commands of clients and repairs still run.
+      operationId: pauseEntities
+      tags: [entities]
+      responses:
+        "200":
+          description: "All partitions are paused."
+          content: { application/json: { schema: { $ref: "#/components/schemas/Success" } } }
+        "409":
+          description: "not_all_updated"
+          content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
+        default: { $ref: "#/components/responses/ServiceFailure" }
+    delete:
+      summary: End the pause.
+      description: It needs the role admin.
+      operationId: resumeEntities
+      tags: [entities]
+      responses:
+        "200":
+          description: "No partition is paused."
+          content: { application/json: { schema: { $ref: "#/components/schemas/Success" } } }
+        default: { $ref: "#/components/responses/ServiceFailure" }
+  /v1/keyspaces/{keyspace}/entities/{type}/{id}/events:
+    parameters:
+      - { $ref: "#/components/parameters/keyspace" }
+      - { name: type, in: path, required: true, schema: { type: string, pattern: "^[a-z0-9-]{1,64}$" } }
+      - { name: id, in: path, required: true, schema: { type: string, minLength: 1 } }
+      - { $ref: "#/components/parameters/timeout" }
+    get:
+      summary: Read the events that are left of an entity, also after its deletion.
+      description: A POST to this path is a command named events.
+      operationId: readEntityEvents
+      tags: [entities]
+      parameters:
+        - { name: after, in: query, schema: { type: integer, format: int64, minimum: 0 }, description: "The number of the last event that is not wanted." }
+        - { name: limit, in: query, schema: { type: integer, format: int32, minimum: 1, maximum: 10000 }, description: "The most events. Without it, as of a scan." }
+      responses:
+        "200":
+          description: "A page. If more follow, it is not empty."
+          content: { application/json: { schema: { $ref: "#/components/schemas/EntityEventPage" } } }
+        default: { $ref: "#/components/responses/ServiceFailure" }
+  /v1/keyspaces/{keyspace}/feeds/{type}:
+    parameters:
+      - { $ref: "#/components/parameters/keyspace" }
+      - { name: type, in: path, required: true, schema: { type: string, pattern: "^[a-z0-9-]{1,64}$" } }
+      - { $ref: "#/components/parameters/timeout" }
+    get:
+      summary: List the consumers of the events of a type.
+      operationId: listFeedConsumers
+      tags: [entities]
+      responses:
+        "200":
+          description: "The consumers."
+          content: { application/json: { schema: { $ref: "#/components/schemas/FeedConsumers" } } }
+        default: { $ref: "#/components/responses/ServiceFailure" }
+  /v1/keyspaces/{keyspace}/feeds/{type}/{consumer}:
+    parameters:
+      - { $ref: "#/components/parameters/keyspace" }
+      - { name: type, in: path, required: true, schema: { type: string, pattern: "^[a-z0-9-]{1,64}$" } }
+      - { name: consumer, in: path, required: true, schema: { type: string, minLength: 1 }, description: "At most 200 bytes, without control characters." }
+      - { $ref: "#/components/parameters/timeout" }
+    get:
+      summary: Read the events of one partition after the position of a consumer.
+      operationId: readFeed
+      tags: [entities]
+      parameters:
+        - { name: partition, in: query, schema: { type: integer, format: int32, minimum: 0 }, description: "Without it, the first." }
+        - { name: limit, in: query, schema: { type: integer, format: int32, minimum: 1, maximum: 10000 }, description: "The most positions to scan. Messages and the events of other types have positions, too. Without it, as of a scan." }
+      responses:
+        "200":
+          description: "A page. It may be empty although its token advances."
+          content: { application/json: { schema: { $ref: "#/components/schemas/FeedPage" } } }
+        "404":
+          description: "consumer_not_found"
+          content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
+        default: { $ref: "#/components/responses/ServiceFailure" }
+    put:
+      summary: Create a consumer at the oldest event, or store its position.
+      description: Without a token, it creates the consumer in each partition that lacks it. A type has at most 64.
+      operationId: putFeedConsumer
+      tags: [entities]
+      parameters:
+        - { name: token, in: query, schema: { type: string }, description: "Instead of the field of the body." }
+      requestBody: { content: { application/json: { schema: { $ref: "#/components/schemas/FeedPosition" } } } }
+      responses:
+        "200":
+          description: "It is stored."
+          content: { application/json: { schema: { $ref: "#/components/schemas/Success" } } }
+        "404":
+          description: "consumer_not_found"
+          content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
+        "409":
+          description: "not_all_updated"
+          content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
+        "412":
+          description: "precondition_failed: read again."
+          content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
+        default: { $ref: "#/components/responses/ServiceFailure" }
+    delete:
+      summary: Delete a consumer, so that events no longer wait for it.
+      operationId: deleteFeedConsumer
+      tags: [entities]
+      responses:
+        "200":
+          description: "It is deleted."
+          content: { application/json: { schema: { $ref: "#/components/schemas/Success" } } }
+        "404":
+          description: "consumer_not_found"
+          content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
         default: { $ref: "#/components/responses/ServiceFailure" }
   /v1/keyspaces/{keyspace}/calls:
     parameters:
@@ -3271,7 +3432,8 @@ components:
       properties:
         state: { description: "Any JSON value. It and stateVersion are absent only in the details of an entity without a state." }
         stateVersion: { type: integer, format: int32, description: "Of the code that has written it." }
-        migratedVersion: { type: integer, format: int32, description: "Code below this version would misread the state. It is absent for version 1, and while no node with such code answers." }
+        compatibleWith: { type: integer, format: int32, description: "The oldest version that may run it, if that is below stateVersion." }
+        migratedVersion: { type: integer, format: int32, description: "Code below this version would misread the state. It is absent for version 1, and while no node with such code answers, unless the state has compatibleWith." }
         hadIndex: { type: boolean, description: "The type has or had an index in this keyspace, which decides the meaning of a single migrate. It is absent for version 1." }
         version: { type: integer, format: int64, description: "Of its last write; 0 if it has neither a state nor timers." }
         timers:
@@ -3285,6 +3447,7 @@ components:
         calls: { type: array, items: { $ref: "#/components/schemas/EntityCall" } }
         parked: { type: array, items: { $ref: "#/components/schemas/ParkedCommand" } }
         more: { type: boolean, description: "There may be more calls or parked commands than these." }
+        erased: { type: boolean, description: "The entity is being erased, and takes no command." }
     EntityTimer:
       type: object
       required: [name, time, command, body]
@@ -3303,6 +3466,7 @@ components:
         participant: { type: string, description: "A call has this and path." }
         path: { type: string }
         activity: { type: string, description: "An activity has this instead." }
+        name: { type: string, description: "Under which its entity can cancel the activity." }
         since: { type: integer, format: int64, description: "Milliseconds since 1970." }
         deadline: { type: integer, format: int64, description: "Milliseconds since 1970." }
         attempts: { type: integer, format: int32, description: "Those that the present host has begun." }
@@ -3333,6 +3497,7 @@ components:
               id: { type: string }
               state: { description: "Any JSON value." }
               stateVersion: { type: integer, format: int32 }
+              compatibleWith: { type: integer, format: int32 }
               migratedVersion: { type: integer, format: int32 }
               hadIndex: { type: boolean }
               version: { type: integer, format: int64 }
@@ -3352,8 +3517,64 @@ components:
               name: { type: string }
               nodes:
                 type: array
-                items: { type: object, required: [id, version], properties: { id: { type: string }, version: { type: integer, format: int64 } } }
+                items: { type: object, required: [id, version], properties: { id: { type: string }, version: { type: integer, format: int64 }, compatibleWith: { type: integer, format: int32 } } }
               stuck: { type: array, items: { type: string }, description: "The nodes that no longer offer it." }
+              pin: { $ref: "#/components/schemas/VersionPin" }
+    VersionPin:
+      type: object
+      required: [version]
+      properties:
+        version: { type: integer, format: int32, minimum: 1 }
+        except: { type: array, items: { type: integer, format: int32, minimum: 0 }, description: "The partitions that run compatible newer code." }
+    EntityPause:
+      type: object
+      required: [paused, partitions]
+      properties:
+        paused: { type: boolean, description: "At least one partition is paused." }
+        partitions: { type: array, items: { type: integer, format: int32 }, description: "Those that are paused." }
+    EntityEvent:
+      type: object
+      required: [entityId, number, id, at, name, typeVersion, kind]
+      properties:
+        entityId: { type: string }
+        number: { type: integer, format: int64, description: "Counts the events of its entity. A restore may give it again." }
+        id: { type: string, description: "A consumer detects a repeated event by it." }
+        at: { type: integer, format: int64, description: "Milliseconds since 1970." }
+        name: { type: string }
+        typeVersion: { type: integer, format: int32 }
+        kind: { enum: [emitted, repaired, erased] }
+        body: { description: "The fields of an emitted event." }
+    EntityEventPage:
+      type: object
+      required: [events, more]
+      properties:
+        events: { type: array, items: { $ref: "#/components/schemas/EntityEvent" } }
+        more: { type: boolean }
+    FeedPage:
+      type: object
+      required: [events, more, token, advances, partitions]
+      properties:
+        events: { type: array, items: { $ref: "#/components/schemas/EntityEvent" } }
+        more: { type: boolean }
+        token: { type: string, description: "Store it when the events are processed." }
+        advances: { type: boolean, description: "It is false if storing the token would change nothing." }
+        partitions: { type: integer, format: int32, description: "Of the keyspace." }
+    FeedPosition:
+      type: object
+      properties:
+        token: { type: string, description: "From a read of this consumer." }
+    FeedConsumers:
+      type: object
+      required: [consumers]
+      properties:
+        consumers:
+          type: array
+          items:
+            type: object
+            required: [name, lagMillis]
+            properties:
+              name: { type: string }
+              lagMillis: { type: integer, format: int64, description: "The age of its oldest unread event, or 0. If its next 256 positions or 64 KiB have none, it is the age of the last of these." }
     ParkedPage:
       type: object
       required: [parked, cursor]
@@ -3873,6 +4094,8 @@ components:
                 waitingTypes: { type: [array, "null"], items: { type: string }, description: "Some whose messages, timers or unsent calls have waited for more than 15 s." }
                 stuckActivities: { type: [array, "null"], items: { type: string }, description: "Some with a thread that was interrupted, and does not end." }
                 unindexed: { type: [array, "null"], items: { type: string }, description: "Some entities for which the function of an index has failed." }
+                paused: { type: [array, "null"], items: { type: object, required: [keyspace, text], properties: { keyspace: { type: string }, text: { type: string } } }, description: "Some keyspaces whose entities are paused." }
+                laggingConsumers: { type: [array, "null"], items: { type: object, required: [keyspace, text], properties: { keyspace: { type: string }, text: { type: string } } }, description: "Some that keep old events from being deleted." }
                 findings:
                   description: "The keyspaces to which the texts of `waitingTypes` and `unindexed` belong."
                   type: [array, "null"]

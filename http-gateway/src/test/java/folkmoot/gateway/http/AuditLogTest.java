@@ -35,7 +35,7 @@ class AuditLogTest {
           + "|ENTITY_COMMAND|LOCK|LOCK_RENEWAL|CONSUMER|SAGAS|ADVISE|OTHER)"
           + "|GET (ENTITIES|ENTITY|ENTITY_TYPES|PARKED|CALLS|LOCKS|LOCK_WATCH|CONSUMERS|SAGA|STATUS"
           + "|KEYSPACES?|CONFLICTS|CLUSTER|EVENTS|ALERTS|CHECKS|FORECAST|RUNBOOKS|PAGE|PAGE_FILE"
-          + "|NODES|LIVE|READY|METRICS|CONTRACT)";
+          + "|NODES|LIVE|READY|METRICS|CONTRACT|ENTITY_EVENTS|ENTITY_PAUSE|FEEDS?)|PUT FEED";
 
   private static final Logger AUDIT = (Logger) LoggerFactory.getLogger(AccessFile.AUDIT_LOGGER);
   private static final Map<String, String> LINES = new ConcurrentHashMap<>();
@@ -120,7 +120,10 @@ class AuditLogTest {
       POST /v1/keyspaces | {'name':'a','strategy':'crdt','password':'secret'} | admin | body.strategy=crdt
       POST /v1/faults | {'kind':'partition','groups':[['a'],['b']]} | admin | body.groups=[[a],[b]] body.kind=partition
       POST /v1/sagas/7/resolve | {'as':'done','note':'secret'} | admin | body.as=done
-      POST /v1/sagas/7/cancel | "" | operation |
+      PUT …/entity-types/cart/pin | {'version':2,'except':[0, 1]} | admin | body.except=[0,1] body.version=2
+          DELETE …/entities/cart/7?erase=true | "" | admin | query.erase=true
+          DELETE …/feeds/cart/report | "" | operation |
+          POST /v1/sagas/7/cancel | "" | operation |
       DELETE /v1/locks/door?force=true | "" | admin | query.force=true
       GET /v1/runbooks/capacity?keyspace=default&deep=true | "" | admin | query.deep=true query.keyspace=default
       PUT …/entities/cart/7?timeout=900 | {'members':'secret','w':'secret'} | admin |
