@@ -13,7 +13,8 @@ import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.VersionPin;
 import folkmoot.protocol.client.CatalogReply;
 import folkmoot.protocol.client.CatalogRequest;
-import folkmoot.protocol.engine.raft.RaftStrategy;
+import folkmoot.protocol.engine.EngineType;
+import folkmoot.protocol.engine.EngineTypes;
 import folkmoot.protocol.entity.EntityRefusals;
 import folkmoot.protocol.entity.OfferedCode;
 import java.time.Duration;
@@ -58,8 +59,9 @@ record ControlRoute(ControlRequest request) {
   CompletionStage<HttpResponse> pin(String type, Body body) throws BadRequest {
     request.query.allow();
     Keyspace keyspace = request.keyspace;
-    if (!(request.shared.behind().keyspaces().types().of(keyspace).orElse(null)
-        instanceof RaftStrategy))
+    // Where members may lie, each node hosts for itself.
+    EngineTypes types = request.shared.behind().keyspaces().types();
+    if (types.of(keyspace).filter(EngineType::needsKeys).isPresent())
       throw BadRequest.notOfferedBy("A version pin", keyspace.settings().strategy(), List.of());
     Optional<VersionPin> pin =
         request.info.method().equals("PUT") ? Optional.of(pinOf(body)) : Optional.empty();

@@ -30,7 +30,8 @@ record FeedRoute(ControlRequest request, EntityFeed feed) {
     request.query.allow("after", "limit");
     long after = request.query.number("after", 0, ServiceQuery.MAX_NUMBER, 0);
     int limit = limit();
-    return request.run(() -> feed.events(id, after, limit, page -> request.answer(page::json)));
+    return request.run(
+        () -> feed.events(id, after, limit, page -> request.answer(() -> StateAnswer.of(page))));
   }
 
   CompletionStage<HttpResponse> consumers() throws BadRequest {
@@ -58,7 +59,7 @@ record FeedRoute(ControlRequest request, EntityFeed feed) {
   private void answer(EntityFeed.Page page, EntityFeed.Token token) {
     request.answer(
         () ->
-            page.json()
+            StateAnswer.of(page)
                 .field("token", token.text())
                 .field("advances", token.advances())
                 .field("partitions", request.keyspace.groups().size()));

@@ -1,16 +1,19 @@
 package folkmoot.gateway.routes.entities;
 
+import folkmoot.gateway.client.EntityFeed;
 import folkmoot.gateway.client.EntityQuery;
 import folkmoot.gateway.json.JsonWriter;
 import folkmoot.gateway.routes.common.Cursors;
 import folkmoot.protocol.entity.OfferedCode;
 import folkmoot.protocol.entity.StoredEntity;
+import folkmoot.protocol.entity.StoredEvent;
+import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/** Writes a state with the versions by which a client knows whether it can read it. */
+/** Writes a state with the versions by which a client knows whether it can read it, and events. */
 public final class StateAnswer {
   private StateAnswer() {}
 
@@ -63,14 +66,26 @@ public final class StateAnswer {
         .field("cursor", page.lastId().map(Cursors::written).orElse(null));
   }
 
-  /** Returns a page of an index, with the versions of the code that has computed its values. */
-  public static JsonWriter ofIndex(
-      String type, EntityQuery.Page page, SortedMap<String, SortedMap<String, OfferedCode>> code) {
-    return ofIndex(
-        type, page, code, OfferedCode.newest(code.getOrDefault(type, new TreeMap<>()).values()));
+  public static JsonWriter of(EntityFeed.Page page) {
+    List<JsonWriter> events = page.events().stream().map(StateAnswer::of).toList();
+    return new JsonWriter(1024).objects("events", events).field("more", page.more());
   }
 
-  /** Returns the same where a pin may have chosen the code of the hosts. */
+  public static JsonWriter of(EntityFeed.Event event) {
+    StoredEvent content = event.content();
+    JsonWriter json =
+        new JsonWriter(content.body().length + 200)
+            .field("entityId", event.entityId())
+            .field("number", event.entry().version())
+            .field("id", content.idText())
+            .field("at", event.entry().atMillis())
+            .field("name", content.name())
+            .field("typeVersion", content.typeVersion())
+            .field("kind", content.kind().name().toLowerCase(Locale.ROOT));
+    return content.kind() == StoredEvent.Kind.EMITTED ? json.raw("body", content.body()) : json;
+  }
+
+  /** Returns a page of an index, with the versions of the code that has computed its values. */
   public static JsonWriter ofIndex(
       String type,
       EntityQuery.Page page,
