@@ -9,10 +9,6 @@ import folkmoot.entity.Effect;
 import folkmoot.entity.EntityContext;
 import folkmoot.entity.EntityType;
 import folkmoot.node.Poll;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -35,7 +31,7 @@ class ActivityControlTest {
       Activity.of("hang", Void.class, Integer.class);
   private static final Activity<Void, Integer> WAIT =
       Activity.of("wait", Void.class, Integer.class);
-  private static final HttpClient HTTP = HttpClient.newHttpClient();
+
   private static final Do DONE = new Do("done");
   private static final EntityType<Do, String, Void> TYPE =
       EntityType.of("job", Do.class, String.class, Void.class, "", ActivityControlTest::handle);
@@ -74,10 +70,7 @@ class ActivityControlTest {
   }
 
   private static String send(EmbeddedNode node, String method, String route) {
-    URI uri = URI.create(Nodes.url(node.httpPort()) + "/v1/keyspaces/jobs/" + route);
-    HttpRequest request =
-        HttpRequest.newBuilder(uri).method(method, HttpRequest.BodyPublishers.noBody()).build();
-    return within(HTTP.sendAsync(request, HttpResponse.BodyHandlers.ofString())).body();
+    return Nodes.send(node, method, "/v1/keyspaces/jobs/" + route, "").body();
   }
 
   @Test

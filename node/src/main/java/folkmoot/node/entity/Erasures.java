@@ -1,5 +1,7 @@
 package folkmoot.node.entity;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.data.Comparison;
@@ -19,6 +21,7 @@ import folkmoot.protocol.entity.StoredEntity;
 import folkmoot.protocol.entity.StoredEvent;
 import folkmoot.protocol.entity.Turn;
 import folkmoot.protocol.entity.TurnBuilder;
+import folkmoot.protocol.once.Digest;
 import folkmoot.protocol.stream.StreamEvent;
 import folkmoot.protocol.stream.StreamKeys;
 import java.util.ArrayList;
@@ -132,14 +135,37 @@ final class Erasures implements Cleanup.Job {
           for (ScanRange.Item item : page.items())
             steps.addAll(
                 Stored.read(() -> deletion(item)).orElse(List.of(new Step.Delete(item.key()))));
-          if (!page.more())
-            steps.addAll(quarantine(erasure.getKey(), erasure.getValue().version().orElseThrow()));
-          cleanup.write(
-              List.of(erasure.getValue()),
-              steps,
-              List.of(),
-              page.more() ? () -> deleteEvents(erasure, rest(page), then) : then);
+          if (page.more())
+            cleanup.write(
+                List.of(erasure.getValue()),
+                steps,
+                List.of(),
+                () -> deleteEvents(erasure, rest(page), then));
+          else
+            cleanup.read(
+                List.of(StreamKeys.version(stream)),
+                true,
+                counter -> {
+                  long erasedAt = erasure.getValue().version().orElseThrow();
+                  String last = StreamKeys.event(stream, Counters.decode(counter.get(0).bytes()));
+                  boolean isAnnounced =
+                      page.items().stream().anyMatch(item -> item.key().equals(last))
+                          && !steps.contains(new Step.Delete(last));
+                  if (counter.get(0).version() != 0 && !isAnnounced)
+                    steps.add(announcement(stream, erasedAt));
+                  steps.addAll(quarantine(erasure.getKey(), erasedAt));
+                  cleanup.write(List.of(erasure.getValue()), steps, List.of(), then);
+                });
         });
+  }
+
+  /** After a rollback, code without events may erase an entity whose consumers must learn of it. */
+  private Step announcement(String stream, long erasedAt) {
+    Digest id = Digest.of(stream.getBytes(UTF_8), Counters.encode(erasedAt));
+    int version = cleanup.node.hosts().own().get(type);
+    return TurnBuilder.append(
+        stream,
+        new StoredEvent(StoredEvent.Kind.ERASED, id, version, "erased", new byte[0]).encode());
   }
 
   private List<Step> deletion(ScanRange.Item item) {

@@ -113,7 +113,7 @@ final class ChildStates {
   }
 
   private void copyPage() {
-    RecordOwners owners = new RecordOwners(split);
+    RecordOwners owners = new RecordOwners(split, rule);
     try (RecordCursor records = parent.from(firstUncopiedKey)) {
       firstUncopiedKey = END;
       long bytes = 0;
@@ -155,7 +155,7 @@ final class ChildStates {
   }
 
   private void mirrorRecord(byte[] key, StateBatch batch) {
-    RecordOwners owners = new RecordOwners(split);
+    RecordOwners owners = new RecordOwners(split, rule);
     boolean isUserKey = RecordLayout.isUserKey(key);
     boolean existed = !isUserKey || parent.has(key);
     boolean exists = batch.changed().get(ByteBuffer.wrap(key)).isPresent();

@@ -11,6 +11,7 @@ import folkmoot.protocol.entity.Message;
 import folkmoot.protocol.entity.Parked;
 import folkmoot.protocol.entity.Stored;
 import folkmoot.protocol.split.SplitCommand;
+import folkmoot.protocol.split.SplitRule;
 import folkmoot.protocol.stream.Slices;
 import folkmoot.protocol.stream.StreamEvent;
 import folkmoot.protocol.stream.StreamKeys;
@@ -20,7 +21,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /** Finds the child that gets a record of a parent. It counts the children of that parent from 0. */
-record RecordOwners(SplitCommand split) {
+record RecordOwners(SplitCommand split, SplitRule rule) {
 
   static final int ALL = -1;
   static final int NONE = -2;
@@ -86,9 +87,10 @@ record RecordOwners(SplitCommand split) {
     return entity.indexOf('|') == entity.length() - 1 ? ALL : hashed(entity);
   }
 
-  /** The events of an entity and their counter follow it, whereas each child has all queues. */
   private Optional<Integer> ofOwner(String key) {
-    return EventKeys.ownerOf(key).map(entity -> hashed(entity.toString()));
+    return EventKeys.ownerOf(key)
+        .filter(any -> rule.dividesEvents())
+        .map(entity -> hashed(entity.toString()));
   }
 
   private int ofEvent(String key, UnaryOperator<byte[]> records) {

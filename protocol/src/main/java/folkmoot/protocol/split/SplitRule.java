@@ -182,4 +182,9 @@ public interface SplitRule {
   default boolean reportsNotApplied(boolean hasUnansweredWrite) {
     return !hasUnansweredWrite;
   }
+
+  /** The events of an entity and their counter follow it, whereas each child has all queues. */
+  default boolean dividesEvents() {
+    return true;
+  }
 }

@@ -46,8 +46,7 @@ class EntityRollbackTest {
                             order.total() + add.amount(),
                             add.amount() < 0 ? List.of() : order.lines()),
                         1))
-            .index("total", order -> "" + order.total())
-            .events(DAY);
+            .index("total", order -> "" + order.total());
   }
 
   private static final class New {
@@ -148,6 +147,16 @@ class EntityRollbackTest {
         .hasMessageContaining("version 3");
     assertThat(state(IN_CENTS).total()).isEqualTo(600);
     assertThat(cluster.events(IN_CENTS)).extracting(EntityEvent::name).containsExactly("set");
+  }
+
+  @Test
+  void consumersLearnOfAnErasureByCodeWithoutEvents() {
+    deploy(COMPATIBLE);
+    cluster.setState(cluster.entity(COMPATIBLE, "1"), 2, "{\"total\":5,\"lines\":[]}");
+    deploy(Old.TYPE);
+    cluster.erase(cluster.entity(Old.TYPE, "1"));
+    cluster.run(Duration.ofSeconds(6));
+    assertThat(cluster.events(COMPATIBLE)).extracting(EntityEvent::name).containsExactly("erased");
   }
 
   @Test
