@@ -13,6 +13,7 @@ import folkmoot.protocol.entity.OfferedCode;
 import folkmoot.protocol.entity.RolloutRule;
 import folkmoot.protocol.membership.TypeDetails;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -220,6 +221,20 @@ public final class HostTable {
 
   boolean mayRun(String group, String type) {
     return runsHere(type) && excludingPin(group, type).isEmpty();
+  }
+
+  /**
+   * Returns the indexes of the pinned code, if a node has that. Other code may list them for it.
+   */
+  List<String> pinnedIndexes(String group, String type) {
+    return pin(group, type)
+        .flatMap(
+            pin ->
+                code(type).values().stream()
+                    .filter(code -> code.version() == pin.version())
+                    .findFirst())
+        .map(OfferedCode::indexes)
+        .orElse(List.of());
   }
 
   /** Tells whether this node may add an index, which locks out all code that lacks it. */

@@ -17,6 +17,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -181,6 +183,9 @@ final class IndexBuilder {
     Walk walk = new Walk(list, values.get(0).version(), values.get(1).version());
     boolean isOwn = node.setup().rules().index().mayRun(list, code.offered());
     boolean mayAdd = node.hosts().mayAddIndexes(group, code.name(), code.indexes());
+    Set<String> wanted = new TreeSet<>(code.indexes());
+    List<String> pinned = node.hosts().pinnedIndexes(group, code.name());
+    wanted.removeIf(name -> !mayAdd && !list.names().contains(name) && !pinned.contains(name));
     // From this format on, no node runs a command under a list that does not fit its code.
     boolean mayRebuild = mayAdd || node.formatOfControls().isInUse();
     // An index function may have changed with the version.
@@ -190,7 +195,7 @@ final class IndexBuilder {
     boolean lists =
         isOutdated
             && (isOwn || node.hosts().mayReplace(group, code.name(), list))
-            && (mayAdd || (mayRebuild && !isOwn))
+            && (mayAdd || (mayRebuild && !(isOwn && list.names().equals(wanted))))
             && (node.format().isInUse() || node.format().obstacle().isEmpty());
     // Older code of an older release could store an entry of its own behind the walk.
     boolean walks =
@@ -210,12 +215,7 @@ final class IndexBuilder {
       node.format().raise(() -> self.tell(new Next(() -> look(true))));
     else
       write(
-          IndexRule.replace(
-              code.name(),
-              walk.listVersion(),
-              mayAdd
-                  ? list.with(node.listed(code), code.indexes())
-                  : list.within(node.listed(code))),
+          IndexRule.replace(code.name(), walk.listVersion(), list.with(node.listed(code), wanted)),
           () -> look(true));
   }
 

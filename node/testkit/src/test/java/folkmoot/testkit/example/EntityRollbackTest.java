@@ -214,6 +214,18 @@ class EntityRollbackTest {
   }
 
   @Test
+  void aCanaryBuildsAnIndexThatThePinnedCodeHas() {
+    cluster.upgrade("node-2", COMPATIBLE.index("all", order -> "yes"));
+    cluster.run(Duration.ofSeconds(6));
+    cluster.pin(Old.TYPE, 1, 0);
+    var indexed = Old.TYPE.index("all", order -> "yes");
+    cluster.upgrade("node-1", indexed);
+    cluster.upgrade("node-3", indexed);
+    assertThat(hostingVersions()).containsExactly(1, 2);
+    assertThat(cluster.await(cluster.find(indexed, "all", "yes"))).hasSize(8);
+  }
+
+  @Test
   void incompatibleCodeHostsNothingUnderAPin() {
     cluster.pin(Old.TYPE, 1);
     deploy(IN_CENTS);
