@@ -46,8 +46,7 @@ class EntityRollbackTest {
                             order.total() + add.amount(),
                             add.amount() < 0 ? List.of() : order.lines()),
                         1))
-            .index("total", order -> "" + order.total())
-            .events(DAY);
+            .index("total", order -> "" + order.total());
   }
 
   private static final class New {
@@ -151,6 +150,16 @@ class EntityRollbackTest {
   }
 
   @Test
+  void consumersLearnOfAnErasureByCodeWithoutEvents() {
+    deploy(COMPATIBLE);
+    cluster.setState(cluster.entity(COMPATIBLE, "1"), 2, "{\"total\":5,\"lines\":[]}");
+    deploy(Old.TYPE);
+    cluster.erase(cluster.entity(Old.TYPE, "1"));
+    cluster.run(Duration.ofSeconds(6));
+    assertThat(cluster.events(COMPATIBLE)).extracting(EntityEvent::name).containsExactly("erased");
+  }
+
+  @Test
   void aRetiredStateIsRefused() {
     ask(Old.TYPE, new Old.Add(5));
     deploy(New.TYPE.retiredBelow(2));
@@ -202,6 +211,18 @@ class EntityRollbackTest {
     assertThat(hostingVersions()).containsExactly(1);
     cluster.unpin(Old.TYPE);
     assertThat(hostingVersions()).containsExactly(2);
+  }
+
+  @Test
+  void aCanaryBuildsAnIndexThatThePinnedCodeHas() {
+    cluster.upgrade("node-2", COMPATIBLE.index("all", order -> "yes"));
+    cluster.run(Duration.ofSeconds(6));
+    cluster.pin(Old.TYPE, 1, 0);
+    var indexed = Old.TYPE.index("all", order -> "yes");
+    cluster.upgrade("node-1", indexed);
+    cluster.upgrade("node-3", indexed);
+    assertThat(hostingVersions()).containsExactly(1, 2);
+    assertThat(cluster.await(cluster.find(indexed, "all", "yes"))).hasSize(8);
   }
 
   @Test
