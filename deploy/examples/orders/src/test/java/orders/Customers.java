@@ -6,10 +6,12 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 
-/** Places about 15 orders a second, at whichever instances run, until it is closed. */
+/** Places orders at whichever instances run, until it is closed. */
 final class Customers implements AutoCloseable {
   static final String ORDER = "{\"sku\":\"tea\",\"count\":1}";
-  private static final long PACE_NANOS = 200_000_000;
+
+  /** Between the rushes, an instance that starts needs its share of the cores. */
+  private static final long PACE_NANOS = 600_000_000;
 
   /** Three are members, and the others spares. */
   private static final int INSTANCES = 5;
@@ -18,6 +20,7 @@ final class Customers implements AutoCloseable {
   private final Set<String> placed;
   private final List<CompletableFuture<Void>> buying = new ArrayList<>();
   private volatile boolean isOver;
+  private volatile int endOfRush;
 
   Customers(Instances instances, String prefix, Set<String> placed) {
     this.instances = instances;
@@ -33,13 +36,15 @@ final class Customers implements AutoCloseable {
       boolean isTaken =
           instances.attempt(next, "PUT", "/orders/" + prefix + number, ORDER).isPresent();
       if (isTaken) placed.add(prefix + number++);
-      if (isTaken || next == 0) LockSupport.parkNanos(PACE_NANOS);
+      if (isTaken ? placed.size() >= endOfRush : next == 0) LockSupport.parkNanos(PACE_NANOS);
     }
   }
 
+  /** Begins a rush of orders, and returns in its middle. */
   void awaitMoreOrders() {
     int before = placed.size();
-    Instances.await("more orders", () -> placed.size() >= before + 20);
+    endOfRush = before + 100;
+    Instances.await("more orders", () -> placed.size() >= before + 30);
   }
 
   @Override

@@ -90,10 +90,13 @@ class IncidentsIT {
     Set<String> saved;
     try (Customers customers = new Customers(instances, "first", placed)) {
       customers.awaitMoreOrders();
-      rollBack(tryCanary(nextJar));
+      List<String> newer = tryCanary(nextJar);
+      customers.awaitMoreOrders();
+      rollBack(newer);
       restoreBesideTheOriginal();
       assertEquals(Orders.Status.CANCELLED, result("silent").status());
       awaitReportOf(Set.copyOf(placed));
+      customers.awaitMoreOrders();
       saved = backUpBeforeCharges();
       place("lost", Customers.ORDER);
       awaitReportOf(Set.copyOf(placed));
@@ -217,6 +220,7 @@ class IncidentsIT {
         instances.send(spare, "GET", "/orders/spare-" + spare + "/result", "");
       }
       assertEquals(List.of("lost"), postgres.sql("SELECT id FROM report WHERE id = 'lost'"));
+      customers.awaitMoreOrders();
       instances.send(4, "POST", "/report/rebuild", "");
       instances.kill(3);
       customers.awaitMoreOrders();

@@ -12,7 +12,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /**
@@ -123,6 +122,7 @@ final class FeedConsumer implements AutoCloseable, Cluster.Open {
     partitions = (int) page.requiredNumber("partitions");
     List<EntityEvent> events = ReceivedEvent.allOf(type, page);
     if (isClosed || !lock.isHeld()) return false;
+    Thread.interrupted(); // An interrupt that the last batch has left would fail all later ones.
     if (!events.isEmpty()) handler.accept(events);
     try {
       if (page.flag("advances")) put(Map.of("token", page.text("token"))).join();
@@ -149,9 +149,11 @@ final class FeedConsumer implements AutoCloseable, Cluster.Open {
     return call.join();
   }
 
-  /** A handler may have left the thread interrupted, which would end every pause. */
   private void pause(long nanos) {
-    if (!Thread.interrupted() && !isClosed) LockSupport.parkNanos(nanos);
+    CompletableFuture<Void> over = new CompletableFuture<>();
+    awaited = over;
+    calls.cluster().threads().after(Duration.ofNanos(nanos), () -> over.complete(null));
+    if (!isClosed) over.exceptionally(closed -> null).join();
   }
 
   private void warn(Throwable failure) {
@@ -164,7 +166,6 @@ final class FeedConsumer implements AutoCloseable, Cluster.Open {
   public void onClose() {
     isClosed = true;
     awaited.cancel(false);
-    LockSupport.unpark(thread);
   }
 
   @Override

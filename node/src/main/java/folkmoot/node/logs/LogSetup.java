@@ -4,6 +4,7 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.Appender;
 import ch.qos.logback.core.OutputStreamAppender;
+import folkmoot.entity.json.SharedMappers;
 import folkmoot.node.settings.LogFormat;
 import java.util.Iterator;
 import org.slf4j.Logger;
@@ -12,10 +13,6 @@ import org.slf4j.Logger;
 public final class LogSetup {
   /** Under which {@code logback.xml} finds the id of the node. */
   static final String NODE_ID = "nodeId";
-
-  /** The mappers of entities warn through the JDK, which forgets a logger that nobody holds. */
-  private static final java.util.logging.Logger OF_CLIENT =
-      java.util.logging.Logger.getLogger("folkmoot.client");
 
   private LogSetup() {}
 
@@ -26,11 +23,7 @@ public final class LogSetup {
    */
   public static void apply(LoggerContext context, String nodeId, LogFormat format) {
     context.putProperty(NODE_ID, nodeId);
-    OF_CLIENT.setFilter(
-        line -> {
-          context.getLogger(line.getLoggerName()).warn(line.getMessage(), line.getThrown());
-          return false;
-        });
+    SharedMappers.warnIn(context.getLogger("folkmoot.client")::warn);
     if (format == LogFormat.TEXT) return;
     Iterator<Appender<ILoggingEvent>> appenders =
         context.getLogger(Logger.ROOT_LOGGER_NAME).iteratorForAppenders();

@@ -43,10 +43,8 @@ final class DroppedZones extends DelegatingDeserializer {
     boolean hasZone = parser.getValueAsString("").strip().endsWith("Z");
     Object time = super.deserialize(parser, context);
     if (hasZone && WARNED.add(field))
-      System.getLogger("folkmoot.client")
-          .log(
-              System.Logger.Level.WARNING,
-              "The LocalDateTime in " + field + " drops the Z of a time in UTC: use an Instant");
+      SharedMappers.log.accept(
+          "The LocalDateTime in " + field + " drops the Z of a time in UTC: use an Instant");
     return time;
   }
 }

@@ -179,21 +179,31 @@ public final class NewerJson<T> {
    * @throws UnknownField if the handler has changed what contains one
    */
   public byte[] keptIn(T next, byte[] json) throws IOException {
-    if (lost.isEmpty()) return json;
     JsonNode written = mapper.readValue(json, JsonNode.class);
     if (isSame(known, written)) return mapper.writeValueAsBytes(stored);
-    if (next.getClass() != value.getClass()
-        || !isSame(known.path("@type"), written.path("@type"))
-        || !stored.isObject()
-        || !(written instanceof ObjectNode fields)) throw new UnknownField(lost.get(0));
+    boolean isSameClass =
+        next.getClass() == value.getClass() && isSame(known.path("@type"), written.path("@type"));
+    Set<String> kept =
+        isSameClass && written instanceof ObjectNode fields ? keepUnchanged(fields) : Set.of();
+    for (Place place : lost)
+      if (kept.isEmpty() || !kept.contains(place.top().name())) throw new UnknownField(place);
+    return kept.isEmpty() ? json : mapper.writeValueAsBytes(written);
+  }
+
+  /** Also keeps an unknown 0 or false, which the newer code might otherwise read as null. */
+  private Set<String> keepUnchanged(ObjectNode written) throws IOException {
     Set<String> kept = new HashSet<>();
-    for (Place place : lost) {
-      Place top = place.top();
-      if (kept.add(top.name()) && !isSame(top.rewritten(), fields.path(top.name())))
-        throw new UnknownField(place);
-      fields.set(top.name(), top.value());
+    Place root = new Place(null, null, 0, stored, known);
+    for (Map.Entry<String, JsonNode> field : stored.properties()) {
+      Place top = new Place(root, field.getKey(), 0, field.getValue(), known.path(field.getKey()));
+      if (!isSame(top.rewritten(), written.path(top.name()))) continue;
+      // Under an alias, it would replace what the handler has set.
+      if (top.rewritten().isMissingNode() && isAbsent(top.value()) && readsAny(List.of(top)))
+        continue;
+      written.set(top.name(), top.value());
+      kept.add(top.name());
     }
-    return mapper.writeValueAsBytes(fields);
+    return kept;
   }
 
   /** Equal trees may differ in the order of a map, and in the scale of a number. */

@@ -174,6 +174,7 @@ class NewerJsonTest {
     for (String absent : List.of("null", "0", "0.00", "false")) {
       String json = "{'note':'old'," + field.replace("%s", absent) + "}";
       assertThat(after(Parts.class, json, parts -> new Parts())).isEqualTo("{}");
+      assertThat(mutated(json, parts -> parts.note = "new")).isEqualTo(json.replace("old", "new"));
       assertThat(command(Parts.class, json).note).isEqualTo("old");
     }
   }
@@ -199,7 +200,7 @@ class NewerJsonTest {
   void aTopFieldNeverPassesToAnotherClass() throws IOException {
     String json = "{'@type':'Begun','fee':3,'note':'a'}";
     assertThat(after(Phase.class, json, open -> new Open("b", null)))
-        .isEqualTo("{'@type':'Open','note':'b','line':null,'fee':3}");
+        .isEqualTo("{'@type':'Begun','note':'b','line':null,'fee':3}");
     assertUnknown(
         "gift",
         () -> after(Phase.class, json.replace("fee", "gift"), open -> new Closed("a", null, 0)));
@@ -210,6 +211,16 @@ class NewerJsonTest {
                 Wrapper.class,
                 json.replace("fee", "gift"),
                 open -> new Wrapper(new Closed("a", null, 0))));
+  }
+
+  @Test
+  void anAbsentTopFieldStaysWhereItDoesNoHarm() throws IOException {
+    String json = "{'@type':'Open','tip':0.00,'gift':false}";
+    assertThat(after(Phase.class, json, open -> new Open("a", null)))
+        .endsWith("'tip':0.00,'gift':false}");
+    assertThat(after(Phase.class, json, open -> new Closed("a", null, 1))).doesNotContain("tip");
+    assertThat(after(Aliased.class, "{'item':null}", old -> new Aliased(new Line("a", 1), null)))
+        .isEqualTo("{'line':{'sku':'a','count':1}}");
   }
 
   @Test
