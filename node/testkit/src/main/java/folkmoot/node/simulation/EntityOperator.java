@@ -8,6 +8,7 @@ import folkmoot.gateway.client.EntityFeed;
 import folkmoot.gateway.client.EntitySuspension;
 import folkmoot.gateway.client.FeedRule;
 import folkmoot.gateway.client.StoreClient;
+import folkmoot.gateway.routes.entities.StateAnswer;
 import folkmoot.node.NodeActors;
 import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Keyspace;
@@ -115,6 +116,6 @@ final class EntityOperator {
   }
 
   static List<EntityEvent> events(EntityType<?, ?, ?> type, EntityFeed.Page page) {
-    return Clients.events(type, ScriptedEntities.response(200, page.json().toBytes()));
+    return Clients.events(type, ScriptedEntities.response(200, StateAnswer.of(page).toBytes()));
   }
 }

@@ -132,6 +132,7 @@ final class EntityReplay {
     if (taken.input() instanceof Due due && effects.status() == Receipt.FAILED)
       parked.add(due.message());
     if (!effects.next().isErased()) return;
+    if (!before.isErased() && effects.events().isEmpty()) events.unannounced.add(entity);
     for (Message item : parked)
       if (item.to().equals(entity) && erased.add(item.nonce()))
         // No turn sends this answer, so it has no place among the messages of the entity.

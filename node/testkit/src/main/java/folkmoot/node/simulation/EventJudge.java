@@ -26,6 +26,9 @@ final class EventJudge {
   private final Set<String> erasures = new HashSet<>();
   private final Set<String> erased = new HashSet<>();
 
+  /** Has an entry for each erasure by code without events. Its host may add the event later. */
+  final List<EntityId> unannounced = new ArrayList<>();
+
   void add(EntityId entity, Effects effects) {
     List<String> own = emitted.computeIfAbsent(entity, first -> new ArrayList<>());
     for (StoredEvent event : effects.events()) {
@@ -41,7 +44,11 @@ final class EventJudge {
     Map<EntityId, List<String>> kept = new LinkedHashMap<>();
     for (ScanRange.Item item : items) {
       EntityId entity = EventKeys.ownerOf(item.key()).orElseThrow();
-      String id = StoredEvent.of(StreamEvent.of(item)).idText();
+      StoredEvent event = StoredEvent.of(StreamEvent.of(item));
+      String id = event.idText();
+      if (event.kind() == StoredEvent.Kind.ERASED
+          && !erasures.contains(id)
+          && unannounced.remove(entity)) continue;
       log.check(!erased.contains(id), "erasure: an event of %s has stayed", entity);
       kept.computeIfAbsent(entity, first -> new ArrayList<>()).add(id);
     }

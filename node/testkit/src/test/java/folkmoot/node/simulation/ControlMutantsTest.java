@@ -46,6 +46,9 @@ class ControlMutantsTest {
   private static final MutationTarget<GroupsSimulation.Plan> PINNED =
       seeds("entities,pinned_format");
 
+  private static final MutationTarget<GroupsSimulation.Plan> SPLIT =
+      seeds("entities,subscriptions,splits");
+
   record Mutant(MutationTarget<?> target, String violation, String mistake, Object rule) {
     MutantHunt hunt() {
       return target.hunt("controls: " + mistake, rule);
@@ -313,6 +316,16 @@ class ControlMutantsTest {
 
   private static Stream<Mutant> feeds() {
     return Stream.of(
+        new Mutant(
+            SPLIT,
+            "stranger",
+            "a split takes events for a queue",
+            new SmallPages() {
+              @Override
+              public boolean dividesEvents() {
+                return false;
+              }
+            }),
         new Mutant(
             ControlScripts.EXPIRY,
             "events",
