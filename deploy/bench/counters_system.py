@@ -19,7 +19,7 @@ from load import of_rate
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 SOURCES = os.path.join(HERE, "counters")
-PROVIDERS = ["FolkmootCounters", "IndexedCounters", "SideEffects", "Chains"]
+PROVIDERS = ["FolkmootCounters", "IndexedCounters", "SideEffects", "Chains", "EmittingCounters"]
 
 
 class Programs:

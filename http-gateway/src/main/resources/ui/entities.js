@@ -1,18 +1,24 @@
-// Lists the types, the entities, the calls and the parked commands of a keyspace.
+// Lists the types, the entities, the calls, the parked commands and the consumers of a keyspace.
 import { html } from './lit-html.js';
-import { commandOf, entityLink, entityPage, targetOf } from './entity.js';
+import { commandOf, entityLink, entityPage, readPause, shownPause, targetOf } from './entity.js';
 import { loadPage, shownPage } from './listing.js';
 import { update } from './redraw.js';
-import { into, prose, select, submitting } from './widgets.js';
+import { into, prose, seconds, select, submitting } from './widgets.js';
+
+const codeOf = ({ id, version, compatibleWith }) =>
+  `${id}: ${version}${compatibleWith < version ? ` (compatible with ${compatibleWith})` : ''}`;
+
+const pinOf = ({ version, except }) => `version ${version}${except?.length ? `, except in partitions ${except.join(', ')}` : ''}`;
 
 const LISTS = {
   types: {
     path: 'entity-types',
     isWhole: true,
-    headings: ['type', 'nodes and versions', 'stuck at'],
+    headings: ['type', 'nodes and versions', 'pinned to', 'stuck at'],
     row: (type) => [
       prose(type.name),
-      prose(type.nodes.map(({ id, version }) => `${id}: ${version}`).join(', ') || '–'),
+      prose(type.nodes.map(codeOf).join(', ') || '–'),
+      prose(type.pin ? pinOf(type.pin) : '–'),
       prose(type.stuck.join(', ') || '–'),
     ],
   },
@@ -48,15 +54,22 @@ const LISTS = {
       prose(parked.error),
     ],
   },
+  consumers: {
+    isWhole: true,
+    headings: ['name', 'age of its oldest unread event'],
+    row: (consumer) => [prose(consumer.name), seconds(consumer.lagMillis)],
+  },
 };
 
-const state = { kind: 'types', keyspace: '', type: '', index: '', text: '', page: null };
+const state = { kind: 'types', keyspace: '', type: '', index: '', text: '', page: null, pause: null };
+addEventListener('hashchange', () => (state.pause = null));
 
 function load(node, keyspace) {
   const list = LISTS[state.kind];
   const [type, index, text] = [state.type, state.index, state.text].map(encodeURIComponent);
   const selection = index ? `index=${index}&value=${text}` : `prefix=${text}`;
-  const route = list.path ? `${list.path}?` : `entities/${type}?${selection}&`;
+  const route = { entities: `entities/${type}?${selection}&`, consumers: `feeds/${type}?` }[state.kind] ?? `${list.path}?`;
+  state.pause = readPause(node, keyspace, state.pause?.isPaused);
   const row = (item) => list.row(item, keyspace, decodeURIComponent(type));
   loadPage(state, node, { ...list, row, path: `/v1/keyspaces/${keyspace}/${route}timeout=5000`, field: state.kind });
 }
@@ -73,6 +86,7 @@ export function entitiesPanel({ view, target }) {
   if (location.hash.includes('/')) return entityPage(target);
   const offered = view.keyspaces.filter(({ content }) => content === 'entities').map(({ keyspace }) => keyspace);
   const chosen = offered.includes(state.keyspace) ? state.keyspace : offered[0];
+  if (chosen && state.pause?.keyspace !== chosen) state.pause = readPause(target, chosen);
   return html`<section id="entity-lists">
     <h2>Entities</h2>
     ${chosen
@@ -80,9 +94,10 @@ export function entitiesPanel({ view, target }) {
             ${select('Keyspace', offered, chosen, (keyspace) => update(state, { keyspace, page: null }))}
             ${select('Kind', Object.keys(LISTS), state.kind, (kind) => update(state, { kind, page: null }))}
             ${state.kind === 'entities' ? [input('Type', 'type'), input('Index', 'index'), input('Prefix, or value of the index', 'text')] : ''}
+            ${state.kind === 'consumers' ? input('Type', 'type') : ''}
             <button class="primary">List</button>
           </form>
-          ${shownPage(state, target)}`
+          ${shownPause(state.pause)} ${shownPage(state, target)}`
       : html`<p class="muted">No keyspace has entities. <code>moot keyspace create bank --content entities</code> makes one.</p>`}
   </section>`;
 }

@@ -2,6 +2,7 @@
 import { html, nothing } from './lit-html.js';
 import { send } from './api.js';
 import { parseKeeping } from './json.js';
+import { loadPage, shownPage } from './listing.js';
 import { update } from './redraw.js';
 import { checkbox, clock, commands, foldedCommands, into, moment, problem, prose, submitting, table } from './widgets.js';
 
@@ -14,6 +15,14 @@ import { checkbox, clock, commands, foldedCommands, into, moment, problem, prose
  */
 
 const OUTDATED = 'The entity has changed meanwhile, so nothing was done. Check its state, and begin this repair again.';
+
+const EVENTS = {
+  field: 'events',
+  isNumbered: true,
+  kept: ['body'],
+  headings: ['number', 'time', 'kind', 'name', 'fields'],
+  row: (event) => [event.number, moment(event.at), event.kind, prose(event.name || '–'), event.body ? fields(event) : '–'],
+};
 
 /** Each visit has its own state, so a late answer never changes the page of another entity. */
 let shown = null;
@@ -29,6 +38,21 @@ export const targetOf = (call) => (call.activity ? `activity ${call.activity}` :
 /** @type {(parked: {activity?: string, command: string}) => string} */
 export const commandOf = (parked) => (parked.activity ? `activity ${parked.activity}` : parked.command);
 
+/** Reads whether a keyspace is paused, into the object that it returns. */
+export function readPause(node, keyspace, isPaused = false) {
+  const pause = { keyspace, isPaused };
+  const path = `/v1/keyspaces/${encodeURIComponent(keyspace)}/entity-pause`;
+  send({ node, path }).then(({ json }) => update(pause, { isPaused: json?.paused }));
+  return pause;
+}
+
+export const shownPause = ({ keyspace, isPaused }) =>
+  isPaused
+    ? html`<p id="pause" class="warn">
+        This keyspace is paused: no timer, message, call or activity runs until <code>moot entity resume ${keyspace}</code>.
+      </p>`
+    : nothing;
+
 /** Returns the names in the address, or null. A browser would resolve a name of dots to another route. */
 function namesIn(hash) {
   try {
@@ -43,7 +67,7 @@ function open(names, node) {
   const [keyspace, type, id] = names.map(encodeURIComponent);
   const root = `/v1/keyspaces/${keyspace}`;
   const page = { hash: location.hash, names, root, path: `${root}/entities/${type}/${id}`, node };
-  Object.assign(page, { reads: 0, read: null, repair: null, outcome: null, isSending: false });
+  Object.assign(page, { reads: 0, read: null, repair: null, outcome: null, isSending: false, events: {} });
   read(page);
   return page;
 }
@@ -51,6 +75,8 @@ function open(names, node) {
 async function read(page) {
   const call = { node: page.node, path: `${page.path}?details=true` };
   const number = ++page.reads;
+  page.pause = readPause(page.node, page.names[0], page.pause?.isPaused);
+  loadPage(page.events, page.node, { ...EVENTS, path: `${page.path}/events?timeout=5000` });
   const answer = await send(call);
   if (number !== page.reads) return;
   const absent = { version: 0, calls: [], parked: [], timers: [], asks: [] };
@@ -80,7 +106,12 @@ function stateActions(page, entity) {
     title: 'Set the state',
     effect: 'No handler runs, and timers and calls stay. Nothing changes if the entity has changed meanwhile.',
     form: 'state',
-    request: ({ path, json }) => ({ method: 'PUT', path, headers: condition(entity), body: json }),
+    request: ({ path, json, stateVersion }) => ({
+      method: 'PUT',
+      path: stateVersion ? `${path}?stateVersion=${encodeURIComponent(stateVersion)}` : path,
+      headers: condition(entity),
+      body: json,
+    }),
   };
   const remove = {
     title: 'Delete the entity',
@@ -99,7 +130,7 @@ function stateActions(page, entity) {
   };
   return html`<div class="row">
     <button @click=${() => propose(page, command, { command: '', isInternal: false, json: '{}' })}>Send a command…</button>
-    <button @click=${() => propose(page, set, { json: entity.state ?? '' })}>Set the state…</button>
+    <button @click=${() => propose(page, set, { json: entity.state ?? '', stateVersion: entity.stateVersion ?? '' })}>Set the state…</button>
     <button ?disabled=${!entity.version} @click=${() => propose(page, remove)}>Delete the entity…</button>
   </div>`;
 }
@@ -123,7 +154,7 @@ function callRow(page, call) {
       'Its attempts end, although one may have done its work. The entity gets its command for a failure, with UNKNOWN. An activity without such a command is parked.',
   };
   return [
-    prose(targetOf(call)),
+    prose(targetOf(call) + (call.name ? ` as ${call.name}` : '')),
     prose(call.waitsFor),
     call.attempts,
     prose(call.lastError ?? '–'),
@@ -179,7 +210,11 @@ function inputs(page) {
     /></label>
     ${checkbox('Allow an internal command', page.isInternal, (isInternal) => update(page, { isInternal }))}
   </div>`;
-  return html`${isCommand ? name : nothing}
+  const version = html`<label class="block"
+    >Version of the code that this JSON is for, or empty for that of the host
+    <input name="stateVersion" type="number" min="1" .value=${page.stateVersion} @input=${into(page, 'stateVersion')}
+  /></label>`;
+  return html`${isCommand ? name : version}
     <label class="block"
       >${isCommand ? 'Fields' : 'State'} as JSON
       <textarea name="json" rows=${isCommand ? 3 : 10} spellcheck="false" .value=${page.json} @input=${into(page, 'json')}></textarea>
@@ -212,7 +247,9 @@ function outcome({ ok, error, json, text }) {
 }
 
 function state(page, entity) {
-  const version = html`<small>version ${entity.version}, written by version ${entity.stateVersion} of the code</small>`;
+  if (entity.erased) return html`<p class="warn">It was erased. It takes no commands until its id is free again.</p>`;
+  const older = entity.compatibleWith ? `, compatible with ${entity.compatibleWith}` : '';
+  const version = html`<small>version ${entity.version}, written by version ${entity.stateVersion} of the code${older}</small>`;
   return html`<h3>State ${entity.state ? version : nothing}</h3>
     ${entity.state ? html`<pre id="state" tabindex="0">${entity.state}</pre>` : html`<p class="muted">It has no state.</p>`}
     ${stateActions(page, entity)}`;
@@ -240,9 +277,13 @@ export function entityPage(node) {
           <button @click=${() => read(page)}>Read again</button>
         </div>
       </div>
-      ${problem(page.read?.error)} ${entity ? state(page, entity) : nothing}
+      ${shownPause(page.pause)} ${problem(page.read?.error)} ${entity ? state(page, entity) : nothing}
       ${page.read ? foldedCommands(page.read.call) : nothing}
     </section>
     ${page.repair ? question(page) : nothing} ${entity ? waiting(page, entity) : nothing}
+    <section id="entity-events">
+      <h2>Events</h2>
+      ${shownPage(page.events, node)}
+    </section>
     ${page.outcome && !page.repair ? html`<section id="outcome">${outcome(page.outcome)}</section>` : nothing}`;
 }

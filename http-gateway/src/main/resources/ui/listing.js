@@ -11,6 +11,7 @@ import { foldedCommands, problem, table } from './widgets.js';
  * @property {string} field  the field of an answer that has the items
  * @property {boolean} [isWhole]  true if one answer has all items
  * @property {string[]} [kept]  the fields with the JSON of users, which stay text
+ * @property {boolean} [isNumbered]  true if a page begins after the number of an item, not at a cursor
  * @property {string[]} headings
  * @property {(item: any) => any[]} row
  *
@@ -26,13 +27,15 @@ const PAGE_ITEMS = 25;
  * @param {Listing} listing
  */
 export async function loadPage(state, node, listing, cursor = '') {
-  const after = cursor && `&cursor=${encodeURIComponent(cursor)}`;
+  const after = cursor && `&${listing.isNumbered ? 'after' : 'cursor'}=${encodeURIComponent(cursor)}`;
   const call = { node, path: listing.isWhole ? listing.path : `${listing.path}&limit=${PAGE_ITEMS}${after}` };
   const page = { listing, call, items: null, cursor: null, error: '' };
   update(state, { page });
   const answer = await send(call);
   const json = answer.json && listing.kept ? parseKeeping(answer.text, listing.kept, { isOneLine: true }) : answer.json;
-  update(page, { items: json?.[listing.field] ?? [], cursor: json?.cursor, error: answer.error });
+  const items = json?.[listing.field] ?? [];
+  const next = listing.isNumbered && json?.more ? items.at(-1).number : json?.cursor;
+  update(page, { items, cursor: next, error: answer.error });
 }
 
 /**

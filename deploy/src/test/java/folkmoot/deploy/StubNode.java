@@ -9,6 +9,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -16,7 +17,11 @@ import java.util.concurrent.Executors;
 /** An HTTP server in this process that answers as a test says and remembers what it was asked. */
 public final class StubNode implements AutoCloseable {
   /** What it was asked. */
-  public record Asked(String method, String path, String body) {}
+  public record Asked(String method, String path, String body, Map<String, String> conditions) {
+    public Asked(String method, String path, String body) {
+      this(method, path, body, Map.of());
+    }
+  }
 
   /** What it is to answer; status 0 cuts the connection. */
   public record Answer(int status, String body) {}
@@ -71,8 +76,13 @@ public final class StubNode implements AutoCloseable {
   private void handle(HttpExchange exchange) throws IOException {
     try (exchange) {
       String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+      String match = exchange.getRequestHeaders().getFirst("If-Match");
       Asked request =
-          new Asked(exchange.getRequestMethod(), exchange.getRequestURI().toString(), body);
+          new Asked(
+              exchange.getRequestMethod(),
+              exchange.getRequestURI().toString(),
+              body,
+              match == null ? Map.of() : Map.of("If-Match", match));
       asked.add(request);
       String key = exchange.getRequestHeaders().getFirst("Idempotency-Key");
       if (key != null) keys.add(key);

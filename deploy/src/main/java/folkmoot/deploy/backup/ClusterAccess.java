@@ -181,6 +181,19 @@ public final class ClusterAccess implements Closeable {
     return format.isMissingNode() || format.path("heldAt").asInt(level) < level;
   }
 
+  /** Tells whether one of the given nodes answers, and lacks a format level. */
+  boolean hasReleaseBelow(int level) {
+    if (get("the status", "/status").json().at("/format/inUse").asInt() >= level) return false;
+    for (int node = 0; node < nodes.size(); node++) {
+      try (RetryingClient client = newClient(node)) {
+        var reply = client.once("GET", "/status", new byte[0]).last();
+        if (reply.isPresent() && reply.get().answer().json().path("level").asInt(level) < level)
+          return true;
+      }
+    }
+    return false;
+  }
+
   /**
    * Tells whether the token has the role {@code write} in the services. It asks by a saga without a
    * body: a node checks the right first, and then refuses that saga. The request has no stamp,

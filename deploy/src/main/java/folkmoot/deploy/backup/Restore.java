@@ -90,7 +90,7 @@ public final class Restore implements AutoCloseable {
   private void planPause(String name) {
     Manifest.Entry entry = keyspaces.get(name);
     int level = Format.ENTITY_CONTROLS.level();
-    boolean isHeld = cluster.isHeldBelow(level);
+    boolean isHeld = cluster.isHeldBelow(level) || cluster.hasReleaseBelow(level);
     String obstacle = "format " + level + ", but a node has an older release or holds the format";
     if (isHeld && has(entry, record -> isOfEntities(record) && levelOf(record) >= level))
       throw Failure.of(ExitCode.PRECONDITION, name + " has records that need " + obstacle);

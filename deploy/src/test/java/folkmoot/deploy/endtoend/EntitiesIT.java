@@ -202,7 +202,7 @@ class EntitiesIT {
             + " {'reference':'gift','transfer':{'to':'dee','amount':2},'delayMillis':6000}");
     String file = ground.file("bank.backup").toString();
     moot("backup " + file + " --keyspace bank");
-    moot("restore " + file + " --keyspace bank=copy");
+    moot("restore " + file + " --keyspace bank=copy --resume");
     awaitBalance("copy", "dee", 2);
     awaitBalance("copy", "ann", 0);
     moot(
@@ -233,6 +233,8 @@ class EntitiesIT {
     String file = ground.file(keyspace + "-tickets.backup").toString();
     moot("backup " + file + " --keyspace " + keyspace);
     moot("restore " + file + " --keyspace " + keyspace + "=restored-" + keyspace);
+    assertThat(moot("entity types restored-" + keyspace).out()).contains("is paused");
+    moot("entity resume restored-" + keyspace);
     Files.move(Files.writeString(ground.file("status"), "imported"), status);
 
     for (String each : List.of(keyspace, "restored-" + keyspace)) {

@@ -171,11 +171,11 @@ class EntityToolsIT {
     assertThat(moot(0, "calls", "desk", "--limit", "1")).hasLineCount(3).contains("there are more");
   }
 
-  private static LocatorAssertions expect(Page page, String selector) {
+  static LocatorAssertions expect(Page page, String selector) {
     return PlaywrightAssertions.assertThat(page.locator(selector));
   }
 
-  private static void click(Page page, String within, String text) {
+  static void click(Page page, String within, String text) {
     page.locator(within + " button:text-is('" + text + "')").click();
   }
 

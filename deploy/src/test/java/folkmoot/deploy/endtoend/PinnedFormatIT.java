@@ -89,9 +89,22 @@ class PinnedFormatIT extends ClusterUnderLoad {
     growAll();
     assertALargeRestoreReachesTheLastNode();
     assertNoSplitBegins();
+    assertNoRestorePauses();
     assertNothingLost();
     assertCopiesEqual();
     awaitFormat("{\"inUse\":17," + heldAt(17, "\"node-4\""));
+  }
+
+  private void assertNoRestorePauses() {
+    String file = ground.file("bank.zip").toString();
+    requireSuccess(ground.moot("backup", file, "--keyspace=bank"));
+    Said refused = ground.moot("restore", file, "--keyspace=bank=copy", "--paused");
+    assertThat(refused.code()).as("%s", refused).isEqualTo(4);
+    assertThat(Http.get(ports.get(0), "/v1/keyspaces/copy").status()).isEqualTo(404);
+    Said warned = ground.moot("restore", file, "--keyspace=bank=copy");
+    requireSuccess(warned);
+    assertThat(warned.err()).contains("copy is not paused");
+    awaitAnswer("DELETE", "/v1/keyspaces/copy", "", "keyspace_not_found");
   }
 
   private void pinAt(String format) {

@@ -1,5 +1,12 @@
 package folkmoot.deploy.endtoend;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import folkmoot.client.FolkmootClient;
+import folkmoot.client.KeyspaceClient;
+import folkmoot.deploy.client.HttpAnswer;
+import folkmoot.deploy.endtoend.LocalClusterExtension.Said;
+import folkmoot.node.Poll;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -30,11 +37,14 @@ class RollbackIT extends ChangingReleases {
         {"put":{"key":"d","value":7}},{"put":{"key":"e","value":7}},{"put":{"key":"f","value":7}}]}}}]}
       """;
 
+  private static final String TALLIES = "/v1/keyspaces/tallies";
+
   private final List<OpenActivities> activities = new ArrayList<>();
   private Path previous;
   private int previousFormat;
   private Transfers transfers;
   private StampedWrites stamped;
+  private int rounds;
 
   RollbackIT() {
     super(ground);
@@ -47,10 +57,13 @@ class RollbackIT extends ChangingReleases {
     previousFormat = Release.format(previous);
     PluginJar.install(Tickets.class, ground.file("plugins"));
     PluginJar.install(Errands.class, ground.file("plugins"));
+    PluginJar.install(Tallies.class, ground.file("plugins"));
     ground.export("PLUGINS_DIR", ground.file("plugins").toString());
     start(previous);
     addStreamsAndEntities("journal", "bank");
     create("parts", "strategy", "raft");
+    String tallies = "{\"name\":\"tallies\",\"content\":\"entities\",\"partitions\":2}";
+    awaitAnswer("POST", "/v1/keyspaces", tallies, "keyspace_exists");
     transfers = transfersBetweenTwoNodes();
     data.addAll(
         List.of(
@@ -73,6 +86,8 @@ class RollbackIT extends ChangingReleases {
 
     restartTwoAround(transfers, PRESENT, pinned);
     stamped.assertRepetitionsDoNotCountAt(ground.port(1));
+    assertTimersAndMessagesCountOnce();
+    assertControlsOfEntitiesAreRefused(1);
     split("journal");
     restartTheOthers(PRESENT, pinned);
 
@@ -99,6 +114,8 @@ class RollbackIT extends ChangingReleases {
 
     restartTwoAround(transfers, previous, Map.of());
     stamped.assertRepetitionsDoNotCountAt(ground.port(1));
+    assertTimersAndMessagesCountOnce();
+    assertControlsOfEntitiesAreRefused(NODES);
     restartTheOthers(previous, Map.of());
 
     assertTheWorkIsDone();
@@ -139,6 +156,52 @@ class RollbackIT extends ChangingReleases {
   private void assertTheWorkIsDone() {
     stamped.assertRepetitionsDoNotCountAt(ground.port(NODES));
     activities.forEach(each -> each.assertFinishedOnceAt(ground.port(NODES)));
+    assertTimersAndMessagesCountOnce();
     assertNothingLost();
+  }
+
+  /** Each round goes on from the watermarks that the relays of the round before have left. */
+  private void assertTimersAndMessagesCountOnce() {
+    List<String> ids = List.of("a", "b", "c", "d", "e", "f");
+    try (FolkmootClient client =
+        FolkmootClient.builder(GrowingData.url(ground.port(1))).timeout(Poll.PATIENCE).build()) {
+      KeyspaceClient tallies = client.keyspace("tallies");
+      for (String id : ids) {
+        var tally = tallies.entity(Tallies.TYPE, id);
+        tally.ask(new Tallies.Schedule(1, 100)).join();
+        for (String other : ids) tally.ask(new Tallies.Send(other, 1)).join();
+      }
+    }
+    rounds++;
+    for (String id : ids)
+      awaitAnswer(
+          "GET",
+          TALLIES + "/entities/tally/" + id,
+          "",
+          "\"state\":" + rounds * (100 + ids.size()) + ",");
+  }
+
+  /** The node is of this release, and two others are not. */
+  private void assertControlsOfEntitiesAreRefused(int node) {
+    int port = ground.port(node);
+    for (HttpAnswer answer :
+        List.of(
+            Http.send(port, "POST", TALLIES + "/entity-pause", ""),
+            Http.put(port, TALLIES + "/entity-types/tally/pin", "{\"version\":1}"),
+            Http.put(port, TALLIES + "/feeds/tally/report", ""))) {
+      assertThat(answer.status()).as(answer.text()).isEqualTo(409);
+      assertThat(answer.code()).isEqualTo("not_all_updated");
+    }
+    Said erased =
+        ground.moot(
+            "entity",
+            "erase",
+            "tallies",
+            "tally",
+            "z",
+            "--if-version=0",
+            "--node=n" + node,
+            "--json");
+    assertThat(erased.out()).contains("\"status\":409", "not_all_updated");
   }
 }
