@@ -40,7 +40,7 @@ final class Subscriptions {
           .events(Duration.ofDays(1));
 
   static final EntityType<Command, Plan, Plan> CENTS =
-      EUROS.version(3).migrateTo(2, Subscriptions::toCents).compatibleWith(2);
+      EUROS.version(3).migrateTo(2, (stored, plan) -> toCents(plan)).compatibleWith(2);
 
   private Subscriptions() {}
 
