@@ -21,6 +21,9 @@ import folkmoot.node.Poll;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +31,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -179,12 +181,9 @@ class EntityIncidentsIT {
     String restore = backUp("books");
 
     moot(0, restore + "=again");
-    for (String prefix : List.of("e/v/", "c/", "f/", "n/", "w/", "z/"))
-      assertThat(records("again", prefix))
-          .as(prefix)
-          .isNotEmpty()
-          .isEqualTo(records("books", prefix));
-    assertThat(records("again", "h/")).isEmpty();
+    List<String> restored = records("again", "[cefhnwz]/(?!out)");
+    assertThat(restored).isEqualTo(records("books", "[cefnwz]/(?!out)"));
+    assertThat(restored.toString()).contains("\"e/v/", "\"c/", "\"f/", "\"n/", "\"w/", "\"z/");
     assertThat(call("GET", "again/entity-types", "").findValue("pin")).isNull();
     assertThat(moot(0, "entity show again plan b")).contains("erased");
     assertThat(moot(4, "entity ask again plan b Cancel")).contains("erased");
@@ -368,12 +367,18 @@ class EntityIncidentsIT {
     return kinds;
   }
 
+  /** Returns the lines of a new backup whose keys begin with a match of this pattern. */
   private static List<String> records(String keyspace, String prefix) {
-    String export = "/v1/keyspaces/" + keyspace + "/export?partition=";
-    return Stream.of(0, 1)
-        .flatMap(partition -> Http.get(node.httpPort(), export + partition).text().lines())
-        .filter(line -> line.startsWith("{\"key\":\"" + prefix))
-        .toList();
+    Path file = folder.resolve("records.zip");
+    moot(0, "backup " + file + " --no-cut --keyspace " + keyspace);
+    try (FileSystem zip = FileSystems.newFileSystem(file)) {
+      String all =
+          Files.readString(zip.getPath(keyspace, "0.jsonl"))
+              + Files.readString(zip.getPath(keyspace, "1.jsonl"));
+      return all.lines().filter(line -> line.matches("\\{\"key\":\"" + prefix + ".*")).toList();
+    } catch (IOException failed) {
+      throw new UncheckedIOException(failed);
+    }
   }
 
   private static StubNode.Answer forward(StubNode.Asked asked) {
