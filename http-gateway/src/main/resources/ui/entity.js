@@ -95,7 +95,7 @@ async function apply(page, request) {
 /** @param {Repair} repair */
 function propose(page, repair, fields = {}) {
   update(page, { repair, outcome: null, ...fields });
-  requestAnimationFrame(() => document.querySelector('#repair :is(input, textarea, button)')?.focus());
+  requestAnimationFrame(() => document.querySelector('#repair :is([name=command], textarea, button)')?.focus());
 }
 
 /** The condition has the version that the operator saw when the repair began. */
@@ -212,7 +212,7 @@ function inputs(page) {
   </div>`;
   const version = html`<label class="block"
     >Version of the code that this JSON is for, or empty for that of the host
-    <input name="stateVersion" type="number" min="1" .value=${page.stateVersion} @input=${into(page, 'stateVersion')}
+    <input name="stateVersion" inputmode="numeric" .value=${page.stateVersion} @input=${into(page, 'stateVersion')}
   /></label>`;
   return html`${isCommand ? name : version}
     <label class="block"

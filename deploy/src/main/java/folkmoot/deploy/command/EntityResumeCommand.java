@@ -4,7 +4,7 @@ import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Terminal;
 import picocli.CommandLine.Command;
 
-@Command(name = "resume", description = "Ends a pause. All that is overdue runs now.")
+@Command(name = "resume", description = "Ends a pause. All that is overdue then runs.")
 final class EntityResumeCommand extends EntitySubcommand {
 
   EntityResumeCommand(Dependencies dependencies) {
