@@ -28,6 +28,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.logging.Logger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -165,6 +166,10 @@ class ConsumeTest {
   @Test
   void aBatchThatFailsComesAgainAndHoldsUpOnlyItsPartition() {
     AtomicInteger failures = new AtomicInteger();
+    List<Throwable> logged = new CopyOnWriteArrayList<>();
+    Logger log = Logger.getLogger("folkmoot.client");
+    log.setFilter(line -> !line.getMessage().contains(sums.name()) || logged.add(line.getThrown()));
+    long began = System.nanoTime();
     for (int id = 0; id < 12; id++) add("e" + id, 2);
     consume(
         events -> {
@@ -172,7 +177,9 @@ class ConsumeTest {
             throw new AssertionError("failure " + failures.incrementAndGet());
           seen.addAll(events);
         });
-    Poll.until("the other partition is read", () -> failures.get() > 1 && !seen.isEmpty());
+    Poll.until("the other partition is read", () -> failures.get() > 2 && !seen.isEmpty());
+    log.setFilter(null);
+    assertThat(logged).hasSizeBetween(1, 1 + (int) ((System.nanoTime() - began) / 10_000_000_000L));
     mayGoOn.complete(null);
     for (int id = 0; id < 12; id++) assertThat(numbersUpTo("e" + id, 2)).containsExactly(1L, 2L);
   }
