@@ -156,6 +156,8 @@ class EntityIncidentsTest {
     cluster.skip(DAY.multipliedBy(8));
     cluster.restorePaused();
     ask("bob", "mail", "welcome");
+    // Each new host finds this timer, and must not count it as one that ends hosts.
+    ask("bob", "timer", "other");
     for (int round = 0; round < 5; round++) {
       String host = cluster.hostOf(cluster.entity(TYPE, "ann"));
       cluster.crash(host);
