@@ -3524,7 +3524,7 @@ components:
       type: object
       required: [version]
       properties:
-        version: { type: integer, format: int32, minimum: 1 }
+        version: { type: integer, format: int64, minimum: 1, maximum: 2147483647 }
         except: { type: array, items: { type: integer, format: int32, minimum: 0 }, description: "The partitions that run compatible newer code." }
     EntityPause:
       type: object

@@ -3,7 +3,6 @@ package folkmoot.gateway.client;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import folkmoot.gateway.Answer;
-import folkmoot.gateway.json.JsonWriter;
 import folkmoot.protocol.ByteReader;
 import folkmoot.protocol.ByteWriter;
 import folkmoot.protocol.catalog.Keyspace;
@@ -25,7 +24,6 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -57,29 +55,10 @@ public record EntityFeed(
   /**
    * Holds an event with its entry in the stream of its entity, and the version of that entry's key.
    */
-  public record Event(String entityId, StreamEvent entry, StoredEvent content, long version) {
-    public JsonWriter json() {
-      JsonWriter json =
-          new JsonWriter(content.body().length + 200)
-              .field("entityId", entityId)
-              .field("number", entry.version())
-              .field("id", content.idText())
-              .field("at", entry.atMillis())
-              .field("name", content.name())
-              .field("typeVersion", content.typeVersion())
-              .field("kind", content.kind().name().toLowerCase(Locale.ROOT));
-      return content.kind() == StoredEvent.Kind.EMITTED ? json.raw("body", content.body()) : json;
-    }
-  }
+  public record Event(String entityId, StreamEvent entry, StoredEvent content, long version) {}
 
   /** A page of a feed may be empty although more follows. */
-  public record Page(List<Event> events, boolean more) {
-    public JsonWriter json() {
-      return new JsonWriter(1024)
-          .objects("events", events.stream().map(Event::json).toList())
-          .field("more", more);
-    }
-  }
+  public record Page(List<Event> events, boolean more) {}
 
   /**
    * Says to which position a consumer advances once it has processed a page.
