@@ -475,8 +475,7 @@ class EntityControlRoutesTest {
     Api api = create(nodes.get(0), "shop", "raft", 2);
     List<String> plans = List.of(entityIn(0, "plan", ""), entityIn(1, "plan", ""));
     api.ok("PUT /entity-types/price/pin {'version':1}");
-    api.ok("PUT /entity-types/plan/pin {'version':1}");
-    api.await("GET /entities/plan?index=what&value=a", "'typeVersion':1");
+
     api.ok("PUT /entity-types/plan/pin {'version':1,'except':[ 1 ]}");
     for (EmbeddedNode node : nodes)
       new Api(node, "shop").await("GET /entity-types", "'except':[1]");

@@ -312,6 +312,11 @@ public final class EntityRoute {
   private HttpResponse failure(RequestInfo request, String command, Answer answer) {
     if (Repairs.isRepair(command) && isOfOlderHost(answer))
       return shared.responses().refusal(request, olderHost());
+    // A host of format 18 takes an erasure, or a state with a version, for an unknown command.
+    if (Repairs.isChange(command)
+        && answer.clientReply().orElse(null) instanceof ClientReply.Refused unknown
+        && unknown.reason().startsWith("The command does not fit"))
+      return shared.responses().refusal(request, olderHost());
     if (!Repairs.isChange(command)
         && answer.clientReply().orElse(null) instanceof ClientReply.Refused refused
         && refused.code().equals(EntityRefusals.INVALID_STATE))
