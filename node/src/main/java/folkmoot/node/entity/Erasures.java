@@ -37,6 +37,9 @@ import java.util.Optional;
  * Each deletion compares the key of its erasure, so a late one cannot harm a new entity of that id.
  */
 final class Erasures implements Cleanup.Job {
+  /** The time in the key of an erasure whose quarantine has not begun. */
+  private static final long CLEANED = 1;
+
   private final Cleanup cleanup;
   private final String type;
 
@@ -61,7 +64,27 @@ final class Erasures implements Cleanup.Job {
       if (item.key().startsWith(EventKeys.erasures(type, 0)))
         begun.put(EventKeys.erasedBy(item.key()), Cleanup.unchanged(item.key(), item.version()));
     if (!begun.isEmpty()) search(cleanup.rule().erasedQueues(type), Optional.empty(), begun);
-    else if (!page.items().isEmpty()) endQuarantines(page.items());
+    else if (!page.items().isEmpty())
+      cleanup.read(
+          List.of(EntityKeys.SUSPENDED),
+          true,
+          pause -> {
+            if (pause.get(0).version() == 0) onCleaned(page.items());
+          });
+  }
+
+  /** No quarantine begins or ends in a pause, which holds back the answers that it must reject. */
+  private void onCleaned(List<ScanRange.Item> due) {
+    long endMillis = cleanup.node.clock().wallMillis() + cleanup.rule().quarantine().toMillis();
+    List<Comparison> conditions = new ArrayList<>();
+    List<Step> steps = new ArrayList<>();
+    for (ScanRange.Item item : due) {
+      if (!item.key().startsWith(EventKeys.erasures(type, CLEANED))) break;
+      conditions.add(Cleanup.unchanged(item.key(), item.version()));
+      steps.addAll(move(item.key(), endMillis, erasedAt(item)));
+    }
+    if (steps.isEmpty()) endQuarantines(due);
+    else cleanup.write(conditions, steps, List.of(), () -> begin(true));
   }
 
   private void search(
@@ -123,7 +146,7 @@ final class Erasures implements Cleanup.Job {
     else begin(true);
   }
 
-  /** The last page also begins the quarantine. */
+  /** The last page also marks the erasure as cleaned. */
   private void deleteEvents(
       Map.Entry<EntityId, Comparison> erasure, Optional<String> after, Runnable then) {
     String stream = EventKeys.stream(erasure.getKey());
@@ -153,7 +176,7 @@ final class Erasures implements Cleanup.Job {
                           && !steps.contains(new Step.Delete(last));
                   if (counter.get(0).version() != 0 && !isAnnounced)
                     steps.add(announcement(stream, erasedAt));
-                  steps.addAll(quarantine(erasure.getKey(), erasedAt));
+                  steps.addAll(move(erasure.getValue().key(), CLEANED, erasedAt));
                   cleanup.write(List.of(erasure.getValue()), steps, List.of(), then);
                 });
         });
@@ -175,11 +198,9 @@ final class Erasures implements Cleanup.Job {
         : Cleanup.deletion(event);
   }
 
-  private List<Step> quarantine(EntityId entity, long erasedAt) {
-    long endMillis = cleanup.node.clock().wallMillis() + cleanup.rule().quarantine().toMillis();
-    return List.of(
-        new Step.Delete(EventKeys.erasure(entity, 0)),
-        new Step.Put(EventKeys.erasure(entity, endMillis), Counters.encode(erasedAt)));
+  private static List<Step> move(String key, long millis, long erasedAt) {
+    String next = EventKeys.erasure(EventKeys.erasedBy(key), millis);
+    return List.of(new Step.Delete(key), new Step.Put(next, Counters.encode(erasedAt)));
   }
 
   /** A message from before an erasure could bring the data back, so the inbox must have none. */

@@ -43,6 +43,15 @@ class EntityIncidentsTest {
           .events(Duration.ofHours(1))
           .parkRejected("closed"::equals);
 
+  private static final EntityType<Do, String, Void> ADVISER =
+      EntityType.of(
+          "adviser",
+          Do.class,
+          String.class,
+          Void.class,
+          "",
+          (context, state, task) -> Effect.reply(null));
+
   private static Effect<String, Void> handle(EntityContext<Do> context, String state, Do task) {
     String text = task.text();
     switch (task.what()) {
@@ -66,6 +75,7 @@ class EntityIncidentsTest {
       case "note" -> context.emit(new Noted(text));
       case "send" -> context.send(TYPE, "ann", new Do("reject", text));
       case "ask" -> context.ask(TYPE, "ann", new Do(text, "closed"), ANSWERED, ANSWERED);
+      case "consult" -> context.ask(ADVISER, "any", task, ANSWERED, ANSWERED);
       case "timer" -> context.schedule("timer", Duration.ZERO, new Do("reject", text));
       case "reject" -> {
         return Effect.reject(text, "No");
@@ -102,7 +112,7 @@ class EntityIncidentsTest {
         EntityCluster.of(strategy.equals("pbft") ? 4 : 3)
             .strategy(strategy)
             .partitions(strategy.equals("pbft") ? 1 : 2)
-            .types(TYPE)
+            .types(TYPE, ADVISER)
             .activities(CHARGE.with(this::charge).backoff(Duration.ofHours(1), DAY))
             .start();
   }
@@ -262,5 +272,18 @@ class EntityIncidentsTest {
     ask("ann", "note", "new");
     assertThat(cluster.events(TYPE)).extracting(EntityEvent::number).containsExactly(1L);
     assertThat(failures).isEqualTo(1);
+  }
+
+  @Test
+  void anAnswerThatAPauseHasHeldBackDoesNotUndoAnErasure() {
+    start("raft");
+    cluster.pauseEntities();
+    ask("ann", "consult", "");
+    ask("ann", "erase", "");
+    cluster.run(POLLS);
+    cluster.skip(Duration.ofMinutes(12));
+    cluster.run(POLLS);
+    cluster.verify();
+    assertThat(state("ann")).isEqualTo("none");
   }
 }
