@@ -155,7 +155,7 @@ class ConsumeTest {
         .extracting(
             EntityEvent::entityId, EntityEvent::name, EntityEvent::typeVersion, EntityEvent::kind)
         .containsExactly(id, "Added", 3, EntityEvent.Kind.EMITTED);
-    assertThatThrownBy(() -> events.get(0).as(Add.class)).hasMessageContainingAll("Added", "times");
+    assertThatThrownBy(() -> events.get(0).as(Add.class)).hasMessageContainingAll("Added", "alias");
     assertThat(within(Publishers.list(sums.entity(TYPE, "none").events(0)))).isEmpty();
     assertThat(Nodes.failure(Publishers.list(sums.entity(TYPE, id).events(-1))).status())
         .isEqualTo(400);

@@ -3,6 +3,7 @@ package folkmoot.client;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectReader;
+import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import folkmoot.entity.EntityEvent;
 import folkmoot.entity.EntityType;
 import folkmoot.entity.json.EntityJson;
@@ -47,13 +48,28 @@ record ReceivedEvent(
     Class<? extends T> member =
         SealedTypes.named(wanted, name, type.aliases())
             .orElseThrow(() -> unfit(wanted, "no member has this name, or two have"));
-    ObjectReader reader = TypeJson.of(type).skippingReader(member);
-    if (typeVersion >= type.version())
-      reader = reader.with(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES);
+    if (member.isRecord()
+        && !member.getSimpleName().equals(name)
+        && !member.equals(type.aliases().get(name)))
+      throw unfit(
+          wanted, "check name() first, or give the type an alias if the record was renamed");
     try {
-      return wanted.cast(reader.readValue(body));
+      return wanted.cast(read(TypeJson.of(type).skippingReader(member)));
     } catch (JsonProcessingException unreadable) {
       throw unfit(wanted, EntityJson.describe(unreadable));
+    }
+  }
+
+  /** An older event that has an unknown field and lacks another may have had one renamed. */
+  private Object read(ObjectReader skipping) throws JsonProcessingException {
+    if (typeVersion >= type.version())
+      return skipping.with(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES).readValue(body);
+    try {
+      return skipping.with(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).readValue(body);
+    } catch (UnrecognizedPropertyException unknown) {
+      return skipping
+          .with(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
+          .readValue(body);
     }
   }
 

@@ -35,8 +35,9 @@ public interface EntityEvent {
    * Reads what was emitted, and skips the fields that the class lacks. For a sealed interface it
    * reads the member of this {@link #name}.
    *
-   * @throws IllegalArgumentException if it was not emitted or does not fit. Only the event of an
-   *     older version may lack a primitive field
+   * @throws IllegalArgumentException if it was not emitted, is of another record, or does not fit.
+   *     Only the event of an older version may lack a primitive field, and then it must have no
+   *     unknown one
    */
   <T> T as(Class<T> type);
 }

@@ -262,10 +262,16 @@ public record EntityFeed(
                   if (rule.isWhole(mark, after)) then.accept(found);
                   else calls.unavailable(RESTORING);
                 });
+    // The erasure of a single entity comes first among those whose ids begin with its id.
+    String id = EventKeys.ownerOf(range.prefix()).map(EntityId::id).orElse("");
     calls.scan(
-        new ScanRange(EventKeys.erasures(type, 0), Optional.empty(), MAX_LIMIT, PAGE_BYTES),
+        new ScanRange(
+            EventKeys.erasures(type, 0) + id,
+            Optional.empty(),
+            id.isEmpty() ? MAX_LIMIT : 1,
+            PAGE_BYTES),
         erasures -> {
-          if (erasures.more())
+          if (erasures.more() && id.isEmpty())
             calls.unavailable("Too many entities of " + type + " are being erased");
           else calls.scan(range, page -> onScanned.accept(scanned(page, erasures.items(), mark)));
         });

@@ -50,7 +50,7 @@ final class Cleanup {
   final EntityNode.TypeInGroup subject;
   private final ActorRef<Command> self;
   private final ActorRef<EntityPartitions.Command> partitions;
-  private boolean isBusy;
+  private int openSteps;
   private boolean isWoken;
 
   private Cleanup(
@@ -91,18 +91,23 @@ final class Cleanup {
   private Behavior<Command> onMessage(Job job, Command command) {
     isWoken |= command == Signal.WAKE;
     if (command instanceof Next next) {
-      isBusy = false;
+      openSteps--;
       next.step().run();
     }
     boolean isHost =
         node.hosts().host(subject.group(), subject.type()).filter(node.self()::equals).isPresent();
     if (!isHost) job.reset();
-    if (!isBusy
+    if (openSteps == 0
         && (isWoken || (isHost && command == Signal.POLL && node.formatOfControls().isInUse()))) {
       job.begin(isWoken);
       isWoken = false;
     }
     return Behaviors.same();
+  }
+
+  /** Tells whether the step that runs is the only one of its pass. */
+  boolean isAlone() {
+    return openSteps == 0;
   }
 
   CleanupRule rule() {
@@ -114,7 +119,7 @@ final class Cleanup {
   }
 
   private <T> Consumer<Optional<T>> step(Consumer<T> then) {
-    isBusy = true;
+    openSteps++;
     return result -> self.tell(new Next(() -> result.ifPresent(then)));
   }
 

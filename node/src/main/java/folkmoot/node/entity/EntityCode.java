@@ -264,7 +264,7 @@ public final class EntityCode<C, S, R> {
       StateCodec.Read<S> given =
           states.given(
               Repairs.Change.decode(invocation.message().body()).state(),
-              Repairs.stateVersionOf(command).orElse(type.version()),
+              Repairs.stateVersionOf(command),
               stored,
               hasHadIndex);
       LimitExceeded.check(given.state() != null, "a state is never null");

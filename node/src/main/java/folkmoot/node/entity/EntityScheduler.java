@@ -294,6 +294,8 @@ final class EntityScheduler {
     firstPolls = !now.isEmpty() && now.equals(first) ? firstPolls + 1 : 0;
     first = now;
     if (firstPolls >= subject.queue().patience) setActive(true);
+    // It has stepped in for this command before. To count attempts at each poll would fill the log.
+    if (firstPolls > subject.queue().patience) leftToInherit = 0;
   }
 
   /** A pass ends before the next one begins, so commands that cannot run starve no later ones. */

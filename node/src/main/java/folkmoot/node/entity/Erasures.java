@@ -40,6 +40,9 @@ final class Erasures implements Cleanup.Job {
   /** The time in the key of an erasure whose quarantine has not begun. */
   private static final long CLEANED = 1;
 
+  /** The events of so many entities are deleted at a time. */
+  private static final int LANES = 16;
+
   private final Cleanup cleanup;
   private final String type;
 
@@ -90,7 +93,8 @@ final class Erasures implements Cleanup.Job {
   private void search(
       List<String> queues, Optional<String> after, Map<EntityId, Comparison> begun) {
     if (queues.isEmpty()) {
-      deleteEventsOfNext(begun.entrySet().iterator());
+      Iterator<Map.Entry<EntityId, Comparison>> entities = begun.entrySet().iterator();
+      for (int lane = 0; lane < LANES; lane++) deleteEventsOfNext(entities);
       return;
     }
     cleanup.scan(
@@ -143,7 +147,7 @@ final class Erasures implements Cleanup.Job {
   private void deleteEventsOfNext(Iterator<Map.Entry<EntityId, Comparison>> begun) {
     if (begun.hasNext())
       deleteEvents(begun.next(), Optional.empty(), () -> deleteEventsOfNext(begun));
-    else begin(true);
+    else if (cleanup.isAlone()) begin(true);
   }
 
   /** The last page also marks the erasure as cleaned. */

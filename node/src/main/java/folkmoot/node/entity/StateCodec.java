@@ -46,8 +46,14 @@ final class StateCodec<S> {
   }
 
   /** Reads the state that an operator gives, and migrates it if that is of an older version. */
-  Read<S> given(byte[] json, int version, StoredEntity stored, boolean hasHadIndex)
+  Read<S> given(byte[] json, Optional<Integer> named, StoredEntity stored, boolean hasHadIndex)
       throws IOException {
+    LimitExceeded.check(
+        named.isPresent() || !isCompatibleNewer(stored),
+        "the stored state is of version "
+            + stored.version()
+            + ", and would lose its newer fields: name the stateVersion of yours");
+    int version = named.orElse(type.version());
     if (version == type.version())
       return own(TypeJson.of(type).readerOfClients().readValue(json, type.stateClass()));
     if (version < type.version())
