@@ -55,6 +55,8 @@ public final class ControlScripts {
   static final MutationTarget<AllRules> ROLLBACK = target(1, 1, ControlScripts::rollBack);
   static final MutationTarget<AllRules> ABSENT_VERSION =
       target(1, 1, ControlScripts::pinAbsentVersion);
+  static final MutationTarget<AllRules> UNKNOWN_INDEX =
+      target(4, 1, ControlScripts::meetUnknownIndex);
   static final MutationTarget<AllRules> CANARY = target(3, 1, ControlScripts::tryCanary);
   static final MutationTarget<AllRules> CANCEL = target(1, 1, ControlScripts::cancel);
   static final MutationTarget<AllRules> EXPIRY = target(1, 1, ControlScripts::expire);
@@ -87,7 +89,7 @@ public final class ControlScripts {
             new ScriptedEntities.Settings(
                 seed,
                 size,
-                "raft",
+                size == 4 ? "pbft" : "raft",
                 partitions,
                 List.of(new EntityCode<>(KEPT.older)),
                 List.of(
@@ -198,6 +200,17 @@ public final class ControlScripts {
     readableVersion = 2;
     isProviderDown = false;
     deploy(INCOMPATIBLE.newer);
+  }
+
+  /** With PBFT any node that is asked is a host, also one whose code lacks an index. */
+  private void meetUnknownIndex() {
+    cluster.nodeIds().forEach(node -> deploy(node, KEPT.newer));
+    run(12);
+    deploy("node-4", KEPT.older);
+    for (int id = 0; id < 12; id++) ask(Integer.toString(id), Act.NOTE, 0);
+    log.check(
+        nodes.storedInAll(IndexKeys.ENTRIES).size() == 2 * 12,
+        "index: a record of older code lacks an entry");
   }
 
   private void pinAbsentVersion() {
@@ -347,10 +360,14 @@ public final class ControlScripts {
 
   /** Restarts the first node with other code. */
   private void deploy(EntityType<?, ?, ?> type) {
+    deploy("node-1", type);
+  }
+
+  private void deploy(String node, EntityType<?, ?, ?> type) {
     if (!log.none()) return;
-    cluster.install("node-1", List.of(new EntityCode<>(type)));
-    cluster.crash("node-1");
-    cluster.start("node-1");
+    cluster.install(node, List.of(new EntityCode<>(type)));
+    cluster.crash(node);
+    cluster.start(node);
     run(4);
   }
 

@@ -112,6 +112,14 @@ class EntitySimulationTest {
                 return true;
               }
             }),
+        ControlScripts.UNKNOWN_INDEX.hunt(
+            "entities: older code adds a record behind the walk",
+            new IndexRule() {
+              @Override
+              public boolean mayRun(IndexList list, OfferedCode code) {
+                return true;
+              }
+            }),
         EntityScripts.LONG_ACTIVITY.hunt(
             "entities: other nodes step in while the host makes attempts",
             new CallRule() {
@@ -369,14 +377,7 @@ class EntitySimulationTest {
             return List.of();
           }
         });
-    all.put(
-        "older code adds a record behind the walk",
-        new IndexRule() {
-          @Override
-          public boolean mayRun(IndexList list, OfferedCode code) {
-            return true;
-          }
-        });
+
     all.put(
         "the list of indexes is not compared",
         new IndexRule() {
