@@ -146,7 +146,7 @@ class EntitiesIT {
     assertThat(LocalClusterExtension.await(backup).json().at("/keyspaces/0/consistent").asBoolean())
         .isTrue();
 
-    moot("restore " + file + " --keyspace busy=calm");
+    moot("restore " + file + " --keyspace busy=calm --resume");
     Poll.untilAsserted(
         () ->
             assertThat(
