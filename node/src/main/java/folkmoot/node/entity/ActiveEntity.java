@@ -195,7 +195,7 @@ final class ActiveEntity {
           new Verdict.Held(
               keyspace.isEmpty()
                   ? DROPPED
-                  : EntityRefusals.noHost(
+                  : EntityRefusals.needsNewerCode(
                       "the entity needs a version of "
                           + entity.type()
                           + " above "

@@ -38,8 +38,9 @@ final class EntityScheduler {
    * The host has finished with a command.
    *
    * @param isHeld true if it is still stored
+   * @param needsNewerCode true if that is no reason for the commands of other entities to wait
    */
-  record Done(Due due, boolean isHeld) implements Command {}
+  record Done(Due due, boolean isHeld, boolean needsNewerCode) implements Command {}
 
   /** An operator asks about calls. */
   record Operate(ClientRequest request) implements Command {}
@@ -104,6 +105,11 @@ final class EntityScheduler {
   private int idlePolls;
   private int leftToInherit;
   private int heldInARow;
+
+  /**
+   * The commands that wait for newer code. Each page of them puts the next pass off by one poll.
+   */
+  private int heldForCode;
 
   /** The first command at the last poll, and for how many polls it has been there. */
   private String first = "";
@@ -255,12 +261,15 @@ final class EntityScheduler {
   private void onDone(Done done) {
     deliveries.done(done.due(), done.isHeld());
     if (isOfCalls()) sender.onDone(done);
+    else if (done.needsNewerCode()) heldForCode++;
     else heldInARow = done.isHeld() ? heldInARow + 1 : 0;
   }
 
   private void onPoll() {
     heldInARow = 0;
-    wantsRestart = true;
+    heldForCode = Math.max(0, heldForCode - Deliveries.MAX_COMMANDS);
+    if (heldForCode == 0) wantsRestart = true;
+    else isWoken = true;
     idlePolls = isActive ? 0 : idlePolls + 1;
     setActive(isHost());
     if (isOfCalls()) reviewCalls();
@@ -293,7 +302,7 @@ final class EntityScheduler {
         page.items().isEmpty() ? "" : page.items().get(0).version() + page.items().get(0).key();
     firstPolls = !now.isEmpty() && now.equals(first) ? firstPolls + 1 : 0;
     first = now;
-    if (firstPolls >= subject.queue().patience) setActive(true);
+    if (firstPolls >= subject.queue().patience && heldForCode == 0) setActive(true);
     // It has stepped in for this command before. To count attempts at each poll would fill the log.
     if (firstPolls > subject.queue().patience) leftToInherit = 0;
   }

@@ -191,7 +191,7 @@ final class IndexBuilder {
     // An index function may have changed with the version.
     boolean isOutdated =
         !list.names().containsAll(code.indexes())
-            || (!list.names().isEmpty() && list.version() != code.version());
+            || (!list.names().isEmpty() && !list.code().equals(node.listed(code).code()));
     boolean lists =
         isOutdated
             && (isOwn || node.hosts().mayReplace(group, code.name(), list))

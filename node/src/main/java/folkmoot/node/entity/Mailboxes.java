@@ -157,7 +157,7 @@ final class Mailboxes {
       hold(mailbox, pending, needs.reason());
     } else if (remove(mailbox, pending)) {
       pending.scheduler.ifPresentOrElse(
-          scheduler -> scheduler.tell(new EntityScheduler.Done((Due) pending.input, false)),
+          scheduler -> scheduler.tell(new EntityScheduler.Done((Due) pending.input, false, false)),
           () -> answer(mailbox, pending, verdict));
     }
   }
@@ -220,10 +220,11 @@ final class Mailboxes {
       return;
     }
     ActorRef<EntityScheduler.Command> scheduler = pending.scheduler.get();
-    scheduler.tell(new EntityScheduler.Done((Due) pending.input, true));
+    boolean needsNewerCode = EntityRefusals.isForNewerCode(reason);
+    scheduler.tell(new EntityScheduler.Done((Due) pending.input, true, needsNewerCode));
     for (Pending later : mailbox.waiting())
       if (later.scheduler.equals(pending.scheduler) && remove(mailbox, later))
-        scheduler.tell(new EntityScheduler.Done((Due) later.input, true));
+        scheduler.tell(new EntityScheduler.Done((Due) later.input, true, needsNewerCode));
   }
 
   /** Refuses the commands that have waited until their deadline. */

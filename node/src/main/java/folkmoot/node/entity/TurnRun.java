@@ -95,7 +95,7 @@ record TurnRun(
       Effects effects = effects(input, stored, seeds.nextLong(), derivesNonces);
       if (effects.status() == EntityCode.WAITS) {
         if (builder.isEmpty())
-          verdicts.put(index, new Verdict.Held(EntityRefusals.noHost(effects.error())));
+          verdicts.put(index, new Verdict.Held(EntityRefusals.needsNewerCode(effects.error())));
         break;
       }
       // Random nonces would change in a replay, so they serve only while the format cannot rise.

@@ -12,10 +12,21 @@ public final class EntityRefusals {
 
   private static final String NO_HOST = "No node can host the entity: ";
 
+  private static final String DEPLOY = ". It runs when newer code hosts it";
+
   private EntityRefusals() {}
 
   public static String noHost(String cause) {
     return NO_HOST + cause;
+  }
+
+  /** Says that one entity or command must wait, while the others of its type can run. */
+  public static String needsNewerCode(String cause) {
+    return noHost(cause) + DEPLOY;
+  }
+
+  public static boolean isForNewerCode(String reason) {
+    return reason.endsWith(DEPLOY);
   }
 
   public static String stuck(String type) {

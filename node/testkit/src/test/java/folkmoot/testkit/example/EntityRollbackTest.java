@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 /** Deploys a second version of a type, and goes back. */
 @Tag("slow")
 @Tag("long")
+@SuppressWarnings("SameNameButDifferent") // Both versions must have the same commands.
 class EntityRollbackTest {
   private static final Duration DAY = Duration.ofDays(1);
   private static final Activity<Long, Void> CHARGE = Activity.of("charge", Long.class, Void.class);
@@ -70,6 +71,9 @@ class EntityRollbackTest {
 
     private static Effect<Order, Integer> handle(EntityContext<Add> context, Order order, Add add) {
       if ("charge".equals(add.note())) context.run(CHARGE, add.amount(), DAY);
+      if ("flood".equals(add.note()))
+        for (int id = 0; id < 60; id++)
+          context.send(COMPATIBLE, add.amount() + "/" + id, new Add(1, "gift"));
       if ("later".equals(add.note())) {
         context.schedule("plain", Duration.ofHours(1), new Add(10, null));
         context.schedule("noted", Duration.ofHours(2), new Add(100, "gift"));
@@ -106,8 +110,8 @@ class EntityRollbackTest {
     }
   }
 
-  private void deploy(EntityType<?, ?, ?> type) {
-    cluster.nodes().forEach(node -> cluster.upgrade(node, type));
+  private void deploy(EntityType<?, ?, ?>... types) {
+    cluster.nodes().forEach(node -> cluster.upgrade(node, types));
     cluster.run(Duration.ofSeconds(12));
   }
 
@@ -184,6 +188,34 @@ class EntityRollbackTest {
 
     deploy(COMPATIBLE);
     assertThat(state(COMPATIBLE).total()).isEqualTo(113);
+  }
+
+  @Test
+  void manyMessagesThatWaitDelayNoOthers() {
+    var sender =
+        EntityType.of(
+            "sender",
+            Old.Add.class,
+            String.class,
+            Integer.class,
+            "",
+            (context, state, add) -> {
+              context.send(Old.TYPE, "1", add);
+              return Effect.reply(0);
+            });
+    deploy(COMPATIBLE);
+    cluster.pauseEntities();
+    for (int round = 0; round < 40; round++) ask(COMPATIBLE, new New.Add(round, "flood"));
+    deploy(Old.TYPE, sender);
+    cluster.resumeEntities();
+    cluster.run(Duration.ofSeconds(20));
+    long total = state(Old.TYPE).total();
+    for (int round = 1; round <= 5; round++) {
+      ask(sender, new Old.Add(1));
+      cluster.run(Duration.ofSeconds(3));
+      assertThat(state(Old.TYPE).total()).isEqualTo(total + round);
+    }
+    deploy(COMPATIBLE);
   }
 
   private Set<Integer> hostingVersions() {
