@@ -6,9 +6,11 @@ import folkmoot.protocol.client.CatalogReply;
 import folkmoot.protocol.client.CatalogRequest;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.entity.EntityFormat;
+import folkmoot.protocol.raft.Voter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Pins the format, and unpins it by a rolling restart. Until the last member has restarted, the
@@ -21,12 +23,20 @@ final class PinnedFormat implements Workload {
   private final RaftCluster cluster;
   private final int pin;
 
+  /** A node that joins after the format has risen only warns of its lower value. */
+  private Optional<Set<Voter>> membersAtRise = Optional.empty();
+
   /** The nodes must not have started. */
   PinnedFormat(ServicesWorld world, Format least) {
     this.world = world;
     this.cluster = world.cluster();
     this.pin = world.chance().nextInt(least.level(), Release.LEVEL);
     cluster.maxFormat = Optional.of(pin);
+    cluster.onCatalog =
+        () -> {
+          if (cluster.latestCatalog().level() <= pin) membersAtRise = Optional.empty();
+          else if (membersAtRise.isEmpty()) membersAtRise = Optional.of(cluster.memberDisks());
+        };
   }
 
   @Override
@@ -57,8 +67,8 @@ final class PinnedFormat implements Workload {
   private void look() {
     if (pinned().isEmpty() && cluster.maxFormat.isEmpty()) return;
     world.within(500, this::look);
-    if (pinned().stream().noneMatch(machine -> cluster.memberDisks().contains(machine.voter)))
-      return;
+    Set<Voter> members = membersAtRise.orElseGet(cluster::memberDisks);
+    if (pinned().stream().noneMatch(machine -> members.contains(machine.voter))) return;
     int level = cluster.latestCatalog().level();
     for (ScanRange.Item item :
         cluster.entities.map(nodes -> nodes.storedInAll("")).orElse(List.of()))

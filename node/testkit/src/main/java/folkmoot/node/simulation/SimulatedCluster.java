@@ -46,6 +46,10 @@ abstract class SimulatedCluster implements Machines.Processes, AutoCloseable {
   private long catalogRequests;
   private Catalog latestCatalog = Catalog.EMPTY;
   private long latestVersion;
+
+  /** Runs whenever {@link #latestCatalog} has changed. */
+  Runnable onCatalog = () -> {};
+
   private boolean hasLostMajority;
 
   SimulatedCluster(Machines.World world, Machines.Settings settings) {
@@ -63,6 +67,7 @@ abstract class SimulatedCluster implements Machines.Processes, AutoCloseable {
     if (notice instanceof RaftReplica.Announced announced && isLater(announced)) {
       latestVersion = announced.value().version();
       latestCatalog = CatalogCodec.decode(announced.value().value());
+      onCatalog.run();
     }
     node.actors.onRaftNotice(notice);
   }

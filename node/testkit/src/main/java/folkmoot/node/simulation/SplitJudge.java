@@ -52,6 +52,7 @@ final class SplitJudge {
   private final Map<String, Set<Voter>> finishers = new HashMap<>();
 
   private long layout;
+  private final Map<String, Integer> bestPercents = new HashMap<>();
 
   /** Creates one that tells {@code onStep} of each step of a split, and who has taken it first. */
   SplitJudge(
@@ -75,6 +76,14 @@ final class SplitJudge {
     if (latest.number() != layout && new Ancestry(latest).wasSplit())
       latest.groups().forEach(this::judgeSwap);
     layout = latest.number();
+  }
+
+  /** Adds up the best percentages that the replicas have reached in one split. */
+  int filled(long split) {
+    return bestPercents.entrySet().stream()
+        .filter(best -> best.getKey().startsWith(split + " "))
+        .mapToInt(Map.Entry::getValue)
+        .sum();
   }
 
   private void judgeSwap(Keyspace.Group child) {
@@ -127,6 +136,8 @@ final class SplitJudge {
           Objects.requireNonNullElse(progress.put(store, now), SplitProgress.NONE);
       if (now.equals(before)) continue;
       log.note("%s has %s", node.machine, now);
+      bestPercents.merge(
+          now.command().number() + " " + node.machine + " " + group.id(), now.percent(), Math::max);
       judgeStage(before.command(), now.command(), latest);
       if (now.command().stage() == SplitStage.SEALED && !node.machine.disk().stateIsRotten())
         judgeSealed(store, node.machine);

@@ -22,6 +22,7 @@ final class SplitOperator implements Workload {
   private static final Duration STEP = Duration.ofMillis(100);
   private static final int FAULTY_STEPS = 50;
   private static final int CALM_STEPS = 900;
+  private static final int GRACE_STEPS = 300;
   private static final int WRONG_REPORT_STEPS = 200;
   private static final int MOST_AIMED_STEPS = 40;
 
@@ -86,6 +87,13 @@ final class SplitOperator implements Workload {
     for (int taken = WRONG_REPORT_STEPS; taken < CALM_STEPS && !isDone(); taken += FAULTY_STEPS) {
       speedUpDisksOfMoves();
       driver.goUntil(this::isDone, STEP, FAULTY_STEPS);
+    }
+    // A slow replica gets more time as long as its fill passes its best percentage.
+    long split =
+        cluster.latestCatalog().find(name).map(now -> now.splits().runningNumber()).orElse(0L);
+    for (int filled = 0; !isDone() && judge.filled(split) > filled; ) {
+      filled = judge.filled(split);
+      driver.goUntil(this::isDone, STEP, GRACE_STEPS);
     }
     if (!isDone() && endedSplits() > ended) awaitEnd();
   }
