@@ -2,8 +2,9 @@ package folkmoot.client;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectReader;
-import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
+import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import folkmoot.entity.EntityEvent;
 import folkmoot.entity.EntityType;
 import folkmoot.entity.json.EntityJson;
@@ -60,17 +61,36 @@ record ReceivedEvent(
     }
   }
 
-  /** An older event that has an unknown field and lacks another may have had one renamed. */
+  /**
+   * A field may be missing if it is newer than the event, or if the record does not write it.
+   * Beside an unknown field it may have been renamed, and Jackson does not report all that it
+   * skips.
+   */
   private Object read(ObjectReader skipping) throws JsonProcessingException {
-    if (typeVersion >= type.version())
-      return skipping.with(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES).readValue(body);
+    boolean isOlder = typeVersion < type.version();
     try {
-      return skipping.with(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).readValue(body);
-    } catch (UnrecognizedPropertyException unknown) {
       return skipping
-          .with(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
+          .with(
+              isOlder
+                  ? DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES
+                  : DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
           .readValue(body);
+    } catch (MismatchedInputException missing) {
+      Object value = skipping.readValue(body);
+      JsonNode stored = skipping.readTree(body);
+      JsonNode written = TypeJson.of(type).stored().valueToTree(value);
+      if (hasFieldsOf(written, stored) && (isOlder || hasFieldsOf(stored, written))) return value;
+      throw missing;
     }
+  }
+
+  private static boolean hasFieldsOf(JsonNode one, JsonNode other) {
+    for (int index = 0; other.isArray() && index < other.size(); index++)
+      if (!hasFieldsOf(one.path(index), other.get(index))) return false;
+    return other.properties().stream()
+        .allMatch(
+            field ->
+                one.has(field.getKey()) && hasFieldsOf(one.get(field.getKey()), field.getValue()));
   }
 
   private IllegalArgumentException unfit(Class<?> wanted, String why) {

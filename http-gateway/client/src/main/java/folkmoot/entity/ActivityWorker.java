@@ -16,7 +16,8 @@ public final class ActivityWorker<I, R> {
   /** Each attempt has a thread. */
   private static final int MAX_CONCURRENCY = 4096;
 
-  private static final Duration LONGEST = Duration.ofDays(365);
+  /** A timer of Pekko refuses delays of more than about 248 days. */
+  private static final Duration LONGEST = Duration.ofDays(30);
 
   private record Times(
       Optional<Duration> attempt, Duration firstPause, Duration longestPause, Duration drain) {}
@@ -69,7 +70,7 @@ public final class ActivityWorker<I, R> {
    * and counts as failed. The retry does not wait for its thread, which counts towards {@link
    * #concurrency(int)} until it ends.
    *
-   * @throws IllegalArgumentException unless it is from 1 ms to a year
+   * @throws IllegalArgumentException unless it is from 1 ms to 30 days
    */
   public ActivityWorker<I, R> attemptTimeout(Duration timeout) {
     require("attempt timeout", timeout, Duration.ofMillis(1));
@@ -84,7 +85,7 @@ public final class ActivityWorker<I, R> {
    * Returns this worker with other pauses between its attempts. They double from the first to the
    * longest. The defaults are 0.2 s and 30 s.
    *
-   * @throws IllegalArgumentException unless both are from 1 ms to a year, and in this order
+   * @throws IllegalArgumentException unless both are from 1 ms to 30 days, and in this order
    */
   public ActivityWorker<I, R> backoff(Duration first, Duration longest) {
     require("first pause", first, Duration.ofMillis(1));
@@ -104,7 +105,7 @@ public final class ActivityWorker<I, R> {
    * Returns this worker with a time in which its running attempts may finish and commit when their
    * node stops. The default is zero.
    *
-   * @throws IllegalArgumentException unless it is from zero to a year
+   * @throws IllegalArgumentException unless it is from zero to 30 days
    */
   public ActivityWorker<I, R> drain(Duration time) {
     require("drain time", time, Duration.ZERO);
@@ -124,7 +125,7 @@ public final class ActivityWorker<I, R> {
       throw new IllegalArgumentException(
           String.format(
               Locale.ROOT,
-              "the %s of the %s is from %d ms to a year, not %s",
+              "the %s of the %s is from %d ms to 30 days, not %s",
               what,
               activity,
               least.toMillis(),

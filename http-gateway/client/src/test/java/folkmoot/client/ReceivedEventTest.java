@@ -3,6 +3,8 @@ package folkmoot.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import folkmoot.entity.EntityEvent;
 import folkmoot.entity.EntityType;
 import java.time.Instant;
@@ -10,7 +12,8 @@ import org.junit.jupiter.api.Test;
 
 /** Reads events whose records have changed since. */
 class ReceivedEventTest {
-  record Paid(long cents) {}
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  record Paid(long cents, @JsonInclude(JsonInclude.Include.NON_DEFAULT) int fee) {}
 
   private static Paid read(String name, int version, String body) {
     var type =
@@ -34,13 +37,13 @@ class ReceivedEventTest {
   @Test
   void aRefundIsNoPayment() {
     assertThatThrownBy(() -> read("Refunded", 2, "{'cents':3}")).hasMessageContaining("Refunded");
-    assertThat(read("Settled", 2, "{'cents':3}")).isEqualTo(new Paid(3));
+    assertThat(read("Settled", 2, "{'cents':3}")).isEqualTo(new Paid(3, 0));
   }
 
   @Test
   void aFieldMayBeAddedOrRemovedButNotRenamed() {
-    assertThat(read("Paid", 1, "{}")).isEqualTo(new Paid(0));
-    assertThat(read("Paid", 1, "{'cents':3,'note':'x'}")).isEqualTo(new Paid(3));
+    assertThat(read("Paid", 1, "{}")).isEqualTo(new Paid(0, 0));
+    assertThat(read("Paid", 1, "{'cents':3,'fee':0,'note':'x'}")).isEqualTo(new Paid(3, 0));
     assertThatThrownBy(() -> read("Paid", 1, "{'euros':5}")).hasMessageContaining("cents");
     assertThatThrownBy(() -> read("Paid", 2, "{}")).hasMessageContaining("cents");
   }

@@ -70,6 +70,11 @@ final class Hosting {
       }
 
       @Override
+      public boolean supportsAsyncExecution() {
+        return false;
+      }
+
+      @Override
       public int getOrder() {
         return HIGHEST_PRECEDENCE;
       }

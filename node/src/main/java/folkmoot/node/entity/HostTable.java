@@ -261,12 +261,13 @@ public final class HostTable {
   /**
    * Tells whether this node may replace a list of indexes: its code is newer, or no node that
    * answers has the code of the list any more. Under a pin, only the pinned code may remove an
-   * index.
+   * index, unless no node has that code.
    */
   boolean mayReplace(String group, String type, IndexList list) {
     Optional<VersionPin> pin = pin(group, type);
     if (pin.isPresent())
       return rollout.mayChangeIndexes(pin.get(), ownVersion(type))
+          || (knowsWhoAnswers() && !versions(type).containsValue(pin.get().version()))
           || ownDetails.get(type).indexes().containsAll(list.names());
     return ownVersion(type) > list.version()
         || (knowsWhoAnswers()

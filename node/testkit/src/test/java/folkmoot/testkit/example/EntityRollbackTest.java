@@ -258,6 +258,14 @@ class EntityRollbackTest {
   }
 
   @Test
+  void compatibleCodeWithoutAnIndexHostsIfNoNodeHasThePinnedCode() {
+    deploy(Old.TYPE.index("all", order -> "yes"));
+    cluster.pin(Old.TYPE, 1);
+    deploy(COMPATIBLE);
+    assertThat(hostingVersions()).containsExactly(2);
+  }
+
+  @Test
   void incompatibleCodeHostsNothingUnderAPin() {
     cluster.pin(Old.TYPE, 1);
     deploy(IN_CENTS);
