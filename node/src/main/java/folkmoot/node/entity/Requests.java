@@ -33,7 +33,9 @@ record Requests<C>(EntityType<C, ?, ?> type, String id, Nonces nonces) {
         target,
         targetId,
         body,
-        nonces.of("send", target.name(), targetId, 0, body).applyAsLong(MESSAGE));
+        nonces
+            .of("send", /* target= */ target.name(), /* name= */ targetId, 0, body)
+            .applyAsLong(MESSAGE));
   }
 
   <T> Message ask(
@@ -45,7 +47,13 @@ record Requests<C>(EntityType<C, ?, ?> type, String id, Nonces nonces) {
     Nonces.Body body = command(target, command);
     ToLongFunction<String> nonce =
         nonces.of(
-            "ask", target.name(), targetId, 0, body, results.onSuccess(), results.onFailure());
+            "ask",
+            /* target= */ target.name(),
+            /* name= */ targetId,
+            0,
+            body,
+            results.onSuccess(),
+            results.onFailure());
     return message(target, targetId, body, nonce.applyAsLong(MESSAGE))
         .with(
             new Attachment.Question(
