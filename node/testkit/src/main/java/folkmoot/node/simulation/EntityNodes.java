@@ -11,6 +11,7 @@ import folkmoot.node.entity.Entities;
 import folkmoot.node.entity.EntityCode;
 import folkmoot.node.entity.Workers;
 import folkmoot.node.store.StateStore;
+import folkmoot.node.store.StoreFailedException;
 import folkmoot.protocol.Format;
 import folkmoot.protocol.backup.BackupRecord;
 import folkmoot.protocol.call.CallRequest;
@@ -385,25 +386,23 @@ final class EntityNodes {
   }
 
   /**
-   * Returns the keys with a prefix in all partitions, as the most advanced copy of each has them
-   * now.
+   * Returns the keys with a prefix in all partitions, as the most advanced readable copy of each
+   * has them now.
    */
   SortedMap<String, List<ScanRange.Item>> stored(String prefix) {
     SortedMap<String, List<ScanRange.Item>> byGroup = new TreeMap<>();
+    ScanRange all = new ScanRange(prefix, Optional.empty(), Integer.MAX_VALUE, Integer.MAX_VALUE);
     for (Keyspace.Group group : keyspace().map(Keyspace::groups).orElse(List.of()))
       cluster.members().stream()
           .flatMap(machine -> cluster.node(machine).stream())
           .flatMap(node -> node.openStore(group.id()).stream())
-          .max(Comparator.comparingLong(StateStore::appliedIndex))
-          .ifPresent(
+          .sorted(Comparator.comparingLong(StateStore::appliedIndex).reversed())
+          .flatMap(
               store ->
-                  byGroup.put(
-                      group.id(),
-                      store
-                          .scan(
-                              new ScanRange(
-                                  prefix, Optional.empty(), Integer.MAX_VALUE, Integer.MAX_VALUE))
-                          .items()));
+                  StoreFailedException.unlessDamaged(
+                      () -> Stream.of(store.scan(all).items()), Stream::empty))
+          .findFirst()
+          .ifPresent(items -> byGroup.put(group.id(), items));
     return byGroup;
   }
 
