@@ -397,13 +397,18 @@ final class EntityNodes {
           .flatMap(machine -> cluster.node(machine).stream())
           .flatMap(node -> node.openStore(group.id()).stream())
           .sorted(Comparator.comparingLong(StateStore::appliedIndex).reversed())
-          .flatMap(
-              store ->
-                  StoreFailedException.unlessDamaged(
-                      () -> Stream.of(store.scan(all).items()), Stream::empty))
+          .flatMap(store -> scanIfReadable(store, all).stream())
           .findFirst()
           .ifPresent(items -> byGroup.put(group.id(), items));
     return byGroup;
+  }
+
+  private static Optional<List<ScanRange.Item>> scanIfReadable(StateStore store, ScanRange range) {
+    try {
+      return Optional.of(store.scan(range).items());
+    } catch (StoreFailedException damaged) {
+      return Optional.empty();
+    }
   }
 
   List<ScanRange.Item> storedInAll(String prefix) {
