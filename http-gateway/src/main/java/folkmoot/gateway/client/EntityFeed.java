@@ -277,7 +277,7 @@ public record EntityFeed(
         });
   }
 
-  /** What a lying member of a PBFT group has stored may be unreadable, and is left out. */
+  /** Leaves out unreadable events, which a lying member of a PBFT group may have stored. */
   private Scanned scanned(ClientReply.Page page, List<Item> erasures, Item mark) {
     Map<String, Long> erased = new TreeMap<>();
     // A restore may have written the events after the key of their erasure.

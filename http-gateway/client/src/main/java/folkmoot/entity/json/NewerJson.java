@@ -67,7 +67,7 @@ public final class NewerJson<T> {
   private final JsonNode stored;
   private final JsonNode known;
 
-  /** What was not written again, unless it is null, 0 or false. */
+  /** Holds the fields that were not written again, except those that are null, 0 or false. */
   private final List<Place> lost = new ArrayList<>();
 
   /** Also has all that may be lost if a constructor has reordered elements or filled fields. */
