@@ -64,6 +64,7 @@ public final class SortedMapStateStore extends RecordStateStore {
     private SortedMapStateStore writer;
     private boolean full;
     private boolean late;
+    private boolean isStagedBySplit;
 
     /** What a flush was started of, and is not known to be durable yet. */
     private Optional<State> begun = Optional.empty();
@@ -109,6 +110,13 @@ public final class SortedMapStateStore extends RecordStateStore {
 
     void stage(PersistentTree records, Progress progress) {
       staged = Optional.of(new State(records, progress));
+      isStagedBySplit = true;
+    }
+
+    /** Tells whether the staged state is a finished child of a split, and no fetched snapshot. */
+    @Internal
+    public boolean hasFinishedChild() {
+      return staged.isPresent() && isStagedBySplit;
     }
 
     void clear() {
@@ -458,6 +466,7 @@ public final class SortedMapStateStore extends RecordStateStore {
       requireRoom("take in a snapshot");
       if (medium.writer == SortedMapStateStore.this) {
         medium.staged = Optional.of(new State(records, all));
+        medium.isStagedBySplit = false;
       }
     }
   }

@@ -108,8 +108,11 @@ final class SplitJudge {
   private void lookAtChild(SimulatedMachine machine, String child) {
     MachineDisk disk = machine.disk();
     Set<Voter> nodes = finishers.computeIfAbsent(child, first -> new TreeSet<>());
-    if (disk.flushed(child) > 0 || disk.staged(child) > 0) nodes.add(machine.voter);
-    else
+    boolean isStaged = disk.staged(child) > 0;
+    // Nobody counts on a fetched snapshot until it is installed, so a restart may discard it.
+    if (disk.flushed(child) > 0 || (isStaged && disk.medium(child).hasFinishedChild()))
+      nodes.add(machine.voter);
+    else if (!isStaged)
       log.check(
           !nodes.contains(machine.voter) || disk.stateIsRotten(),
           "split: %s has destroyed the finished %s",

@@ -37,6 +37,9 @@ final class SplitOperator implements Workload {
   private Optional<Duration> allFaults = Optional.empty();
   private int steps;
 
+  /** The last split that this operator has cancelled, or whose disk it has filled. */
+  private long spoiledSplit = -1;
+
   SplitOperator(SimulationDriver driver, String keyspace, List<Integer> growth) {
     this.driver = driver;
     this.cluster = driver.setup().cluster();
@@ -89,13 +92,18 @@ final class SplitOperator implements Workload {
       driver.goUntil(this::isDone, STEP, FAULTY_STEPS);
     }
     // A slow replica gets more time as long as its fill passes its best percentage.
-    long split =
-        cluster.latestCatalog().find(name).map(now -> now.splits().runningNumber()).orElse(0L);
+    long split = runningSplit();
     for (int filled = 0; !isDone() && judge.filled(split) > filled; ) {
       filled = judge.filled(split);
       driver.goUntil(this::isDone, STEP, GRACE_STEPS);
     }
-    if (!isDone() && endedSplits() > ended) awaitEnd();
+    // An attempt that this operator has spoiled is followed by one with a limit of its own.
+    if (!isDone() && (endedSplits() > ended || (spoiledSplit == split && runningSplit() != split)))
+      awaitEnd();
+  }
+
+  private long runningSplit() {
+    return cluster.latestCatalog().find(name).map(now -> now.splits().runningNumber()).orElse(0L);
   }
 
   private int endedSplits() {
@@ -174,8 +182,12 @@ final class SplitOperator implements Workload {
       }
       case 3 -> fault.crashAll();
       case 4, 5 -> fault.partitions.cutOff(any(), 300 + chance.nextInt(1500));
-      case 6 -> fault.later(0, 30, () -> ask(now.groups().size()));
+      case 6 -> {
+        now.splits().running().ifPresent(split -> spoiledSplit = split.number());
+        fault.later(0, 30, () -> ask(now.groups().size()));
+      }
       case 7 -> {
+        now.splits().running().ifPresent(split -> spoiledSplit = split.number());
         machines.count("full_disk");
         machines.fillDisk(any(), 100 + chance.nextInt(1000), OptionalLong.of(chance.nextInt(4096)));
       }
