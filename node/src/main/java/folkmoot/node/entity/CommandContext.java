@@ -4,6 +4,8 @@ import folkmoot.entity.Activity;
 import folkmoot.entity.Answer;
 import folkmoot.entity.EntityContext;
 import folkmoot.entity.EntityType;
+import folkmoot.entity.json.SortedJson;
+import folkmoot.entity.json.TypeJson;
 import folkmoot.gateway.outgoing.PathRule;
 import folkmoot.protocol.TextRule;
 import folkmoot.protocol.entity.Attachment;
@@ -202,7 +204,8 @@ final class CommandContext<C> implements EntityContext<C> {
         new Nonces.Body(
             "",
             body == null ? Void.class : body.getClass(),
-            BoundedJson.write(body, "The body of a call", type));
+            BoundedJson.write(body, "The body of a call", type),
+            () -> SortedJson.withSortedSets(TypeJson.of(type).plain(), body));
     calls.add(
         requests.call(
             participant, path, json, requests.results(onSuccess, onFailure), limitMillis));

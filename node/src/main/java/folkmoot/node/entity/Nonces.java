@@ -8,15 +8,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
 /** Gives the requests of one command their nonces: by the {@link NonceRule}, or else at random. */
 final class Nonces {
   /** Holds the JSON of a request or of a result command. Only its class tells a set from a list. */
   @SuppressWarnings("ArrayRecordComponent") // Nobody calls equals.
-  record Body(String name, Class<?> type, byte[] json) {
+  record Body(String name, Class<?> type, byte[] json, Supplier<byte[]> hashedJson) {
+    Body(String name, Class<?> type, byte[] json) {
+      this(name, type, json, () -> json);
+    }
+
     private String sorted() {
-      return name + ":" + SortedJson.always(type, json);
+      return name + ":" + SortedJson.always(type, hashedJson.get());
     }
   }
 

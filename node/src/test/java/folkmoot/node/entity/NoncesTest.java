@@ -126,6 +126,23 @@ class NoncesTest {
         .isNotEqualTo(keys("shop", bill("0.10000000000000000002", "a")));
   }
 
+  @Test
+  void theOrderOfASetInTheBodyOfACallDoesNotChangeItsKey() {
+    List<String> forwards = List.of("a", "b");
+    List<String> backwards = List.of("b", "a");
+    assertThat(keyOfCall(new LinkedHashSet<>(forwards)))
+        .isEqualTo(keyOfCall(new LinkedHashSet<>(backwards)));
+    assertThat(keyOfCall(forwards)).isNotEqualTo(keyOfCall(backwards));
+  }
+
+  private static String keyOfCall(Object ids) {
+    Object body = Map.of("a/b", List.of(1, Set.of(ids)));
+    return run("shop", 0, context -> context.call("pay", "/charges", body, TICK, TICK))
+        .calls()
+        .get(0)
+        .idempotencyKey();
+  }
+
   private static long timer(long nowMillis, Consumer<EntityContext<Tick>> request) {
     return run("shop", nowMillis, request).scheduled().get("fee").nonce();
   }

@@ -1,14 +1,13 @@
 package folkmoot.protocol.data;
 
 import java.nio.charset.StandardCharsets;
-import java.util.regex.Pattern;
 
 /**
  * Reads and writes the whole numbers that the services keep as values. They are JSON, so
  * transactions can compare and increment them.
  */
 public final class Counters {
-  private static final Pattern NUMBER = Pattern.compile("[0-9]{1,18}");
+  private static final int MOST_DIGITS = 18;
 
   private Counters() {}
 
@@ -21,8 +20,13 @@ public final class Counters {
    * machine must not fail on any value.
    */
   public static long decode(byte[] value) {
-    String text = new String(value, StandardCharsets.US_ASCII);
-    return NUMBER.matcher(text).matches() ? Long.parseLong(text) : 0;
+    if (value.length > MOST_DIGITS) return 0;
+    long number = 0;
+    for (byte digit : value) {
+      if (digit < '0' || digit > '9') return 0;
+      number = 10 * number + (digit - '0');
+    }
+    return number;
   }
 
   /** Returns the comparison that a counter has this value. One that was never raised is absent. */

@@ -2,12 +2,22 @@ package folkmoot.entity.json;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonPointer;
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import com.fasterxml.jackson.core.util.JsonGeneratorDelegate;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
-import com.fasterxml.jackson.databind.node.TextNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -17,8 +27,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Writes a command with its maps and sets in one order. Only the class tells a set from a list. It
- * runs none of the user's code.
+ * Writes a command with its maps and sets in one order. Only the class tells a set from a list.
+ * Only {@link #withSortedSets} runs the user's code.
  */
 public final class SortedJson {
   private static final JavaType UNKNOWN = EntityJson.MAPPER.constructType(Object.class);
@@ -67,6 +77,41 @@ public final class SortedJson {
     } catch (IOException | IllegalArgumentException unsortable) {
       return new String(json, UTF_8);
     }
+  }
+
+  /** Writes a value with all its sets in one order, also those in a field of the type Object. */
+  public static byte[] withSortedSets(ObjectMapper mapper, Object value) {
+    try {
+      return sortSets(mapper, value);
+    } catch (IOException unwritable) {
+      throw new UncheckedIOException(unwritable);
+    }
+  }
+
+  private static byte[] sortSets(ObjectMapper mapper, Object value) throws IOException {
+    Deque<JsonPointer> innerSetsFirst = new ArrayDeque<>();
+    ByteArrayOutputStream json = new ByteArrayOutputStream();
+    try (JsonGenerator noting =
+        new JsonGeneratorDelegate(mapper.createGenerator(json), false) {
+          @Override
+          public void writeStartArray(Object elements, int size) throws IOException {
+            super.writeStartArray(elements, size);
+            if (elements instanceof Set)
+              innerSetsFirst.push(getOutputContext().getParent().pathAsPointer());
+          }
+        }) {
+      mapper.writeValue(noting, value);
+    }
+    if (innerSetsFirst.isEmpty()) return json.toByteArray();
+    JsonNode tree = EntityJson.MAPPER.readValue(json.toByteArray(), JsonNode.class);
+    for (JsonPointer place : innerSetsFirst)
+      if (tree.at(place) instanceof ArrayNode set) {
+        List<JsonNode> elements = new ArrayList<>();
+        set.forEach(elements::add);
+        elements.sort(Comparator.comparing(element -> new SortedJson().text(element, UNKNOWN)));
+        set.removeAll().addAll(elements);
+      }
+    return EntityJson.MAPPER.writeValueAsBytes(tree);
   }
 
   private static boolean isOpen(JavaType type) {
@@ -143,12 +188,14 @@ public final class SortedJson {
         write(node.get(index), content, into.append(index == 0 ? "" : ", "));
       return into.append(']');
     }
-    if (!node.isObject()) return into.append(node);
+    if (node.isTextual()) return quote(node.textValue(), into);
+    if (!node.isObject()) return into.append(node.isIntegralNumber() ? node.asText() : node);
     boolean isMap = type.isMapLikeType() || isOpen(type);
     isUnordered |= isMap && node.size() > 1;
     Map<String, JavaType> fields = isMap ? Map.of() : fields(type);
     Map<String, String> names = new TreeMap<>();
-    node.fieldNames().forEachRemaining(name -> names.put(TextNode.valueOf(name) + ":", name));
+    node.fieldNames()
+        .forEachRemaining(name -> names.put(quote(name, new StringBuilder()) + ":", name));
     into.append('{');
     String separator = "";
     for (Map.Entry<String, String> name : names.entrySet()) {
@@ -157,5 +204,11 @@ public final class SortedJson {
       separator = ",";
     }
     return into.append('}');
+  }
+
+  /** Writes what {@code JsonNode.toString} does, which creates a generator for each value. */
+  private static StringBuilder quote(String text, StringBuilder into) {
+    JsonStringEncoder.getInstance().quoteAsString(text, into.append('"'));
+    return into.append('"');
   }
 }
