@@ -1,0 +1,38 @@
+package folkmoot.node.archive;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+
+/**
+ * Stores files in a folder or a bucket. Names are relative, with {@code /} between their parts. Any
+ * thread may call it, and each call may block. The message of an exception is one line with the
+ * cause, and has no secret.
+ */
+public interface ArchiveTarget extends AutoCloseable {
+  /** Describes a stored file. Its time is that of the target's clock. */
+  record Listed(String name, long bytes, long modifiedMillis) {}
+
+  /** Takes one file of a list, and may delete it. */
+  interface Visitor {
+    void visit(Listed file) throws IOException;
+  }
+
+  /** Stores or replaces a file, durably. No reader ever sees a part of it. */
+  void put(String name, byte[] content) throws IOException;
+
+  /** Does the same for a local file of any size. */
+  void put(String name, Path content) throws IOException;
+
+  /** Reads a file. It throws {@code NoSuchFileException} only if the target itself is there. */
+  InputStream open(String name) throws IOException;
+
+  /** Visits all files below a prefix that ends with a slash, in any order and in constant heap. */
+  void list(String prefix, Visitor visitor) throws IOException;
+
+  /** Deletes a file, if it exists. */
+  void delete(String name) throws IOException;
+
+  @Override
+  default void close() {}
+}
