@@ -40,6 +40,8 @@ enum DiskWriters {
   TEMPORARY(
       "Backup BackupCommand Home Repartitioned RestoreCommand SealedOutput SecretFiles"
           + " WorkingCopy"),
+  /** It leaves 1 GiB free, and a failure removes its temporary file. */
+  ARCHIVE("FolderTarget"),
   /** It takes back a line that was written in part. */
   APPEND("TokenCommand"),
   /** They write reports or the distribution, and a failure ends the command. */

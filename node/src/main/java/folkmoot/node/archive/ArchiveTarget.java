@@ -3,6 +3,7 @@ package folkmoot.node.archive;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
+import java.util.function.Consumer;
 
 /**
  * Stores files in a folder or a bucket. Names are relative, with {@code /} between their parts. Any
@@ -29,6 +30,11 @@ public interface ArchiveTarget extends AutoCloseable {
 
   /** Visits all files below a prefix that ends with a slash, in any order and in constant heap. */
   void list(String prefix, Visitor visitor) throws IOException;
+
+  /** Gives the names of the folders at the top, each at least once. */
+  default void folders(Consumer<String> names) throws IOException {
+    list("", file -> names.accept(file.name().split("/", 2)[0]));
+  }
 
   /** Deletes a file, if it exists. */
   void delete(String name) throws IOException;
