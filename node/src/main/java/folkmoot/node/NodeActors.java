@@ -9,6 +9,7 @@ import folkmoot.gateway.hold.Coordinator;
 import folkmoot.gateway.hold.HoldResolver;
 import folkmoot.gateway.outgoing.ParticipantClient;
 import folkmoot.gateway.services.ServiceClient;
+import folkmoot.node.archive.Archive;
 import folkmoot.node.catalog.Keyspaces;
 import folkmoot.node.catalog.RepairStatus;
 import folkmoot.node.engine.Engine;
@@ -111,6 +112,7 @@ public final class NodeActors {
   private final ActorRef<GroupStorage.Command> storage;
   private final ActorRef<SagaCoordinator.Leads> sagas;
   private volatile Optional<Entities> entities = Optional.empty();
+  private volatile Optional<Archive> archive = Optional.empty();
   private volatile Set<String> founderIds = Set.of();
   private volatile Optional<ActorRef<Keyspaces.Command>> catalog = Optional.empty();
 
@@ -145,11 +147,19 @@ public final class NodeActors {
     sendBudget = new SendBudget(environment.heap().account(Share.LINKS));
     transport =
         start(environment.transport(guardian.system(), sendBudget), RemotingFrameSender.LINKS_NAME);
+    Optional<Archive.Setup> archiving = environment.archive();
+    long heapBytes = environment.heap().shares().heapBytes();
     journal =
         guardian.spawn(
             Journal.create(
                 environment.disk(),
-                settings.journal(),
+                archiving
+                    .map(
+                        setup ->
+                            settings
+                                .journal()
+                                .withArchive(setup.settings().maxLogBytes(), heapBytes))
+                    .orElse(settings.journal()),
                 environment.rules().journal(),
                 environment.meters()),
             "journal",
@@ -200,6 +210,8 @@ public final class NodeActors {
     Participants participants = environment.participants(guardian.system(), guardian);
     sagas = startSagas(participants);
     entities = environment.entities().map(setup -> startEntities(setup, participants));
+    archive = archiving.map(this::startArchive);
+    archive.ifPresent(peers::readBookmarksFrom);
   }
 
   private <T> ActorRef<T> start(Behavior<T> behavior, String name) {
@@ -282,6 +294,7 @@ public final class NodeActors {
    * Gives a command to the hosts of entities, and all else to the engines. Any thread may call it.
    */
   private void execute(ClientRequest request) {
+    if (archive.isPresent() && archive.get().takes(request)) return;
     if (!(request.operation() instanceof Operation.Ask)) engines.accept(request);
     else
       entities.ifPresentOrElse(
@@ -305,6 +318,24 @@ public final class NodeActors {
             environment.random(),
             environment.heap(),
             environment.meters()));
+  }
+
+  private Archive startArchive(Archive.Setup setup) {
+    return new Archive(
+        setup,
+        new Archive.Dependencies(
+            client,
+            request -> tellCatalog(new Keyspaces.Asked(request)),
+            this::memberIds,
+            environment.rules().archive(),
+            environment.clock(),
+            environment.random(),
+            environment.meters()),
+        guardian);
+  }
+
+  public Optional<Archive> archive() {
+    return archive;
   }
 
   public Optional<Entities> entities() {
@@ -404,6 +435,8 @@ public final class NodeActors {
 
   public void onRaftNotice(RaftReplica.Notice notice) {
     SagaCoordinator.Leads.of(notice).ifPresent(sagas::tell);
+    if (archive.isPresent() && leadsCatalog(notice).isPresent())
+      archive.get().leads(notice instanceof RaftReplica.Leads leads ? leads.term() : 0);
     leadsCatalog(notice).ifPresent(leads -> tellCatalog(new Keyspaces.LeaderIs(leads)));
     if (notice instanceof RaftReplica.Closed closed) onLeader(closed.group(), Optional.empty());
     if (notice instanceof RaftReplica.RoleChanged changed) {

@@ -2,6 +2,7 @@ package folkmoot.node;
 
 import folkmoot.gateway.GatewaySettings;
 import folkmoot.gateway.outgoing.ParticipantClient;
+import folkmoot.node.archive.Archive;
 import folkmoot.node.crypto.Signatures;
 import folkmoot.node.engine.GroupStorage;
 import folkmoot.node.entity.Entities;
@@ -134,6 +135,11 @@ public interface NodeEnvironment {
 
   /** Returns the entities that this node runs. Without them it starts no actor for entities. */
   default Optional<Entities.Setup> entities() {
+    return Optional.empty();
+  }
+
+  /** Returns the log archive, if the node has a target. It is asked once. */
+  default Optional<Archive.Setup> archive() {
     return Optional.empty();
   }
 

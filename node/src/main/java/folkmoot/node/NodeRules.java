@@ -2,6 +2,7 @@ package folkmoot.node;
 
 import folkmoot.node.journal.JournalRule;
 import folkmoot.protocol.Rules;
+import folkmoot.protocol.archive.ArchiveRule;
 import folkmoot.protocol.catalog.CatalogRule;
 import folkmoot.protocol.hold.HoldRules;
 import folkmoot.protocol.load.LoadRule;
@@ -31,7 +32,8 @@ public record NodeRules(
     HoldRules holds,
     SplitRules splits,
     LoadRule loads,
-    DiskRepairRule repair) {
+    DiskRepairRule repair,
+    ArchiveRule archive) {
   public static final NodeRules STANDARD =
       new NodeRules(
           RaftRules.paper(),
@@ -47,7 +49,8 @@ public record NodeRules(
           HoldRules.STANDARD,
           SplitRules.STANDARD,
           LoadRule.STANDARD,
-          DiskRepairRule.STRICT);
+          DiskRepairRule.STRICT,
+          ArchiveRule.STANDARD);
 
   /** Returns these rules with one component replaced; its type says which. */
   public NodeRules with(Object rules) {

@@ -2,6 +2,7 @@ package folkmoot.node;
 
 import folkmoot.crdt.ReplicaId;
 import folkmoot.gateway.PeerLocations;
+import folkmoot.node.archive.Archive;
 import folkmoot.node.catalog.Keyspaces;
 import folkmoot.node.crdt.CrdtDisk;
 import folkmoot.node.heartbeat.PeerLiveness;
@@ -11,6 +12,7 @@ import folkmoot.node.time.Clock;
 import folkmoot.protocol.DiskUse;
 import folkmoot.protocol.FormatHolds;
 import folkmoot.protocol.Release;
+import folkmoot.protocol.archive.ArchiveRule;
 import folkmoot.protocol.membership.RepairOffer;
 import folkmoot.protocol.membership.Speaks;
 import folkmoot.protocol.raft.Voter;
@@ -45,6 +47,7 @@ final class PeerDirectory implements RaftReplica.NodeFacts, PeerLocations, Keysp
   private volatile long networkErrors;
   private volatile IntSupplier formatLevel = () -> Release.FIRST_LEVEL;
   private volatile BooleanSupplier avoidsLeading = () -> false;
+  private volatile Optional<Archive> archive = Optional.empty();
   private volatile Supplier<DiskUse> ownDisk = () -> DiskUse.UNKNOWN;
   private volatile boolean pluginReadsHeartbeats;
   private volatile String notJoined = Membership.NOT_JOINED;
@@ -245,6 +248,20 @@ final class PeerDirectory implements RaftReplica.NodeFacts, PeerLocations, Keysp
 
   void networkErrors(long count) {
     networkErrors = count;
+  }
+
+  void readBookmarksFrom(Archive source) {
+    archive = Optional.of(source);
+  }
+
+  @Override
+  public long bookmark(String group) {
+    return archive.isPresent() ? archive.get().bookmark(group) : Long.MAX_VALUE;
+  }
+
+  @Override
+  public ArchiveRule archiveRule() {
+    return archive.map(Archive::rule).orElse(ArchiveRule.STANDARD);
   }
 
   void readAvoidLeadingFrom(BooleanSupplier ownSetting) {

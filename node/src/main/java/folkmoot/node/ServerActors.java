@@ -303,6 +303,7 @@ final class ServerActors implements NodeActors.Guardian {
     ActorRef<Catalog> spareCopy =
         spawn(
             CatalogCopy.writer(settings.dataDir()), "catalog-copy", DispatcherSelector.blocking());
+    node.archive().ifPresent(archive -> archive.belongsTo(founding.clusterId()));
     node.startCatalog(
         founding.voters(),
         catalog -> {

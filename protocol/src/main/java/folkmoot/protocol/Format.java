@@ -99,7 +99,11 @@ public enum Format {
    * Pauses, version pins, compatible versions, events, erasures, named activities and derived
    * nonces.
    */
-  ENTITY_CONTROLS(19);
+  ENTITY_CONTROLS(19),
+  /** The archiver reads crossings, images and entries from any copy. */
+  ARCHIVE(19),
+  /** A restore or a recovery of streams skips positions, and a restore remembers splits. */
+  SKIPPED_POSITIONS(19);
 
   private final int level;
 

@@ -23,7 +23,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
@@ -45,12 +44,19 @@ public final class Cut {
   /** There is no cut, and no key has changed. */
   public record Failed(Answer why) implements Result {}
 
+  /**
+   * Tells how a cut without snapshots has ended. It has the thaw of each partition, or none if it
+   * has failed.
+   */
+  public record Thaws(List<ClientReply.Written> replies, Duration pause) {}
+
   private final StoreClient store;
   private final Keyspace keyspace;
   private final Duration timeout;
   private final Consumer<Result> caller;
   private final long beganNanos;
   private int limitMillis = FIRST_LIMIT_MILLIS;
+  private Optional<Consumer<Thaws>> archiver = Optional.empty();
 
   public Cut(StoreClient store, Keyspace keyspace, Duration timeout, Consumer<Result> caller) {
     this.store = store;
@@ -58,6 +64,19 @@ public final class Cut {
     this.timeout = timeout;
     this.caller = caller;
     this.beganNanos = store.coordinator().nanos();
+  }
+
+  /**
+   * Makes one attempt at a cut that only marks the logs. It calls back on the thread of the
+   * gateway.
+   */
+  public static void withoutSnapshots(
+      StoreClient store, Keyspace keyspace, Duration timeout, Consumer<Thaws> then) {
+    Cut cut =
+        new Cut(
+            store, keyspace, timeout, failed -> then.accept(new Thaws(List.of(), Duration.ZERO)));
+    cut.archiver = Optional.of(then);
+    cut.start();
   }
 
   /** Calls back once, on the thread of the gateway. */
@@ -82,6 +101,7 @@ public final class Cut {
     private final Map<String, List<HoldCommand.EndHold>> decided = new HashMap<>();
     private final Map<String, SessionToken> decidedAfter = new HashMap<>();
     private final List<Long> indices = new ArrayList<>(Collections.nCopies(groups.size(), 0L));
+    private final SortedMap<Integer, ClientReply.Written> thaws = new TreeMap<>();
     private final Countdown ended = new Countdown(groups.size(), this::onEnded);
     private Optional<Answer> failure = Optional.empty();
     private int frozen;
@@ -98,7 +118,7 @@ public final class Cut {
       for (Keyspace.Group group : groups)
         store.submit(
             group.id(),
-            new HoldCommand.Probe(limitMillis == FIRST_LIMIT_MILLIS),
+            new HoldCommand.Probe(limitMillis == FIRST_LIMIT_MILLIS && archiver.isEmpty()),
             RequestOptions.of(left()),
             answer -> all.count(written(answer).isPresent()));
     }
@@ -148,11 +168,13 @@ public final class Cut {
           failure.isPresent()
               ? HoldCommand.Thaw.withoutCut(freeze)
               : new HoldCommand.Thaw(
-                  freeze, decided.getOrDefault(group, List.of()), Optional.of(snapshot)),
+                  freeze,
+                  decided.getOrDefault(group, List.of()),
+                  Optional.of(snapshot).filter(id -> archiver.isEmpty())),
           whileFrozen.withToken(
               decidedAfter.getOrDefault(group, SessionToken.EMPTY).without(group)),
           answer -> {
-            written(answer).ifPresent(done -> indices.set(partition, done.version()));
+            written(answer).ifPresent(done -> thaws.put(partition, done));
             ended.count(failure.isEmpty());
           });
     }
@@ -166,7 +188,12 @@ public final class Cut {
     }
 
     private void onEnded(boolean isWhole) {
-      long pausedMillis = TimeUnit.NANOSECONDS.toMillis(store.coordinator().nanos() - frozenNanos);
+      Duration pause = Duration.ofNanos(store.coordinator().nanos() - frozenNanos);
+      if (archiver.isPresent()) {
+        archiver.get().accept(new Thaws(isWhole ? List.copyOf(thaws.values()) : List.of(), pause));
+        return;
+      }
+      thaws.forEach((partition, done) -> indices.set(partition, done.version()));
       CutId id = new CutId(groups.get(0).id(), snapshot, List.copyOf(indices));
       if (!isWhole) {
         id.close(store, keyspace, whileFrozen.timeout(), this::tryAgain);
@@ -179,7 +206,7 @@ public final class Cut {
           renewal -> {
             boolean isOpen = renewal.isOpen();
             if (!isOpen) id.close(store, keyspace, whileFrozen.timeout(), () -> {});
-            caller.accept(isOpen ? new Taken(id, pausedMillis) : new Failed(NO_SNAPSHOT));
+            caller.accept(isOpen ? new Taken(id, pause.toMillis()) : new Failed(NO_SNAPSHOT));
           });
     }
 

@@ -108,8 +108,9 @@ public final class PrometheusMeters implements Meters, AutoCloseable {
 
   private Counter register(Series series) {
     Sum sum = new Sum();
+    double perUnit = series.metric().unit() == Metric.Unit.SECONDS ? 1e9 : 1;
     Meter meter =
-        FunctionCounter.builder(series.metric().name(), sum, Sum::total)
+        FunctionCounter.builder(series.metric().name(), sum, added -> added.total() / perUnit)
             .description(series.metric().help())
             .tags(series.tags())
             .register(registry);

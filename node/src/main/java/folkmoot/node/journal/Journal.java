@@ -186,6 +186,9 @@ public final class Journal {
    */
   public record Pins(String group, long throughIndex) implements Event {}
 
+  /** Says the same as {@link Pins}, and that the archive must do without these entries. */
+  public record ArchiveLimitReached(String group, long throughIndex) implements Event {}
+
   /**
    * How much room there is now; told when it changes, unasked, and after {@link Opened} if it is
    * not ample.
@@ -519,6 +522,7 @@ public final class Journal {
   private Behavior<Command> onLook() throws IOException {
     room.look();
     if (room.isShort()) segments.tellWhoTakesRoom(this::tellThatItPins);
+    segments.tellWhoExceedsArchiveLimit(this::tellOfArchiveLimit);
     lookLater();
     return Behaviors.same();
   }
@@ -545,6 +549,7 @@ public final class Journal {
       tidyLater();
     } else {
       segments.tellWhoPins(this::tellThatItPins);
+      segments.tellWhoExceedsArchiveLimit(this::tellOfArchiveLimit);
     }
     return Behaviors.same();
   }
@@ -552,6 +557,11 @@ public final class Journal {
   private void tellThatItPins(String group, long throughIndex) {
     ActorRef<Event> owner = owners.get(group);
     if (owner != null) owner.tell(new Pins(group, throughIndex));
+  }
+
+  private void tellOfArchiveLimit(String group, long throughIndex) {
+    ActorRef<Event> owner = owners.get(group);
+    if (owner != null) owner.tell(new ArchiveLimitReached(group, throughIndex));
   }
 
   private GroupLog log(String group) {

@@ -90,6 +90,21 @@ final class SegmentCleaner {
     if (first < roundEnd) tellWhoNeedsFirst(listener);
   }
 
+  /**
+   * Names the groups that need the oldest segment, if what they keep for an archive endangers the
+   * disk or the heap.
+   */
+  void tellWhoExceedsArchiveLimit(ObjLongConsumer<String> listener) throws IOException {
+    if (settings.archiveBytes() == 0 || first == writer.segmentNumber()) return;
+    long bytes = (writer.segmentNumber() - first + 1) * settings.segmentBytes();
+    long entries = groups.values().stream().mapToLong(log -> log.log().size()).sum();
+    // A flush takes time, and room of its own.
+    long leastFreeBytes = 2 * settings.reserveBytes() + 4L * settings.segmentBytes();
+    if (bytes > settings.archiveBytes()
+        || entries > settings.archiveEntries()
+        || disk.usableBytes() < leastFreeBytes) tellWhoNeedsFirst(listener);
+  }
+
   private void tellWhoNeedsFirst(ObjLongConsumer<String> listener) {
     groups.forEach(
         (group, log) -> {

@@ -11,6 +11,9 @@ final class Compaction {
   /** Up to here the log keeps old segments from being removed, and nobody is spared. */
   private long pinned;
 
+  /** Up to here the log is not kept for the archive. */
+  private long forced;
+
   /**
    * @param flushedIndex up to where the state on the disk has the log
    * @param held up to where nobody needs it who is on the way to a snapshot
@@ -29,6 +32,16 @@ final class Compaction {
     pinned = Math.max(pinned, throughIndex);
   }
 
+  void ignoresArchive(long throughIndex) {
+    forced = Math.max(forced, throughIndex);
+  }
+
+  /** Returns the index after which the log is kept for the archive. */
+  long archived() {
+    long bookmark = replica.facts().bookmark(replica.settings().group());
+    return replica.facts().archiveRule().mayCompactThrough(bookmark, forced);
+  }
+
   void compact() {
     // The other copies may lack these entries, and cannot get them from this state.
     if (replica.rebuild().isStopped()) return;
@@ -39,7 +52,7 @@ final class Compaction {
         replica
             .rules()
             .compaction()
-            .through(flushedIndex, Math.max(pinned, spare), held.getAsLong());
+            .through(flushedIndex, Math.max(pinned, spare), Math.min(held.getAsLong(), archived()));
     if (through <= log.terms().base().index()) return;
     log.compact(through);
     replica.meters().compactions.add(1);

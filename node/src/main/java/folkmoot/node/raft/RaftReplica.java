@@ -10,6 +10,7 @@ import folkmoot.node.time.Clock;
 import folkmoot.node.transport.Transport;
 import folkmoot.protocol.DiskUse;
 import folkmoot.protocol.Release;
+import folkmoot.protocol.archive.ArchiveRule;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.heap.Heap;
@@ -234,6 +235,15 @@ public final class RaftReplica {
     /** Returns the format level of the catalog, which all nodes understand. */
     default int formatLevel() {
       return Release.FIRST_LEVEL;
+    }
+
+    /** Returns the index after which the archive needs the log of a group. */
+    default long bookmark(String group) {
+      return Long.MAX_VALUE;
+    }
+
+    default ArchiveRule archiveRule() {
+      return ArchiveRule.STANDARD;
     }
 
     /** Returns what a node has last said of its disk. */

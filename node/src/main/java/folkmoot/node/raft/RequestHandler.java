@@ -2,6 +2,7 @@ package folkmoot.node.raft;
 
 import folkmoot.node.raft.RaftMeters.Reason;
 import folkmoot.node.store.GroupAccount;
+import folkmoot.protocol.archive.LogRequest;
 import folkmoot.protocol.client.Bound;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ClientRequest;
@@ -53,6 +54,9 @@ final class RequestHandler {
     } else if (request.operation() instanceof Operation.EngineCall call
         && call.verb().equals(SplitCall.VERB)) {
       replica.split().answer(request, SplitCall.of(call));
+    } else if (request.operation() instanceof Operation.EngineCall call
+        && call.verb().equals(LogRequest.VERB)) {
+      new LogRequestHandler(replica, request).answer(LogRequest.of(call));
     } else {
       request.replyTo().tell(notOffered(request));
     }

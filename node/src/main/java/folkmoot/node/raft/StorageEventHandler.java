@@ -43,11 +43,15 @@ final class StorageEventHandler {
       replica.health().hasRoom(left.room());
     } else if (event instanceof Journal.Pins pins) {
       cutThrough(pins.throughIndex());
+    } else if (event instanceof Journal.ArchiveLimitReached limit) {
+      boolean wasKept = limit.throughIndex() > compaction.archived();
+      compaction.ignoresArchive(limit.throughIndex());
+      if (wasKept) cutThrough(limit.throughIndex());
     }
   }
 
   private void cutThrough(long index) {
-    stateMachine.flushNow();
+    if (index <= compaction.archived()) stateMachine.flushNow();
     compaction.pins(index);
     compaction.compact();
   }
@@ -94,6 +98,7 @@ final class StorageEventHandler {
       applier.suspend();
       replica.rebuild().lacksLoad(missing.index());
     } else if (event instanceof StateMachine.CutNeeded cut) {
+      compaction.ignoresArchive(cut.throughIndex());
       cutThrough(cut.throughIndex());
     } else if (event instanceof StateMachine.FormationApplied formed) {
       replica.notice(new RaftReplica.FormationApplied(formed.formation()));

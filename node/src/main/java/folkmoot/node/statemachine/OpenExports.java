@@ -3,11 +3,15 @@ package folkmoot.node.statemachine;
 import folkmoot.node.store.StateSnapshot;
 import folkmoot.node.store.StateStore;
 import folkmoot.node.store.StoreFailedException;
+import folkmoot.protocol.backup.BackupRecord;
 import folkmoot.protocol.backup.ExportPage;
 import folkmoot.protocol.backup.ExportRequest;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -18,8 +22,8 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the snapshots that backups and verifications read. They hold files of the store, but no
- * data on the heap.
+ * Keeps the snapshots that backups and verifications read. They hold files of the store, and at
+ * most one page on the heap.
  */
 final class OpenExports {
   static final int MOST = 4;
@@ -37,6 +41,11 @@ final class OpenExports {
   private final Consumer<CopyDiffers> differences;
   private final SortedMap<Long, Open> open = new TreeMap<>();
 
+  /**
+   * The last page of each image. A snapshot gives its bytes once, but a request may be repeated.
+   */
+  private final Map<Long, ExportPage> imagePages = new HashMap<>();
+
   /** Nobody has asked for these. The log has no closes, so a restart opens old ones again. */
   private final Set<Long> unread = new LinkedHashSet<>();
 
@@ -50,6 +59,8 @@ final class OpenExports {
   }
 
   ExportPage read(ExportRequest request, int pageBytes) {
+    if (request.purpose() == ExportRequest.Purpose.CROSSING)
+      return ExportPage.empty(ExportPage.Status.READ, store.lastCrossing());
     if (request.isLast()) {
       close(request.id());
       return ExportPage.empty(ExportPage.Status.READ, request.index());
@@ -69,6 +80,8 @@ final class OpenExports {
       case EXPORT, SALVAGE ->
           export(found, request, Math.min(pageBytes, ExportRequest.LARGE_PAGE_BYTES));
       case CHECK -> check(found, request);
+      case IMAGE -> image(found.snapshot(), request);
+      case CROSSING -> throw new IllegalStateException("a crossing has no snapshot");
       case HASH -> hash(found, request, Math.min(pageBytes, ExportRequest.LARGE_HASH_BYTES));
       case DISCARD -> {
         differences.accept(new CopyDiffers(request.index()));
@@ -93,6 +106,32 @@ final class OpenExports {
     close(request.id());
     return ExportPage.empty(
         part.isPresent() ? ExportPage.Status.READ : ExportPage.Status.LOST, index);
+  }
+
+  /** The position of a page is its number. */
+  private ExportPage image(StateSnapshot snapshot, ExportRequest request) {
+    long index = snapshot.point().index();
+    ExportPage first =
+        ExportPage.ofHash(index, HexFormat.of().toHexDigits(0L), snapshot.point().term());
+    if (request.isFirst()) return first;
+    ExportPage last = imagePages.getOrDefault(request.id(), first);
+    String next = HexFormat.of().toHexDigits(HexFormat.fromHexDigitsToLong(request.from()) + 1);
+    if (last.next().equals(next)) return last;
+    Optional<byte[]> bytes =
+        last.next().equals(request.from())
+            ? StoreFailedException.unlessDamaged(
+                () -> snapshot.read(ExportRequest.PAGE_BYTES),
+                () -> {
+                  close(request.id());
+                  return Optional.empty();
+                })
+            : Optional.empty();
+    if (bytes.isEmpty()) return ExportPage.empty(ExportPage.Status.LOST, 0);
+    ExportPage page =
+        new ExportPage(
+            ExportPage.Status.READ, index, next, List.of(new BackupRecord("", bytes.get())));
+    imagePages.put(request.id(), page);
+    return page;
   }
 
   private ExportPage export(Open found, ExportRequest request, int pageBytes) {
@@ -145,6 +184,7 @@ final class OpenExports {
   void close(long id) {
     timers.cancel(new StateMachine.ExportIdle(id));
     unread.remove(id);
+    imagePages.remove(id);
     Open found = open.remove(id);
     if (found != null) found.snapshot().close();
   }

@@ -53,6 +53,7 @@ abstract class RecordStateStore implements StateStore, StateBatch.Before {
   private long firstBase;
   private boolean replacesFormerData;
   private long loggedBase;
+  private long lastCrossing;
   private boolean closed;
 
   /**
@@ -110,6 +111,7 @@ abstract class RecordStateStore implements StateStore, StateBatch.Before {
   /** Takes the records to be those of another state. */
   final void become(Progress found) {
     progress = found;
+    lastCrossing = rules.holds().cut().crossingAfterStart(found.applied().index());
     formation = StateBatch.formation(Optional.ofNullable(value(RecordLayout.FORMATION_KEY)));
     behind = RecordLayout.behind(Optional.ofNullable(value(RecordLayout.BEHIND)));
     byte[] base = value(RecordLayout.VERSION_BASE);
@@ -275,6 +277,7 @@ abstract class RecordStateStore implements StateStore, StateBatch.Before {
         batches.pass(change, outcomes, written);
         outcomes.add(deduplicator.apply(change, written));
         loads.after(change, written, holds);
+        if (Crossings.isOne(change, rules.holds().cut())) lastCrossing = change.index();
         expiries.put(written.earliestPut());
         history.ends(written);
       }
@@ -524,5 +527,10 @@ abstract class RecordStateStore implements StateStore, StateBatch.Before {
   @Override
   public final Optional<ConfigurationEntry> configuration() {
     return Optional.ofNullable(value(RecordLayout.CONFIGURATION)).map(ConfigurationEntry::decode);
+  }
+
+  @Override
+  public final long lastCrossing() {
+    return lastCrossing;
   }
 }

@@ -310,4 +310,10 @@ public interface StateStore extends AutoCloseable {
   default int idempotencyKeys() {
     return 0;
   }
+
+  /** Returns an index at or after the last entry that has involved other partitions. */
+  @Internal
+  default long lastCrossing() {
+    return appliedIndex();
+  }
 }

@@ -34,7 +34,17 @@ public record ExportRequest(long id, long index, String from, Purpose purpose) {
     /** Exports what is intact, and names the gaps. Earlier releases answer with no keys. */
     SALVAGE,
     /** Reads the next part of all that a transfer would send, and returns no records. */
-    CHECK;
+    CHECK,
+    /**
+     * Opens nothing. The index of the answer is that of the last entry that involved other
+     * partitions.
+     */
+    CROSSING,
+    /**
+     * Reads the bytes of a transfer, as one record in each page. The first page has only the term,
+     * as its hash.
+     */
+    IMAGE;
 
     private String prefix() {
       return name().toLowerCase(Locale.ROOT);

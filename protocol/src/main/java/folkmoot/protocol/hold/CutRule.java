@@ -1,5 +1,6 @@
 package folkmoot.protocol.hold;
 
+
 import folkmoot.protocol.backup.ExportRequest;
 
 /** Decides what makes the snapshots of a cut those of one instant. */
@@ -37,5 +38,25 @@ public interface CutRule {
   /** A freeze stops a bundle as a whole, and so stores nothing of it. */
   default boolean stopsBundles() {
     return true;
+  }
+
+  /** Tells whether a command may write a share of a transaction. The archive then needs a cut. */
+  default boolean crosses(HoldCommand command) {
+    return command instanceof HoldCommand.Decide
+        || command instanceof HoldCommand.EndHold
+        || (command instanceof HoldCommand.Thaw thaw && !thaw.decided().isEmpty());
+  }
+
+  /** Tells the same of a relay that copies messages from another partition, or trims an outbox. */
+  default boolean relayCrosses(boolean isTrim) {
+    return true;
+  }
+
+  /**
+   * Returns the last crossing of a state that was opened or installed, which may be any of its
+   * entries.
+   */
+  default long crossingAfterStart(long appliedIndex) {
+    return appliedIndex;
   }
 }

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
  * One metric as it is published, by the naming rules of Prometheus: base units in the name, {@code
  * _total} behind what is counted.
  *
- * @param unit of what a {@link Distribution} is given
+ * @param unit of what a {@link Distribution} or a {@link Counter} is given
  * @param help one sentence
  * @param labels their names; what values they take must be few and known
  */

@@ -1,0 +1,128 @@
+package folkmoot.node.archive;
+
+import folkmoot.gateway.Answer;
+import folkmoot.protocol.ByteWriter;
+import folkmoot.protocol.archive.LogRequest;
+import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.token.Point;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Copies the new entries of a round into log files. A file is a series of pages, each after the id
+ * of its group.
+ */
+final class LogCopy {
+  /** So long a silent copy is awaited, if the others have compacted their logs. */
+  private static final int MOST_MISSED_ROUNDS = 3;
+
+  private final Archiver archiver;
+  private final List<byte[]> pieces = new ArrayList<>();
+  private int bytes;
+
+  LogCopy(Archiver archiver) {
+    this.archiver = archiver;
+  }
+
+  void copy(List<Round.Part> parts, Runnable then) {
+    archiver.forEach(parts, 1, this::begin, () -> flush(then));
+  }
+
+  private void begin(Round.Part part, Runnable then) {
+    if (part.seen.isEmpty() || (part.track.restorable.isEmpty() && part.newImage.isEmpty())) {
+      then.run();
+      return;
+    }
+    part.newImage.ifPresent(image -> part.seen.add(image.end()));
+    Point last = part.track.last().orElseThrow();
+    part.isCopied = part.seen.stream().allMatch(last::equals);
+    Set<String> nodeIds = new LinkedHashSet<>(List.of(part.nodeId));
+    nodeIds.addAll(part.group.nodes());
+    new Fetch(part, List.copyOf(nodeIds), then).next();
+  }
+
+  /**
+   * Reads the entries of one partition. It asks one copy after the other, each as long as it
+   * answers.
+   */
+  private final class Fetch {
+    private final Round.Part part;
+    private final List<String> nodeIds;
+    private final Runnable then;
+    private int failed;
+    private int compacted;
+
+    Fetch(Round.Part part, List<String> nodeIds, Runnable then) {
+      this.part = part;
+      this.nodeIds = nodeIds;
+      this.then = then;
+    }
+
+    void next() {
+      if (failed == nodeIds.size()
+          && compacted > 0
+          && (compacted == failed || ++part.track.missedRounds == MOST_MISSED_ROUNDS))
+        archiver.restart(part.track, "no copy has the next entries");
+      if (part.isCopied || failed == nodeIds.size() || !archiver.isCurrent(part.track)) {
+        then.run();
+        return;
+      }
+      LogRequest request = new LogRequest(part.track.last().orElseThrow(), part.index, part.seen);
+      archiver
+          .node
+          .store()
+          .submitAt(
+              part.group.id(),
+              nodeIds.get(failed),
+              request.toCall(),
+              ImageCopy.PAGE_TIMEOUT,
+              archiver.inActor(this::onAnswer));
+    }
+
+    private void onAnswer(Answer answer) {
+      LogRequest.Page page =
+          answer.clientReply().orElse(null) instanceof ClientReply.EngineAnswer reply
+              ? LogRequest.Page.decode(reply.json())
+              : LogRequest.Page.of(LogRequest.Status.BEHIND);
+      if (page.status() == LogRequest.Status.BROKEN)
+        archiver.restart(part.track, "it was recovered, or loaded beside its log");
+      if (page.status() == LogRequest.Status.COMPACTED) compacted++;
+      if (page.status() != LogRequest.Status.READ) {
+        failed++;
+        next();
+      } else if (bytes + page.entries().length > archiver.archive.settings.fileBytes())
+        flush(() -> add(page));
+      else add(page);
+    }
+
+    private void add(LogRequest.Page page) {
+      if (page.entries().length > 0) {
+        byte[] head =
+            new ByteWriter().text(part.group.id()).number(page.entries().length).toBytes();
+        Collections.addAll(pieces, head, page.entries());
+        bytes += head.length + page.entries().length;
+        part.track.add(page, archiver.logFiles.lastIndex() + 1, archiver.node.clock().wallMillis());
+      }
+      part.track.missedRounds = 0;
+      part.isCopied = page.last().index() >= part.index;
+      next();
+    }
+  }
+
+  private void flush(Runnable then) {
+    if (pieces.isEmpty()) {
+      then.run();
+      return;
+    }
+    archiver.logFiles = archiver.logFiles.append(archiver.term);
+    bytes = 0;
+    archiver.store(
+        Archiver.Task.LOG,
+        ArchiveFiles.name(ArchiveFiles.LOG, archiver.logFiles.end()),
+        pieces,
+        then);
+  }
+}

@@ -1,0 +1,156 @@
+package folkmoot.node.archive;
+
+import folkmoot.protocol.archive.ArchiveRule;
+import folkmoot.protocol.archive.ArchivedPartition;
+import folkmoot.protocol.raft.LogPosition;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.BitSet;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
+
+/**
+ * Finds missing files, and deletes expired ones. It runs on a thread of the target, and keeps no
+ * list of all files.
+ */
+final class Retention {
+  private final ArchiveFiles files;
+  private final Archive archive;
+  private final ArchiveRule rule;
+  private long targetMillis;
+  private long deleted;
+
+  Retention(ArchiveFiles files, Archive archive) {
+    this.files = files;
+    this.archive = archive;
+    this.rule = archive.rule();
+  }
+
+  /** Returns the groups of a point that lack a file. */
+  static Set<String> damagedGroups(ArchiveFiles files, Optional<ArchivePoint> stored)
+      throws IOException {
+    Set<String> damaged = new HashSet<>();
+    if (stored.isEmpty()) return damaged;
+    ArchivePoint point = stored.get();
+    long base = point.logFiles().base().index();
+    BitSet logs = new BitSet();
+    files.list(
+        ArchiveFiles.LOG,
+        file ->
+            ArchiveFiles.idOf(file.name())
+                .filter(point.logFiles()::has)
+                .ifPresent(id -> logs.set((int) (id.index() - base))));
+    long lastMissing = base + logs.previousClearBit((int) point.logFiles().size());
+    Map<LogPosition, Integer> parts = new HashMap<>();
+    files.list(ArchiveFiles.IMAGES, file -> parts.merge(idOf(file), 1, Integer::sum));
+    point
+        .partitions()
+        .forEach(
+            (group, partition) -> {
+              ArchivedPartition.Image image = partition.image();
+              if (point.firstFileOf(partition) <= lastMissing
+                  || parts.getOrDefault(image.id(), 0) < image.parts()) damaged.add(group);
+            });
+    return damaged;
+  }
+
+  private static LogPosition idOf(ArchiveTarget.Listed file) {
+    return ArchiveFiles.idOf(file.name()).orElseThrow();
+  }
+
+  /**
+   * Keeps the last expired point of all keyspaces, and all that follows it. Returns how many files
+   * have gone.
+   */
+  long deleteExpired(LogPosition runningImage) throws IOException {
+    SortedMap<Long, PointName> firstOfTerms = new TreeMap<>();
+    files.list(
+        ArchiveFiles.POINTS,
+        file -> {
+          targetMillis = Math.max(targetMillis, file.modifiedMillis());
+          PointName.parse(file.name())
+              .ifPresent(
+                  point ->
+                      firstOfTerms.merge(
+                          point.id().term(),
+                          point,
+                          BinaryOperator.minBy(Comparator.comparing(PointName::id))));
+        });
+    deleteAbandonedImages(runningImage);
+    long nowMillis = archive.node.clock().wallMillis();
+    Optional<PointName> oldest =
+        files.lastPoint(
+            (point, millis) ->
+                point.isComplete()
+                    && rule.hasExpired(
+                        Duration.ofMillis(nowMillis - point.timeMillis()),
+                        Duration.ofMillis(targetMillis - millis),
+                        archive.settings.keep()));
+    if (oldest.isEmpty()) return deleted;
+    firstOfTerms.put(oldest.get().id().term(), oldest.get());
+    deleteBefore(oldest.get(), firstOfTerms.tailMap(oldest.get().id().term()).values());
+    return deleted;
+  }
+
+  /**
+   * An archiver may not have seen the last point before it, so the first point of each term says
+   * what that term needs.
+   */
+  private void deleteBefore(PointName oldest, Collection<PointName> firstOfTerms)
+      throws IOException {
+    Set<LogPosition> images = new HashSet<>();
+    SortedSet<LogPosition> firstLogs = new TreeSet<>();
+    LogPosition nextImage = files.read(oldest).nextImage();
+    for (PointName name : firstOfTerms) {
+      ArchivePoint point = files.read(name);
+      point.partitions().values().forEach(partition -> images.add(partition.image().id()));
+      long first = point.logFiles().base().index() + 1;
+      firstLogs.add(
+          point.logFiles().size() > 0
+              ? point.logFile(first)
+              : new LogPosition(name.id().term(), first));
+    }
+    delete(ArchiveFiles.LATEST, id -> id.term() < oldest.id().term());
+    delete(ArchiveFiles.POINTS, id -> id.compareTo(oldest.id()) < 0);
+    delete(ArchiveFiles.LOG, id -> rule.mayDelete(id, firstLogs.first()));
+    delete(ArchiveFiles.IMAGES, id -> !images.contains(id) && rule.mayDelete(id, nextImage));
+  }
+
+  /** Images that fail again and again would fill the target long before they expire. */
+  private void deleteAbandonedImages(LogPosition running) throws IOException {
+    Map<LogPosition, Boolean> isAbandoned = new HashMap<>();
+    long beforeMillis = targetMillis - archive.settings.hour().toMillis();
+    files.list(
+        ArchiveFiles.IMAGES,
+        file ->
+            isAbandoned.merge(
+                idOf(file),
+                file.modifiedMillis() < beforeMillis
+                    && !file.name().endsWith(ArchiveFiles.LAST_PART),
+                Boolean::logicalAnd));
+    delete(
+        ArchiveFiles.IMAGES,
+        id -> id.compareTo(running) < 0 && isAbandoned.getOrDefault(id, false));
+  }
+
+  private void delete(String folder, Predicate<LogPosition> isExpired) throws IOException {
+    files.list(
+        folder,
+        file -> {
+          if (!isExpired.test(idOf(file))) return;
+          files.target().delete(files.path(file.name()));
+          deleted++;
+        });
+  }
+}

@@ -1,0 +1,245 @@
+package folkmoot.node.archive;
+
+import folkmoot.gateway.client.RequestOptions;
+import folkmoot.gateway.hold.Cut;
+import folkmoot.gateway.hold.CutId;
+import folkmoot.node.catalog.CatalogCodec;
+import folkmoot.protocol.archive.ArchivedPartition;
+import folkmoot.protocol.backup.ExportPage;
+import folkmoot.protocol.backup.ExportRequest;
+import folkmoot.protocol.catalog.Catalog;
+import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.client.ReadLevel;
+import folkmoot.protocol.token.Point;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/**
+ * Finds an index in each partition such that no keyspace has half of anything, copies the logs up
+ * to them, and stores the point.
+ */
+final class Round {
+  private static final int KEYSPACES_AT_ONCE = 8;
+  private static final int PARTITIONS_AT_ONCE = 32;
+  private static final RequestOptions OPTIONS = RequestOptions.of(Archiver.TIMEOUT);
+  private static final Operation READ_CROSSING =
+      new Operation.Scan(
+          ExportRequest.first(0).with(ExportRequest.Purpose.CROSSING).asScan(), ReadLevel.STRONG);
+
+  /** Holds what this round has found out about a partition. */
+  static final class Part {
+    final Keyspace.Group group;
+    final Track track;
+
+    /** Only an image that was open before the reads is sure not to be ahead of them. */
+    final Optional<ArchivedPartition.Image> newImage;
+
+    final List<Point> seen = new ArrayList<>();
+    String nodeId = "";
+    long index;
+    long crossingIndex;
+    long cutIndex;
+    boolean isCopied;
+
+    Part(Keyspace.Group group, Track track) {
+      this.group = group;
+      this.track = track;
+      this.cutIndex = track.cutIndex;
+      this.newImage = track.next.map(ArchivedPartition::image);
+    }
+
+    boolean hasStoredNewImage() {
+      return newImage.filter(image -> image.parts() > 0).isPresent();
+    }
+  }
+
+  private final Archiver archiver;
+  private final Archive.Dependencies node;
+  private final long beganNanos;
+  private final Map<String, List<Part>> parts = new TreeMap<>();
+
+  /** Says why each of these keyspaces has no point. */
+  private final SortedMap<String, String> failures = new TreeMap<>();
+
+  private List<Keyspace> keyspaces = List.of();
+  private Duration rest = Duration.ZERO;
+  private long servicesIndex;
+
+  Round(Archiver archiver) {
+    this.archiver = archiver;
+    this.node = archiver.node;
+    this.beganNanos = node.clock().nanos();
+  }
+
+  void start() {
+    readCatalog(this::begin);
+  }
+
+  /** An archiver that sees a later term has been replaced, and so stores nothing more. */
+  private void readCatalog(Consumer<Catalog> then) {
+    node.store()
+        .submit(
+            Keyspace.SYSTEM,
+            new Operation.Read(Catalog.KEY, ReadLevel.STRONG, 0),
+            OPTIONS,
+            archiver.inActor(
+                answer -> {
+                  if (answer.clientReply().orElse(null) instanceof ClientReply.Found found
+                      && found.seen().term() == archiver.term)
+                    then.accept(CatalogCodec.decode(found.value()));
+                  else end("the catalog cannot be read");
+                }));
+  }
+
+  private static Set<String> groupsOf(Catalog catalog) {
+    return catalog.groups().stream().map(Keyspace.Group::id).collect(Collectors.toSet());
+  }
+
+  private void begin(Catalog catalog) {
+    keyspaces = catalog.keyspaces().values().stream().filter(ArchivePoint::covers).toList();
+    archiver.tracks.keySet().retainAll(groupsOf(catalog));
+    for (Keyspace keyspace : keyspaces)
+      parts.put(keyspace.name(), keyspace.groups().stream().map(this::partOf).toList());
+    archiver.forEach(
+        List.of(0, 1, 2),
+        1,
+        this::readStage,
+        () -> readServicesAgain(() -> readCatalog(later -> copy(catalog, later))));
+  }
+
+  private Part partOf(Keyspace.Group group) {
+    return new Part(
+        group,
+        archiver.tracks.computeIfAbsent(
+            group.id(), id -> new Track(id, Optional.of(ArchivedPartition.EMPTY))));
+  }
+
+  private void readStage(int stage, Runnable then) {
+    archiver.forEach(
+        keyspaces.stream().filter(keyspace -> node.rule().stageOf(keyspace) == stage).toList(),
+        KEYSPACES_AT_ONCE,
+        (keyspace, done) ->
+            archiver.forEach(
+                parts.get(keyspace.name()),
+                PARTITIONS_AT_ONCE,
+                this::read,
+                () -> cutIfNeeded(keyspace, done)),
+        then);
+  }
+
+  private void readServicesAgain(Runnable then) {
+    List<Part> services = parts.getOrDefault(Keyspace.SERVICES, List.of());
+    services.forEach(part -> servicesIndex = part.index);
+    archiver.forEach(services, 1, this::read, then);
+  }
+
+  private void read(Part part, Runnable then) {
+    node.store()
+        .submit(
+            part.group.id(),
+            READ_CROSSING,
+            OPTIONS,
+            archiver.inActor(
+                answer -> {
+                  Optional<ExportPage> crossing = CutId.page(answer);
+                  if (crossing.isPresent())
+                    onRead(
+                        part,
+                        (ClientReply.Page) answer.clientReply().orElseThrow(),
+                        crossing.get().index());
+                  else fail(part, "cannot be read: it lacks a majority, or is being split");
+                  then.run();
+                }));
+  }
+
+  private void onRead(Part part, ClientReply.Page page, long crossingIndex) {
+    part.seen.add(page.seen());
+    part.index = page.seen().index();
+    part.nodeId = page.served().nodeId();
+    part.crossingIndex = crossingIndex;
+    part.track.readIndex = part.index;
+    if (part.track.restorable.isEmpty() && !part.hasStoredNewImage())
+      fail(part, "waits for an image");
+  }
+
+  private void fail(Part part, String cause) {
+    failures.putIfAbsent(Keyspace.nameOf(part.group.id()), part.group.id() + " " + cause);
+  }
+
+  private void cutIfNeeded(Keyspace keyspace, Runnable then) {
+    List<Part> all = parts.get(keyspace.name());
+    boolean isNeeded =
+        all.size() > 1
+            && all.stream()
+                .anyMatch(part -> node.rule().needsCut(part.crossingIndex, part.cutIndex));
+    if (isNeeded && keyspace.splits().isSwitching())
+      failures.put(keyspace.name(), "it is being split");
+    if (!isNeeded || failures.containsKey(keyspace.name())) then.run();
+    else
+      Cut.withoutSnapshots(
+          node.store(),
+          keyspace,
+          Archiver.TIMEOUT,
+          archiver.inActor(
+              thaws -> {
+                onCut(keyspace.name(), thaws);
+                then.run();
+              }));
+  }
+
+  private void onCut(String keyspace, Cut.Thaws thaws) {
+    archiver.archive.pausedNanos.add(thaws.pause().toNanos());
+    rest = Collections.max(List.of(rest, node.rule().restAfter(thaws.pause())));
+    if (thaws.replies().isEmpty())
+      failures.put(keyspace, "its cut has failed, since a partition is slow or its disk is full");
+    for (int partition = 0; partition < thaws.replies().size(); partition++) {
+      Part part = parts.get(keyspace).get(partition);
+      part.seen.add(thaws.replies().get(partition).at());
+      part.index = thaws.replies().get(partition).version();
+      part.cutIndex = part.index;
+    }
+  }
+
+  /** A keyspace that was created during the reads may have the other half of a saga. */
+  private void copy(Catalog first, Catalog catalog) {
+    long timeMillis = node.clock().wallMillis();
+    List<Part> all = parts.values().stream().flatMap(List::stream).toList();
+    if (!groupsOf(first).equals(groupsOf(catalog))) archiver.endRound(rest);
+    else new LogCopy(archiver).copy(all, () -> store(catalog, all, timeMillis));
+  }
+
+  private void store(Catalog catalog, List<Part> all, long timeMillis) {
+    for (Part part : all)
+      if (!archiver.isCurrent(part.track)) fail(part, "waits for an image");
+      else if (!part.isCopied) fail(part, "has no copy that sends its entries");
+      else if (part.hasStoredNewImage()) {
+        part.track.restorable = part.track.next;
+        part.track.next = Optional.empty();
+      }
+    List<String> whole =
+        parts.keySet().stream().filter(name -> !failures.containsKey(name)).toList();
+    for (String name : whole) parts.get(name).forEach(part -> part.track.cutIndex = part.cutIndex);
+    String problem =
+        failures.isEmpty()
+            ? ""
+            : failures.firstKey() + " has no point, because " + failures.get(failures.firstKey());
+    archiver.storePoint(catalog, whole, servicesIndex, timeMillis, () -> end(problem));
+  }
+
+  private void end(String problem) {
+    archiver.report(Archiver.Task.ROUND, problem);
+    Duration usual = archiver.archive.settings.every().minus(archiver.archive.since(beganNanos));
+    archiver.endRound(Collections.max(List.of(rest, usual)));
+  }
+}

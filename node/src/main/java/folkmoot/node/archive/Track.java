@@ -1,0 +1,69 @@
+package folkmoot.node.archive;
+
+import folkmoot.protocol.archive.ArchivedPartition;
+import folkmoot.protocol.archive.LogRequest;
+import folkmoot.protocol.token.Point;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * Holds what the archiver knows of one partition. A break replaces it, so that work on the old one
+ * has no effect.
+ */
+final class Track {
+  final String group;
+
+  /** Is empty from a break until a round has taken over a new image. */
+  Optional<ArchivedPartition> restorable;
+
+  /** Has the newest image while that is copied, and until a round takes it over. */
+  Optional<ArchivedPartition> next = Optional.empty();
+
+  /** Of this archiver's last cut that is part of a point. */
+  long cutIndex = -1;
+
+  /** Of the last read. A future image has all entries up to it. */
+  long readIndex;
+
+  /** The round in which its last image was begun. */
+  long imageRound;
+
+  /** For so many rounds, some copies have lacked the entries and no other has answered. */
+  int missedRounds;
+
+  Track(String group, Optional<ArchivedPartition> restorable) {
+    this.group = group;
+    this.restorable = restorable;
+  }
+
+  /** Returns the last entry that was copied, unless the entries have nothing to follow. */
+  Optional<Point> last() {
+    return restorable.or(() -> next).map(ArchivedPartition::last);
+  }
+
+  void add(LogRequest.Page page, long file, long nowMillis) {
+    restorable = restorable.map(known -> known.with(page, file, nowMillis));
+    next = next.map(known -> known.with(page, file, nowMillis));
+  }
+
+  /**
+   * Tells whether the first entry after its image is so old. A wrong clock may have labelled it.
+   */
+  boolean hasChangedBefore(Duration age, long nowMillis) {
+    return restorable
+        .filter(
+            known ->
+                known.hasEntries() && Math.abs(nowMillis - known.changedMillis()) > age.toMillis())
+        .isPresent();
+  }
+
+  boolean needsImage(ArchiveSettings settings, long nowMillis) {
+    if (next.isPresent()) return false;
+    return hasChangedBefore(settings.day(), nowMillis)
+        || restorable
+            .filter(
+                known ->
+                    known.logBytes() <= Math.max(known.image().bytes(), 64L * settings.fileBytes()))
+            .isEmpty();
+  }
+}

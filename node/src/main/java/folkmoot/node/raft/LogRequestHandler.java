@@ -1,0 +1,64 @@
+package folkmoot.node.raft;
+
+import folkmoot.protocol.archive.LogRequest;
+import folkmoot.protocol.archive.LogRequest.Page;
+import folkmoot.protocol.archive.LogRequest.Status;
+import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.client.ClientRequest;
+import folkmoot.protocol.raft.LogEntry;
+import folkmoot.protocol.raft.LogEntryCodec;
+import folkmoot.protocol.raft.LogTerms;
+import folkmoot.protocol.raft.SeenRule;
+import folkmoot.protocol.token.Point;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Gives the archiver committed entries, if they continue what it has. */
+record LogRequestHandler(Replica replica, ClientRequest request) {
+  void answer(LogRequest asked) {
+    replica.replicatedLog().applyNow();
+    AppliedTermIndex applied = replica.appliedTerms();
+    List<SeenRule.Verdict> verdicts =
+        Stream.concat(Stream.of(asked.after()), asked.expected().stream())
+            .map(applied::judge)
+            .toList();
+    LogTerms log = replica.log().terms();
+    long after = asked.after().index();
+    if (verdicts.stream().anyMatch(replica.facts().archiveRule()::hasDiverged)
+        || after > asked.through()) reply(Page.of(Status.BROKEN));
+    else if (verdicts.contains(SeenRule.Verdict.AHEAD)) reply(Page.of(Status.BEHIND));
+    else if (after == asked.through()) reply(new Page(Status.READ, asked.after(), new byte[0]));
+    else if (after < log.base().index()) reply(Page.of(Status.COMPACTED));
+    // A damaged log may end before its state.
+    else if (log.termAt(asked.through()) != applied.at(asked.through()).term())
+      reply(Page.of(Status.BEHIND));
+    else
+      replica
+          .log()
+          .read(after + 1, asked.through(), LogRequest.PAGE_BYTES, entries -> reply(page(entries)));
+  }
+
+  private Page page(List<LogEntry> entries) {
+    if (entries.isEmpty()) return Page.of(Status.BEHIND);
+    if (!entries.stream().allMatch(replica.facts().archiveRule()::isReplayable))
+      return Page.of(Status.BROKEN);
+    ByteBuffer bytes = ByteBuffer.allocate(entries.stream().mapToInt(LogEntry::encodedBytes).sum());
+    entries.forEach(entry -> LogEntryCodec.encode(entry, bytes));
+    LogEntry last = entries.get(entries.size() - 1);
+    return new Page(Status.READ, new Point(last.term(), last.index()), bytes.array());
+  }
+
+  private void reply(Page page) {
+    request
+        .replyTo()
+        .tell(
+            new ClientReply.EngineAnswer(
+                request.requestId(),
+                200,
+                new TreeMap<>(),
+                page.encode(),
+                replica.clients().served()));
+  }
+}

@@ -1,0 +1,117 @@
+package folkmoot.protocol.archive;
+
+import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.catalog.KeyspaceContent;
+import folkmoot.protocol.raft.LogEntry;
+import folkmoot.protocol.raft.LogPosition;
+import folkmoot.protocol.raft.SeenRule;
+import folkmoot.protocol.raft.SurvivorRule;
+import folkmoot.protocol.store.StoreCommandCodec;
+import java.time.Duration;
+
+/** Makes the decisions of the log archive, which {@code docs/protocols.md} describes. */
+public interface ArchiveRule {
+  ArchiveRule STANDARD = new ArchiveRule() {};
+
+  /**
+   * Orders the reads of a round, from 0 to 2. The services come first, so each step that a saga
+   * calls done is in its keyspace. Streams come last, so no stored offset is ahead of its stream.
+   */
+  default int stageOf(Keyspace keyspace) {
+    if (keyspace.name().equals(Keyspace.SERVICES)) return 0;
+    return KeyspaceContent.of(keyspace.settings()) == KeyspaceContent.STREAMS ? 2 : 1;
+  }
+
+  /**
+   * Tells whether a replay adds the sagas that were created during the round, whose steps it may
+   * have.
+   */
+  default boolean addsLateSagas() {
+    return true;
+  }
+
+  /**
+   * Tells whether a partition may have one half of a transaction or of a message.
+   *
+   * @param cutIndex of this archiver's last cut in a stored point, or -1
+   */
+  default boolean needsCut(long crossingIndex, long cutIndex) {
+    return crossingIndex > cutIndex;
+  }
+
+  /**
+   * Returns how long the next round waits, so that cuts pause the writes for 1 % of the time at
+   * most.
+   */
+  default Duration restAfter(Duration pause) {
+    return pause.multipliedBy(100);
+  }
+
+  /** Tells whether a recovery has replaced an entry on which the archive builds. */
+  default boolean hasDiverged(SeenRule.Verdict verdict) {
+    return verdict == SeenRule.Verdict.LOST;
+  }
+
+  /** Tells whether an entry can be replayed. An adoption needs records that are not in the log. */
+  default boolean isReplayable(LogEntry entry) {
+    return !StoreCommandCodec.isAdoption(entry.command());
+  }
+
+  /**
+   * Tells whether an archiver builds on a point. After a recovery, its ids may name other groups.
+   */
+  default boolean continues(long termOfPoint, long ownTerm) {
+    return ownTerm - termOfPoint < SurvivorRule.LEAP / 2;
+  }
+
+  /**
+   * Tells whether a node follows an archiver. The next one may not know a former one's last files.
+   */
+  default boolean takesBookmarks(long term, long highestTerm) {
+    return term >= highestTerm;
+  }
+
+  /**
+   * Returns up to where a log may be compacted.
+   *
+   * @param forcedIndex the journal is at its limit, or an adoption must leave the log
+   */
+  default long mayCompactThrough(long bookmark, long forcedIndex) {
+    return Math.max(bookmark, forcedIndex);
+  }
+
+  /** Tells whether a point has expired. One wrong clock must not delete an archive. */
+  default boolean hasExpired(Duration ageByNodes, Duration ageByTarget, Duration keep) {
+    return ageByNodes.compareTo(keep) > 0 && ageByTarget.compareTo(keep) > 0;
+  }
+
+  /** Tells whether a file can go. Files are ordered by their terms and numbers. */
+  default boolean mayDelete(LogPosition file, LogPosition oldestNeeded) {
+    return file.compareTo(oldestNeeded) < 0;
+  }
+
+  /** Tells whether a partition needs a new image. */
+  default boolean isBroken(boolean lacksFile) {
+    return lacksFile;
+  }
+
+  /**
+   * Returns how many points were taken up to a time. Clocks may have been wrong, so it divides the
+   * points where the fewest are on the wrong side. For the time 25, the times 10, 99, 20, 30 give
+   * 3, and 10, 20, 30, 0 give 2.
+   *
+   * @param times of all points, in the order of their names
+   */
+  default int countUpTo(long[] times, long limit) {
+    int count = 0;
+    int lead = 0;
+    for (int next = 0; next < times.length; next++) {
+      lead += times[next] <= limit ? 1 : -1;
+      if (lead > 0 || (lead == 0 && count > 0 && times[next] >= times[count - 1])) {
+        count = next + 1;
+        lead = 0;
+      }
+    }
+    return count;
+  }
+}

@@ -1,0 +1,70 @@
+package folkmoot.protocol.archive;
+
+import folkmoot.protocol.ByteReader;
+import folkmoot.protocol.ByteWriter;
+import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.token.Point;
+import java.util.List;
+import java.util.TreeMap;
+
+/**
+ * Asks one copy for committed entries. It travels as a call to the engine, and can be repeated.
+ *
+ * @param after the last entry that the archive has
+ * @param expected further entries that the copy must have committed; one is at or after {@code
+ *     through}
+ */
+public record LogRequest(Point after, long through, List<Point> expected) {
+  public static final String VERB = "archive-log";
+  public static final int PAGE_BYTES = 256 << 10;
+
+  /** The encoded form has the ordinal. */
+  public enum Status {
+    READ,
+    /** This copy does not know yet that the entries are committed. */
+    BEHIND,
+    /** This copy no longer has them. */
+    COMPACTED,
+    /** No copy can continue the archive, because of a recovery or a load beside the log. */
+    BROKEN
+  }
+
+  /** Answers a request with encoded entries, which end at {@code last}. */
+  @SuppressWarnings("ArrayRecordComponent") // Nobody calls equals.
+  public record Page(Status status, Point last, byte[] entries) {
+    public static Page of(Status status) {
+      return new Page(status, Point.NONE, new byte[0]);
+    }
+
+    public byte[] encode() {
+      return write(last, new ByteWriter(entries.length + 64).code(status.ordinal()))
+          .block(entries)
+          .toBytes();
+    }
+
+    public static Page decode(byte[] bytes) {
+      return ByteReader.readAll(
+          bytes, from -> new Page(from.oneOf(Status.values()), point(from), from.block()));
+    }
+  }
+
+  public Operation.EngineCall toCall() {
+    ByteWriter into = write(after, new ByteWriter()).number(through);
+    into.list(expected, point -> write(point, into));
+    return new Operation.EngineCall(VERB, "", new TreeMap<>(), into.toBytes(), false);
+  }
+
+  public static LogRequest of(Operation.EngineCall call) {
+    return ByteReader.readAll(
+        call.body(),
+        from -> new LogRequest(point(from), from.number(), from.list(() -> point(from))));
+  }
+
+  static ByteWriter write(Point point, ByteWriter into) {
+    return into.number(point.term()).number(point.index());
+  }
+
+  static Point point(ByteReader from) {
+    return new Point(from.number(), from.number());
+  }
+}
