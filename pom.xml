@@ -25,6 +25,7 @@
     <module>node</module>
     <module>http-gateway/pekko</module>
     <module>http-gateway/opentelemetry</module>
+    <module>node/s3</module>
     <module>node/testkit</module>
     <module>node/spring-boot-starter</module>
     <module>node/compat</module>
@@ -75,6 +76,7 @@
     <jna.version>5.19.1</jna.version>
     <micrometer.version>1.17.2</micrometer.version>
     <opentelemetry.version>1.68.0</opentelemetry.version>
+    <aws-sdk.version>2.59.7</aws-sdk.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <lit-html.version>3.3.2</lit-html.version>
     <playwright.version>1.64.0</playwright.version>

@@ -43,6 +43,13 @@
       <groupId>org.rocksdb</groupId>
       <artifactId>rocksdbjni</artifactId>
     </dependency>
+    <!-- It comes last on the class path, since few nodes load its many jars. -->
+    <dependency>
+      <groupId>folkmoot</groupId>
+      <artifactId>folkmoot-s3</artifactId>
+      <version>${project.version}</version>
+      <scope>runtime</scope>
+    </dependency>
     <dependency>
       <groupId>org.yaml</groupId>
       <artifactId>snakeyaml</artifactId>
@@ -94,6 +101,12 @@
     <dependency>
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-projection-core_${scala.binary}</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <!-- A projection goes on after a restore. -->
+    <dependency>
+      <groupId>org.apache.pekko</groupId>
+      <artifactId>pekko-projection-eventsourced_${scala.binary}</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>
@@ -301,6 +314,9 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
+          <environmentVariables>
+            <AWS_EC2_METADATA_DISABLED>true</AWS_EC2_METADATA_DISABLED>
+          </environmentVariables>
           <systemPropertyVariables>
             <moot.only-previous-release>${only.previous.release}</moot.only-previous-release>
           </systemPropertyVariables>
@@ -310,6 +326,9 @@
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
+          <environmentVariables>
+            <AWS_EC2_METADATA_DISABLED>true</AWS_EC2_METADATA_DISABLED>
+          </environmentVariables>
           <systemPropertyVariables>
             <moot.launcher>${project.basedir}/moot</moot.launcher>
             <moot.distribution>${project.build.directory}/folkmoot</moot.distribution>

@@ -82,6 +82,11 @@
       </dependency>
       <dependency>
         <groupId>folkmoot</groupId>
+        <artifactId>folkmoot-s3</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>folkmoot</groupId>
         <artifactId>folkmoot-spring-boot-starter</artifactId>
         <version>${project.version}</version>
       </dependency>

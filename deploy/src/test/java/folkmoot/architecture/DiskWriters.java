@@ -39,7 +39,7 @@ enum DiskWriters {
   /** They write temporary files, which a failure removes. It leaves an earlier file as it was. */
   TEMPORARY(
       "Backup BackupCommand Home Repartitioned RestoreCommand SealedOutput SecretFiles"
-          + " WorkingCopy"),
+          + " StoredBackups WorkingCopy"),
   /** It leaves 1 GiB free, and a failure removes its temporary file. */
   ARCHIVE("FolderTarget"),
   /** It takes back a line that was written in part. */

@@ -243,6 +243,10 @@ public final class ClusterAccess implements Closeable {
     return all;
   }
 
+  public String clusterId() {
+    return json("the cluster", "/v1/cluster").path("clusterId").asText();
+  }
+
   /** Is also true for a name that is hidden from the token. */
   boolean mayHave(String keyspace) {
     return get(keyspace, path(keyspace)).status() != 404;

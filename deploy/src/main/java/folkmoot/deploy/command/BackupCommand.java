@@ -1,5 +1,9 @@
 package folkmoot.deploy.command;
 
+import folkmoot.deploy.backup.OpenArchive;
+import folkmoot.deploy.backup.StoredBackups;
+import folkmoot.deploy.backup.ArchivedPoints;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import folkmoot.deploy.backup.Backup;
 import folkmoot.deploy.backup.ClusterAccess;
 import folkmoot.deploy.backup.FolderBackup;
@@ -13,7 +17,15 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -21,6 +33,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "backup", description = "Writes all keyspaces and the services to a zip file.")
 final class BackupCommand extends BackupFileCommand {
   @Parameters(
+      arity = "0..1",
       paramLabel = "FILE",
       description = "It is replaced when the new backup is whole; - for standard output.")
   String file;
@@ -47,6 +60,35 @@ final class BackupCommand extends BackupFileCommand {
           "Reads what is intact in the data folder of a stopped node, and asks no cluster.")
   Path dataDir;
 
+  @Option(
+      names = "--to",
+      paramLabel = "TARGET",
+      description = "Stores it in a folder or in s3://bucket/prefix, instead of FILE.")
+  String to;
+
+  @Option(
+      names = "--keep",
+      paramLabel = "AGE",
+      description = "With --to: then deletes older backups, such as after 7d (none).")
+  String keep;
+
+  @Option(
+      names = "--archive",
+      paramLabel = "TARGET",
+      description = "Writes the last point of this archive, and asks no cluster.")
+  String archive;
+
+  @Option(names = "--at", paramLabel = "TIME", description = "The last one up to this time.")
+  String at;
+
+  @Option(names = "--stored", description = "Fetches a backup of --to instead of a point.")
+  boolean fetchesStored;
+
+  @Option(names = "--cluster", paramLabel = "ID", description = "If the archive has several.")
+  String clusterId;
+
+  private final List<String> warnings = new ArrayList<>();
+
   BackupCommand(Dependencies dependencies) {
     super(dependencies);
   }
@@ -54,15 +96,59 @@ final class BackupCommand extends BackupFileCommand {
   @Override
   ExitCode run(Terminal terminal) {
     keyspaces.forEach(BackupFileCommand::requireName);
+    requireFittingOptions();
     try {
+      if (to != null) return store(terminal);
       return file.equals("-")
           ? write(
               temporaryFolder(),
               new Terminal(surroundings.err(), surroundings.err(), terminal.live(), json))
           : write(destination().getParent(), terminal);
     } catch (IOException failed) {
-      if (file.equals("-")) throw noTemporaryFile(failed);
+      if (to != null || file.equals("-")) throw noTemporaryFile(failed);
       throw Failure.unavailable("cannot write " + file + ": " + FileProblem.reason(failed));
+    }
+  }
+
+  private void requireFittingOptions() {
+    if ((file == null) == (to == null)) throw Failure.usage("name either FILE or --to TARGET");
+    if (Stream.of(to, archive, dataDir).filter(Objects::nonNull).count() > 1)
+      throw Failure.usage("--to, --archive and --data-dir: only one of them is allowed");
+    if (keep != null && to == null) throw Failure.usage("--keep needs --to TARGET");
+    if (archive == null && (at != null || fetchesStored || clusterId != null))
+      throw Failure.usage("--at, --stored and --cluster need --archive TARGET");
+    // Otherwise a backup of one keyspace would expire those of all others.
+    if (!keyspaces.isEmpty() && (to != null || fetchesStored))
+      throw Failure.usage(
+          "--keyspace: a stored backup has all keyspaces, so choose them in `moot restore`");
+  }
+
+  private Optional<Instant> time() {
+    try {
+      return Optional.ofNullable(at).map(text -> ZonedDateTime.parse(text).toInstant().toEpochMilli()).map(Instant::ofEpochMilli);
+    } catch (DateTimeParseException | ArithmeticException malformed) {
+      throw Failure.usage(
+          "--at "
+              + Terminal.plain(at)
+              + ": a time needs a date and a zone, as in 2027-03-01T09:30:00Z or 2027-03-01T10:30+01:00");
+    }
+  }
+
+  private ExitCode store(Terminal terminal) throws IOException {
+    Optional<Duration> kept = ArchiveCommand.age("--keep", keep);
+    Path part = temporaryFile(temporaryFolder());
+    try (OpenArchive target = new OpenArchive(to);
+        ClusterAccess cluster = connect()) {
+      StoredBackups backups = new StoredBackups(target, cluster.clusterId(), terminal);
+      Manifest manifest = read(part, terminal);
+      String name = backups.store(part, manifest);
+      List<String> deleted = kept.map(age -> backups.deleteExpired(name, age)).orElse(List.of());
+      terminal.say("stored " + name + "; expired backups deleted: " + deleted.size());
+      ObjectNode result = object().put("bytes", Files.size(part)).put("file", name);
+      deleted.forEach(result.putArray("deleted")::add);
+      return finish(manifest, result, terminal);
+    } finally {
+      Files.deleteIfExists(part);
     }
   }
 
@@ -81,23 +167,37 @@ final class BackupCommand extends BackupFileCommand {
     try {
       Manifest manifest = read(part, terminal);
       long bytes = Files.size(part);
-      boolean hasGaps = !manifest.gaps().isEmpty();
-      String written = publish(part, hasGaps);
-      warn(manifest.warnings(), terminal);
-      terminal.result(
-          summary(manifest, byName(manifest), manifest.warnings(), terminal)
-              .put("bytes", bytes)
-              .put("file", written));
-      terminal.say("wrote and checked " + bytes + " bytes");
-      if (!hasGaps) return ExitCode.OK;
-      terminal.complain("the backup has gaps, and was written to " + Terminal.plain(written));
-      return ExitCode.VIOLATION;
+      String written = publish(part, !manifest.gaps().isEmpty());
+      return finish(manifest, object().put("bytes", bytes).put("file", written), terminal);
     } finally {
       Files.deleteIfExists(part);
     }
   }
 
+  private ExitCode finish(Manifest manifest, ObjectNode written, Terminal terminal) {
+    warnings.addAll(manifest.warnings());
+    warn(warnings, terminal);
+    terminal.result(summary(manifest, byName(manifest), warnings, terminal).setAll(written));
+    if (archive != null) terminal.say("as of " + Terminal.plain(manifest.createdAt()));
+    terminal.say("wrote and checked " + written.get("bytes") + " bytes");
+    if (manifest.gaps().isEmpty()) return ExitCode.OK;
+    terminal.complain(
+        "the backup has gaps, and was written to " + Terminal.plain(written.get("file").asText()));
+    return ExitCode.VIOLATION;
+  }
+
+  private Manifest readArchive(Optional<Instant> upTo, Path into, Terminal terminal)
+      throws IOException {
+    try (OpenArchive target = new OpenArchive(archive)) {
+      String id = target.choose(clusterId);
+      if (fetchesStored) return new StoredBackups(target, id, terminal).fetch(upTo, into);
+      Backup.Options options = new Backup.Options(keyspaces, compresses, /* cuts= */ false);
+      return new ArchivedPoints(target, id, terminal).write(upTo, options, into, warnings);
+    }
+  }
+
   private Manifest read(Path into, Terminal terminal) throws IOException {
+    if (archive != null) return readArchive(time(), into, terminal);
     if (dataDir != null) return FolderBackup.write(dataDir, keyspaces, into, compresses, terminal);
     try (ClusterAccess cluster = connect()) {
       return Backup.write(

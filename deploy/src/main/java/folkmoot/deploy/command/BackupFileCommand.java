@@ -56,6 +56,10 @@ abstract class BackupFileCommand extends MootCommand {
   }
 
   final Path temporaryFolder() {
+    return temporaryFolder(surroundings);
+  }
+
+  static Path temporaryFolder(Dependencies surroundings) {
     return Path.of(
         surroundings.environment().getOrDefault("TMPDIR", System.getProperty("java.io.tmpdir")));
   }

@@ -56,6 +56,7 @@ public final class Commands {
     commands.put("load", LoadCommand::new);
     commands.put("backup", BackupCommand::new);
     commands.put("restore", RestoreCommand::new);
+    commands.put("archive", ArchiveCommand::new);
     commands.put("verify", VerifyCommand::new);
     commands.put("lock", LockCommand::new);
     commands.put("saga", SagaCommand::new);

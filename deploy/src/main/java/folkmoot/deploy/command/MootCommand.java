@@ -49,7 +49,7 @@ abstract class MootCommand implements Callable<Integer> {
     String message =
         failure
             .getMessage()
-            .replaceAll("(https?://)\\S*@", "$1***@")
+            .replaceAll("((?:https?|s3)://)\\S*@", "$1***@")
             .replaceAll("fmt_[\\w-]{43}", "fmt_***");
     terminal.complain(message);
     failure.evidence().forEach(terminal::detail);

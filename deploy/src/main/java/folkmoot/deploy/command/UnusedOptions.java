@@ -33,7 +33,11 @@ final class UnusedOptions {
   private void findInCombinations() {
     with("--no-wait", "--timeout");
     switch (parsed.commandSpec().name()) {
-      case "backup" -> with("--data-dir", "--no-cut", "--url", "--retry-for");
+      case "backup" -> {
+        with("--data-dir", "--no-cut", "--url", "--retry-for");
+        with("--archive", "--no-cut", "--url", "--retry-for");
+        with("--stored", "--compress");
+      }
       case "restore" -> with("--check", "--dry-run", "--above-token", "--url", "--retry-for");
       case "recover" -> with("--preview", "--no-wait", "--timeout");
       case "check" -> findInCheck();

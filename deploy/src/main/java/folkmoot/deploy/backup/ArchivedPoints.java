@@ -1,0 +1,93 @@
+package folkmoot.deploy.backup;
+
+import folkmoot.node.archive.ArchiveFiles;
+import folkmoot.node.archive.ArchivePoint;
+import folkmoot.node.archive.ArchiveReader;
+import folkmoot.node.archive.ArchiveReplay;
+import folkmoot.node.archive.PointName;
+
+/** Reads the log archive of one cluster, and turns a point into a backup. */
+public final class ArchivedPoints {
+  /** Even an idle cluster stores a point each minute. */
+  private static final long LONGEST_PAUSE_MILLIS = 180_000;
+
+  /** Describes points that follow each other closely. */
+  public record Period(Instant from, Instant to, int points, boolean hasAllKeyspaces) {}
+
+  private final ArchiveFiles files;
+  private final ArchiveReader reader;
+  private final Terminal terminal;
+
+  public ArchivedPoints(OpenArchive archive, String clusterId, Terminal terminal) {
+    this.files = new ArchiveFiles(archive.target, clusterId);
+    this.terminal = terminal;
+    terminal.progress("listing the points", "");
+    try {
+      this.reader = new ArchiveReader(files, ArchiveRule.STANDARD);
+    } catch (IOException failed) {
+      throw OpenArchive.failure(failed);
+    }
+  }
+
+  /** Returns the newest first. It reads the last point, whose name may outlive its file. */
+  public List<Period> periods() {
+    List<PointName> points = reader.points();
+    if (!points.isEmpty()) OpenArchive.asking(() -> files.read(points.get(points.size() - 1)));
+    List<Period> periods = new ArrayList<>();
+    for (int first = 0, next = 1; next <= points.size(); next++) {
+      PointName last = points.get(next - 1);
+      if (next < points.size() && follows(points.get(next), last)) continue;
+      periods.add(0, new Period(points.get(first).time(), last.time(), next - first, last.isComplete()));
+      first = next;
+    }
+    return periods;
+  }
+
+  private static boolean follows(PointName next, PointName last) {
+    return next.isComplete() == last.isComplete()
+        && next.id().index() <= last.id().index() + 1
+        && Math.abs(next.timeMillis() - last.timeMillis()) <= LONGEST_PAUSE_MILLIS;
+  }
+
+  public void check() {
+    String stage = "checking " + reader.points().size() + " points";
+    OpenArchive.asking(() -> reader.check(done -> terminal.progress(stage, done + " done")));
+  }
+
+  /** Writes the last point up to a time, reads the file back, and adds to the warnings. */
+  public Manifest write(Optional<Instant> upTo, Backup.Options options, Path file, List<String> warnings) throws IOException {
+    Path scratch = Files.createTempDirectory(file.toAbsolutePath().getParent(), "moot-");
+    try (RocksStores stores = RocksStores.open(scratch, RocksSettings.DEFAULT, new SecureRandom());
+        BackupWriter writer = new BackupWriter(file, options.compresses())) {
+      Optional<ArchivePoint> point = reader.choose(upTo, options.keyspaces(), warnings::add);
+      if (point.isEmpty()) throw OpenArchive.nothing("point", upTo).because(warnings);
+      replay(point.get(), options.keyspaces(), stores.with(StateRules.paper()), writer);
+    } catch (IOException failed) {
+      throw OpenArchive.failure(failed);
+    } catch (UncheckedIOException failed) {
+      throw failed.getCause();
+    } catch (StoreFailedException failed) {
+      throw new IOException(failed.getMessage(), failed);
+    } finally {
+      Folders.remove(scratch);
+    }
+    return Backup.readBack(file, terminal);
+  }
+
+  private void replay(ArchivePoint point, List<String> chosen, StateStores stores, BackupWriter writer) throws IOException {
+    SortedMap<String, Keyspace> wanted = new TreeMap<>(point.catalog().keyspaces());
+    if (!chosen.isEmpty()) wanted.keySet().retainAll(chosen);
+    List<String> leftOut = wanted.keySet().stream().filter(name -> !point.whole().contains(name)).toList();
+    leftOut.forEach(wanted::remove);
+    Consumer<String> progress = detail -> terminal.progress("replaying the log", detail);
+    var dependencies = new ArchiveReplay.Dependencies(files, ArchiveRule.STANDARD, stores, progress);
+    var groups = wanted.values().stream().flatMap(each -> each.groups().stream()).toList();
+    try (ArchiveReplay replay = new ArchiveReplay(dependencies, point, groups)) {
+      CatalogBackup.Source source = (keyspace, group, records) -> replay.export(group, records);
+      var backup = new CatalogBackup(source, /* isConsistent= */ true, writer, terminal);
+      if (chosen.isEmpty() && !wanted.containsKey(Keyspace.SERVICES)) backup.addUnusedServices();
+      for (Keyspace keyspace : wanted.values()) backup.add(keyspace, ExportKind.SNAPSHOT);
+      backup.finish(point.name().time(), leftOut);
+    }
+  }
+}

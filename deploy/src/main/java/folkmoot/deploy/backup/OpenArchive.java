@@ -1,0 +1,93 @@
+package folkmoot.deploy.backup;
+
+import folkmoot.node.archive.ArchiveFiles;
+import folkmoot.node.archive.ArchiveTarget;
+import folkmoot.node.archive.ArchiveTargets;
+import folkmoot.deploy.terminal.ExitCode;
+import folkmoot.deploy.terminal.Failure;
+import folkmoot.deploy.terminal.Terminal;
+import folkmoot.node.archive.ArchiveTarget;
+import folkmoot.node.archive.ArchiveTargets;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** Gives a command the target of an archive, and turns its failures into exit codes. */
+public final class OpenArchive implements AutoCloseable {
+  static final String CLUSTER_ID = "[0-9a-f]{16}";
+
+  /** A folder on a server that is down has no timeout of its own. */
+  private static final int FIRST_ANSWER_SECONDS = 90;
+
+  final ArchiveTarget target;
+  private final SortedSet<String> clusters = new TreeSet<>();
+
+  interface Work {
+    void run() throws IOException;
+  }
+
+  public OpenArchive(String text) {
+    try {
+      target = ArchiveTargets.open(text);
+    } catch (IllegalArgumentException malformed) {
+      throw Failure.usage(malformed.getMessage());
+    }
+    try {
+      CompletableFuture.runAsync(() -> asking(() -> target.folders(clusters::add)))
+          .orTimeout(FIRST_ANSWER_SECONDS, TimeUnit.SECONDS)
+          .join();
+    } catch (CompletionException failed) {
+      close();
+      if (failed.getCause() instanceof TimeoutException)
+        throw Failure.unavailable("the target has not answered in " + FIRST_ANSWER_SECONDS + " s");
+      throw failed.getCause() instanceof Failure known ? known : failed;
+    }
+    clusters.removeIf(name -> !name.matches(CLUSTER_ID));
+  }
+
+  /** Returns the cluster that the user has named, or for null the only one. */
+  public String choose(String named) {
+    if (clusters.isEmpty())
+      throw Failure.of(ExitCode.NOT_FOUND, "no cluster has stored anything in this target");
+    if (named == null && clusters.size() == 1) return clusters.first();
+    if (named != null && clusters.contains(named)) return named;
+    throw Failure.of(
+        named == null ? ExitCode.USAGE : ExitCode.NOT_FOUND,
+        "--cluster must name one of the clusters in this target: " + String.join(", ", clusters));
+  }
+
+  static Failure nothing(String what, Optional<Instant> upTo) {
+    String when = upTo.map(time -> " up to " + time).orElse("");
+    return Failure.of(
+        ExitCode.NOT_FOUND, "there is no " + what + when + ": see `moot archive TARGET`");
+  }
+
+  static void asking(Work work) {
+    try {
+      work.run();
+    } catch (IOException failed) {
+      throw failure(failed);
+    }
+  }
+
+  static Failure failure(IOException failed) {
+    String message = Terminal.plain(String.valueOf(failed.getMessage()));
+    if (failed instanceof NoSuchFileException)
+      return Failure.of(ExitCode.VIOLATION, message + " is missing");
+    if (failed instanceof ArchiveFiles.Damaged) return Failure.of(ExitCode.VIOLATION, message);
+    if (failed instanceof ArchiveFiles.NewerFormat) return Failure.usage(message);
+    return Failure.unavailable(message);
+  }
+
+  @Override
+  public void close() {
+    target.close();
+  }
+}

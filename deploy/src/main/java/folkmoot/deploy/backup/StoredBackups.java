@@ -1,0 +1,149 @@
+package folkmoot.deploy.backup;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import folkmoot.node.archive.ArchiveTarget;
+import folkmoot.deploy.terminal.ExitCode;
+import folkmoot.deploy.terminal.Failure;
+import folkmoot.deploy.terminal.Terminal;
+import folkmoot.node.archive.ArchiveTarget;
+import folkmoot.protocol.pbft.Hash;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Keeps the scheduled backups of one cluster in an archive. The number in a name orders them, and
+ * the time only labels them, so one wrong clock spoils no later backup.
+ */
+public final class StoredBackups {
+  private static final Pattern NAME = Pattern.compile("(\\d{9})-(\\d{8}T[\\d.]+Z)(-gaps)?\\.zip");
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss.SSSX", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+  /** Describes a backup, with the time at which it began. */
+  public record Stored(ArchiveTarget.Listed file, int number, Instant time, boolean hasGaps) {}
+
+  private final ArchiveTarget target;
+  private final String prefix;
+  private final Terminal terminal;
+
+  public StoredBackups(OpenArchive archive, String clusterId, Terminal terminal) {
+    if (!clusterId.matches(OpenArchive.CLUSTER_ID))
+      throw Failure.unavailable("the node belongs to no cluster yet");
+    this.target = archive.target;
+    this.prefix = clusterId + "/backups/";
+    this.terminal = terminal;
+  }
+
+  /** Returns the newest first. Files with other names are left alone. */
+  public List<Stored> list() {
+    SortedMap<String, Stored> all = new TreeMap<>(Comparator.reverseOrder());
+    OpenArchive.asking(
+        () -> target.list(prefix, file -> parse(file).ifPresent(one -> all.put(file.name(), one))));
+    return List.copyOf(all.values());
+  }
+
+  private Optional<Stored> parse(ArchiveTarget.Listed file) {
+    Matcher name = NAME.matcher(file.name().substring(prefix.length()));
+    if (!name.matches()) return Optional.empty();
+    try {
+      Instant time = TIME.parse(name.group(2), Instant::from);
+      int number = Integer.parseInt(name.group(1));
+      return Optional.of(new Stored(file, number, time, name.group(3) != null));
+    } catch (DateTimeParseException foreign) {
+      return Optional.empty();
+    }
+  }
+
+  /** Stores a backup, reads it back, and returns its name. */
+  public String store(Path file, Manifest manifest) throws IOException {
+    int number = list().stream().mapToInt(Stored::number).max().orElse(0) + 1;
+    String time = TIME.format(Instant.parse(manifest.createdAt()));
+    String gaps = manifest.gaps().isEmpty() ? "" : "-gaps";
+    String name = String.format(Locale.ROOT, "%s%09d-%s%s.zip", prefix, number, time, gaps);
+    terminal.progress("storing " + name, (Files.size(file) >> 20) + " MiB");
+    OpenArchive.asking(() -> target.put(name, file));
+    try {
+      copy(name, Files.size(file), OutputStream.nullOutputStream());
+    } catch (Failure failure) {
+      // It must not count as the newest backup without gaps.
+      if (failure.exitCode() == ExitCode.VIOLATION) OpenArchive.asking(() -> target.delete(name));
+      throw failure;
+    }
+    return name;
+  }
+
+  /** Deletes what is too old by its name and also by the target's clock, and returns the names. */
+  public List<String> deleteExpired(String newName, Duration keep) {
+    List<Stored> all =
+        list().stream().dropWhile(one -> !one.file().name().equals(newName)).toList();
+    Stored spared = all.stream().filter(one -> !one.hasGaps()).findFirst().orElse(null);
+    List<String> deleted = new ArrayList<>();
+    for (Stored one : all) {
+      long byName = Duration.between(one.time(), all.get(0).time()).abs().toMillis();
+      long byTarget = all.get(0).file().modifiedMillis() - one.file().modifiedMillis();
+      if (one.equals(spared) || Math.min(byName, byTarget) <= keep.toMillis()) continue;
+      OpenArchive.asking(() -> target.delete(one.file().name()));
+      deleted.add(one.file().name());
+    }
+    return deleted;
+  }
+
+  /** Fetches the last backup that began up to a time. */
+  public Manifest fetch(Optional<Instant> upTo, Path into) throws IOException {
+    for (Stored one : list())
+      if (!one.time().isAfter(upTo.orElse(Instant.MAX))) return fetch(one, into);
+    throw OpenArchive.nothing("stored backup", upTo);
+  }
+
+  /** Fetches a backup, and checks all its records. */
+  public Manifest fetch(Stored backup, Path into) throws IOException {
+    String name = backup.file().name();
+    try (FileOutputStream out = new FileOutputStream(into.toFile())) {
+      copy(name, backup.file().bytes(), out);
+      out.getFD().sync();
+    }
+    try (BackupFile file = BackupFile.open(into, name)) {
+      if (file.manifest().createdAt().equals(backup.time().toString())) return file.manifest();
+      throw Failure.of(ExitCode.VIOLATION, name + " was replaced by a backup of another time");
+    }
+  }
+
+  private void copy(String name, long bytes, OutputStream out) {
+    MessageDigest digest = Hash.sha256();
+    try (InputStream in = target.open(name)) {
+      for (long left = bytes - Checksum.BYTES; left > 0; left -= 1 << 20) {
+        terminal.progress("reading " + name, (left >> 20) + " MiB to go");
+        byte[] block = in.readNBytes((int) Math.min(left, 1 << 20));
+        digest.update(block);
+        out.write(block);
+      }
+      byte[] rest = in.readNBytes(Checksum.BYTES + 1);
+      if (!new String(rest, UTF_8).equals(HexFormat.of().formatHex(digest.digest())))
+        throw Failure.of(ExitCode.VIOLATION, name + " is damaged or cut short");
+      out.write(rest);
+    } catch (IOException failed) {
+      throw OpenArchive.failure(failed);
+    }
+  }
+}

@@ -1,0 +1,95 @@
+package folkmoot.deploy.command;
+
+import folkmoot.deploy.backup.ArchivedPoints;
+import folkmoot.deploy.backup.OpenArchive;
+import folkmoot.deploy.backup.StoredBackups;
+
+@Command(name = "archive", description = "Lists and checks the backups and points in an archive.")
+final class ArchiveCommand extends MootCommand {
+  @Parameters(paramLabel = "TARGET", description = "A folder, or s3://bucket/prefix.")
+  String target;
+
+  @Option(names = "--cluster", paramLabel = "ID", description = "If the archive has several.")
+  String clusterId;
+
+  @Option(names = "--check", description = "Reads every byte that a restore may need.")
+  boolean checks;
+
+  @Option(names = "--max-age", paramLabel = "AGE", description = "Fails if the newest whole backup or point is older, such as 2h.")
+  String maxAge;
+
+  @Option(names = "--stored", description = "Looks only at the backups, and not at the points.")
+  boolean isOnlyStored;
+
+  private final Table table = new Table("KIND", "FROM", "TO", "CONTENT");
+  private final ObjectNode result = object();
+
+  /** Has the times of the last whole backup and of the last point of all keyspaces. */
+  private final SortedSet<Instant> latest = new TreeSet<>();
+
+  ArchiveCommand(Dependencies dependencies) {
+    super(dependencies);
+  }
+
+  /** Reads an option that may be absent. */
+  static Optional<Duration> age(String option, String text) {
+    if (text == null) return Optional.empty();
+    if (!text.matches("[1-9]\\d{0,8}[smhd]"))
+      throw Failure.usage(option + " " + Terminal.plain(text) + ": a time such as 90s, 30m, 2h or 7d");
+    return Optional.of(Duration.parse((text.endsWith("d") ? "P" : "PT") + text));
+  }
+
+  @Override
+  ExitCode run(Terminal terminal) throws IOException {
+    Optional<Duration> limit = age("--max-age", maxAge);
+    Instant began = Instant.now();
+    try (OpenArchive archive = new OpenArchive(target)) {
+      String id = archive.choose(clusterId);
+      result.put("cluster", id).put("checked", checks);
+      if (!isOnlyStored) addPoints(new ArchivedPoints(archive, id, terminal));
+      addBackups(new StoredBackups(archive, id, terminal));
+      terminal.say("cluster " + id + (checks ? "; all files are intact" : ""));
+    }
+    table.lines().forEach(terminal::say);
+    String newest = latest.isEmpty() ? null : latest.last().toString();
+    if (limit.isPresent() && latest.subSet(began.minus(limit.get()), Instant.now().plus(limit.get())).isEmpty())
+      throw Failure.of(ExitCode.NOT_FOUND, "no whole backup or point is within " + maxAge + " of now" + (newest == null ? "" : ": the newest is of " + newest));
+    terminal.result(result.put("latest", newest));
+    return ExitCode.OK;
+  }
+
+  private void addPoints(ArchivedPoints points) {
+    if (checks) points.check();
+    ArrayNode listed = result.putArray("periods");
+    for (ArchivedPoints.Period one : points.periods()) {
+      if (one.hasAllKeyspaces() && latest.isEmpty()) latest.add(one.to());
+      String content = one.points() + (one.hasAllKeyspaces() ? " of all" : " of some") + " Raft keyspaces";
+      table.row("points", one.from(), one.to(), content);
+      ObjectNode row = listed.addObject().put("from", one.from().toString());
+      row.put("to", one.to().toString()).put("points", one.points());
+      row.put("allKeyspaces", one.hasAllKeyspaces());
+    }
+  }
+
+  private void check(StoredBackups backups, StoredBackups.Stored one) throws IOException {
+    Path file = BackupFileCommand.temporaryFile(BackupFileCommand.temporaryFolder(surroundings));
+    try {
+      backups.fetch(one, file);
+    } finally {
+      Files.deleteIfExists(file);
+    }
+  }
+
+  private void addBackups(StoredBackups backups) throws IOException {
+    ArrayNode listed = result.putArray("backups");
+    List<StoredBackups.Stored> all = backups.list();
+    all.stream().filter(one -> !one.hasGaps()).limit(1).forEach(one -> latest.add(one.time()));
+    for (StoredBackups.Stored one : all) {
+      if (checks) check(backups, one);
+      table.row("backup", one.time(), "", one.file().bytes() + (one.hasGaps() ? " bytes, with gaps" : " bytes"));
+      ObjectNode row = listed.addObject().put("createdAt", one.time().toString());
+      row.put("file", one.file().name()).put("bytes", one.file().bytes());
+      row.put("hasGaps", one.hasGaps());
+    }
+  }
+}

@@ -1,0 +1,242 @@
+package folkmoot.node.s3;
+
+import folkmoot.node.archive.ArchiveTarget;
+import folkmoot.node.archive.ArchiveTargets;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import software.amazon.awssdk.awscore.exception.AwsServiceException;
+import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
+import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
+import software.amazon.awssdk.core.exception.ApiCallTimeoutException;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.CompletedPart;
+import software.amazon.awssdk.services.s3.model.ListObjectsV2Request;
+import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
+import software.amazon.awssdk.services.s3.model.PutObjectRequest;
+import software.amazon.awssdk.services.s3.model.S3Object;
+import software.amazon.awssdk.services.s3.model.UploadPartRequest;
+import software.amazon.awssdk.utils.Md5Utils;
+
+/** Stores an archive in a bucket. The SDK finds the endpoint, the region and the keys. */
+public final class S3Target implements ArchiveTarget {
+  private static final int PART_BYTES = 8 << 20;
+  private static final int MOST_PARTS = 10_000;
+  private static final Duration SILENCE = Duration.ofSeconds(15);
+
+  /** A socket has no timeout for writes, so a request with all its attempts needs one. */
+  private static final Duration REQUEST = Duration.ofMinutes(2);
+
+  /** Lets {@link ArchiveTargets} find this module. */
+  public static final class Provider implements ArchiveTargets.Buckets {
+    @Override
+    public ArchiveTarget open(String bucket, String prefix) {
+      return new S3Target(bucket, prefix, REQUEST);
+    }
+  }
+
+  private final String bucket;
+  private final String root;
+  private final Duration timeout;
+  private volatile S3Client client;
+
+  S3Target(String bucket, String root, Duration timeout) {
+    this.bucket = bucket;
+    this.root = root;
+    this.timeout = timeout;
+  }
+
+  /** Other stores often lack host names for buckets, signed chunks and the newer checksums. */
+  private synchronized S3Client client() {
+    if (client != null) return client;
+    boolean isOtherStore =
+        Stream.of("AWS_ENDPOINT_URL", "AWS_ENDPOINT_URL_S3", "aws.endpointUrl", "aws.endpointUrlS3")
+            .anyMatch(name -> System.getProperty(name, System.getenv(name)) != null);
+    client =
+        S3Client.builder()
+            .httpClientBuilder(
+                UrlConnectionHttpClient.builder().connectionTimeout(SILENCE).socketTimeout(SILENCE))
+            .overrideConfiguration(all -> all.apiCallTimeout(timeout))
+            .forcePathStyle(isOtherStore)
+            .serviceConfiguration(s3 -> s3.chunkedEncodingEnabled(false))
+            .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
+            .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
+            .build();
+    return client;
+  }
+
+  @Override
+  public void put(String name, byte[] content) throws IOException {
+    var request = PutObjectRequest.builder().bucket(bucket).key(key(name));
+    request.contentMD5(Md5Utils.md5AsBase64(content));
+    call(name, s3 -> s3.putObject(request.build(), RequestBody.fromBytes(content)));
+  }
+
+  @Override
+  public void put(String name, Path content) throws IOException {
+    if (Files.size(content) <= PART_BYTES) put(name, Files.readAllBytes(content));
+    else putInParts(name, key(name), content);
+  }
+
+  private void putInParts(String name, String key, Path content) throws IOException {
+    int size = Math.toIntExact(Math.max(PART_BYTES, Files.size(content) / MOST_PARTS + 1));
+    String id =
+        call(name, s3 -> s3.createMultipartUpload(r -> r.bucket(bucket).key(key))).uploadId();
+    try (InputStream in = Files.newInputStream(content)) {
+      List<CompletedPart> parts = new ArrayList<>();
+      for (byte[] part = in.readNBytes(size); part.length > 0; part = in.readNBytes(size)) {
+        var request = UploadPartRequest.builder().bucket(bucket).key(key).uploadId(id);
+        request.partNumber(parts.size() + 1).contentMD5(Md5Utils.md5AsBase64(part));
+        RequestBody body = RequestBody.fromBytes(part);
+        String tag = call(name, s3 -> s3.uploadPart(request.build(), body)).eTag();
+        parts.add(CompletedPart.builder().partNumber(parts.size() + 1).eTag(tag).build());
+      }
+      call(
+          name,
+          s3 ->
+              s3.completeMultipartUpload(
+                  r ->
+                      r.bucket(bucket).key(key).uploadId(id).multipartUpload(u -> u.parts(parts))));
+    } catch (IOException failed) {
+      try {
+        call(name, s3 -> s3.abortMultipartUpload(r -> r.bucket(bucket).key(key).uploadId(id)));
+      } catch (IOException alsoFailed) {
+        failed.addSuppressed(alsoFailed);
+      }
+      throw failed;
+    }
+  }
+
+  /** The JDK ends a broken download quietly, which a reader would take for a damaged file. */
+  @Override
+  public InputStream open(String name) throws IOException {
+    String key = key(name);
+    var body = call(name, s3 -> s3.getObject(r -> r.bucket(bucket).key(key)));
+    Long expected = body.response().contentLength();
+    return new InputStream() {
+      private long received;
+
+      @Override
+      public int read() throws IOException {
+        byte[] one = readNBytes(1);
+        return one.length == 0 ? -1 : one[0] & 0xff;
+      }
+
+      @Override
+      public int read(byte[] into, int offset, int length) throws IOException {
+        try {
+          int count = body.read(into, offset, length);
+          if (count >= 0) received += count;
+          else if (expected != null && received < expected)
+            throw new EOFException("the download broke off");
+          return count;
+        } catch (IOException | RuntimeException failed) {
+          throw explained(name, failed);
+        }
+      }
+
+      @Override
+      public void close() throws IOException {
+        body.close();
+      }
+    };
+  }
+
+  @Override
+  public void list(String prefix, Visitor visitor) throws IOException {
+    pages(ListObjectsV2Request.builder().prefix(root + prefix), visitor, folder -> {});
+  }
+
+  @Override
+  public void folders(Consumer<String> names) throws IOException {
+    pages(ListObjectsV2Request.builder().prefix(root).delimiter("/"), file -> {}, names);
+  }
+
+  private void pages(ListObjectsV2Request.Builder request, Visitor files, Consumer<String> folders)
+      throws IOException {
+    var pages =
+        call("", s3 -> s3.listObjectsV2Paginator(request.bucket(bucket).build())).iterator();
+    while (pages.hasNext()) {
+      var page = call("", s3 -> pages.next());
+      for (var folder : page.commonPrefixes())
+        folders.accept(folder.prefix().substring(root.length()).replace("/", ""));
+      for (S3Object file : page.contents()) {
+        String name = file.key().substring(root.length());
+        if (!file.key().endsWith("/"))
+          files.visit(new Listed(name, file.size(), file.lastModified().toEpochMilli()));
+      }
+    }
+  }
+
+  @Override
+  public void delete(String name) throws IOException {
+    String key = key(name);
+    try {
+      call(name, s3 -> s3.deleteObject(r -> r.bucket(bucket).key(key)));
+    } catch (NoSuchFileException absent) {
+      // Unlike Amazon, some stores report that.
+    }
+  }
+
+  private String key(String name) throws IOException {
+    return root + ArchiveTargets.requirePlain(name);
+  }
+
+  private <T> T call(String name, Function<S3Client, T> request) throws IOException {
+    try {
+      return request.apply(client());
+    } catch (RuntimeException failed) {
+      throw explained(name, failed);
+    }
+  }
+
+  /**
+   * Drops the exception, since the texts of the SDK and of the store may quote a key or a token.
+   */
+  private IOException explained(String name, Exception failed) {
+    if (failed instanceof NoSuchKeyException) return new NoSuchFileException(name);
+    return new IOException("s3://" + bucket + "/" + root + name + ": " + reason(failed));
+  }
+
+  private String reason(Exception failed) {
+    if (failed instanceof AwsServiceException refused) {
+      String code = refused.awsErrorDetails().errorCode();
+      return "the store answers "
+          + refused.statusCode()
+          + (code != null && code.matches("\\w{1,64}") ? " " + code : "")
+          + switch (refused.statusCode()) {
+            case 301 -> "; check AWS_REGION";
+            case 401, 403 -> "; check AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and their rights";
+            case 404 -> "; check that the bucket exists";
+            default -> "";
+          };
+    }
+    if (failed instanceof ApiCallTimeoutException)
+      return "the store has not answered within " + timeout.toSeconds() + " s";
+    String text = String.valueOf(failed.getMessage());
+    if (text.startsWith("Unable to load region")) return "there is no region; set AWS_REGION";
+    if (text.startsWith("Unable to load credentials"))
+      return "there are no credentials; set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY";
+    for (Throwable cause = failed; cause != null; cause = cause.getCause())
+      if (cause instanceof IOException)
+        return "the connection has failed: " + cause.toString().replaceAll("\\S*@|\\p{Cc}", "");
+    return failed.getClass().getSimpleName()
+        + "; check AWS_ENDPOINT_URL and the other AWS_ variables";
+  }
+
+  @Override
+  public void close() {
+    if (client != null) client.close();
+  }
+}
