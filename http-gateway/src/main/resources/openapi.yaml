@@ -704,7 +704,7 @@ paths:
       operationId: exportPage
       responses:
         "200":
-          description: The first line has group, kind, settings, index, absent, gaps and cursor. Each other line is a record.
+          description: The first line has group, kind, settings, index, absent, gaps and cursor, and for streams that were split formerPartitions and inherited. Each other line is a record.
           content: { application/x-ndjson: { schema: { type: string } } }
         "400": { $ref: "#/components/responses/Refused" }
         "401": { $ref: "#/components/responses/Unauthorized" }
@@ -1001,6 +1001,15 @@ paths:
         in: query
         description: With an empty body, gives all keys of the partition versions that no cluster has given before. If all nodes allow format 19, it also does what stamps=new does. Not for _services.
         schema: { type: string, enum: [new] }
+      - name: positions
+        in: query
+        description: With an empty body, gives the next event of a partition of streams, or of _services, a position that no cluster has given before. It writes format 19.
+        schema: { type: string, enum: [new] }
+      - name: formerPartitions
+        in: query
+        description: With an empty body, records the earlier numbers of partitions of a keyspace of streams, with commas between them. It writes format 19.
+        schema: { type: string }
+      - { name: inherited, in: query, description: "With formerPartitions: the last position of the parent of this partition.", schema: { type: integer, format: int64, minimum: 0 } }
       - name: stamps
         in: query
         description: With an empty body, makes the partition answer all earlier stamps with stamp_too_old. It writes format 19.
@@ -1446,6 +1455,7 @@ paths:
               properties:
                 lost: { type: array, items: { type: string }, description: The nodes that will never come back. Nodes that run on an empty disk are not named. }
                 preview: { type: boolean, default: false, description: Change nothing and answer with 200. }
+                keepPositions: { type: boolean, default: false, description: Give new events the positions of lost ones. }
       responses:
         "200": { $ref: "#/components/responses/Recovered" }
         "202": { $ref: "#/components/responses/Recovered" }
@@ -3133,7 +3143,8 @@ components:
         Server-Sent Events. `event` has a StreamEvent, and its number as id. `progress` comes first, after events of other types, and after
         2 s of silence; it has `caughtUp`, and `oldest` if wanted events were trimmed. `end` has the reason `stopping` or `busy`; connect again with the last id. In a keyspace it may also be `complete`, `dropped` or `unavailable`. `refused` is as for a watch.
         If `from` is beyond the next event, the first `progress` has `ahead` and the `last` number. A Last-Event-ID or a consumer beyond
-        the last event gets 409 ahead_of_stream.
+        the last event gets 409 ahead_of_stream, and so does a position that a restore or a recovery has skipped.
+        A subscription that waits at such a position ends with `unavailable`.
       content: { text/event-stream: { schema: { type: string } } }
     ServiceFailure:
       description: >-

@@ -1,5 +1,8 @@
 package folkmoot.deploy.backup;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import folkmoot.deploy.client.HttpAnswer;
@@ -9,6 +12,8 @@ import folkmoot.gateway.json.ByteSearch;
 import folkmoot.protocol.Format;
 import folkmoot.protocol.backup.ExportKind;
 import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.catalog.KeyspaceContent;
+import folkmoot.protocol.stream.StreamKeys;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -19,7 +24,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -30,6 +38,7 @@ import java.util.TreeSet;
  */
 public final class Backup {
   private static final int ATTEMPTS = 3;
+  private static final byte[] RANGE = ("{\"key\":\"" + StreamKeys.SKIPPED).getBytes(UTF_8);
 
   /**
    * Says what a backup is to be like.
@@ -51,6 +60,8 @@ public final class Backup {
 
   /** The file has a part of the partition that is being read. */
   private boolean hasPart;
+
+  private boolean hasRanges;
 
   /** A partition must be read again, but the file has a part of it. */
   private static final class NeedsSpool extends RuntimeException {
@@ -126,11 +137,14 @@ public final class Backup {
   private Manifest all(Options options) throws IOException {
     List<String> chosen = options.keyspaces();
     String began = Instant.ofEpochMilli(System.currentTimeMillis()).toString();
-    // The services sort first. So the keyspaces have every step that the record of a saga names.
-    SortedSet<String> names = new TreeSet<>(chosen);
+    Map<String, JsonNode> known = chosen.size() == 1 ? Map.of() : cluster.keyspaces();
+    SortedSet<String> names =
+        new TreeSet<>(
+            Comparator.comparing((String name) -> rank(name, known)).thenComparing(name -> name));
+    names.addAll(chosen);
     if (chosen.isEmpty()) {
       names.add(Keyspace.SERVICES);
-      names.addAll(cluster.keyspaces().keySet());
+      names.addAll(known.keySet());
     }
     List<Manifest.Entry> keyspaces = new ArrayList<>();
     List<String> leftOut = new ArrayList<>();
@@ -143,7 +157,18 @@ public final class Backup {
         throw Failure.usage("--keyspace " + name + ": its strategy has no export");
       entry.ifPresentOrElse(keyspaces::add, () -> leftOut.add(name));
     }
-    return gaps.manifest(began, keyspaces, leftOut);
+    return gaps.manifest(began, keyspaces, leftOut, hasRanges);
+  }
+
+  /**
+   * The services come first, so the keyspaces have every step that the record of a saga names.
+   * Streams come last, so they have every event that the offset of a projection names.
+   */
+  private static int rank(String name, Map<String, JsonNode> known) {
+    if (name.equals(Keyspace.SERVICES)) return 0;
+    String content =
+        known.containsKey(name) ? known.get(name).path(KeyspaceContent.OPTION).asText() : "";
+    return KeyspaceContent.of(content) == KeyspaceContent.STREAMS ? 2 : 1;
   }
 
   private boolean hasSeveralPartitions(String name) {
@@ -200,8 +225,16 @@ public final class Backup {
           entry.kind() == ExportKind.SNAPSHOT
               && (isAllOfCut || parts.size() == 1)
               && !gaps.has(name);
+      List<Integer> former = entry.formerPartitions();
+      if (!former.isEmpty() && cluster.lacks(Format.SKIPPED_POSITIONS)) {
+        terminal.complain(Terminal.plain(StreamsRestore.forgetsSplit(name)));
+        former = List.of();
+      }
+      if (former.isEmpty())
+        parts.replaceAll(
+            it -> new Manifest.Part(it.group(), it.index(), it.records(), it.absent()));
       return Optional.of(
-          new Manifest.Entry(name, entry.kind(), entry.settings(), parts, isConsistent));
+          new Manifest.Entry(name, entry.kind(), entry.settings(), parts, isConsistent, former));
     }
   }
 
@@ -245,8 +278,12 @@ public final class Backup {
         OutputStream target = out;
         writing.start(() -> target.write(lines));
         for (String gap : export.gaps()) gaps.add(name, partition, gap);
-        for (int at = 0; at < lines.length; records++)
+        boolean hasPositions = export.entry(0).hasPositions();
+        for (int at = 0; at < lines.length; records++) {
+          int end = Math.min(at + RANGE.length, lines.length);
+          hasRanges |= hasPositions && Arrays.equals(lines, at, end, RANGE, 0, RANGE.length);
           at = ByteSearch.lineFeed(lines, at, lines.length) + 1;
+        }
         terminal.progress(
             "reading " + name, "partition " + partition + ": " + records + " records");
       }

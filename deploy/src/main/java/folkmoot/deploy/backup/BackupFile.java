@@ -90,15 +90,18 @@ public final class BackupFile implements Closeable {
   private Manifest readManifest(String name) throws IOException {
     JsonNode json = JSON.readTree(stream(Manifest.FILE).readNBytes(LARGEST_MANIFEST));
     int format = json.path("format").asInt();
-    if (format != Manifest.FORMAT && format != Manifest.FORMAT_WITH_GAPS)
+    if (format < Manifest.FORMAT || format > Manifest.FORMAT_WITH_POSITIONS)
       throw Failure.usage(
           name
               + " has format "
               + format
               + ", and this release reads formats up to "
-              + Manifest.FORMAT_WITH_GAPS
+              + Manifest.FORMAT_WITH_POSITIONS
               + ": use the release that made it, or a later one");
-    if (format == Manifest.FORMAT) ((ObjectNode) json).putArray("gaps");
+    if (!json.has("gaps")) ((ObjectNode) json).putArray("gaps");
+    for (JsonNode each : json.path("keyspaces"))
+      if (each instanceof ObjectNode entry && !entry.has("formerPartitions"))
+        entry.putArray("formerPartitions");
     return JSON.treeToValue(json, Manifest.class);
   }
 

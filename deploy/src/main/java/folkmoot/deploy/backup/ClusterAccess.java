@@ -12,6 +12,7 @@ import folkmoot.deploy.cluster.ClusterNode;
 import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Failure;
 import folkmoot.deploy.terminal.Terminal;
+import folkmoot.protocol.Format;
 import java.io.Closeable;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -179,6 +180,10 @@ public final class ClusterAccess implements Closeable {
   boolean isHeldBelow(int level) {
     JsonNode format = get("the status", "/status").json().path("format");
     return format.isMissingNode() || format.path("heldAt").asInt(level) < level;
+  }
+
+  boolean lacks(Format format) {
+    return isHeldBelow(format.level()) || hasReleaseBelow(format.level());
   }
 
   /** Tells whether one of the given nodes answers, and lacks a format level. */

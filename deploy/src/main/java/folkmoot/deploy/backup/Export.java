@@ -164,8 +164,13 @@ final class Export {
   Manifest.Entry entry(long records) {
     Manifest.Part part =
         new Manifest.Part(
-            head.path("group").asText(), head.path("index").asLong(), records, absent());
+            head.path("group").asText(),
+            head.path("index").asLong(),
+            records,
+            absent(),
+            head.path("inherited").asLong());
+    List<Integer> former = texts("formerPartitions").stream().map(Integer::valueOf).toList();
     return new Manifest.Entry(
-        keyspace, kind(), (ObjectNode) head.get("settings"), List.of(part), hasCut);
+        keyspace, kind(), (ObjectNode) head.get("settings"), List.of(part), hasCut, former);
   }
 }

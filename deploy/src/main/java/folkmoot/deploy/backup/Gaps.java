@@ -29,12 +29,11 @@ final class Gaps {
             + (sentences.size() < MAX_GAPS ? missing : "further keys"));
   }
 
-  Manifest manifest(String began, List<Manifest.Entry> keyspaces, List<String> leftOut) {
-    return new Manifest(
-        sentences.isEmpty() ? Manifest.FORMAT : Manifest.FORMAT_WITH_GAPS,
-        began,
-        keyspaces,
-        leftOut,
-        List.copyOf(sentences));
+  Manifest manifest(
+      String began, List<Manifest.Entry> keyspaces, List<String> leftOut, boolean hasRanges) {
+    int format = sentences.isEmpty() ? Manifest.FORMAT : Manifest.FORMAT_WITH_GAPS;
+    if (hasRanges || keyspaces.stream().anyMatch(each -> !each.formerPartitions().isEmpty()))
+      format = Manifest.FORMAT_WITH_POSITIONS;
+    return new Manifest(format, began, keyspaces, leftOut, List.copyOf(sentences));
   }
 }

@@ -3,6 +3,7 @@ package folkmoot.deploy.backup;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import folkmoot.protocol.backup.ExportKind;
+import folkmoot.protocol.catalog.KeyspaceContent;
 import folkmoot.protocol.catalog.Partitioning;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,21 +28,34 @@ public record Manifest(
   /** Earlier releases refuse it, since they would not name the gaps. */
   static final int FORMAT_WITH_GAPS = 2;
 
+  /** Earlier releases refuse it, since they know neither splits of streams nor skipped ranges. */
+  static final int FORMAT_WITH_POSITIONS = 3;
+
   static final String FILE = "manifest.json";
 
   /**
    * Describes one keyspace.
    *
    * @param consistent all its records are of one instant, and none is missing
+   * @param formerPartitions its earlier numbers of partitions, if it has streams
    */
   public record Entry(
       String name,
       ExportKind kind,
       ObjectNode settings,
       List<Part> partitions,
-      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean consistent) {
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean consistent,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Integer> formerPartitions) {
     Entry(String name, ExportKind kind, ObjectNode settings, List<Part> partitions) {
-      this(name, kind, settings, partitions, false);
+      this(name, kind, settings, partitions, false, List.of());
+    }
+
+    KeyspaceContent content() {
+      return KeyspaceContent.of(settings.path(KeyspaceContent.OPTION).asText());
+    }
+
+    boolean hasPositions() {
+      return content().hasPositions(name);
     }
 
     /** Returns the group that had a key of a keyspace of keys. */
@@ -60,8 +74,18 @@ public record Manifest(
    *
    * @param index of the last log entry in it; 0 without a log
    * @param absent the nodes whose copies were not read
+   * @param inherited the last position of its parent, if its streams were split
    */
-  public record Part(String group, long index, long records, List<String> absent) {}
+  public record Part(
+      String group,
+      long index,
+      long records,
+      List<String> absent,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) long inherited) {
+    Part(String group, long index, long records, List<String> absent) {
+      this(group, index, records, absent, 0);
+    }
+  }
 
   static String fileOf(String keyspace, int partition) {
     return keyspace + "/" + partition + ".jsonl";

@@ -81,13 +81,13 @@ record PartitionRestore(
    */
   Renewed renewVersions() {
     return kind == ExportKind.SNAPSHOT
-        ? renew(cluster, keyspace, partition, "versions")
+        ? renew(cluster, keyspace, partition, "versions=new")
         : Renewed.ALL;
   }
 
-  /** Asks for new {@code versions} or {@code stamps}. */
+  /** Sends an import without records, such as {@code versions=new}. */
   static Renewed renew(ClusterAccess cluster, String keyspace, int partition, String what) {
-    String path = ClusterAccess.path(keyspace) + "/import?" + what + "=new&partition=" + partition;
+    String path = ClusterAccess.path(keyspace) + "/import?" + what + "&partition=" + partition;
     try (RetryingClient client = cluster.newClient()) {
       HttpAnswer answer =
           ClusterAccess.repeating(

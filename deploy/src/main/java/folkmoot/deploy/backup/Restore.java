@@ -14,6 +14,8 @@ import folkmoot.protocol.catalog.Partitioning;
 import folkmoot.protocol.entity.EntityFormat;
 import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.entity.Stored;
+import folkmoot.protocol.stream.SkippedRange;
+import folkmoot.protocol.stream.StreamKeys;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -40,6 +42,10 @@ public final class Restore implements AutoCloseable {
   /** By their names in the cluster, without the services. */
   private final SortedMap<String, Manifest.Entry> keyspaces;
 
+  /** These have positions of events, and may include the services. */
+  private final SortedMap<String, Manifest.Entry> streams;
+
+  private final boolean omitsRanges;
   private final Optional<ServicesRestore> services;
   private final SortedMap<String, ObjectNode> toCreate = new TreeMap<>();
   private final SortedMap<String, Repartitioned> repartitioned = new TreeMap<>();
@@ -73,13 +79,19 @@ public final class Restore implements AutoCloseable {
     this.pauseChoice = pauseChoice;
     this.keyspaces = new TreeMap<>(chosen);
     terminal.progress("checking the cluster", "");
+    this.streams = new TreeMap<>(chosen);
+    streams.values().removeIf(entry -> !entry.hasPositions());
+    this.omitsRanges =
+        file.manifest().format() >= Manifest.FORMAT_WITH_POSITIONS
+            && !streams.isEmpty()
+            && cluster.lacks(Format.SKIPPED_POSITIONS);
+    if (omitsRanges) warnOnce(SkippedRange.NEEDS_FORMAT);
     this.services =
         Optional.ofNullable(keyspaces.remove(Keyspace.SERVICES))
             .map(entry -> new ServicesRestore(cluster, file, entry, choice(chosen)));
     keyspaces.forEach(
         (name, entry) -> {
-          if (KeyspaceContent.of(entry.settings().path(KeyspaceContent.OPTION).asText())
-              == KeyspaceContent.ENTITIES)
+          if (entry.content() == KeyspaceContent.ENTITIES)
             pauses.put(
                 name, new EntityPause(cluster, name, entry.partitions().size(), file.checksum()));
         });
@@ -90,7 +102,7 @@ public final class Restore implements AutoCloseable {
   private void planPause(String name) {
     Manifest.Entry entry = keyspaces.get(name);
     int level = Format.ENTITY_CONTROLS.level();
-    boolean isHeld = cluster.isHeldBelow(level) || cluster.hasReleaseBelow(level);
+    boolean isHeld = cluster.lacks(Format.ENTITY_CONTROLS);
     String obstacle = "format " + level + ", but a node has an older release or holds the format";
     if (isHeld && has(entry, record -> isOfEntities(record) && levelOf(record) >= level))
       throw Failure.of(ExitCode.PRECONDITION, name + " has records that need " + obstacle);
@@ -166,7 +178,7 @@ public final class Restore implements AutoCloseable {
         });
     services.ifPresent(
         all -> {
-          all.idleRecords(groups()).requireNothingElse();
+          all.idleRecords(groups(), this::fitsFormat).requireNothingElse();
           if (all.unfinishedSagas() > 0)
             warnings.add(
                 "unfinished sagas: "
@@ -238,7 +250,7 @@ public final class Restore implements AutoCloseable {
   /**
    * @param aboveToken new fencing tokens exceed this one, too
    */
-  public void run(long aboveToken) {
+  public void run(long aboveToken, boolean keepsPositions) {
     List<String> tooLarge = new ArrayList<>();
     try {
       // An interrupted restore may have released some partitions without a pause.
@@ -246,9 +258,9 @@ public final class Restore implements AutoCloseable {
         if (areOnlySagasLeft() || loaded.contains(name)) pauses.get(name).suspend();
       // The services keep their versions, which are parts of fencing tokens.
       if (services.isPresent())
-        warnOfStamps(PartitionRestore.renew(cluster, Keyspace.SERVICES, 0, "stamps"));
+        warnOfStamps(PartitionRestore.renew(cluster, Keyspace.SERVICES, 0, "stamps=new"));
       services.ifPresent(all -> all.raiseGeneration(aboveToken));
-      if (!areOnlySagasLeft()) loadUnlessSplit(tooLarge);
+      if (!areOnlySagasLeft()) loadUnlessSplit(tooLarge, keepsPositions);
       if (pauseChoice == PauseChoice.RESUMED)
         pauses.values().stream().filter(EntityPause::isSuspended).forEach(EntityPause::resume);
       pauses.values().forEach(EntityPause::release);
@@ -267,9 +279,9 @@ public final class Restore implements AutoCloseable {
   }
 
   /** Each request names a partition by its number, to which a split gives another meaning. */
-  private void loadUnlessSplit(List<String> tooLarge) {
+  private void loadUnlessSplit(List<String> tooLarge, boolean keepsPositions) {
     try {
-      load(tooLarge);
+      load(tooLarge, keepsPositions);
     } catch (Failure failure) {
       if (failure.exitCode() != ExitCode.UNAVAILABLE) requireSamePartitions();
       throw failure;
@@ -291,7 +303,7 @@ public final class Restore implements AutoCloseable {
             });
   }
 
-  private void load(List<String> tooLarge) {
+  private void load(List<String> tooLarge, boolean keepsPositions) {
     StagedRestore staged = new StagedRestore(cluster, file.checksum(), terminal);
     for (String name : keyspaces.keySet()) {
       if (loaded.contains(name)) continue;
@@ -316,7 +328,8 @@ public final class Restore implements AutoCloseable {
             name
                 + ": some nodes have an older release or hold the format, so versions begin again; clients must forget their ETags");
     }
-    services.ifPresent(all -> all.idleRecords(groups()).load(terminal));
+    services.ifPresent(all -> all.idleRecords(groups(), this::fitsFormat).load(terminal));
+    streams.forEach(new StreamsRestore(cluster, keepsPositions, this::warnOnce)::finish);
   }
 
   private void warnOfStamps(PartitionRestore.Renewed renewed) {
@@ -324,14 +337,24 @@ public final class Restore implements AutoCloseable {
         "a delayed write from before the restore may be applied again: refusing it needs format "
             + Format.EARLIER_STAMPS.level()
             + ", but a node is down, has an older release or holds the format";
-    if (renewed != PartitionRestore.Renewed.ALL && !warnings.contains(warning))
-      warnings.add(warning);
+    if (renewed != PartitionRestore.Renewed.ALL) warnOnce(warning);
+  }
+
+  private void warnOnce(String warning) {
+    if (!warnings.contains(warning)) warnings.add(warning);
+  }
+
+  private boolean fitsFormat(BackupRecord ofStreams) {
+    return !omitsRanges || !ofStreams.key().startsWith(StreamKeys.SKIPPED);
   }
 
   private List<PartitionRestore> partitions(String name) {
     Manifest.Entry entry = keyspaces.get(name);
     Repartitioned sorted = repartitioned.get(name);
-    Predicate<BackupRecord> isContent = record -> !pauses.containsKey(name) || isOfEntities(record);
+    Predicate<BackupRecord> isContent =
+        entry.hasPositions()
+            ? this::fitsFormat
+            : record -> !pauses.containsKey(name) || isOfEntities(record);
     return IntStream.range(0, sorted == null ? entry.partitions().size() : sorted.partitions())
         .mapToObj(
             partition ->

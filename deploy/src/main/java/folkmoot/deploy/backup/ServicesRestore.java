@@ -19,6 +19,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -109,7 +110,7 @@ final class ServicesRestore {
   /**
    * @param groups see {@link RestoreRule#step}
    */
-  PartitionRestore idleRecords(Map<String, String> groups) {
+  PartitionRestore idleRecords(Map<String, String> groups, Predicate<BackupRecord> fitsFormat) {
     Supplier<Records> idle =
         () ->
             backup
@@ -117,6 +118,7 @@ final class ServicesRestore {
                 .filter(
                     record ->
                         isContent(record)
+                            && fitsFormat.test(record)
                             && !isUnfinished(record)
                             && !record.key().startsWith(SagaStore.UNFINISHED))
                 .map(record -> redirection.redirected(record, groups));

@@ -11,6 +11,8 @@ import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Failure;
 import folkmoot.deploy.terminal.Table;
 import folkmoot.deploy.terminal.Terminal;
+import folkmoot.protocol.Format;
+import folkmoot.protocol.stream.SkippedRange;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -45,6 +47,9 @@ final class RecoverCommand extends MovingCommand {
   @Option(names = "--preview", description = "Show the surviving copies, and change nothing.")
   boolean preview;
 
+  @Option(names = "--keep-positions", description = "Give new events the positions of lost ones.")
+  boolean keepsPositions;
+
   RecoverCommand(Dependencies dependencies) {
     super(dependencies);
   }
@@ -65,6 +70,8 @@ final class RecoverCommand extends MovingCommand {
           .path("groups")
           .forEach(group -> groups.put(group.path("group").asText(), group));
     show(groups.values(), terminal);
+    if (!preview && !keepsPositions && !groups.isEmpty() && lacksFormat())
+      terminal.complain(SkippedRange.NEEDS_FORMAT);
     if (preview) terminal.say("this is a preview: nothing was changed");
     else if (awaitMoves(lost, terminal).isPresent()) terminal.say("all groups have their copies");
     return tell(
@@ -74,9 +81,21 @@ final class RecoverCommand extends MovingCommand {
         terminal);
   }
 
+  /** A recovery raises the format if it can. */
+  private boolean lacksFormat() {
+    int level = Format.SKIPPED_POSITIONS.level();
+    try {
+      JsonNode status = client().query("GET", "/status", new byte[0], ANSWER).answer().json();
+      return status.at("/format/inUse").asInt(level) < level;
+    } catch (Failure silent) {
+      return false; // The log of the node has the warning, too.
+    }
+  }
+
   /** Repeats the request while the groups elect leaders. An unknown outcome stays unknown. */
   private Reply request(List<String> lost, boolean isPreview, Terminal terminal) {
     ObjectNode order = object().put("preview", isPreview);
+    if (keepsPositions) order.put("keepPositions", true);
     lost.forEach(order.putArray("lost")::add);
     byte[] body = order.toString().getBytes(StandardCharsets.UTF_8);
     long deadline = System.nanoTime() + PATIENCE.toNanos();

@@ -64,6 +64,9 @@ final class RestoreCommand extends BackupFileCommand {
       description = "Let entities run, even beside their original or if they were paused.")
   boolean resumes;
 
+  @Option(names = "--keep-positions", description = "Give new events the positions of lost ones.")
+  boolean keepsPositions;
+
   RestoreCommand(Dependencies dependencies) {
     super(dependencies);
   }
@@ -118,7 +121,7 @@ final class RestoreCommand extends BackupFileCommand {
               new Restore(cluster, backup, chosen, pauseChoice(), temporaryFolder(), terminal)) {
         warn(restore.warnings(), terminal);
         int shown = restore.warnings().size();
-        if (!isDryRun) restore.run(aboveToken);
+        if (!isDryRun) restore.run(aboveToken, keepsPositions);
         warn(restore.warnings().stream().skip(shown).toList(), terminal);
         warnings.addAll(restore.warnings());
         paused = restore.paused();

@@ -344,6 +344,6 @@ class BackupIT {
                 "/v1/streams/log/events",
                 "{'expectedVersion':3,'events':[{'type':'d'}]}")
             .json();
-    assertThat(appended.get("position").asInt()).isEqualTo(4);
+    assertThat(appended.get("position").asLong()).isGreaterThan(1_000_000);
   }
 }

@@ -154,7 +154,7 @@ class StoreIT {
             "load", cluster.file("keys.ndjson").toString(), "--keyspace=other", "--skip-bad");
     assertThat(loaded.code()).isEqualTo(2);
     assertThat(loaded.err()).contains("it holds streams");
-    moot("restore " + backup);
+    moot("restore --keep-positions " + backup);
 
     assertThat(Http.get(cluster.port(3), streams + "a/events").json()).isEqualTo(events);
     assertThat(Http.get(cluster.port(3), streams + "zz/keys/state").json().path("value").asInt())

@@ -326,7 +326,8 @@ public final class KeyspaceClient {
    * Publishes the events of a keyspace of streams in the order of their positions, each once.
    *
    * @param afterPosition that of the last event that the subscriber has, or 0. If the partition has
-   *     had fewer events, the publisher fails with {@code ahead_of_stream}
+   *     had fewer events, or a restore or a recovery has lost that one, the publisher fails with
+   *     {@code ahead_of_stream}
    */
   public Flow.Publisher<StoredEvent> events(EventFilter filter, long afterPosition) {
     return calls.publish(

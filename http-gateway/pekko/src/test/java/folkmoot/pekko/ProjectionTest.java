@@ -4,6 +4,7 @@ import static folkmoot.pekko.Fixture.all;
 import static folkmoot.pekko.Fixture.within;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import folkmoot.client.KeyspaceClient;
 import folkmoot.client.NewEvent;
 import folkmoot.client.Txn;
@@ -156,6 +157,36 @@ class ProjectionTest {
                               .map(EventEnvelope::getEvent)))));
     assertEachCountsOnce(view, "number/", 2);
     assertEachCountsOnce(view, "within/", 1);
+  }
+
+  /** It resumes one before its stored position, which is the end of the skipped range here. */
+  @Test
+  void itRestartsRightAfterTheFirstEventThatFollowsARestore() {
+    Writer writer = new Writer(system, "restored|1");
+    TestKit watcher = new TestKit(system);
+    for (int number = 1; number <= 3; number++) {
+      if (number == 2)
+        within(
+            Fixture.NODE
+                .client()
+                .call("POST", "/v1/keyspaces/projected/import?positions=new", null));
+      writer.write(number, List.of("event " + number));
+      var projection =
+          Adapter.spawnAnonymous(
+              system,
+              FolkmootProjection.exactlyOnce(
+                  view,
+                  "offset of restored",
+                  bySlices(system, "restored"),
+                  10,
+                  envelopes ->
+                      counting("restored/", envelopes.stream().map(EventEnvelope::getEvent))));
+      assertEachCountsOnce(view, "restored/", number);
+      projection.tell(ProjectionBehavior.stopMessage());
+      watcher.expectTerminated(watcher.watch(Adapter.toClassic(projection)));
+    }
+    JsonNode offset = within(view.get("offset of restored", JsonNode.class)).orElseThrow().value();
+    assertThat(offset.path("position").asLong()).isGreaterThan(1L << 50);
   }
 
   @Test

@@ -2,6 +2,7 @@ package folkmoot.gateway.json;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 
 /** Writes one JSON object as bytes, field by field, in the order of the calls. */
 public final class JsonWriter {
@@ -55,6 +56,12 @@ public final class JsonWriter {
   public JsonWriter list(String name, Iterable<String> values) {
     name(name);
     strings(values);
+    return this;
+  }
+
+  public JsonWriter numbers(String name, List<Integer> values) {
+    name(name);
+    ascii(values.toString().replace(" ", ""));
     return this;
   }
 

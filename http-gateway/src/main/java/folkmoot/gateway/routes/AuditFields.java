@@ -24,7 +24,7 @@ final class AuditFields {
   private static final Pattern PARAMETERS =
       Pattern.compile(
           "partition|mode|versions|purpose|cut|step|name|load|page|node|records|hash|force"
-              + "|keyspace|deep|erase|stateVersion");
+              + "|keyspace|deep|erase|stateVersion|positions|formerPartitions|inherited");
 
   /** A name of another form may be a secret that a client has put into the query by mistake. */
   private static final Pattern OTHER_PARAMETER = Pattern.compile("[a-z][a-zA-Z_-]{0,19}");
@@ -33,7 +33,7 @@ final class AuditFields {
       Pattern.compile(
           "strategy|content|replicas|partitions|partitionBy|members|w|r|conflicts|nodeId|diskId"
               + "|lost|preview|kind|groups|oneWay|durationSeconds|probability|delayMs|jitterMs"
-              + "|mode|bitsPerSecond|as|cut|version|except");
+              + "|mode|bitsPerSecond|as|cut|version|except|keepPositions");
 
   /** The bodies of these routes are no data, like those of the routes about the system. */
   private static final Set<Route> WITH_PLAIN_BODY =

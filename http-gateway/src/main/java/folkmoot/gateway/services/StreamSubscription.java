@@ -6,6 +6,7 @@ import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.data.ScanRange;
+import folkmoot.protocol.stream.SkippedRange;
 import folkmoot.protocol.stream.StreamEvent;
 import folkmoot.protocol.stream.StreamKeys;
 import folkmoot.protocol.stream.SubscriptionRule;
@@ -40,8 +41,10 @@ public final class StreamSubscription {
    * The next events in order; none if none has come.
    *
    * @param isCaughtUp this node had no further event
+   * @param skipped has the ranges before and between these events, unless an earlier batch has
+   *     passed them
    */
-  public record Batch(List<StreamEvent> events, boolean isCaughtUp) {}
+  public record Batch(List<StreamEvent> events, boolean isCaughtUp, List<SkippedRange> skipped) {}
 
   private record Scanned(Optional<ClientReply> reply, Consumer<ClientReply.Page> then)
       implements Command {}
@@ -67,6 +70,7 @@ public final class StreamSubscription {
   private final Deque<ScanRange.Item> positions = new ArrayDeque<>();
 
   private Optional<ActorRef<Batch>> subscriber = Optional.empty();
+  private List<SkippedRange> skipped = List.of();
   private long delivered;
   private long index;
   private boolean isBusy;
@@ -191,7 +195,26 @@ public final class StreamSubscription {
     }
   }
 
+  /** Reads the skipped ranges first if a position is missing. */
   private void onPage(ClientReply.Page page) {
+    long last = delivered;
+    int found = 0;
+    for (ScanRange.Item item : page.items()) {
+      if (!item.key().startsWith(StreamKeys.POSITIONS)) continue;
+      last = StreamKeys.numberOf(item.key());
+      found++;
+    }
+    if (!rule.readsRanges(last, last - delivered - found)) take(page);
+    else
+      scan(
+          SkippedRange.after(delivered),
+          ranges -> {
+            skipped = ranges.items().stream().map(SkippedRange::of).toList();
+            take(page);
+          });
+  }
+
+  private void take(ClientReply.Page page) {
     hasMore = page.more();
     if (page.items().isEmpty() && !follows) {
       deliver(List.of());
@@ -235,7 +258,7 @@ public final class StreamSubscription {
   private void deliver(List<StreamEvent> events) {
     timers.cancel(new Heartbeat());
     subscriber.ifPresent(
-        waiting -> waiting.tell(new Batch(events, !hasMore && positions.isEmpty())));
+        waiting -> waiting.tell(new Batch(events, !hasMore && positions.isEmpty(), skipped)));
     subscriber = Optional.empty();
   }
 }

@@ -3,6 +3,7 @@ package folkmoot.node.catalog;
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.KeyspaceCache;
 import folkmoot.gateway.client.StoreClient;
+import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.CatalogReply;
 import folkmoot.protocol.client.CatalogRequest;
@@ -13,6 +14,7 @@ import folkmoot.protocol.raft.Configuration;
 import folkmoot.protocol.raft.LogStatus;
 import folkmoot.protocol.raft.SurvivorRule;
 import folkmoot.protocol.raft.Voter;
+import folkmoot.protocol.stream.SkippedRange;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -257,7 +259,14 @@ final class RecoveryHandler {
     ActorRef<Command> self = context.getSelf();
     SortedMap<String, String> parameters = new TreeMap<>();
     if (planner.mayRebase()) parameters.put(LogStatus.REBASE, "true");
-    if (planner.mayRefuseStamps()) parameters.put(LogStatus.REFUSE_STAMPS, "true");
+    if (planner.mayUse(Format.EARLIER_STAMPS)) parameters.put(LogStatus.REFUSE_STAMPS, "true");
+    if (verb.equals(LogStatus.TAKE_OVER)
+        && !request.keepsPositions()
+        && planner.hasPositions(group)) {
+      if (planner.mayUse(Format.SKIPPED_POSITIONS))
+        parameters.put(LogStatus.SKIP_POSITIONS, "true");
+      else context.getLog().warn("{}: {}", group, SkippedRange.NEEDS_FORMAT);
+    }
     store.submitAt(
         group,
         nodeId,

@@ -3,6 +3,7 @@ package folkmoot.node.catalog;
 import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.catalog.KeyspaceContent;
 import folkmoot.protocol.catalog.Move;
 import folkmoot.protocol.catalog.NodeEntry;
 import folkmoot.protocol.catalog.Topology;
@@ -79,9 +80,16 @@ record RecoveryPlanner(NodePlanner membership, SortedSet<String> lost, Catalog c
     return membership.levels().below(Format.BASE_OF_VERSIONS.level(), survivors()).isEmpty();
   }
 
-  /** Tells whether all survivors can make the recovered groups refuse earlier stamps. */
-  boolean mayRefuseStamps() {
-    int level = Format.EARLIER_STAMPS.level();
+  boolean hasPositions(String group) {
+    return catalog
+        .find(Keyspace.nameOf(group))
+        .filter(found -> KeyspaceContent.of(found.settings()).hasPositions(found.name()))
+        .isPresent();
+  }
+
+  /** Tells whether all survivors can read a format. */
+  boolean mayUse(Format format) {
+    int level = format.level();
     return catalog.level() >= level || membership.levels().below(level, survivors()).isEmpty();
   }
 
@@ -177,7 +185,7 @@ record RecoveryPlanner(NodePlanner membership, SortedSet<String> lost, Catalog c
     }
     next = next.with(nodes);
     if (mayRebase()) next = next.atLevel(Format.BASE_OF_VERSIONS.level());
-    if (mayRefuseStamps()) next = next.atLevel(Format.EARLIER_STAMPS.level());
+    if (mayUse(Format.EARLIER_STAMPS)) next = next.atLevel(Format.EARLIER_STAMPS.level());
     SortedMap<String, Voter> byGroup = new TreeMap<>();
     survivors.forEach(
         each -> each.replica().ifPresent(replica -> byGroup.put(each.group(), replica)));

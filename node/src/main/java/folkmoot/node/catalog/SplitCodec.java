@@ -14,13 +14,16 @@ import java.util.Optional;
  * Encodes the splits of a keyspace in its catalog entry. {@code former} has the {@code number} of
  * each earlier layout, and its {@code seals} as {@code [term, index, base of versions, position]}.
  * {@code split} describes a running split, and {@code splitFailure} says why the last one was
- * cancelled.
+ * cancelled. {@code formerPartitions} and {@code inherited} come from a restore.
  */
 final class SplitCodec {
   private SplitCodec() {}
 
   static void write(Splits splits, ObjectNode json) {
-    json.remove(List.of("former", "split", "splitFailure"));
+    json.remove(List.of("former", "split", "splitFailure", "formerPartitions", "inherited"));
+    for (int count : splits.restored().formerPartitions())
+      json.withArrayProperty("formerPartitions").add(count);
+    for (long last : splits.restored().inherited()) json.withArrayProperty("inherited").add(last);
     for (Splits.Former former : splits.former()) {
       ArrayNode seals =
           json.withArrayProperty("former")
@@ -62,11 +65,16 @@ final class SplitCodec {
                 seal.required(3).asLong()));
       former.add(new Splits.Former(layout.required("number").asLong(), seals));
     }
+    List<Integer> counts = new ArrayList<>();
+    json.path("formerPartitions").forEach(count -> counts.add(count.asInt()));
+    List<Long> inherited = new ArrayList<>();
+    json.path("inherited").forEach(last -> inherited.add(last.asLong()));
     return new Splits(
         former,
         Optional.ofNullable(json.get("split")).map(SplitCodec::running),
         Optional.ofNullable(json.get("splitFailure"))
-            .map(name -> SplitFailure.valueOf(name.asText())));
+            .map(name -> SplitFailure.valueOf(name.asText())),
+        new Splits.Restored(counts, inherited));
   }
 
   private static Splits.Running running(JsonNode json) {

@@ -83,7 +83,10 @@ final class TakeOverHandler {
     long millis = replica.logClock().millis();
     long index = replica.log().lastIndex();
     List<LogEntry> entries = new ArrayList<>();
-    for (StoreCommand fence : fences(allowed, millis)) {
+    List<StoreCommand> fences = new ArrayList<>(fences(allowed, millis));
+    if (allowed.contains(LogStatus.SKIP_POSITIONS))
+      fences.add(new StoreCommand.SkipPositions(VersionRule.baseAt(millis)));
+    for (StoreCommand fence : fences) {
       byte[] command = StoreCommandCodec.encode(fence);
       entries.add(LogEntry.of(term, ++index, millis, LogEntry.Kind.COMMAND, "", 0, command));
     }

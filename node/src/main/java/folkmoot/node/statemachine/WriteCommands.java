@@ -63,6 +63,8 @@ public record WriteCommands(
       return new StoreCommand.Holding(holding.command());
     if (write instanceof Operation.Loading loading) return new StoreCommand.Loading(loading.step());
     if (write instanceof Operation.Rebase rebase) return new StoreCommand.Rebase(rebase.base());
+    if (write instanceof Operation.SkipPositions skip)
+      return new StoreCommand.SkipPositions(skip.above());
     if (write instanceof Operation.Increment add)
       return new StoreCommand.Increment(add.key(), add.by());
     return new StoreCommand.Transact(((Operation.Transact) write).transaction());

@@ -95,6 +95,8 @@ final class Deduplicator {
     // A recovery may have lost children of this partition, which have applied calls.
     if (change instanceof StoreCommand.Rebase rebase && VersionRule.refusesStamps(rebase.base()))
       records.stampLimit().postpone(records);
+    if (change instanceof StoreCommand.SkipPositions skip)
+      new StreamPositions(records).postpone(skip.above());
     return Outcome.refused(Outcome.Kind.SPLITTING, entry.index());
   }
 

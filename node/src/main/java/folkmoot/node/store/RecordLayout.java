@@ -75,6 +75,12 @@ final class RecordLayout {
   /** The base of versions, once the log has changed it. Other records hold versions without it. */
   static final byte[] VERSION_BASE = {OWN, 'v'};
 
+  /** The end of the positions that the next append skips. No backup has it. */
+  static final byte[] PENDING_SKIP = {OWN, 'k'};
+
+  /** The position that a sealed partition has refused to skip to. It skips if it reopens. */
+  static final byte[] POSTPONED_SKIP = {OWN, 'j'};
+
   /** The open load and the last adoption; see {@link Loads}. */
   static final byte[] LOADS = {OWN, 'l'};
 
@@ -132,6 +138,7 @@ final class RecordLayout {
         ? !startsWith(key, SESSIONS)
         : startsWith(key, MARKERS)
             || Arrays.equals(key, BEHIND)
+            || Arrays.equals(key, PENDING_SKIP)
             || Arrays.equals(key, VERSION_BASE);
   }
 

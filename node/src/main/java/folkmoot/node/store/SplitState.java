@@ -2,7 +2,6 @@ package folkmoot.node.store;
 
 import folkmoot.protocol.ByteReader;
 import folkmoot.protocol.ByteWriter;
-import folkmoot.protocol.data.Counters;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.data.VersionRule;
 import folkmoot.protocol.entity.EntityKeys;
@@ -15,7 +14,6 @@ import folkmoot.protocol.split.SplitRule;
 import folkmoot.protocol.split.SplitStage;
 import folkmoot.protocol.store.Growth;
 import folkmoot.protocol.store.StoreCommand;
-import folkmoot.protocol.stream.StreamKeys;
 
 /**
  * Applies the commands of splits, and tells what the partition may do at its stage. It is a
@@ -58,6 +56,7 @@ final class SplitState {
     // The seal has refused the new base of a recovery, and lost children may have given versions.
     if (command.stage() == SplitStage.SEALED && entry.term() - seal.term() >= SurvivorRule.LEAP)
       records.add(new StoreCommand.Rebase(VersionRule.baseAt(entry.timeMillis())), entry.index());
+    if (command.stage() == SplitStage.SEALED) new StreamPositions(records).reopen();
     command = next;
     seal =
         next.stage() == SplitStage.SEALED
@@ -67,11 +66,7 @@ final class SplitState {
   }
 
   private long lastPosition(StateBatch records) {
-    if (command.division() != Division.SLICE) return 0;
-    return records
-        .user(StreamKeys.LAST_POSITION)
-        .map(last -> Counters.decode(last.value()))
-        .orElse(0L);
+    return command.division() == Division.SLICE ? new StreamPositions(records).last() : 0;
   }
 
   boolean timePasses() {

@@ -204,6 +204,10 @@ final class StateBatch {
     if (change instanceof StoreCommand.Increment add) return add(add, index);
     if (change instanceof StoreCommand.Checkpoint) return Outcome.nothing(index);
     if (change instanceof StoreCommand.Rebase rebase) return add(rebase, index);
+    if (change instanceof StoreCommand.SkipPositions skip) {
+      new StreamPositions(this).skip(skip.above());
+      return Outcome.nothing(index);
+    }
     return new TransactionRun(rules, this, index)
         .run(((StoreCommand.Transact) change).transaction());
   }

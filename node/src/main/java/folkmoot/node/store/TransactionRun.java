@@ -129,7 +129,7 @@ final class TransactionRun {
     String versionKey = StreamKeys.version(append.key());
     long before = value(versionKey).map(Counters::decode).orElse(0L);
     long version = before;
-    long position = value(StreamKeys.LAST_POSITION).map(Counters::decode).orElse(0L);
+    long position = new StreamPositions(records).beginAppend(index);
     if (StreamKeys.isOfChanges(append.key())) deleteEvent(StreamKeys.event(append.key(), before));
     for (byte[] event : append.events()) {
       String key = StreamKeys.event(append.key(), ++version);

@@ -380,6 +380,7 @@ final class WireSamples {
                 Optional.of(-3L)),
             new WriteConcern.Majority()),
         new Operation.Checkpoint(-1, new WriteConcern.Majority()),
+        new Operation.SkipPositions(1_798_000_000_000_000L, new WriteConcern.Majority()),
         new Operation.Rebase(1_798_000_000_000_000L, new WriteConcern.Majority()),
         merge(new Update.Increment(Long.MAX_VALUE), new Breadth.Local()),
         merge(new Update.Decrement(1), new Breadth.Majority()),

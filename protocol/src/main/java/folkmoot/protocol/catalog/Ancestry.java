@@ -28,6 +28,23 @@ public record Ancestry(Keyspace keyspace) {
     return !keyspace.splits().former().isEmpty();
   }
 
+  /** Returns the position up to which a split has given events to other partitions, or 0. */
+  public long inherited(int partition) {
+    List<Long> restored = keyspace.splits().restored().inherited();
+    return Math.max(
+        keyspace.groups().get(partition).parentSeal().position(),
+        restored.size() == keyspace.groups().size() ? restored.get(partition) : 0);
+  }
+
+  /** Returns the keyspace with what a backup says of the splits of one partition. */
+  public Keyspace restored(List<Integer> formerPartitions, int partition, long inherited) {
+    List<Long> all =
+        IntStream.range(0, keyspace.groups().size())
+            .mapToObj(each -> each == partition ? inherited : inherited(each))
+            .toList();
+    return keyspace.with(keyspace.splits().with(new Splits.Restored(formerPartitions, all)));
+  }
+
   /** Returns the ancestors of a partition, oldest first. */
   public List<Ancestor> of(int partition) {
     if (!wasSplit()) return List.of();

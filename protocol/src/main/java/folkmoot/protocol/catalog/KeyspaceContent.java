@@ -1,6 +1,7 @@
 package folkmoot.protocol.catalog;
 
 import folkmoot.protocol.Format;
+import folkmoot.protocol.Internal;
 import folkmoot.protocol.Release;
 import java.util.Locale;
 import java.util.Optional;
@@ -39,6 +40,12 @@ public enum KeyspaceContent {
       case STREAMS -> Format.STREAMS.level();
       case ENTITIES -> Format.ENTITIES.level();
     };
+  }
+
+  /** Tells whether a keyspace with this content has streams that users follow by position. */
+  @Internal
+  public boolean hasPositions(String keyspace) {
+    return this == STREAMS || keyspace.equals(Keyspace.SERVICES);
   }
 
   public String label() {

@@ -41,7 +41,7 @@ public sealed interface CatalogRequest {
   record Split(String name, int partitions, Duration timeLeft, ActorRef<CatalogReply> replyTo)
       implements CatalogRequest {}
 
-  /** Records the next step of a split. No client asks for it, and {@code Advanced} answers it. */
+  /** Records the next step of a split, or the splits of a backup. {@code Advanced} answers it. */
   record AdvanceSplit(
       String name, UnaryOperator<Keyspace> step, Duration timeLeft, ActorRef<CatalogReply> replyTo)
       implements CatalogRequest {}
@@ -112,10 +112,23 @@ public sealed interface CatalogRequest {
    *
    * @param lost the ids of the nodes that will never come back
    * @param preview true to change nothing
+   * @param keepsPositions true to give new events the positions of lost ones
    */
   record Recover(
-      SortedSet<String> lost, boolean preview, Duration timeLeft, ActorRef<CatalogReply> replyTo)
-      implements CatalogRequest {}
+      SortedSet<String> lost,
+      boolean preview,
+      boolean keepsPositions,
+      Duration timeLeft,
+      ActorRef<CatalogReply> replyTo)
+      implements CatalogRequest {
+    public Recover(
+        SortedSet<String> lost,
+        boolean preview,
+        Duration timeLeft,
+        ActorRef<CatalogReply> replyTo) {
+      this(lost, preview, false, timeLeft, replyTo);
+    }
+  }
 
   /** Record that these copies have taken over: the last part of {@link Recover}. */
   record RecordRecovery(

@@ -41,6 +41,7 @@ import java.util.TreeMap;
   @JsonSubTypes.Type(value = Operation.Load.class, name = "load"),
   @JsonSubTypes.Type(value = Operation.Loading.class, name = "loading"),
   @JsonSubTypes.Type(value = Operation.Rebase.class, name = "rebase"),
+  @JsonSubTypes.Type(value = Operation.SkipPositions.class, name = "skipPositions"),
   @JsonSubTypes.Type(value = Operation.OpenSession.class, name = "open-session"),
   @JsonSubTypes.Type(value = Operation.Merge.class, name = "merge"),
   @JsonSubTypes.Type(value = Operation.DeleteMerged.class, name = "delete-merged"),
@@ -323,6 +324,15 @@ public sealed interface Operation {
     @Override
     public Rebase awaiting(WriteConcern other) {
       return new Rebase(base, other);
+    }
+  }
+
+  /** Makes the next event of a group get a position above this one. */
+  @Internal
+  record SkipPositions(long above, WriteConcern concern) implements Write {
+    @Override
+    public SkipPositions awaiting(WriteConcern other) {
+      return new SkipPositions(above, other);
     }
   }
 

@@ -148,6 +148,8 @@ public interface RequestRule {
       return Optional.of("it appends to a stream");
     if (once.change() instanceof StoreCommand.Bundle) return Optional.of("a write is a bundle");
     if (once.change() instanceof StoreCommand.Holding) return Optional.of("a write holds keys");
+    if (once.change() instanceof StoreCommand.SkipPositions)
+      return Optional.of("a write skips positions of streams");
     if (once.change() instanceof StoreCommand.Load || once.change() instanceof StoreCommand.Loading)
       return Optional.of("a write bypasses the history");
     return once.change() instanceof StoreCommand.After

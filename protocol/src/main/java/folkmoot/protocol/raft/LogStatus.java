@@ -35,6 +35,9 @@ public record LogStatus(
   /** With this parameter, the copy that takes over refuses the stamps of all earlier calls. */
   public static final String REFUSE_STAMPS = "refuseStamps";
 
+  /** With this parameter, the copy that takes over skips the positions of lost events. */
+  public static final String SKIP_POSITIONS = "skipPositions";
+
   LogPosition committed() {
     return new LogPosition(log.termAt(commitIndex), commitIndex);
   }

@@ -31,6 +31,8 @@ public final class Footprint {
       return !Growth.addsData(change);
     return change instanceof StoreCommand.Holding holding
         ? rule.passesFreeze(holding.command())
-        : change instanceof StoreCommand.Checkpoint || change instanceof StoreCommand.Rebase;
+        : change instanceof StoreCommand.Checkpoint
+            || change instanceof StoreCommand.Rebase
+            || change instanceof StoreCommand.SkipPositions;
   }
 }

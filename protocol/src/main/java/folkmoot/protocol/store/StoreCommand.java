@@ -101,6 +101,15 @@ public sealed interface StoreCommand {
   @Internal
   record Loading(LoadStep step) implements Change {}
 
+  /** Makes the next event get a position above this one, and far above that of the last event. */
+  @Internal
+  record SkipPositions(long above) implements Change {
+    public SkipPositions {
+      if (above < 1 || above > VersionRule.MAX_BASE)
+        throw new IllegalArgumentException("no position to skip to: " + above);
+    }
+  }
+
   /** Raises the base of all versions to this one at least, see {@link VersionRule}. */
   record Rebase(long base) implements Change {
     public Rebase {

@@ -64,6 +64,7 @@ public final class StoreCommandCodec {
   private static final byte LOADING = 25;
   private static final byte SPLIT = 26;
   private static final byte TRANSACT_OF_STAMPS = 27;
+  private static final byte SKIP_POSITIONS = 28;
 
   private static final int LOADING_BYTES = 1 + 3 * Long.BYTES;
 
@@ -159,6 +160,7 @@ public final class StoreCommandCodec {
       return SessionTokenCodec.size(after.seen()) + 1 + size(after.change());
     if (command instanceof StoreCommand.Rebase || command instanceof StoreCommand.Checkpoint)
       return Long.BYTES;
+    if (command instanceof StoreCommand.SkipPositions) return Long.BYTES;
     if (command instanceof StoreCommand.Loading) return LOADING_BYTES;
     if (command instanceof StoreCommand.Increment add) return 12 + utf8Length(add.key());
     if (command instanceof StoreCommand.Transact all)
@@ -248,6 +250,8 @@ public final class StoreCommandCodec {
       into.putLong(content.load()).putLong(content.records()).putLong(content.hash());
     } else if (command instanceof StoreCommand.Rebase rebase) {
       into.put(REBASE).putLong(rebase.base());
+    } else if (command instanceof StoreCommand.SkipPositions skip) {
+      into.put(SKIP_POSITIONS).putLong(skip.above());
     } else if (command instanceof StoreCommand.Transact all) {
       Optional<TimeWindow> window = all.transaction().window();
       Optional<Long> earlier = window.flatMap(TimeWindow::earlierMillis);
@@ -403,6 +407,7 @@ public final class StoreCommandCodec {
           new StoreCommand.After(SessionTokenCodec.read(from), readChange(from.get(), from));
       case CHECKPOINT -> new StoreCommand.Checkpoint(from.getLong());
       case LOADING -> new StoreCommand.Loading(readLoadStep(from));
+      case SKIP_POSITIONS -> new StoreCommand.SkipPositions(from.getLong());
       case REBASE -> new StoreCommand.Rebase(from.getLong());
       case INCREMENT -> new StoreCommand.Increment(text(from), from.getLong());
       case TRANSACT -> new StoreCommand.Transact(TransactionCodec.read(from));

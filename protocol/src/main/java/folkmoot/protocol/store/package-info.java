@@ -15,6 +15,7 @@
  *     <td>remember the results of the gateway's writes</td></tr>
  * <tr><td>Load</td><td>a restore</td><td>set many keys, without a history of that</td></tr>
  * <tr><td>Rebase</td><td>a recovery, a restore</td><td>give all keys new versions</td></tr>
+ * <tr><td>SkipPositions</td><td>a recovery, a restore</td><td>give no position twice</td></tr>
  * <tr><td>KeepHistory</td><td>the leader</td><td>set the size of the watch history</td></tr>
  * <tr><td>Configure</td><td>the leader</td><td>keep the voters of the group</td></tr>
  * <tr><td>EndBatch</td><td>every replica, behind the commands of a batch</td>

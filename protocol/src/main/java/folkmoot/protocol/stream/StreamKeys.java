@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
  * digits, so keys sort by them.
  */
 public final class StreamKeys {
-  /** The number of events that were ever appended, to all streams. */
+  /** The position of the last event that was appended to any stream. */
   public static final String LAST_POSITION = "position";
 
   /** Under this prefix each position has the key of its event. */
@@ -17,6 +17,9 @@ public final class StreamKeys {
 
   /** Under this prefix are the keys that users keep at streams. */
   public static final String KEYS = "k/";
+
+  /** Under this prefix the end of each {@link SkippedRange} has the last position before it. */
+  public static final String SKIPPED = "skipped/";
 
   public static final String EVENTS = "e/";
   private static final String CHANGES = "\2";
@@ -41,6 +44,10 @@ public final class StreamKeys {
 
   public static String position(long position) {
     return POSITIONS + digits(position);
+  }
+
+  public static String skipped(long end) {
+    return SKIPPED + digits(end);
   }
 
   /** Returns the prefix of the keys that users keep at a stream. */

@@ -21,4 +21,9 @@ public interface SubscriptionRule {
   default long scanAfter(long delivered, List<ChangeEvent> changes) {
     return delivered;
   }
+
+  /** Tells whether a {@link SkippedRange} may explain the positions that a page lacks. */
+  default boolean readsRanges(long lastOfPage, long missing) {
+    return missing > 0 && lastOfPage > SkippedRange.MIN_LENGTH;
+  }
 }

@@ -186,6 +186,16 @@ class RequestRuleTest {
     }
   }
 
+  @Test
+  void noClientMaySkipPositions() {
+    byte[] command =
+        StoreCommandCodec.encode(
+            new StoreCommand.Once(TURN, Optional.empty(), new StoreCommand.SkipPositions(1)));
+    Request request = new Request(1, 1, List.of(new ClientOperation.Write(command)));
+    assertThat(RequestRule.ofEntities().objection("n1", request))
+        .contains("a write skips positions of streams");
+  }
+
   private static Request requestWith(Keeping keeping) {
     return new Request(
         1, 1, List.of(new ClientOperation.Write(StoreCommandCodec.encode(withKey(keeping, TURN)))));

@@ -241,6 +241,7 @@ class StoreCommandCodecTest {
     "without events, 01 16 d08603 80808008",
     "adoption, 01 19 01 0000000000000003 0000000000000002 ffffffffffffffff",
     "load, 01 13 00000001 00000001 61 00000001 31",
+    "skip, 01 1c 00000000000003e8",
     "rebase, 01 11 00000000000003e8",
     "when,    01 07 0d 02 07 ac02 02 00000001 6b",
     "for,     01 0a 00000001 6b 00000001 31 8008",
@@ -297,6 +298,7 @@ class StoreCommandCodecTest {
               new StoreCommand.Load(
                   new StoreCommand.PutAll(new TreeMap<>(Map.of("a", new byte[] {0x31}))));
           case "adoption" -> new StoreCommand.Loading(LoadStep.adopt(new StagedContent(3, 2, -1)));
+          case "skip" -> new StoreCommand.SkipPositions(1000);
           case "rebase" -> new StoreCommand.Rebase(1000);
           case "history" -> new StoreCommand.KeepHistory(HistoryBounds.DEFAULT);
           case "open" -> new StoreCommand.OpenSession(new Keeping(1024, 600_000));

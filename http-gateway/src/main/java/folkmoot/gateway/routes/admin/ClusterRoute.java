@@ -94,7 +94,10 @@ public final class ClusterRoute {
             body.bytes(MOST_RECOVERY_BYTES, "Recovery"), settings.limits().maxJsonDepth());
     return catalog
         .ask(
-            timeout, to -> new CatalogRequest.Recover(asked.lost(), asked.isPreview(), timeout, to))
+            timeout,
+            to ->
+                new CatalogRequest.Recover(
+                    asked.lost(), asked.isPreview(), asked.keepsPositions(), timeout, to))
         .thenApply(
             reply ->
                 reply instanceof CatalogReply.Recovered done

@@ -16,6 +16,7 @@ final class RecoveryBody {
   private final JsonReader reader;
   private boolean hasLost;
   private boolean isPreview;
+  private boolean keepsPositions;
 
   RecoveryBody(byte[] text, int maxDepth) throws BadRequest {
     this.text = text;
@@ -24,7 +25,10 @@ final class RecoveryBody {
     try {
       JsonReader.requireValue(text, maxDepth);
       new ObjectBody(reader)
-          .fields(List.of("lost", "preview"), this::read, fault -> invalid("The body " + fault));
+          .fields(
+              List.of("lost", "preview", "keepPositions"),
+              this::read,
+              fault -> invalid("The body " + fault));
     } catch (InvalidJson malformed) {
       throw BadRequest.invalidJson(malformed);
     }
@@ -39,6 +43,10 @@ final class RecoveryBody {
     return isPreview;
   }
 
+  boolean keepsPositions() {
+    return keepsPositions;
+  }
+
   private void read(String field) throws BadRequest, InvalidJson {
     if (field.equals("lost")) {
       hasLost = true;
@@ -51,9 +59,10 @@ final class RecoveryBody {
               },
               invalid("lost must be a list"));
     } else {
-      isPreview = text[reader.offset()] == 't';
-      if (!isPreview && text[reader.offset()] != 'f')
-        throw invalid("preview must be true or false");
+      boolean isTrue = text[reader.offset()] == 't';
+      if (!isTrue && text[reader.offset()] != 'f') throw invalid(field + " must be true or false");
+      if (field.equals("preview")) isPreview = isTrue;
+      else keepsPositions = isTrue;
       reader.skipValue();
     }
   }

@@ -7,14 +7,12 @@ import folkmoot.protocol.catalog.SplitSurvey;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.SplitCall;
 import folkmoot.protocol.split.Splits;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Collectors;
 
 /** Writes what the description of a keyspace says of its splits. */
 final class SplitFields {
@@ -49,12 +47,8 @@ final class SplitFields {
 
   /** Without a survey, it writes only what the catalog knows. */
   static void write(Splits splits, Optional<SplitSurvey> survey, JsonWriter body) {
-    String former =
-        splits.former().stream()
-            .map(layout -> Integer.toString(layout.seals().size()))
-            .collect(Collectors.joining(",", "[", "]"));
-    if (!splits.former().isEmpty())
-      body.raw("formerPartitions", former.getBytes(StandardCharsets.US_ASCII));
+    if (!splits.formerPartitions().isEmpty())
+      body.numbers("formerPartitions", splits.formerPartitions());
     splits.failure().ifPresent(failure -> body.field("splitFailure", failure.reason()));
     if (splits.running().isEmpty()) return;
     body.begin("split")

@@ -99,11 +99,18 @@ public final class BackupRoutes {
   public CompletionStage<HttpResponse> load(RequestInfo request, Body body) throws BadRequest {
     if (!request.method().equals("POST")) throw BadRequest.method(Route.IMPORT.methods());
     ServiceQuery query = new ServiceQuery(request.target().parameters());
-    query.allow("partition", "versions", "stamps", "mode");
+    boolean skips = query.text("positions").isPresent();
+    boolean hasSplit = query.text("formerPartitions").isPresent();
+    if (skips) query.allow("partition", "positions");
+    else if (hasSplit) query.allow("partition", "formerPartitions", "inherited");
+    else query.allow("partition", "versions", "stamps", "mode", "positions", "formerPartitions");
     request.conditions().requireNone();
     byte[] lines = body.bytes(ImportRoute.MAX_BODY_BYTES, "Import");
     Duration timeout = query.timeout(shared.settings().waits());
-    if (query.text("stamps").isPresent()) return renewStamps(request, query, lines, timeout);
+    if ((skips || hasSplit) && lines.length > 0)
+      throw BadRequest.bad("positions and formerPartitions take no body", "invalid_parameter");
+    boolean renewsStamps = query.text("stamps").isPresent();
+    if (renewsStamps) checkStamps(query, lines);
     if (query.text("versions").isPresent()) return renewVersions(request, query, lines);
     if (query.text("mode").isPresent()) return loadInBulk(request, query, lines, timeout);
     return gate.pass(
@@ -113,9 +120,13 @@ public final class BackupRoutes {
         catalog ->
             withKeyspace(
                 request,
-                keyspace ->
-                    new ImportRoute(PartitionRequest.of(shared, request, keyspace))
-                        .serve(lines, false, gate)));
+                keyspace -> {
+                  ImportRoute route =
+                      new ImportRoute(PartitionRequest.of(shared, request, keyspace));
+                  if (renewsStamps) return route.renewStamps(gate);
+                  if (skips) return route.skipPositions(gate);
+                  return hasSplit ? route.rememberSplit(gate) : route.serve(lines, false, gate);
+                }));
   }
 
   private CompletionStage<HttpResponse> loadInBulk(
@@ -148,22 +159,11 @@ public final class BackupRoutes {
             new ImportRoute(PartitionRequest.of(shared, request, keyspace)).renewVersions(gate));
   }
 
-  private CompletionStage<HttpResponse> renewStamps(
-      RequestInfo request, ServiceQuery query, byte[] lines, Duration timeout) throws BadRequest {
+  private static void checkStamps(ServiceQuery query, byte[] lines) throws BadRequest {
     if (!query.text("stamps").orElseThrow().equals("new"))
       throw BadRequest.bad("The parameter stamps must be new", "invalid_parameter");
     if (lines.length > 0 || query.text("mode").or(() -> query.text("versions")).isPresent())
       throw BadRequest.bad("stamps=new takes no body, mode or versions", "invalid_parameter");
-    return gate.pass(
-        request,
-        name(request).equals(Keyspace.SERVICES),
-        timeout,
-        catalog ->
-            withKeyspace(
-                request,
-                keyspace ->
-                    new ImportRoute(PartitionRequest.of(shared, request, keyspace))
-                        .renewStamps(gate)));
   }
 
   /** Takes a step of a load beside the log. */

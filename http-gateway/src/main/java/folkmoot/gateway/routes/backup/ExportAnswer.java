@@ -10,6 +10,7 @@ import folkmoot.protocol.ByteWriter;
 import folkmoot.protocol.backup.BackupRecord;
 import folkmoot.protocol.backup.ExportPage;
 import folkmoot.protocol.backup.ExportRequest;
+import folkmoot.protocol.catalog.Ancestry;
 import folkmoot.protocol.catalog.KeyspaceSettings;
 import java.io.ByteArrayOutputStream;
 import java.util.Base64;
@@ -79,7 +80,7 @@ record ExportAnswer(PartitionRequest request, Optional<ExportMeters> meters, boo
   CompletionStage<HttpResponse> page(
       List<BackupRecord> records, List<String> next, long index, Collection<String> absent) {
     ByteArrayOutputStream body = new ByteArrayOutputStream(ExportPage.roughBytes(records));
-    body.writeBytes(
+    JsonWriter head =
         new JsonWriter(400)
             .field("group", request.group().id())
             .field("kind", request.kind().label())
@@ -89,8 +90,12 @@ record ExportAnswer(PartitionRequest request, Optional<ExportMeters> meters, boo
             .list(
                 "gaps",
                 records.stream().filter(ExportAnswer::isGap).map(BackupRecord::key).toList())
-            .field("cursor", next.isEmpty() ? null : encoded(next))
-            .toBytes());
+            .field("cursor", next.isEmpty() ? null : encoded(next));
+    List<Integer> former = request.keyspace().splits().formerPartitions();
+    if (request.hasPositions() && !former.isEmpty())
+      head.numbers("formerPartitions", former)
+          .field("inherited", new Ancestry(request.keyspace()).inherited(request.partition()));
+    body.writeBytes(head.toBytes());
     body.write('\n');
     for (BackupRecord record : records) if (!isGap(record)) BackupLine.write(record, body);
     if (next.isEmpty()) meters.ifPresent(counted -> counted.finished(request.group().id()));

@@ -7,8 +7,12 @@ import folkmoot.gateway.json.InvalidJson;
 import folkmoot.gateway.json.JsonReader;
 import folkmoot.gateway.json.JsonWriter;
 import folkmoot.gateway.routes.common.BadRequest;
+import folkmoot.gateway.routes.common.CatalogAsker;
+import folkmoot.gateway.routes.common.Continuation;
 import folkmoot.gateway.routes.common.Idempotency;
 import folkmoot.gateway.routes.common.Keys;
+import folkmoot.gateway.routes.common.RequestInfo;
+import folkmoot.gateway.routes.common.ServiceQuery;
 import folkmoot.gateway.routes.common.StepGate;
 import folkmoot.protocol.Format;
 import folkmoot.protocol.access.AccessRole;
@@ -17,6 +21,8 @@ import folkmoot.protocol.backup.ExportKind;
 import folkmoot.protocol.catalog.Ancestry;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceContent;
+import folkmoot.protocol.client.CatalogReply;
+import folkmoot.protocol.client.CatalogRequest;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.WriteConcern;
@@ -37,6 +43,7 @@ import folkmoot.protocol.stream.Slices;
 import folkmoot.protocol.stream.StreamEvent;
 import folkmoot.protocol.stream.StreamFormat;
 import folkmoot.protocol.stream.StreamKeys;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -44,6 +51,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.UnaryOperator;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /**
@@ -84,7 +92,12 @@ public record ImportRoute(PartitionRequest request) {
         passed -> submit(body, records, now, isBulk));
   }
 
+  private boolean isSkippedRange(BackupRecord record) {
+    return record.key().startsWith(StreamKeys.SKIPPED) && request.hasPositions();
+  }
+
   private int level(BackupRecord record) {
+    if (isSkippedRange(record)) return Format.SKIPPED_POSITIONS.level();
     return switch (KeyspaceContent.of(request.keyspace().settings())) {
       case ENTITIES -> EntityFormat.levelOf(record.key(), record.value());
       case STREAMS -> StreamFormat.levelOf(record.key(), record.value());
@@ -143,15 +156,72 @@ public record ImportRoute(PartitionRequest request) {
         passed -> rebase(VersionRule.ONLY_STAMPS));
   }
 
-  private CompletionStage<HttpResponse> rebase(long base) {
+  /** Gives the next event a position that no earlier cluster has given. */
+  CompletionStage<HttpResponse> skipPositions(StepGate gate) throws BadRequest {
+    if (!request.query().text("positions").orElseThrow().equals("new"))
+      throw BadRequest.bad("The parameter positions must be new", "invalid_parameter");
+    long above = VersionRule.baseAt(request.shared().wallMillis());
+    return ofStreams(
+        gate, passed -> renew(new Operation.SkipPositions(above, MAJORITY), new JsonWriter(20)));
+  }
+
+  /** Stores in the catalog what the first line of an export says of splits. */
+  CompletionStage<HttpResponse> rememberSplit(StepGate gate) throws BadRequest {
+    Keyspace keyspace = request.keyspace();
+    List<Integer> former = formerPartitions(keyspace.groups().size());
+    long inherited = request.query().number("inherited", 0, ServiceQuery.MAX_NUMBER, 0);
+    // After a drop or a split, the number of the partition means another one.
+    UnaryOperator<Keyspace> step =
+        now ->
+            now.number() == keyspace.number()
+                ? new Ancestry(now).restored(former, request.partition(), inherited)
+                : now;
+    return ofStreams(gate, passed -> record(step, gate.catalog(), request.timeout()));
+  }
+
+  private List<Integer> formerPartitions(int present) throws BadRequest {
+    List<Integer> former = new ArrayList<>();
+    for (String text : request.query().text("formerPartitions").orElseThrow().split(",", -1)) {
+      int count = text.matches("[0-9]{1,4}") ? Integer.parseInt(text) : 0;
+      if (Integer.bitCount(count) != 1 || count >= present || former.contains(count))
+        throw BadRequest.bad(
+            "The parameter formerPartitions must list different powers of two below " + present,
+            "invalid_parameter");
+      former.add(count);
+    }
+    return former;
+  }
+
+  private CompletionStage<HttpResponse> record(
+      UnaryOperator<Keyspace> step, CatalogAsker catalog, Duration timeout) {
+    String name = request.keyspace().name();
     return request.after(
-        request.submit(new Operation.Rebase(base, MAJORITY), Optional.empty(), request.timeout()),
+        catalog.ask(timeout, to -> new CatalogRequest.AdvanceSplit(name, step, timeout, to)),
+        reply ->
+            reply instanceof CatalogReply.Advanced
+                ? written(0)
+                : CompletableFuture.completedFuture(catalog.failure(request.info(), reply)));
+  }
+
+  private CompletionStage<HttpResponse> ofStreams(StepGate gate, Continuation<RequestInfo> then)
+      throws BadRequest {
+    if (!request.hasPositions())
+      throw BadRequest.bad("positions and formerPartitions are only for streams", "not_offered");
+    return gate.require(Format.SKIPPED_POSITIONS.level(), request.info(), request.timeout(), then);
+  }
+
+  private CompletionStage<HttpResponse> rebase(long base) {
+    return renew(
+        new Operation.Rebase(base, MAJORITY),
+        new JsonWriter(48).field("refusesEarlierStamps", VersionRule.refusesStamps(base)));
+  }
+
+  private CompletionStage<HttpResponse> renew(Operation write, JsonWriter success) {
+    return request.after(
+        request.submit(write, Optional.empty(), request.timeout()),
         answer ->
             PartitionRequest.reply(answer) instanceof ClientReply.Written
-                ? ok(
-                    new JsonWriter(48)
-                        .field("count", 0)
-                        .field("refusesEarlierStamps", VersionRule.refusesStamps(base)))
+                ? ok(success.field("count", 0))
                 : request.failure(answer));
   }
 
@@ -206,6 +276,9 @@ public record ImportRoute(PartitionRequest request) {
         throw invalid("a marker needs a number as its value");
     } else if (!record.type().isEmpty()) {
       throw invalid("the only type is " + BackupRecord.MARKER);
+    } else if (isSkippedRange(record)) {
+      if (!key.matches(StreamKeys.SKIPPED + "0[0-9]{18}"))
+        throw invalid("the key of a skipped range must end in a position of 19 digits");
     } else if (request.keyspace().name().equals(Keyspace.SERVICES)) {
       // The coordinator would stop its node at a saga that it cannot read.
       if (key.startsWith(SagaStore.SAGAS) || key.startsWith(SagaStore.UNFINISHED))

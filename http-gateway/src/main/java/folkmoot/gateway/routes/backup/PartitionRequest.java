@@ -9,6 +9,7 @@ import folkmoot.gateway.routes.common.RouteDependencies;
 import folkmoot.gateway.routes.common.ServiceQuery;
 import folkmoot.protocol.backup.ExportKind;
 import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.catalog.KeyspaceContent;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.IdempotencyKey;
 import folkmoot.protocol.client.Operation;
@@ -56,6 +57,14 @@ record PartitionRequest(
 
   boolean isFor(String purpose) {
     return query.text("purpose").orElse("").equals(purpose);
+  }
+
+  int partition() {
+    return keyspace.groups().indexOf(group);
+  }
+
+  boolean hasPositions() {
+    return KeyspaceContent.of(keyspace.settings()).hasPositions(keyspace.name());
   }
 
   EngineType type() {

@@ -4,7 +4,7 @@ import folkmoot.gateway.json.JsonWriter;
 import folkmoot.gateway.routes.common.EventStream;
 import folkmoot.gateway.services.StreamSubscription;
 import folkmoot.protocol.metrics.Counter;
-import folkmoot.protocol.split.Seal;
+import folkmoot.protocol.stream.SkippedRange;
 import folkmoot.protocol.stream.StreamEvent;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -28,7 +28,10 @@ final class EventSelection {
   private long lastAtStart;
 
   /** A split has given some of the numbers up to this one to other partitions. */
-  private long lastInherited;
+  private final long lastInherited;
+
+  /** It has turned out to wait after the position of a lost event. */
+  private boolean isLost;
 
   private boolean hasCaughtUp;
 
@@ -37,10 +40,12 @@ final class EventSelection {
       Optional<String> stream,
       SortedSet<String> types,
       StreamFilter filter,
+      long lastInherited,
       boolean follows,
       Counter sentEvents) {
     this.sentEvents = sentEvents;
     this.filter = filter;
+    this.lastInherited = lastInherited;
     this.follows = follows;
     this.stream = stream;
     this.types = types;
@@ -54,13 +59,13 @@ final class EventSelection {
     return follows;
   }
 
-  /** Tells whether all that it wants has been written. */
-  boolean isComplete() {
-    return !follows && passed >= lastAtStart;
+  /** A subscriber with a lost position connects again, and is then refused. */
+  Optional<String> reasonToEnd() {
+    if (isLost) return Optional.of("unavailable");
+    return !follows && passed >= lastAtStart ? Optional.of("complete") : Optional.empty();
   }
 
-  ByteString begin(long after, long last, Seal ofParent) {
-    lastInherited = stream.isPresent() ? 0 : ofParent.position();
+  ByteString begin(long after, long last) {
     passed = after;
     lastAtStart = last;
     JsonWriter first = progress(after >= last);
@@ -71,10 +76,12 @@ final class EventSelection {
   }
 
   ByteString written(StreamSubscription.Batch batch) {
+    isLost |= batch.skipped().stream().anyMatch(range -> range.isLost(passed));
+    if (isLost) return EventStream.written("", "progress", progress(false));
     if (batch.events().isEmpty()) {
       JsonWriter progress = progress(batch.isCaughtUp());
       if (batch.isCaughtUp() && passed < lastAtStart) {
-        if (followsDeleted(lastAtStart + 1)) progress.field("oldest", lastAtStart + 1);
+        if (followsDeleted(lastAtStart + 1, batch)) progress.field("oldest", lastAtStart + 1);
         passed = lastAtStart;
       }
       return EventStream.written("", "progress", progress);
@@ -83,7 +90,7 @@ final class EventSelection {
     boolean wantsLast = false;
     for (StreamEvent event : batch.events()) {
       long number = stream.isPresent() ? event.version() : event.position();
-      if (followsDeleted(number))
+      if (followsDeleted(number, batch))
         all.append(EventStream.written("", "progress", progress(false).field("oldest", number)));
       passed = number;
       wantsLast = wants(event);
@@ -97,8 +104,9 @@ final class EventSelection {
     return all.result();
   }
 
-  private boolean followsDeleted(long number) {
-    return number > Math.max(passed, lastInherited) + 1;
+  private boolean followsDeleted(long number, StreamSubscription.Batch batch) {
+    long before = Math.max(passed, lastInherited);
+    return number > before + 1 && !batch.skipped().contains(new SkippedRange(before, number - 1));
   }
 
   private JsonWriter progress(boolean isCaughtUp) {

@@ -20,8 +20,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BooleanSupplier;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.NotUsed;
@@ -50,16 +49,16 @@ final class ServiceEvents {
    *
    * @param next asks it for a batch
    * @param written renders the batches in their order
-   * @param isComplete tells whether the batch that was rendered last ends the response
+   * @param reasonToEnd is present if the batch that was rendered last ends the response
    */
   record Feed<C, B>(
       Function<ServiceClient, Behavior<C>> actor,
       Function<ActorRef<B>, C> next,
       C close,
       Function<B, ByteString> written,
-      BooleanSupplier isComplete) {}
+      Supplier<Optional<String>> reasonToEnd) {}
 
-  private record Rendered(ByteString batch, boolean isLast) {}
+  private record Rendered(ByteString batch, Optional<String> reasonToEnd) {}
 
   private final RouteDependencies shared;
   private final Supplier<Optional<String>> leaving;
@@ -108,7 +107,7 @@ final class ServiceEvents {
         new UnsentEvents(
             shared.behind().heap().account(Share.UNSENT_EVENTS), holders, System::nanoTime);
     // A merge that ends drops the batch that waits in it, so only one that has passed counts.
-    AtomicBoolean isComplete = new AtomicBoolean();
+    AtomicReference<Optional<String>> ofFeed = new AtomicReference<>(Optional.empty());
     // Unlike mapAsync, unfoldAsync keeps no batch in reserve, which would not be counted.
     Source<ByteString, NotUsed> batches =
         Source.unfoldAsync(
@@ -119,13 +118,13 @@ final class ServiceEvents {
                         .thenApply(batch -> Optional.of(Pair.create(actor, batch))))
             .map(feed.written()::apply)
             .takeWhile(unsent::tryAdd)
-            .map(written -> new Rendered(written, feed.isComplete().getAsBoolean()))
-            .takeWhile(rendered -> !rendered.isLast(), true)
+            .map(written -> new Rendered(written, feed.reasonToEnd().get()))
+            .takeWhile(rendered -> rendered.reasonToEnd().isEmpty(), true)
             .merge(silenceUntilCutOff(client), true)
             .merge(silenceUntilStop(client), true)
             .map(
                 rendered -> {
-                  isComplete.set(rendered.isLast());
+                  ofFeed.set(rendered.reasonToEnd());
                   return rendered.batch();
                 })
             .watchTermination(
@@ -141,14 +140,13 @@ final class ServiceEvents {
         .releasing(batches)
         .concatLazy(
             Source.lazySource(
-                () -> end(unsent.wasRefused() ? "busy" : reasonOfEnd(isComplete.get(), client))))
+                () -> end(unsent.wasRefused() ? "busy" : reasonOfEnd(ofFeed.get(), client))))
         .recoverWithRetries(1, TimeoutException.class, () -> end("busy"));
   }
 
-  private String reasonOfEnd(boolean isComplete, ServiceClient client) {
+  private String reasonOfEnd(Optional<String> ofFeed, ServiceClient client) {
     if (client.isDropped()) return "dropped";
-    if (isComplete) return "complete";
-    return leaving.get().isPresent() ? "stopping" : "unavailable";
+    return ofFeed.orElse(leaving.get().isPresent() ? "stopping" : "unavailable");
   }
 
   /**

@@ -12,6 +12,7 @@ import folkmoot.gateway.routes.common.RouteDependencies;
 import folkmoot.gateway.routes.common.ServiceQuery;
 import folkmoot.gateway.routes.common.StepGate;
 import folkmoot.gateway.routes.data.KeyRoute;
+import folkmoot.protocol.catalog.Ancestry;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.metrics.MeterFamily;
@@ -99,7 +100,9 @@ public final class ServiceRoutes {
               keyspace,
               shared.behind().store().inheritance().rule());
       return subscriptions.servePartition(
-          request(info, Optional.of(keyspace.only(filter.partition()))), filter);
+          request(info, Optional.of(keyspace.only(filter.partition()))),
+          filter,
+          new Ancestry(keyspace).inherited(filter.partition()));
     }
     if (route == Route.KEYSPACE_STREAMS)
       return StreamList.serve(

@@ -5,7 +5,6 @@ import folkmoot.gateway.json.JsonReader;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Names;
 import folkmoot.gateway.routes.common.ServiceQuery;
-import folkmoot.protocol.catalog.Ancestry;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.split.AncestorRule;
 import folkmoot.protocol.stream.Slices;
@@ -30,7 +29,7 @@ record StreamFilter(
     if (rule.refusesSubscription(
         query.text("partition").isPresent(),
         query.text("slices").isPresent(),
-        new Ancestry(keyspace).wasSplit()))
+        !keyspace.splits().formerPartitions().isEmpty()))
       throw new BadRequest(
           409,
           "The keyspace was split, so its partitions have other streams than before. In place of partition, name slices within one range of "

@@ -9,12 +9,12 @@ import folkmoot.gateway.routes.common.Responses;
 import folkmoot.gateway.routes.common.ServiceQuery;
 import folkmoot.gateway.services.LockWatch;
 import folkmoot.gateway.services.StreamSubscription;
-import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.data.Counters;
 import folkmoot.protocol.metrics.Counter;
-import folkmoot.protocol.split.Seal;
+import folkmoot.protocol.stream.SkippedRange;
 import folkmoot.protocol.stream.StreamKeys;
 import folkmoot.protocol.stream.SubscriptionRule;
 import java.util.List;
@@ -41,7 +41,7 @@ record SubscriptionRoute(ServiceEvents events, Counter sentEvents) {
                     LockWatch.Next::new,
                     new LockWatch.Close(),
                     states -> written(name, states),
-                    () -> false)));
+                    Optional::empty)));
   }
 
   private static ByteString written(String name, LockWatch.States states) {
@@ -66,23 +66,25 @@ record SubscriptionRoute(ServiceEvents events, Counter sentEvents) {
       throws BadRequest {
     if (request.streamsGroup().isPresent()) request.query().allow("from", "types", "follow");
     else request.query().allow("from", "consumer", "types");
-    return serve(request, stream, StreamFilter.NONE);
+    return serve(request, stream, StreamFilter.NONE, 0);
   }
 
   /** Follows a partition of a keyspace of streams. */
-  CompletionStage<HttpResponse> servePartition(ServiceRequest request, StreamFilter filter)
-      throws BadRequest {
+  CompletionStage<HttpResponse> servePartition(
+      ServiceRequest request, StreamFilter filter, long inherited) throws BadRequest {
     request
         .query()
         .allow("from", "types", "follow", "partition", "prefix", "slices", "tag", "changes");
-    return serve(request, Optional.empty(), filter);
+    return serve(request, Optional.empty(), filter, inherited);
   }
 
   private CompletionStage<HttpResponse> serve(
-      ServiceRequest request, Optional<String> stream, StreamFilter filter) throws BadRequest {
+      ServiceRequest request, Optional<String> stream, StreamFilter filter, long inherited)
+      throws BadRequest {
     ServiceQuery query = request.query();
     EventSelection selection =
-        new EventSelection(stream, types(query), filter, query.flag("follow", true), sentEvents);
+        new EventSelection(
+            stream, types(query), filter, inherited, query.flag("follow", true), sentEvents);
     Optional<String> consumer = consumer(query);
     Optional<String> lastId = request.info().lastEventId();
     if (lastId.isPresent() && !lastId.get().matches("[0-9]{1,18}"))
@@ -122,7 +124,7 @@ record SubscriptionRoute(ServiceEvents events, Counter sentEvents) {
         ReadLevel.EVENTUAL,
         local ->
             after <= number(local)
-                ? respond(request, selection, after, local)
+                ? beginWithin(request, selection, after, local)
                 : request.read(counter, ReadLevel.STRONG, withLatest));
   }
 
@@ -131,13 +133,41 @@ record SubscriptionRoute(ServiceEvents events, Counter sentEvents) {
       EventSelection selection,
       long after,
       boolean wasSeen,
-      Optional<ClientReply.Found> counter) {
+      Optional<ClientReply.Found> counter)
+      throws BadRequest {
     long last = number(counter);
-    if (after <= last || !wasSeen) return respond(request, selection, after, counter);
+    if (after <= last) return beginWithin(request, selection, after, counter);
+    return wasSeen ? ahead(request, after, last) : respond(request, selection, after, counter);
+  }
+
+  /** Refuses the position of a lost event. The state that has the counter also has its ranges. */
+  private CompletionStage<HttpResponse> beginWithin(
+      ServiceRequest request,
+      EventSelection selection,
+      long after,
+      Optional<ClientReply.Found> counter)
+      throws BadRequest {
+    if (selection.stream().isPresent() || number(counter) <= SkippedRange.MIN_LENGTH)
+      return respond(request, selection, after, counter);
+    long index = counter.orElseThrow().seen().index();
+    return request.read(
+        new Operation.Scan(SkippedRange.after(after), ReadLevel.EVENTUAL).notBefore(index),
+        ClientReply.Page.class,
+        page ->
+            page.orElseThrow().items().stream()
+                .map(SkippedRange::of)
+                .filter(range -> range.isLost(after))
+                .findFirst()
+                .map(range -> ahead(request, after, range.last()))
+                .orElseGet(() -> respond(request, selection, after, counter)));
+  }
+
+  private static CompletionStage<HttpResponse> ahead(
+      ServiceRequest request, long after, long last) {
     String error =
         "The subscription is ahead of the stream: it begins after "
             + after
-            + ", and the last event is "
+            + ", and the last event before that is "
             + last
             + ". Reset the consumer, or begin with from";
     return request.answer(409, Responses.error(error, "ahead_of_stream").field("last", last));
@@ -171,10 +201,7 @@ record SubscriptionRoute(ServiceEvents events, Counter sentEvents) {
             : OptionalLong.of(counter.map(found -> found.seen().index()).orElse(0L));
     return events.respond(
         request,
-        selection.begin(
-            after,
-            number(counter),
-            request.streamsGroup().map(Keyspace.Group::parentSeal).orElse(Seal.NONE)),
+        selection.begin(after, number(counter)),
         new ServiceEvents.Feed<StreamSubscription.Command, StreamSubscription.Batch>(
             client ->
                 StreamSubscription.create(
@@ -182,6 +209,6 @@ record SubscriptionRoute(ServiceEvents events, Counter sentEvents) {
             StreamSubscription.Next::new,
             new StreamSubscription.Close(),
             selection::written,
-            selection::isComplete));
+            selection::reasonToEnd));
   }
 }

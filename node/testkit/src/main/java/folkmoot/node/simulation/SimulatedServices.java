@@ -58,7 +58,7 @@ final class SimulatedServices implements Participants, Workload {
     }
     if (plan.has(WorkloadKind.LOCKS)) users.add(new LockJudge(world, rules.locks()));
     if (plan.has(WorkloadKind.STREAMS))
-      users.add(new StreamJudge(world, rules.streams(), rules.subscriptions()));
+      users.add(new StreamJudge(world, rules, plan.has(WorkloadKind.PINNED_FORMAT)));
     if (hasQueue) users.add(new QueueJudge(world, rules.queues()));
     return this;
   }

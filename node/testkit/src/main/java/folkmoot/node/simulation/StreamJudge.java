@@ -2,6 +2,7 @@ package folkmoot.node.simulation;
 
 import folkmoot.gateway.services.ServiceClient;
 import folkmoot.gateway.services.StreamSubscription;
+import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.data.Counters;
@@ -25,7 +26,8 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 /**
  * Lets writers compete on two streams, while subscribers change their nodes. Numbers have no gaps,
  * each acknowledged event exists once where it was expected, and each subscriber gets each event
- * once, in order.
+ * once, in order. After a recovery, no position comes twice, and the only gaps are the skipped
+ * ranges.
  */
 final class StreamJudge implements Workload {
   private static final List<String> STREAMS = List.of("a", "ab");
@@ -40,12 +42,21 @@ final class StreamJudge implements Workload {
   private final SortedSet<String> acknowledged = new TreeSet<>();
   private final List<Subscriber> subscribers =
       List.of(new Subscriber(Optional.of(STREAMS.get(0))), new Subscriber(Optional.empty()));
-  private int names;
 
-  StreamJudge(ServicesWorld world, StreamRule rule, SubscriptionRule subscriptions) {
+  /** The type of the event that a writer or a subscriber has seen at each position. */
+  private final SortedMap<Long, String> seen = new TreeMap<>();
+
+  private int names;
+  private int appendsAfterRecovery;
+
+  /** A recovery may find the format pinned, and then gives positions again. */
+  private boolean mayBePinned;
+
+  StreamJudge(ServicesWorld world, ServiceRules rules, boolean mayBePinned) {
     this.world = world;
-    this.rule = rule;
-    this.subscriptions = subscriptions;
+    this.rule = rules.streams();
+    this.subscriptions = rules.subscriptions();
+    this.mayBePinned = mayBePinned;
   }
 
   @Override
@@ -55,7 +66,9 @@ final class StreamJudge implements Workload {
   }
 
   private void append(String stream, long known) {
-    if (world.isHealed()) return;
+    if (!isAfterLoss())
+      mayBePinned &= world.catalogs().latest().level() < Format.SKIPPED_POSITIONS.level();
+    if (world.isHealed() && (!isAfterLoss() || appendsAfterRecovery >= 6)) return;
     Optional<Long> expected = world.chance().nextInt(3) > 0 ? Optional.of(known) : Optional.empty();
     List<String> types =
         Stream.generate(() -> "event-" + ++names).limit(1 + world.chance().nextInt(3)).toList();
@@ -72,9 +85,26 @@ final class StreamJudge implements Workload {
             acknowledged.addAll(types);
             expect(types, version - types.size());
             world.count("append");
+            judgePositions(types, ran.get());
           }
           world.within(world.chance().nextBoolean() ? 5 : 800, () -> append(stream, version));
         });
+  }
+
+  private boolean isAfterLoss() {
+    return world.cluster().hasLostMajority();
+  }
+
+  private void judgePositions(List<String> types, ClientReply.Ran ran) {
+    long position = Counters.decode(ran.results().get(1).value()) - types.size();
+    for (String type : types) see(++position, type);
+    if (world.isHealed()) appendsAfterRecovery++;
+  }
+
+  private void see(long position, String type) {
+    String first = seen.computeIfAbsent(position, any -> type);
+    if (isAfterLoss() && !mayBePinned)
+      world.log().check(first.equals(type), "recovery: %s has the position of %s", type, first);
   }
 
   private void expect(List<String> types, long after) {
@@ -136,6 +166,7 @@ final class StreamJudge implements Workload {
     private Optional<ActorRef<StreamSubscription.Command>> open = Optional.empty();
 
     private int connections;
+    private long last;
 
     Subscriber(Optional<String> stream) {
       this.stream = stream;
@@ -152,7 +183,7 @@ final class StreamJudge implements Workload {
                           .system()
                           .spawn(
                               StreamSubscription.create(
-                                  inAnyMode(client), subscriptions, stream, received.size()),
+                                  inAnyMode(client), subscriptions, stream, last),
                               "subscription-" + ++names));
       open.ifPresent(
           subscription ->
@@ -180,13 +211,24 @@ final class StreamJudge implements Workload {
             for (StreamEvent event : batch.events()) {
               received.add(event.type());
               long number = stream.isPresent() ? event.version() : event.position();
+              see(event.position(), event.type());
+              boolean skips =
+                  isAfterLoss()
+                      && batch.skipped().stream()
+                          .anyMatch(
+                              range ->
+                                  range.end() == number - 1
+                                      && (range.last() == last || range.isLost(last)));
+              if (skips) world.count("positions_skipped");
               world
                   .log()
                   .check(
-                      number == received.size(),
-                      "subscription: event %s comes as number %s",
+                      number == last + 1 || skips,
+                      "%s: event %s comes as number %s",
+                      isAfterLoss() ? "recovery" : "subscription",
                       number,
-                      received.size());
+                      last + 1);
+              last = number;
             }
             subscription.tell(new StreamSubscription.Next(context.getSelf()));
             return Behaviors.same();

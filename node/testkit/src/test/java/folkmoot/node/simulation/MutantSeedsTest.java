@@ -27,6 +27,7 @@ class MutantSeedsTest {
             CatalogMutantsTest.hunts(),
             MembershipSimulationTest.hunts(),
             ServicesSimulationTest.hunts(),
+            SkippedPositionsTest.hunts(),
             PbftSimulationTest.hunts(),
             QuorumSimulationTest.hunts(),
             FounderSimulationTest.hunts(),
