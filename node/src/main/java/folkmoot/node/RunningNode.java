@@ -12,6 +12,7 @@ import folkmoot.gateway.metrics.PrometheusMeters;
 import folkmoot.gateway.routes.common.Backends;
 import folkmoot.gateway.server.EventLoop;
 import folkmoot.gateway.server.GatewayServer;
+import folkmoot.node.archive.ArchiveTargets;
 import folkmoot.node.engine.Engine;
 import folkmoot.node.entity.Entities;
 import folkmoot.node.journal.MeteredDisk;
@@ -88,6 +89,7 @@ public final class RunningNode {
   private final Entities entities;
   private final DataDirectory data;
   private final PrometheusMeters meters;
+  private final Optional<ArchiveThreads> archive;
 
   private RunningNode(
       ActorSystem<Node.Command> system,
@@ -95,7 +97,8 @@ public final class RunningNode {
       Duration drainTimeout,
       Node.StartupHandles handles,
       DataDirectory data,
-      PrometheusMeters meters) {
+      PrometheusMeters meters,
+      Optional<ArchiveThreads> archive) {
     this.system = system;
     this.server = server;
     this.drainTimeout = drainTimeout;
@@ -103,6 +106,7 @@ public final class RunningNode {
     this.entities = handles.entities().join();
     this.data = data;
     this.meters = meters;
+    this.archive = archive;
   }
 
   /**
@@ -158,6 +162,7 @@ public final class RunningNode {
     ActorSystem<Node.Command> system = null;
     Node.StartupHandles handles = Node.StartupHandles.closed();
     EventLoop loop = new EventLoop();
+    var archive = settings.archiveTarget().map(ArchiveTargets::open).map(ArchiveThreads::new);
     boolean isAccepted = false;
     try {
       Optional<NodeTls> tls = tls(config, meters);
@@ -183,7 +188,8 @@ public final class RunningNode {
               plugins,
               new SteadyClock(Clock.system(), meters),
               new SecureRandom(),
-              new FaultyMember(new PreciseTimer("late-messages")));
+              new FaultyMember(new PreciseTimer("late-messages")),
+              archive.map(threads -> threads.start(settings.archive())));
       progress.step("starts its actor system");
       system =
           ActorSystem.create(
@@ -200,11 +206,12 @@ public final class RunningNode {
                   system, gateway, backends, tls.map(each -> each::createHttpEngine)),
               handles.ending());
       return new RunningNode(
-          system, server, gateway.server().drainTimeout(), handles, data, meters);
+          system, server, gateway.server().drainTimeout(), handles, data, meters, archive);
     } catch (IOException | RuntimeException failed) {
       ExitReason ended = handles.ending().getNow(null);
       progress.step("stops its actor system");
       if (system != null) terminate(system);
+      archive.ifPresent(ArchiveThreads::close);
       loop.close();
       if (data != null) data.close();
       meters.close();
@@ -352,6 +359,7 @@ public final class RunningNode {
       waitQuietly(system.getWhenTerminated(), FLUSH);
       progress.step("stops its actor system");
       terminate(system);
+      archive.ifPresent(ArchiveThreads::close);
       system.settings().setup().get(EventLoop.class).ifPresent(EventLoop::close);
       progress.step("closes its data folder");
       data.close();

@@ -3,6 +3,7 @@ package folkmoot.node;
 import folkmoot.gateway.GatewaySettings;
 import folkmoot.gateway.metrics.PrometheusMeters;
 import folkmoot.gateway.outgoing.ParticipantClient;
+import folkmoot.node.archive.Archive;
 import folkmoot.node.crypto.Signatures;
 import folkmoot.node.engine.GroupStorage;
 import folkmoot.node.entity.ActivityPool;
@@ -56,7 +57,8 @@ record ServerEnvironment(
     Plugins plugins,
     Clock clock,
     RandomGenerator random,
-    FaultyMember faultyMember)
+    FaultyMember faultyMember,
+    Optional<Archive.Setup> archive)
     implements NodeEnvironment {
   @Override
   public NodeLocation location() {

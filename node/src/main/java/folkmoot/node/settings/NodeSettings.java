@@ -3,6 +3,8 @@ package folkmoot.node.settings;
 import com.typesafe.config.Config;
 import folkmoot.crdt.update.Limits;
 import folkmoot.gateway.server.ConnectionLimit;
+import folkmoot.node.archive.ArchiveSettings;
+import folkmoot.node.archive.ArchiveTargets;
 import folkmoot.node.crdt.CrdtSettings;
 import folkmoot.node.entity.EntitySettings;
 import folkmoot.node.journal.JournalSettings;
@@ -65,7 +67,9 @@ public record NodeSettings(
     LogFormat logFormat,
     Optional<Integer> maxFormat,
     boolean avoidsLeading,
-    RepairOffer repair) {
+    RepairOffer repair,
+    Optional<String> archiveTarget,
+    ArchiveSettings archive) {
   /** Stands where the JVM found bytes that are not in the encoding of the locale. */
   private static final char UNREADABLE = '\uFFFD';
 
@@ -109,7 +113,28 @@ public record NodeSettings(
         logFormat(folkmoot),
         maxFormat(Setting.of(folkmoot, "max-format", "MAX_FORMAT"), where),
         Setting.of(folkmoot, "avoid-leading", "AVOID_LEADING").flag(),
-        repair(folkmoot, where));
+        repair(folkmoot, where),
+        archiveTarget(folkmoot),
+        new ArchiveSettings(
+            Setting.of(folkmoot, "archive.every")
+                .duration(Duration.ofSeconds(1), Duration.ofHours(1)),
+            Setting.of(folkmoot, "archive.keep")
+                .duration(Duration.ofMinutes(1), Duration.ofDays(3650)),
+            Setting.of(folkmoot, "archive.max-log-bytes").bytes(1 << 20, 1L << 40, "")));
+  }
+
+  /** A refusal never quotes the value, which may have a secret. */
+  private static Optional<String> archiveTarget(Config folkmoot) {
+    String title = "ARCHIVE (folkmoot.archive.target)";
+    if (!(folkmoot.getAnyRef("archive.target") instanceof String target))
+      throw new RefusedSetting(title, "***", "allowed is a single text");
+    if (target.isBlank()) return Optional.empty();
+    try {
+      ArchiveTargets.open(target.strip()).close();
+      return Optional.of(target.strip());
+    } catch (IllegalArgumentException malformed) {
+      throw new RefusedSetting(title, "***", malformed.getMessage());
+    }
   }
 
   private static RepairOffer repair(Config folkmoot, NodeAddresses where) {

@@ -108,7 +108,7 @@ final class Setting {
     return text.equals("auto") || !isGiven();
   }
 
-  private long bytes(long least, long most, String alternative) {
+  long bytes(long least, long most, String alternative) {
     String allowed =
         alternative + String.format(Locale.ROOT, "a size from %s to %s", size(least), size(most));
     try {

@@ -101,6 +101,7 @@ public final class UnusedSettings {
     return Optional.ofNullable(
         switch (key) {
           case "tls.peer-name", "tls.reload-interval" -> "tls.dir";
+          case "archive.every", "archive.keep", "archive.max-log-bytes" -> "archive.target";
           case "gateway.access.reload" -> "gateway.access.file";
           case "gateway.client-burst", "gateway.client-rate-clients" -> "gateway.client-rate";
           default -> null;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigResolveOptions;
+import folkmoot.node.archive.ArchiveSettings;
 import folkmoot.node.crdt.CrdtSettings;
 import folkmoot.node.entity.EntitySettings;
 import folkmoot.node.journal.JournalSettings;
@@ -117,7 +118,9 @@ class NodeSettingsTest {
                 LogFormat.TEXT,
                 Optional.empty(),
                 false,
-                RepairOffer.NONE));
+                RepairOffer.NONE,
+                Optional.empty(),
+                new ArchiveSettings(Duration.ofSeconds(10), Duration.ofDays(7), 1 << 30)));
   }
 
   @Test
@@ -572,5 +575,24 @@ class NodeSettingsTest {
         .hasMessageEndingWith("it must name another node than this one");
     assertThatThrownBy(() -> settings("JOIN", "127.0.0.1:4005"))
         .hasMessageEndingWith("a node with JOIN needs a name of its own");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "ARCHIVE, s3://key:hush@bucket/a, no credentials",
+    "ARCHIVE, s3://bucket/a?token=hush, no credentials",
+    "ARCHIVE, ftp://hush, a target is a folder",
+    "ARCHIVE.secret, hush, a single text",
+    "folkmoot.archive.every, 999ms, from 1s",
+    "folkmoot.archive.keep, 7, from 60s",
+    "folkmoot.archive.max-log-bytes, -1, from 1 MiB"
+  })
+  void aWrongSettingOfTheArchiveGetsOneLineWithoutASecret(
+      String key, String value, String allowed) {
+    assertThatThrownBy(() -> settings(key, value))
+        .isInstanceOf(RefusedSetting.class)
+        .hasNoCause()
+        .hasMessageContainingAll("folkmoot.archive.", allowed)
+        .hasMessageNotContainingAny("hush", "\n");
   }
 }
