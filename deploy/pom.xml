@@ -316,6 +316,7 @@
         <configuration>
           <environmentVariables>
             <AWS_EC2_METADATA_DISABLED>true</AWS_EC2_METADATA_DISABLED>
+            <NO_PROXY>127.0.0.1</NO_PROXY>
           </environmentVariables>
           <systemPropertyVariables>
             <moot.only-previous-release>${only.previous.release}</moot.only-previous-release>
@@ -328,6 +329,7 @@
         <configuration>
           <environmentVariables>
             <AWS_EC2_METADATA_DISABLED>true</AWS_EC2_METADATA_DISABLED>
+            <NO_PROXY>127.0.0.1</NO_PROXY>
           </environmentVariables>
           <systemPropertyVariables>
             <moot.launcher>${project.basedir}/moot</moot.launcher>

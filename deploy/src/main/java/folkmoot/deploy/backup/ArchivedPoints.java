@@ -1,10 +1,32 @@
 package folkmoot.deploy.backup;
 
+import folkmoot.deploy.cluster.Folders;
+import folkmoot.deploy.terminal.Terminal;
 import folkmoot.node.archive.ArchiveFiles;
 import folkmoot.node.archive.ArchivePoint;
 import folkmoot.node.archive.ArchiveReader;
 import folkmoot.node.archive.ArchiveReplay;
 import folkmoot.node.archive.PointName;
+import folkmoot.node.store.RocksSettings;
+import folkmoot.node.store.RocksStores;
+import folkmoot.node.store.StateStores;
+import folkmoot.node.store.StoreFailedException;
+import folkmoot.protocol.archive.ArchiveRule;
+import folkmoot.protocol.backup.ExportKind;
+import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.store.StateRules;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /** Reads the log archive of one cluster, and turns a point into a backup. */
 public final class ArchivedPoints {
@@ -37,7 +59,8 @@ public final class ArchivedPoints {
     for (int first = 0, next = 1; next <= points.size(); next++) {
       PointName last = points.get(next - 1);
       if (next < points.size() && follows(points.get(next), last)) continue;
-      periods.add(0, new Period(points.get(first).time(), last.time(), next - first, last.isComplete()));
+      periods.add(
+          0, new Period(points.get(first).time(), last.time(), next - first, last.isComplete()));
       first = next;
     }
     return periods;
@@ -55,7 +78,9 @@ public final class ArchivedPoints {
   }
 
   /** Writes the last point up to a time, reads the file back, and adds to the warnings. */
-  public Manifest write(Optional<Instant> upTo, Backup.Options options, Path file, List<String> warnings) throws IOException {
+  public Manifest write(
+      Optional<Instant> upTo, Backup.Options options, Path file, List<String> warnings)
+      throws IOException {
     Path scratch = Files.createTempDirectory(file.toAbsolutePath().getParent(), "moot-");
     try (RocksStores stores = RocksStores.open(scratch, RocksSettings.DEFAULT, new SecureRandom());
         BackupWriter writer = new BackupWriter(file, options.compresses())) {
@@ -74,13 +99,17 @@ public final class ArchivedPoints {
     return Backup.readBack(file, terminal);
   }
 
-  private void replay(ArchivePoint point, List<String> chosen, StateStores stores, BackupWriter writer) throws IOException {
+  private void replay(
+      ArchivePoint point, List<String> chosen, StateStores stores, BackupWriter writer)
+      throws IOException {
     SortedMap<String, Keyspace> wanted = new TreeMap<>(point.catalog().keyspaces());
     if (!chosen.isEmpty()) wanted.keySet().retainAll(chosen);
-    List<String> leftOut = wanted.keySet().stream().filter(name -> !point.whole().contains(name)).toList();
+    List<String> leftOut =
+        wanted.keySet().stream().filter(name -> !point.whole().contains(name)).toList();
     leftOut.forEach(wanted::remove);
     Consumer<String> progress = detail -> terminal.progress("replaying the log", detail);
-    var dependencies = new ArchiveReplay.Dependencies(files, ArchiveRule.STANDARD, stores, progress);
+    var dependencies =
+        new ArchiveReplay.Dependencies(files, ArchiveRule.STANDARD, stores, progress);
     var groups = wanted.values().stream().flatMap(each -> each.groups().stream()).toList();
     try (ArchiveReplay replay = new ArchiveReplay(dependencies, point, groups)) {
       CatalogBackup.Source source = (keyspace, group, records) -> replay.export(group, records);

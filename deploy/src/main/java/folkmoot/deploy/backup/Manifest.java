@@ -103,7 +103,9 @@ public record Manifest(
   /** Returns a sentence for each thing that the backup may lack. */
   public List<String> warnings() {
     List<String> warnings = new ArrayList<>(gaps);
-    leftOut.forEach(name -> warnings.add(name + " is left out: its strategy has no export"));
+    leftOut.forEach(
+        name ->
+            warnings.add(name + " is left out: this kind of backup does not cover its strategy"));
     for (Entry keyspace : keyspaces) {
       if (keyspace.kind() == ExportKind.SNAPSHOT
           && keyspace.partitions().size() > 1

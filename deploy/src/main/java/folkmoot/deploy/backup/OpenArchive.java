@@ -1,11 +1,9 @@
 package folkmoot.deploy.backup;
 
-import folkmoot.node.archive.ArchiveFiles;
-import folkmoot.node.archive.ArchiveTarget;
-import folkmoot.node.archive.ArchiveTargets;
 import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Failure;
 import folkmoot.deploy.terminal.Terminal;
+import folkmoot.node.archive.ArchiveFiles;
 import folkmoot.node.archive.ArchiveTarget;
 import folkmoot.node.archive.ArchiveTargets;
 import java.io.IOException;

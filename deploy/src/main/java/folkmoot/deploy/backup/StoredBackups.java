@@ -2,7 +2,6 @@ package folkmoot.deploy.backup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import folkmoot.node.archive.ArchiveTarget;
 import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Failure;
 import folkmoot.deploy.terminal.Terminal;

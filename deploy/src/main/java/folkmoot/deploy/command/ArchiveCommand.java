@@ -1,8 +1,26 @@
 package folkmoot.deploy.command;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import folkmoot.deploy.backup.ArchivedPoints;
 import folkmoot.deploy.backup.OpenArchive;
 import folkmoot.deploy.backup.StoredBackups;
+import folkmoot.deploy.terminal.ExitCode;
+import folkmoot.deploy.terminal.Failure;
+import folkmoot.deploy.terminal.Table;
+import folkmoot.deploy.terminal.Terminal;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 @Command(name = "archive", description = "Lists and checks the backups and points in an archive.")
 final class ArchiveCommand extends MootCommand {
@@ -15,7 +33,10 @@ final class ArchiveCommand extends MootCommand {
   @Option(names = "--check", description = "Reads every byte that a restore may need.")
   boolean checks;
 
-  @Option(names = "--max-age", paramLabel = "AGE", description = "Fails if the newest whole backup or point is older, such as 2h.")
+  @Option(
+      names = "--max-age",
+      paramLabel = "AGE",
+      description = "Fails if the newest whole backup or point is older, such as 2h.")
   String maxAge;
 
   @Option(names = "--stored", description = "Looks only at the backups, and not at the points.")
@@ -35,7 +56,8 @@ final class ArchiveCommand extends MootCommand {
   static Optional<Duration> age(String option, String text) {
     if (text == null) return Optional.empty();
     if (!text.matches("[1-9]\\d{0,8}[smhd]"))
-      throw Failure.usage(option + " " + Terminal.plain(text) + ": a time such as 90s, 30m, 2h or 7d");
+      throw Failure.usage(
+          option + " " + Terminal.plain(text) + ": a time such as 90s, 30m, 2h or 7d");
     return Optional.of(Duration.parse((text.endsWith("d") ? "P" : "PT") + text));
   }
 
@@ -52,8 +74,14 @@ final class ArchiveCommand extends MootCommand {
     }
     table.lines().forEach(terminal::say);
     String newest = latest.isEmpty() ? null : latest.last().toString();
-    if (limit.isPresent() && latest.subSet(began.minus(limit.get()), Instant.now().plus(limit.get())).isEmpty())
-      throw Failure.of(ExitCode.NOT_FOUND, "no whole backup or point is within " + maxAge + " of now" + (newest == null ? "" : ": the newest is of " + newest));
+    if (limit.isPresent()
+        && latest.subSet(began.minus(limit.get()), Instant.now().plus(limit.get())).isEmpty())
+      throw Failure.of(
+          ExitCode.NOT_FOUND,
+          "no whole backup or point is within "
+              + maxAge
+              + " of now"
+              + (newest == null ? "" : ": the newest is of " + newest));
     terminal.result(result.put("latest", newest));
     return ExitCode.OK;
   }
@@ -63,7 +91,8 @@ final class ArchiveCommand extends MootCommand {
     ArrayNode listed = result.putArray("periods");
     for (ArchivedPoints.Period one : points.periods()) {
       if (one.hasAllKeyspaces() && latest.isEmpty()) latest.add(one.to());
-      String content = one.points() + (one.hasAllKeyspaces() ? " of all" : " of some") + " Raft keyspaces";
+      String content =
+          one.points() + (one.hasAllKeyspaces() ? " of all" : " of some") + " Raft keyspaces";
       table.row("points", one.from(), one.to(), content);
       ObjectNode row = listed.addObject().put("from", one.from().toString());
       row.put("to", one.to().toString()).put("points", one.points());
@@ -86,7 +115,11 @@ final class ArchiveCommand extends MootCommand {
     all.stream().filter(one -> !one.hasGaps()).limit(1).forEach(one -> latest.add(one.time()));
     for (StoredBackups.Stored one : all) {
       if (checks) check(backups, one);
-      table.row("backup", one.time(), "", one.file().bytes() + (one.hasGaps() ? " bytes, with gaps" : " bytes"));
+      table.row(
+          "backup",
+          one.time(),
+          "",
+          one.file().bytes() + (one.hasGaps() ? " bytes, with gaps" : " bytes"));
       ObjectNode row = listed.addObject().put("createdAt", one.time().toString());
       row.put("file", one.file().name()).put("bytes", one.file().bytes());
       row.put("hasGaps", one.hasGaps());

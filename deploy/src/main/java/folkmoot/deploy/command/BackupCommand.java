@@ -1,13 +1,13 @@
 package folkmoot.deploy.command;
 
-import folkmoot.deploy.backup.OpenArchive;
-import folkmoot.deploy.backup.StoredBackups;
-import folkmoot.deploy.backup.ArchivedPoints;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import folkmoot.deploy.backup.ArchivedPoints;
 import folkmoot.deploy.backup.Backup;
 import folkmoot.deploy.backup.ClusterAccess;
 import folkmoot.deploy.backup.FolderBackup;
 import folkmoot.deploy.backup.Manifest;
+import folkmoot.deploy.backup.OpenArchive;
+import folkmoot.deploy.backup.StoredBackups;
 import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Failure;
 import folkmoot.deploy.terminal.FileProblem;
@@ -125,7 +125,9 @@ final class BackupCommand extends BackupFileCommand {
 
   private Optional<Instant> time() {
     try {
-      return Optional.ofNullable(at).map(text -> ZonedDateTime.parse(text).toInstant().toEpochMilli()).map(Instant::ofEpochMilli);
+      return Optional.ofNullable(at)
+          .map(text -> ZonedDateTime.parse(text).toInstant().toEpochMilli())
+          .map(Instant::ofEpochMilli);
     } catch (DateTimeParseException | ArithmeticException malformed) {
       throw Failure.usage(
           "--at "
