@@ -220,3 +220,14 @@ tests:
       - expr: count by (job) (ALERTS{alertname="FolkmootMonitorWarning",alertstate="firing"})
         eval_time: 20m
         exp_samples: [{ labels: '{job="folkmoot-bad"}', value: 1 }]
+
+  - interval: 1m
+    input_series:
+      - series: 'folkmoot_alert{job="folkmoot-bad",name="archive_lag"}'
+        values: 1x30
+      - series: 'folkmoot_alert{job="folkmoot-good",name="archive_lag"}'
+        values: 0x30
+    promql_expr_test:
+      - expr: count by (job) (ALERTS{alertname="FolkmootArchiveLags",alertstate="firing"})
+        eval_time: 1m
+        exp_samples: [{ labels: '{job="folkmoot-bad"}', value: 1 }]

@@ -1325,6 +1325,15 @@ paths:
           content: { application/json: { schema: { $ref: "#/components/schemas/AlertList" } } }
         "401": { $ref: "#/components/responses/Unauthorized" }
         "503": { $ref: "#/components/responses/NoMonitor" }
+  /v1/cluster/archive:
+    get:
+      summary: What this node knows of the log archive.
+      operationId: archive
+      responses:
+        "200":
+          description: The answer needs no other node.
+          content: { application/json: { schema: { $ref: "#/components/schemas/Archive" } } }
+        "401": { $ref: "#/components/responses/Unauthorized" }
   /v1/checks:
     get:
       summary: The results of the check of real-time order.
@@ -1362,7 +1371,7 @@ paths:
       summary: Run a runbook. It changes nothing, and takes at most 10 s.
       operationId: runRunbook
       parameters:
-        - { name: name, in: path, required: true, schema: { enum: [replication-lag, split-brain, consistency, contention, stuck-sagas, entities, capacity, access] }, description: "The runbook." }
+        - { name: name, in: path, required: true, schema: { enum: [replication-lag, split-brain, consistency, contention, stuck-sagas, entities, capacity, access, archive] }, description: "The runbook." }
         - { name: keyspace, in: query, required: false, schema: { type: string }, description: "Compare the copies of this keyspace only." }
         - { name: deep, in: query, required: false, schema: { type: boolean }, description: "Compare all keys, not the first 100 of each partition." }
       responses:
@@ -4074,6 +4083,15 @@ components:
         conflicts: { type: array, items: { $ref: "#/components/schemas/ConflictReport" } }
         checks: { $ref: "#/components/schemas/Checks" }
         acknowledged: { type: object, additionalProperties: { type: integer, format: int64 }, description: "By group, the highest index that a client was told." }
+    Archive:
+      type: object
+      required: [enabled, archiver, latest, problem, leftOut]
+      properties:
+        enabled: { type: boolean, description: "Whether this node has a target. If not, the other fields are empty." }
+        archiver: { type: [string, "null"], description: "The node that writes the archive." }
+        latest: { type: [string, "null"], description: "The time of the last point of all Raft keyspaces, in ISO 8601." }
+        problem: { type: [string, "null"], description: "Its text is hidden unless the token reads all keyspaces." }
+        leftOut: { type: array, items: { type: string }, description: "The keyspaces of other strategies." }
     HostReport:
       type: object
       required: [uptimeMs, disk, fsync, consensus]
@@ -4086,6 +4104,15 @@ components:
         crdtPercent: { type: [integer, "null"], format: int32, description: "How much of their memory budget the CRDT values take." }
         repairs: { type: [array, "null"], items: { $ref: "#/components/schemas/Repair" }, description: "Those that this node leads." }
         waitingForRoom: { type: [array, "null"], items: { type: string }, description: "The groups whose copies wait for room on its disk." }
+        archive:
+          anyOf:
+            - type: "null"
+            - type: object
+              required: [latestMs, problem, late]
+              properties:
+                latestMs: { type: [integer, "null"], format: int64, description: "The time of the latest point." }
+                problem: { type: [string, "null"] }
+                late: { type: boolean, description: "It raises `archive_lag`." }
         protection:
           anyOf:
             - type: "null"

@@ -115,6 +115,13 @@ groups:
           summary: 'No backup has read a partition for 26 hours.'
           runbook: docs/backup.md
 
+      - alert: FolkmootArchiveLags
+        expr: max by (job) (folkmoot_alert{name="archive_lag"}) == 1
+        labels: { severity: warning }
+        annotations:
+          summary: 'The archive gets no new points, or a node cannot see them.'
+          runbook: moot runbook archive
+
       - alert: FolkmootMonitorCritical
         expr: max by (job, name) (folkmoot_alert{name=~"order_violation|split_brain|write_lost|copy_differs|minority|no_leader|disk_low"}) == 1
         labels: { severity: critical }
@@ -123,7 +130,7 @@ groups:
           runbook: docs/monitoring.md#alerts
 
       - alert: FolkmootMonitorWarning
-        expr: max by (job, name) (folkmoot_alert{name!~"order_violation|split_brain|write_lost|copy_differs|minority|no_leader|disk_low"}) == 1
+        expr: max by (job, name) (folkmoot_alert{name!~"order_violation|split_brain|write_lost|copy_differs|minority|no_leader|disk_low",name!="archive_lag"}) == 1
         for: 5m
         labels: { severity: warning }
         annotations:

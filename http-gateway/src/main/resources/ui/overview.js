@@ -9,7 +9,7 @@ import { moves } from './moves.js';
 import { splits } from './splits.js';
 import { update } from './redraw.js';
 import { topology } from './topology.js';
-import { clock, sentence } from './widgets.js';
+import { badge, clock, moment, sentence } from './widgets.js';
 
 const EVENTS_SHOWN = 6;
 const state = { allEvents: false };
@@ -24,11 +24,22 @@ export function overviewPanel(scene) {
         <h2>
           Last minute <small>${scene.minute.length < 59 ? `${scene.minute.length} s of it so far` : nothing}</small>
         </h2>
-        ${figures(scene)} ${orderCheck(scene)} ${activeAlerts(scene)}
+        ${figures(scene)} ${orderCheck(scene)} ${archive(scene.view)} ${activeAlerts(scene)}
       </section>
     </div>
     ${events(scene.view)}
   </div>`;
+}
+
+function archive({ nodes, observer }) {
+  const known = nodes.find(({ id }) => id === observer)?.report?.host.archive;
+  if (!known) return nothing;
+  const { latestMs, problem } = known;
+  return html`<p id="archive">
+    ${badge(problem || !latestMs ? 'warning' : 'ok', 'Archive')}
+    ${latestMs ? `The latest point of the Raft keyspaces is from ${moment(latestMs)}.` : 'No point is known yet.'}
+    ${problem ? sentence(`Problem: ${problem}.`) : nothing}
+  </p>`;
 }
 
 function events(view) {

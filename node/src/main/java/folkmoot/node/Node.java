@@ -136,6 +136,7 @@ final class Node {
         peers::notMember,
         actors.entities().table()::all,
         actors.node::formatHolds,
+        actors::archiveStatus,
         environment.clock()::wallMillis,
         environment.heap(),
         environment.meters(),

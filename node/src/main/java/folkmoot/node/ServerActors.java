@@ -1,5 +1,6 @@
 package folkmoot.node;
 
+import folkmoot.node.archive.Archive;
 import folkmoot.node.catalog.CatalogCopy;
 import folkmoot.node.catalog.Keyspaces;
 import folkmoot.node.engine.Engine;
@@ -25,6 +26,7 @@ import folkmoot.node.statemachine.CopyDiffers;
 import folkmoot.node.transport.ProcessMonitor;
 import folkmoot.node.transport.Transport;
 import folkmoot.protocol.DiskUse;
+import folkmoot.protocol.backup.ArchiveStatus;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.membership.BootstrapRule;
 import folkmoot.protocol.membership.DiskAssignments;
@@ -143,6 +145,10 @@ final class ServerActors implements NodeActors.Guardian {
     return all;
   }
 
+  Optional<ArchiveStatus> archiveStatus() {
+    return node.archive().map(Archive::status);
+  }
+
   Entities entities() {
     return node.entities().orElseThrow();
   }
@@ -233,6 +239,7 @@ final class ServerActors implements NodeActors.Guardian {
                 findings::first,
                 node.repair::reports,
                 node::isSpare,
+                this::archiveStatus,
                 new NodeReport.Protection(
                     environment.gateway().access().isPresent(),
                     environment.gateway().self().exposure().isInsecure()),

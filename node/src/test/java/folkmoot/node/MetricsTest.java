@@ -84,6 +84,8 @@ class MetricsTest {
     SortedSet<String> promised = promised();
     // Three nodes have no PBFT groups; PbftMetricsTest has more.
     promised.removeIf(each -> each.startsWith(PbftMetricsTest.PREFIX));
+    // They have no archive; EmbeddedArchiveTest has one.
+    promised.removeIf(each -> each.startsWith("folkmoot_archive_"));
     // These nodes have no participants; ParticipantClientTest has one.
     promised.removeIf(each -> each.startsWith("folkmoot_participant_"));
     // They have no type of entities either; EntitiesTest has some.

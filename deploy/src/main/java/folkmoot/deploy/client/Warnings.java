@@ -21,18 +21,21 @@ import java.util.TreeMap;
  *     on}, the nodes that do
  * @param clusters the ids of the nodes by the id of their cluster
  * @param repairs by the id of the member whose disk is silent
+ * @param archives what each node knows of the archive
  */
 public record Warnings(
     SortedMap<String, String> notReady,
     SortedMap<String, ObjectNode> faults,
     SortedMap<String, List<String>> clusters,
-    SortedMap<String, JsonNode> repairs) {
+    SortedMap<String, JsonNode> repairs,
+    SortedMap<String, JsonNode> archives) {
   private static final Duration PATIENCE = Duration.ofSeconds(2);
 
   /** Asks every node that answered. */
   public static Warnings of(ClusterSnapshot clusterSnapshot) {
     Warnings found =
-        new Warnings(new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
+        new Warnings(
+            new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
     clusterSnapshot.findings().stream()
         .filter(Finding::answers)
         .forEach(each -> found.ask(each.node()));
@@ -52,6 +55,8 @@ public record Warnings(
           repairs.put(repair.path("node").asText(), repair);
       String id = cluster.ok() ? cluster.json().path("clusterId").asText() : "";
       if (!id.isEmpty()) clusters.computeIfAbsent(id, first -> new ArrayList<>()).add(node.id());
+      HttpAnswer archive = ClusterClient.ask(node, "/v1/cluster/archive", PATIENCE);
+      if (archive.ok()) archives.put(node.id(), archive.json());
     } catch (IOException gone) {
       notReady.put(node.id(), "it has stopped answering: " + gone.getMessage());
     }

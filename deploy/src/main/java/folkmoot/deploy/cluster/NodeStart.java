@@ -6,6 +6,7 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import folkmoot.deploy.terminal.Failure;
 import folkmoot.deploy.terminal.FileProblem;
 import folkmoot.deploy.terminal.Interruption;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -123,6 +124,7 @@ public final class NodeStart {
     ProcessBuilder builder = new ProcessBuilder("/bin/sh", "-c", DETACHED, "moot");
     builder.environment().remove("FOLKMOOT_ENV_FILE"); // it describes a server, not these nodes
     builder.environment().remove("HOST"); // some shells set it to something else
+    builder.environment().computeIfPresent("ARCHIVE", (name, target) -> absoluteTarget(target));
     String users = builder.environment().getOrDefault("MOOT_NODE_OPTS", "");
     List<String> command = new ArrayList<>(builder.command());
     command.addAll(List.of("/bin/sh", "-c", script.toString(), "moot"));
@@ -141,6 +143,13 @@ public final class NodeStart {
       }
       throw new IOException(pids.lines().findFirst().orElse("no shell"));
     }
+  }
+
+  /** Each node works in its own folder, where a relative path would mean something else. */
+  static String absoluteTarget(String target) {
+    return target.matches("(?s)\\s*|[^/]*:.*")
+        ? target
+        : new File(target.strip()).getAbsolutePath();
   }
 
   /** {@code MOOT_NODE_2_OPTS} has options for {@code node-2} alone. */

@@ -10,7 +10,9 @@ import folkmoot.deploy.cluster.NodeProcess;
 import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Terminal;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -82,10 +84,44 @@ final class StatusCommand extends MootCommand {
     ObjectNode result = StatusReport.json(clusterSnapshot, warnings);
     fragile.forEach(result.putArray("keyspacesThatCanLoseNoNode")::add);
     showSplits(keyspaces, result.putArray("splits"), terminal);
+    result.set("archive", showArchive(warnings.archives(), terminal));
     terminal.result(result);
     if (warnings.clusters().size() > 1) return ExitCode.VIOLATION;
     boolean anyone = clusterSnapshot.findings().stream().anyMatch(ClusterSnapshot.Finding::answers);
     return anyone ? ExitCode.OK : ExitCode.UNAVAILABLE;
+  }
+
+  /** Prefers a node that hears the archiver, and adds the first problem of any node. */
+  private static ObjectNode showArchive(Map<String, JsonNode> byNode, Terminal terminal) {
+    List<JsonNode> enabled =
+        byNode.values().stream().filter(each -> each.path("enabled").asBoolean()).toList();
+    if (enabled.isEmpty()) return null;
+    ObjectNode shown =
+        enabled.stream()
+            .filter(each -> each.hasNonNull("archiver"))
+            .findFirst()
+            .orElse(enabled.get(0))
+            .deepCopy();
+    shown.putNull("problem");
+    byNode.forEach(
+        (node, its) -> {
+          String problem =
+              enabled.contains(its) ? its.path("problem").textValue() : "it has no ARCHIVE";
+          if (problem != null && !shown.hasNonNull("problem"))
+            shown.put("problem", node + ": " + problem);
+        });
+    List<String> leftOut = new ArrayList<>();
+    shown.path("leftOut").forEach(name -> leftOut.add(name.asText()));
+    String line =
+        "archive: latest point "
+            + shown.path("latest").asText("none")
+            + ", archiver "
+            + shown.path("archiver").asText("none");
+    if (!leftOut.isEmpty()) line += "; left out: " + String.join(", ", leftOut);
+    terminal.say(Terminal.plain(line));
+    if (shown.hasNonNull("problem"))
+      terminal.say(Terminal.plain("archive: problem at " + shown.get("problem").asText()));
+    return shown;
   }
 
   private static void showSplits(List<JsonNode> keyspaces, ArrayNode result, Terminal terminal) {

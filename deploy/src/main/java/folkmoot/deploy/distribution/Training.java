@@ -122,6 +122,7 @@ final class Training {
     builder.environment().remove("HOST");
     builder.environment().remove("MAX_FORMAT");
     builder.environment().remove("SPARE_AFTER");
+    builder.environment().remove("ARCHIVE");
     builder.environment().putAll(NodeProcess.settings(cluster, node));
     return builder.start();
   }

@@ -147,4 +147,42 @@ class StatusCommandTest {
     assertThat(shell.json().findValuesAsText("release")).containsOnly("0.1");
     assertThat(first.asked()).extracting(Asked::path).doesNotContain("/metrics");
   }
+
+  private void playArchive(StubNode node, int status, String body) {
+    node.play(
+        asked ->
+            asked.path().equals("/v1/cluster/archive")
+                ? new Answer(status, body.replace('\'', '"'))
+                : answer(asked, "follower", 200, "1"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          404 | {} |
+          200 | {'enabled':false} | node-1: it has no ARCHIVE
+          200 | {'enabled':true,'archiver':null,'latest':null,'problem':'it is cut off'} | node-1: it is cut off
+          """)
+  void theArchiveIsShownWithTheProblemOfAnyNode(int status, String body, String problem) {
+    playArchive(first, status, body);
+    playArchive(
+        second,
+        200,
+        "{'enabled':true,'archiver':'node-2','latest':'2027-01-02T03:04:05Z','problem':null,'leftOut':['a','b']}");
+    assertThat(shell.run("status")).isZero();
+    assertThat(shell.out())
+        .contains("archive: latest point 2027-01-02T03:04:05Z, archiver node-2; left out: a, b");
+    assertThat(shell.out().contains("problem at " + problem)).isEqualTo(problem != null);
+    assertThat(shell.run("status", "--json")).isZero();
+    assertThat(shell.json().at("/archive/problem").textValue()).isEqualTo(problem);
+  }
+
+  @Test
+  void anArchiveThatIsOffGetsNoLine() {
+    playArchive(first, 200, "{'enabled':false}");
+    assertThat(shell.run("status")).isZero();
+    assertThat(shell.out()).doesNotContain("archive");
+  }
 }

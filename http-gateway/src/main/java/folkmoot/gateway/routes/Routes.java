@@ -203,6 +203,7 @@ final class Routes {
       case FAULTS -> faults.serve(request, text, Optional.empty());
       case FAULT -> faults.serve(request, text, Optional.of(request.afterPrefix()));
       case STATUS -> node.status(data.inDefault(request.reading()));
+      case ARCHIVE -> done(node.archive(request.reading()));
       case LIVE -> done(node.live(request.reading()));
       case READY -> node.ready(data.inDefault(request.reading()));
       case METRICS -> metrics.serve(data.inDefault(request.reading()));

@@ -511,7 +511,8 @@ class ContractTest {
     for (String file : new String[] {"app.js", "none.js"})
       probe(door, "GET", "/ui/{file}", "/ui/" + file, "");
     for (GatewayServerFixture at : new GatewayServerFixture[] {door, unready}) {
-      for (String path : new String[] {"/v1/cluster", "/v1/alerts", "/v1/checks"})
+      for (String path :
+          new String[] {"/v1/cluster", "/v1/alerts", "/v1/checks", "/v1/cluster/archive"})
         probe(at, "GET", path, path, "");
       probe(at, "GET", "/v1/forecast", "/v1/forecast?cut=n2", "");
       probe(at, "GET", "/v1/events", "/v1/events", "", "Last-Event-ID", "none");

@@ -164,7 +164,9 @@ final class FakeMonitor implements Consumer<MonitorRequest> {
                     new RepairReport(
                         "node-3", "node-4", RepairReport.WAITING, "It is due in 5 s."))),
             Optional.empty(),
-            Optional.empty()),
+            Optional.empty(),
+            Optional.of(
+                new NodeReport.Archive(Optional.of(5L), Optional.of("/mnt/a is full"), false))),
         new NodeReport.Links(
             new TreeSet<>(),
             new TreeSet<>(),

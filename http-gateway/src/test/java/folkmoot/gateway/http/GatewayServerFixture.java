@@ -28,6 +28,7 @@ import folkmoot.gateway.services.ServiceClient;
 import folkmoot.protocol.DiskUse;
 import folkmoot.protocol.FormatHolds;
 import folkmoot.protocol.Release;
+import folkmoot.protocol.backup.ArchiveStatus;
 import folkmoot.protocol.client.CatalogRequest;
 import folkmoot.protocol.client.ClientReply.Served;
 import folkmoot.protocol.client.ClientRequest;
@@ -51,6 +52,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -71,6 +73,15 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  * is not ready has no fault lab.
  */
 final class GatewayServerFixture implements AutoCloseable {
+  private static final ArchiveStatus ARCHIVE =
+      new ArchiveStatus(
+          Optional.of("node-2"),
+          Optional.of(Instant.EPOCH),
+          Optional.of("it is full"),
+          List.of("carts"),
+          Duration.ZERO,
+          false);
+
   private static final ObjectMapper JSON = new ObjectMapper();
 
   /** One of node-3 is known, which is silent now. */
@@ -176,6 +187,7 @@ final class GatewayServerFixture implements AutoCloseable {
                     Optional::empty,
                     TreeMap::new,
                     () -> FormatHolds.NONE,
+                    () -> Optional.of(ARCHIVE).filter(any -> ready),
                     System::currentTimeMillis,
                     heap,
                     meters,

@@ -194,6 +194,7 @@ class NodeTest {
                               Optional::empty,
                               TreeMap::new,
                               () -> FormatHolds.NONE,
+                              Optional::empty,
                               System::currentTimeMillis,
                               CountedHeap.smallest(),
                               door.meters,

@@ -37,7 +37,8 @@ record Connection(
           "host",
           "bind-host",
           "gateway.interface",
-          "tls.dir");
+          "tls.dir",
+          "archive.target");
 
   /** Uses a client of the application. */
   static Connection over(FolkmootClient client, FolkmootProperties properties) {

@@ -26,7 +26,13 @@ enum PropertyType {
       Set.of("http-port", "remote-port", "max-format", "read-quorum");
 
   private static final Set<String> PATHS =
-      Set.of("data-dir", "plugins-dir", "tls.dir", "gateway.access.file", "entities.example-jar");
+      Set.of(
+          "data-dir",
+          "plugins-dir",
+          "archive.target",
+          "tls.dir",
+          "gateway.access.file",
+          "entities.example-jar");
 
   /** Returns the type of a setting of a node, by its key and its default. */
   static PropertyType of(String key, String usual) {

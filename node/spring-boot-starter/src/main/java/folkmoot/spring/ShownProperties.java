@@ -42,6 +42,7 @@ final class ShownProperties {
       List<String> addresses = properties.list(key);
       return addresses.stream().map(Urls::withoutSecret).toList();
     }
+    if (key.equals("archive.target")) return Urls.withoutSecret(value.toString());
     boolean isSecret =
         key.matches("token|engines\\..*")
             || (key.startsWith("participants.")

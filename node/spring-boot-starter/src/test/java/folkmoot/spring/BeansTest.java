@@ -286,6 +286,7 @@ class BeansTest {
             "folkmoot.raft.heartbeat-interval=PT1S",
             "folkmoot.keyspaces.shop.partitions=2",
             "folkmoot.engines.pow.key=s3cret",
+            "folkmoot.archive.target=s3://me:s3cret@bucket",
             "folkmoot.participants.pay.url=http://127.0.0.1/s3cret",
             "folkmoot.participants.pay.timeout=2s",
             "folkmoot.participants.pay.headers.timeout=s3cret")) {

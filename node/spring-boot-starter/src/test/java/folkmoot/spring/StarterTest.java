@@ -29,6 +29,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -328,5 +329,32 @@ class StarterTest {
         .hasStackTraceContaining("folkmoot.data-dir is missing");
     assertThatThrownBy(() -> run(Empty.class, "temporary=true", "participants.pay.uri=x"))
         .hasStackTraceContaining("it has the key uri");
+  }
+
+  private static String archive(ConfigurableApplicationContext context) {
+    return context
+        .getBean(FolkmootClient.class)
+        .call("GET", "/v1/cluster/archive", null)
+        .join()
+        .toString();
+  }
+
+  @Test
+  void aNodeKeepsAnArchiveUnlessItIsTemporary() throws IOException {
+    Path target = Files.createDirectory(folder.resolve("archive"));
+    String property = "archive.target=file:" + target;
+    try (var context = run(Empty.class, property, "temporary=true")) {
+      assertThat(archive(context)).contains("\"enabled\":false");
+    }
+    try (var context =
+        run(
+            Empty.class,
+            property,
+            "archive.every=PT1S",
+            "archive.max-log-bytes=4GB",
+            "data-dir=" + folder.resolve("data"))) {
+      Poll.untilAsserted(() -> assertThat(archive(context)).contains("\"latest\":\"2"));
+      assertThat(target).isNotEmptyDirectory();
+    }
   }
 }

@@ -11,6 +11,7 @@ import folkmoot.node.settings.NodeSettings;
 import folkmoot.node.time.Clock;
 import folkmoot.node.transport.SendBudget;
 import folkmoot.node.transport.Transport;
+import folkmoot.protocol.backup.ArchiveStatus;
 import folkmoot.protocol.client.FaultReply;
 import folkmoot.protocol.client.FaultRequest;
 import folkmoot.protocol.membership.InitialMembers;
@@ -113,6 +114,7 @@ public final class Monitor {
       Supplier<Optional<String>> damage,
       Supplier<List<RepairReport>> repairs,
       Predicate<String> isSpare,
+      Supplier<Optional<ArchiveStatus>> archive,
       NodeReport.Protection protection,
       Clock clock,
       Meters meters) {}

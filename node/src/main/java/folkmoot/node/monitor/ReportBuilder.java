@@ -1,6 +1,7 @@
 package folkmoot.node.monitor;
 
 import folkmoot.gateway.GatewaySample;
+import folkmoot.protocol.backup.ArchiveStatus;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.DiskRoom;
 import folkmoot.protocol.client.FaultReply;
@@ -10,6 +11,7 @@ import folkmoot.protocol.monitor.Latencies;
 import folkmoot.protocol.monitor.MoveView;
 import folkmoot.protocol.monitor.NodeReport;
 import folkmoot.protocol.monitor.ReplicaReport;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -122,7 +124,8 @@ final class ReportBuilder {
             Optional.of(node.entities().get()),
             Optional.of(node.repairs().get()),
             Optional.of(node.protection()),
-            Optional.of(node.keyspaces().diskOf(node.self().nodeId()).waiting()));
+            Optional.of(node.keyspaces().diskOf(node.self().nodeId()).waiting()),
+            node.archive().get().map(ReportBuilder::archive));
     commits.clear();
     return new NodeReport(
         ++sequence,
@@ -138,6 +141,11 @@ final class ReportBuilder {
             .withLostWrite(provisional.latestLoss(group -> nodes.replicas(heirOrSame(group)), now))
             .withDamage(node.damage().get()),
         taken.acknowledged());
+  }
+
+  private static NodeReport.Archive archive(ArchiveStatus status) {
+    return new NodeReport.Archive(
+        status.latest().map(Instant::toEpochMilli), status.problem(), status.isLate());
   }
 
   private NodeReport.Links links() {

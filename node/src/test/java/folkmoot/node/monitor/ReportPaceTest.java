@@ -36,6 +36,7 @@ class ReportPaceTest {
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
+            Optional.empty(),
             Optional.empty());
     return new NodeReport(
         sequence,

@@ -585,7 +585,9 @@ final class WireSamples {
                     new RepairReport(
                         "node-3", "node-4", RepairReport.WAITING, "It is due in 5 s."))),
             Optional.of(new NodeReport.Protection(true, false)),
-            Optional.of(new TreeSet<>(List.of("k.1.0")))),
+            Optional.of(new TreeSet<>(List.of("k.1.0"))),
+            Optional.of(
+                new NodeReport.Archive(Optional.of(5L), Optional.of("/mnt/a is full"), true))),
         new NodeReport.Links(
             new TreeSet<>(List.of("n2")),
             new TreeSet<>(),

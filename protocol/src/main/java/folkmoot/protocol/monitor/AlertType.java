@@ -13,6 +13,7 @@ public enum AlertType {
   DISK_LOW(0, "", Runbook.REPLICATION_LAG),
   NO_REDUNDANCY(10, "", Runbook.REPLICATION_LAG),
   REPAIR_BLOCKED(0, "", Runbook.REPLICATION_LAG),
+  ARCHIVE_LAG(0, "", Runbook.ARCHIVE),
   LESS_GUARDED(0, "", Runbook.ACCESS),
   CRDT_MEMORY(0, "", Runbook.CAPACITY),
   HOLD_STUCK(0, "ms", Runbook.CONTENTION),

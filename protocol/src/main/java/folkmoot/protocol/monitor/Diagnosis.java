@@ -158,6 +158,13 @@ final class Diagnosis {
         "Restart that node with the ACCESS_FILE of the others, and let it listen only where they do. Until then, whoever reaches it can use all data.");
   }
 
+  RunbookStep archive() {
+    return ofAlert(
+        "archive",
+        AlertType.ARCHIVE_LAG,
+        "Check that all nodes have the same ARCHIVE, and can write there. The archive catches up by itself once the cause is gone. Until then, run `moot backup`.");
+  }
+
   RunbookStep crdtMemory() {
     return ofAlert(
         "crdt memory",

@@ -63,6 +63,7 @@ final class Measurements {
               "The next failure stops ",
               "No keyspace is served by its last quorum.");
       case REPAIR_BLOCKED -> blockedRepairs();
+      case ARCHIVE_LAG -> archiveLag();
       case DISK_LOW -> disks();
       case LESS_GUARDED -> lessGuarded();
       case CRDT_MEMORY -> crdtMemory();
@@ -200,6 +201,26 @@ final class Measurements {
         weaker,
         "These nodes are less guarded than others: ",
         "No node is known to be less guarded than the others.");
+  }
+
+  /** All nodes repeat the cause that the archiver tells them, so one stands for all. */
+  private Measurement archiveLag() {
+    return Measurement.of(
+        reports.entrySet().stream()
+            .flatMap(
+                node ->
+                    node
+                        .getValue()
+                        .host()
+                        .archive()
+                        .filter(NodeReport.Archive::late)
+                        .flatMap(NodeReport.Archive::problem)
+                        .map(
+                            cause ->
+                                node.getKey() + " reports that the archive lags: " + cause + ".")
+                        .stream())
+            .findFirst(),
+        "No node has an archive that lags.");
   }
 
   private Measurement slowLinks() {

@@ -55,6 +55,7 @@ public record NodeReport(
    * @param repairs those that this node leads; empty below level 18
    * @param protection empty below level 19
    * @param waitingForRoom the groups whose copies do not fit on the disk; empty below level 19
+   * @param archive empty if the node has no target
    */
   public record Host(
       long uptimeMs,
@@ -66,7 +67,8 @@ public record NodeReport(
       Optional<Entities> entities,
       Optional<List<RepairReport>> repairs,
       Optional<Protection> protection,
-      Optional<SortedSet<String>> waitingForRoom) {
+      Optional<SortedSet<String>> waitingForRoom,
+      Optional<Archive> archive) {
 
     boolean isFull() {
       return disk.orElse(DiskRoom.AMPLE) != DiskRoom.AMPLE;
@@ -84,6 +86,9 @@ public record NodeReport(
    * @param insecure whether it listens on a network without tokens or without TLS
    */
   public record Protection(boolean tokens, boolean insecure) {}
+
+  /** Describes the log archive. If it is late, the problem is the cause. */
+  public record Archive(Optional<Long> latestMs, Optional<String> problem, boolean late) {}
 
   /** Says to which keyspace a text of the report belongs. */
   public record Finding(String keyspace, String text) implements KeyspaceData {}

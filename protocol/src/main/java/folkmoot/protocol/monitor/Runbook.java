@@ -15,7 +15,8 @@ public enum Runbook {
   ENTITIES(
       "Finds commands of entities that are parked or wait, stuck handlers, and failed indexes."),
   CAPACITY("Finds the nodes that run out of memory for CRDT values, or of disk space."),
-  ACCESS("Finds the nodes that are less guarded than the others.");
+  ACCESS("Finds the nodes that are less guarded than the others."),
+  ARCHIVE("Finds out why the archive gets no new points.");
 
   private final String label = name().toLowerCase(Locale.ROOT).replace('_', '-');
   private final String purpose;
@@ -87,6 +88,7 @@ public enum Runbook {
               check.stuckActivities());
       case CAPACITY -> List.of(check.crdtMemory(), check.diskSpace());
       case ACCESS -> List.of(check.protection());
+      case ARCHIVE -> List.of(check.archive(), check.rejections(), check.diskSpace());
     };
   }
 }

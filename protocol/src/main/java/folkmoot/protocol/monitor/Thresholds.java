@@ -28,6 +28,7 @@ public record Thresholds(
           ENTITY_FEED_LAG,
           ACTIVITY_STUCK,
           LESS_GUARDED,
+          ARCHIVE_LAG,
           CRDT_MEMORY,
           REPAIR_BLOCKED,
           SLOW_LINK ->

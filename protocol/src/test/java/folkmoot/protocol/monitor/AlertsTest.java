@@ -101,6 +101,10 @@ class AlertsTest {
                       Optional.of(List.of("pay"))));
       case LESS_GUARDED ->
           cluster.node(2).protection = Optional.of(new NodeReport.Protection(false, false));
+      case ARCHIVE_LAG ->
+          cluster.node(2).archive =
+              Optional.of(
+                  new NodeReport.Archive(Optional.of(5L), Optional.of("/mnt/a is full"), true));
       case CRDT_MEMORY -> cluster.node(2).crdtPercent = Optional.of(80);
       case REPAIR_BLOCKED ->
           cluster.node(2).repairs =
@@ -160,7 +164,7 @@ class AlertsTest {
 
     assertThat(shown.withText(whole.text())).isEqualTo(whole);
     assertThat(shown.text())
-        .doesNotContain("Old.", "Other.", "stock", "order|7", "It waits.", "\"k\"");
+        .doesNotContain("Old.", "Other.", "/mnt", "stock", "order|7", "It waits.", "\"k\"");
     if (!shown.text().contains(Redaction.HIDDEN)) assertThat(shown).isEqualTo(whole);
   }
 
@@ -298,5 +302,15 @@ class AlertsTest {
             Optional.empty(),
             Optional.of(paused),
             Optional.of(lagging)));
+  }
+
+  @Test
+  void aProblemOfTheArchiveCountsOnlyWhenItIsLate() {
+    cluster.node(1).archive =
+        Optional.of(new NodeReport.Archive(Optional.of(5L), Optional.of("/mnt/a is full"), false));
+    assertThat(cluster.after(Alerts.NONE, 1).state(AlertType.ARCHIVE_LAG)).isEqualTo(State.OK);
+    cause(AlertType.ARCHIVE_LAG);
+    assertThat(cluster.after(Alerts.NONE, 1).get(AlertType.ARCHIVE_LAG).text())
+        .isEqualTo("node-2 reports that the archive lags: /mnt/a is full.");
   }
 }

@@ -64,6 +64,7 @@ final class ObservedCluster {
     SortedSet<String> slow = ids();
     long reportAgeMillis = 500;
     int silentReplicas;
+    Optional<NodeReport.Archive> archive = Optional.empty();
     Optional<Integer> stuckSagas = Optional.empty();
     Optional<Integer> crdtPercent = Optional.of(79);
     Optional<NodeReport.Entities> entities = Optional.empty();
@@ -87,7 +88,8 @@ final class ObservedCluster {
                   entities,
                   Optional.of(repairs),
                   protection,
-                  Optional.of(waitingForRoom)),
+                  Optional.of(waitingForRoom),
+                  archive),
               new NodeReport.Links(reaches, reaches, faults, Optional.of(slow)),
               NodeReport.Groups.of(replicas, silentReplicas, moving),
               traffic,

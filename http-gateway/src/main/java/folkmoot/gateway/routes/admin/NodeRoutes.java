@@ -4,18 +4,25 @@ import folkmoot.gateway.Answer;
 import folkmoot.gateway.GatewaySettings;
 import folkmoot.gateway.json.JsonWriter;
 import folkmoot.gateway.routes.common.Backends;
+import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.DataAnswers;
+import folkmoot.gateway.routes.common.Parameters;
 import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.Responses;
 import folkmoot.gateway.routes.common.StoreCalls;
 import folkmoot.protocol.FormatHolds;
 import folkmoot.protocol.Release;
+import folkmoot.protocol.access.AccessGrant;
+import folkmoot.protocol.backup.ArchiveStatus;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.DiskRoom;
 import folkmoot.protocol.client.NodeStatus;
 import folkmoot.protocol.client.Role;
+import folkmoot.protocol.monitor.Redaction;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -67,6 +74,24 @@ public final class NodeRoutes {
                         status ->
                             responses.json(request, 200, shown(status, keepsDefault(request))))
                     .orElseGet(() -> answers.failure(request, answer)));
+  }
+
+  /** A problem may name paths and keys, so only a reader of all keyspaces sees it. */
+  public HttpResponse archive(RequestInfo request) throws BadRequest {
+    Parameters.requireNone(request.target());
+    Optional<ArchiveStatus> status = backends.archive().get();
+    Optional<String> problem = status.flatMap(ArchiveStatus::problem);
+    if (!request.clearance().mayRead(AccessGrant.ALL))
+      problem = problem.map(text -> Redaction.HIDDEN);
+    JsonWriter body =
+        new JsonWriter(256)
+            .field("enabled", status.isPresent())
+            .field("archiver", status.flatMap(ArchiveStatus::archiver).orElse(null))
+            .field(
+                "latest", status.flatMap(ArchiveStatus::latest).map(Instant::toString).orElse(null))
+            .field("problem", problem.orElse(null))
+            .list("leftOut", status.map(ArchiveStatus::leftOut).orElse(List.of()));
+    return responses.json(request, 200, body);
   }
 
   /** The process answers: that is all it says. */

@@ -6,6 +6,7 @@ import folkmoot.gateway.MonitorRequest;
 import folkmoot.gateway.client.StoreClient;
 import folkmoot.gateway.metrics.PrometheusMeters;
 import folkmoot.protocol.FormatHolds;
+import folkmoot.protocol.backup.ArchiveStatus;
 import folkmoot.protocol.client.CatalogRequest;
 import folkmoot.protocol.client.FaultRequest;
 import folkmoot.protocol.client.WatchRequest;
@@ -43,6 +44,7 @@ public record Backends(
     Supplier<Optional<String>> notMember,
     Supplier<SortedMap<String, SortedMap<String, OfferedCode>>> entityTypes,
     Supplier<FormatHolds> formatHolds,
+    Supplier<Optional<ArchiveStatus>> archive,
     LongSupplier wallMillis,
     Heap heap,
     PrometheusMeters meters,

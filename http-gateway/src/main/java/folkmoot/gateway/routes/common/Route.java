@@ -190,6 +190,7 @@ public enum Route {
       Trait.OPERATES_CLUSTER),
   CONFLICTS("/v1/conflicts", Subject.SYSTEM, "GET", Right.ANY_TOKEN),
   CLUSTER("/v1/cluster", Subject.SYSTEM, "GET", Right.ANY_TOKEN),
+  ARCHIVE("/v1/cluster/archive", Subject.SYSTEM, "GET", Right.ANY_TOKEN),
   EVENTS("/v1/events", Subject.SYSTEM, "GET", Right.ANY_TOKEN),
   ALERTS("/v1/alerts", Subject.SYSTEM, "GET", Right.ANY_TOKEN),
   CHECKS("/v1/checks", Subject.SYSTEM, "GET", Right.ANY_TOKEN),
