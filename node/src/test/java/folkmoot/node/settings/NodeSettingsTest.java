@@ -585,7 +585,7 @@ class NodeSettingsTest {
     "ARCHIVE.secret, hush, a single text",
     "folkmoot.archive.every, 999ms, from 1s",
     "folkmoot.archive.keep, 7, from 60s",
-    "folkmoot.archive.max-log-bytes, -1, from 1 MiB"
+    "folkmoot.archive.max-log-bytes, 1k, from 1 MiB"
   })
   void aWrongSettingOfTheArchiveGetsOneLineWithoutASecret(
       String key, String value, String allowed) {
