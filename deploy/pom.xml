@@ -43,7 +43,6 @@
       <groupId>org.rocksdb</groupId>
       <artifactId>rocksdbjni</artifactId>
     </dependency>
-    <!-- It comes last on the class path, since few nodes load its many jars. -->
     <dependency>
       <groupId>folkmoot</groupId>
       <artifactId>folkmoot-s3</artifactId>

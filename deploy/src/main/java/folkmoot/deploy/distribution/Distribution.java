@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -61,6 +62,8 @@ public final class Distribution {
     for (String entry : System.getProperty("java.class.path").split(File.pathSeparator)) {
       jars.add(Path.of(entry).equals(classes) ? Path.of(arguments[4]) : Path.of(entry));
     }
+    // Few nodes need these many jars, so the search for a class comes to them last.
+    jars.sort(Comparator.comparing(jar -> jar.toString().contains("/awssdk/")));
     Path folder = Files.createDirectories(Path.of(arguments[0]));
     // The launchers find their folder without links, and an archive holds for one class path.
     Distribution distribution = new Distribution(new Installation(folder.toRealPath()));

@@ -4,10 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.typesafe.config.ConfigFactory;
 import folkmoot.client.FolkmootClient;
 import folkmoot.deploy.S3Server;
 import folkmoot.deploy.endtoend.LocalClusterExtension.Said;
-import folkmoot.node.InProcessNode;
+import folkmoot.embedded.EmbeddedNode;
 import folkmoot.node.Poll;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -89,7 +90,9 @@ class ArchiveIT {
 
   /** Returns how many rounds of the load the archive must have. */
   private long loseClusterUnderLoad() {
-    moot("keyspace create bank --partitions 2");
+    moot("keyspace create bank");
+    // Only partitions whose logs lack their beginning need images.
+    moot("keyspace alter bank --partitions 2 --timeout " + Poll.PATIENCE.toSeconds());
     moot("keyspace create accounts --content entities --partitions 2");
     moot("keyspace create likes --strategy quorum");
     moot("entity ask accounts bank-account payer Deposit {\"amount\":" + FUNDS + "}");
@@ -128,21 +131,20 @@ class ArchiveIT {
     Said written = moot("backup " + folder + "/last.zip --json --archive " + target);
     assertThat(written.json().get("leftOut")).hasToString("[\"likes\"]");
     assertThat(written.err()).contains("replaying the log", "likes is left out");
-    InProcessNode node =
-        new InProcessNode(
-            Map.of(
-                "NODE_ID",
-                "new-1",
-                "PORT",
-                GROUND.port(4),
-                "DATA_DIR",
-                folder + "/new",
-                "folkmoot.gateway.default-timeout",
-                "30s",
-                "folkmoot.entities.example-jar",
-                GROUND.installation().exampleBank().toString()));
-    String url = "http://127.0.0.1:" + node.start().awaitReady().port();
-    try (FolkmootClient client = FolkmootClient.builder(url).timeout(Poll.PATIENCE).build()) {
+    Map<String, String> settings =
+        Map.of(
+            "folkmoot.gateway.default-timeout",
+            "30s",
+            "folkmoot.entities.example-jar",
+            GROUND.installation().exampleBank().toString());
+    String url = "http://127.0.0.1:" + GROUND.port(4);
+    try (EmbeddedNode node =
+            EmbeddedNode.builder(folder.resolve("new"))
+                .ports(GROUND.port(4), GROUND.remotePort(4))
+                .settings(ConfigFactory.parseMap(settings))
+                .start();
+        FolkmootClient client = FolkmootClient.builder(url).timeout(Poll.PATIENCE).build()) {
+      Poll.until("the new cluster", () -> Http.ready(node.httpPort()));
       moot("restore " + folder + "/last.zip --url " + url);
       assertNoMoneyIsLostOrMade(client, rounds);
       // The second start resumes right after the first event with a new position.
@@ -152,8 +154,6 @@ class ArchiveIT {
           assertThat(event).isGreaterThanOrEqualTo(rounds + start);
           journal.awaitEachEventOnce(event);
         }
-    } finally {
-      node.crash();
     }
   }
 
@@ -182,7 +182,7 @@ class ArchiveIT {
     byte[] latest = Files.readAllBytes(filesIn(cluster.resolve("latest")).last());
     Path point = cluster.resolve(new String(latest, 1, latest.length - 5, UTF_8));
     for (Path later : filesIn(point.getParent()).tailSet(point, false)) Files.delete(later);
-    for (Path file : List.of(log, point)) {
+    for (Path file : List.of(log, filesIn(cluster.resolve("images")).last(), point)) {
       byte[] intact = Files.readAllBytes(file);
       Files.delete(file);
       assertRefused(7, file);
