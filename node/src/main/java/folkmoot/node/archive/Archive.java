@@ -7,11 +7,13 @@ import folkmoot.protocol.ByteReader;
 import folkmoot.protocol.archive.ArchiveNotice;
 import folkmoot.protocol.archive.ArchiveRule;
 import folkmoot.protocol.backup.ArchiveStatus;
+import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.CatalogRequest;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.client.Role;
 import folkmoot.protocol.metrics.Counter;
 import folkmoot.protocol.metrics.Gauge;
@@ -56,6 +58,9 @@ public final class Archive {
       Clock clock,
       RandomGenerator random,
       Meters meters) {}
+
+  /** Begins and ends the reads of a round. */
+  public static final Operation READ_CATALOG = new Operation.Read(Catalog.KEY, ReadLevel.STRONG, 0);
 
   private sealed interface Command {}
 

@@ -101,6 +101,9 @@ final class Archiver {
 
   private void raiseFormat() {
     if (hasFormat()) insist(Task.LOG, this::readHead, this::resume);
+    // The first catalog must be the one that has the key of session tokens.
+    else if (node.store().keyspaces().all().isEmpty())
+      after(Task.LOG, Duration.ofMillis(100), this::raiseFormat);
     else
       node.catalog()
           .accept(
@@ -326,10 +329,10 @@ final class Archiver {
           if (archive.since(nanos).compareTo(archive.settings.minute()) > 0)
             report(task, "the target does not answer");
         });
-    Duration twoDays = archive.settings.day().multipliedBy(2);
+    Duration limit = node.rule().imageIsOverdueAfter(archive.settings.day());
     Optional<String> overdue =
         tracks.values().stream()
-            .filter(track -> track.hasChangedBefore(twoDays, node.clock().wallMillis()))
+            .filter(track -> track.hasChangedBefore(limit, node.clock().wallMillis()))
             .map(track -> "the image of " + track.group + " is more than a day overdue")
             .findFirst();
     String problem = problems.values().stream().findFirst().or(() -> overdue).orElse("");

@@ -40,7 +40,7 @@ final class LogCopy {
     Point last = part.track.last().orElseThrow();
     part.isCopied = part.seen.stream().allMatch(last::equals);
     Set<String> nodeIds = new LinkedHashSet<>(List.of(part.nodeId));
-    nodeIds.addAll(part.group.nodes());
+    if (archiver.node.rule().asksOtherCopies()) nodeIds.addAll(part.group.nodes());
     new Fetch(part, List.copyOf(nodeIds), then).next();
   }
 

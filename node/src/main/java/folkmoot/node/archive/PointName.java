@@ -16,7 +16,7 @@ public record PointName(LogPosition id, long timeMillis, boolean isComplete) {
   private static final Pattern FILE =
       Pattern.compile("points/[0-9]+-[0-9]+-(-?[0-9]{1,18})-(all|some)");
 
-  static Optional<PointName> parse(String file) {
+  public static Optional<PointName> parse(String file) {
     Matcher parts = FILE.matcher(file);
     return ArchiveFiles.idOf(file)
         .filter(id -> parts.matches())

@@ -121,7 +121,11 @@ final class Retention {
               ? point.logFile(first)
               : new LogPosition(name.id().term(), first));
     }
-    delete(ArchiveFiles.LATEST, id -> id.term() < oldest.id().term());
+    // An archiver that dies between its two writes leaves the name of its last point but one.
+    long term = oldest.id().term();
+    boolean endsTerm =
+        files.lastPoint((point, millis) -> point.id().term() == term).equals(Optional.of(oldest));
+    delete(ArchiveFiles.LATEST, id -> id.term() < term || (id.term() == term && endsTerm));
     delete(ArchiveFiles.POINTS, id -> id.compareTo(oldest.id()) < 0);
     delete(ArchiveFiles.LOG, id -> rule.mayDelete(id, firstLogs.first()));
     delete(ArchiveFiles.IMAGES, id -> !images.contains(id) && rule.mayDelete(id, nextImage));
@@ -145,12 +149,16 @@ final class Retention {
   }
 
   private void delete(String folder, Predicate<LogPosition> isExpired) throws IOException {
+    // An interrupted deletion must leave no gap between the points.
+    SortedSet<String> points = new TreeSet<>();
     files.list(
         folder,
         file -> {
           if (!isExpired.test(idOf(file))) return;
-          files.target().delete(files.path(file.name()));
+          if (folder.equals(ArchiveFiles.POINTS)) points.add(file.name());
+          else files.target().delete(files.path(file.name()));
           deleted++;
         });
+    for (String point : points) files.target().delete(files.path(point));
   }
 }

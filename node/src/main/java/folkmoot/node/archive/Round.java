@@ -91,7 +91,7 @@ final class Round {
     node.store()
         .submit(
             Keyspace.SYSTEM,
-            new Operation.Read(Catalog.KEY, ReadLevel.STRONG, 0),
+            Archive.READ_CATALOG,
             OPTIONS,
             archiver.inActor(
                 answer -> {

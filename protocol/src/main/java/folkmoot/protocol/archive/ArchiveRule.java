@@ -85,6 +85,16 @@ public interface ArchiveRule {
     return ageByNodes.compareTo(keep) > 0 && ageByTarget.compareTo(keep) > 0;
   }
 
+  /** Tells whether entries that one copy lacks are fetched from another. */
+  default boolean asksOtherCopies() {
+    return true;
+  }
+
+  /** Returns how long after a change a missing image fires the alert. */
+  default Duration imageIsOverdueAfter(Duration day) {
+    return day.multipliedBy(2);
+  }
+
   /** Tells whether a file can go. Files are ordered by their terms and numbers. */
   default boolean mayDelete(LogPosition file, LogPosition oldestNeeded) {
     return file.compareTo(oldestNeeded) < 0;

@@ -39,6 +39,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
@@ -100,19 +101,28 @@ final class Backups implements Workload {
   }
 
   private void backUp() {
-    cuts = new CutUser(cross, store -> store, (invoked, returned, records) -> restore(records));
+    cuts =
+        new CutUser(
+            cross, store -> store, (invoked, returned, records) -> restore(cuts.partitions));
     cuts.isDone = () -> hasBackup;
     cuts.next();
   }
 
-  private void restore(List<BackupRecord> records) {
+  /** Restores a point of the archive instead, if that comes before a cut. */
+  void offer(Function<String, List<List<BackupRecord>>> point) {
+    if (cuts != null && !point.apply(source).isEmpty()) restore(point.apply(source));
+  }
+
+  private void restore(List<List<BackupRecord>> backup) {
+    if (hasBackup) return;
+    List<BackupRecord> records = backup.stream().flatMap(List::stream).toList();
     // Messages between partitions are the hardest part of a backup of entities.
-    String wanted = hasEntities && cuts.partitions.size() > 1 ? "e/" + EntityKeys.OUTBOXES : "";
+    String wanted = hasEntities && backup.size() > 1 ? "e/" + EntityKeys.OUTBOXES : "";
     if (!world.isHealed() && records.stream().noneMatch(each -> each.key().startsWith(wanted)))
       return;
     hasBackup = true;
     if (hasEntities) world.cluster().entities.orElseThrow().restored = records;
-    List<List<BackupRecord>> backup = cuts.partitions;
+
     KeyspaceSettings old = cross.keyspace().settings();
     var settings =
         new KeyspaceSettings(

@@ -157,6 +157,8 @@ public final class GroupsSimulation extends SimulationDriver {
   final RaftCluster cluster;
   final RaftFaults faults;
   final GroupsSettled settled;
+  Optional<Backups> backups = Optional.empty();
+  private Optional<Archives> archives = Optional.empty();
   private final RaftCluster.Hosting hosting;
   private final Optional<SimulatedOperator.Scene> scene;
   private final KeysWorkload keys;
@@ -199,7 +201,8 @@ public final class GroupsSimulation extends SimulationDriver {
             world,
             conditions,
             invariants,
-            RaftCluster.withBackOff(plan.nodes(), mostFactor()),
+            RaftCluster.withBackOff(plan.nodes(), mostFactor())
+                .with(Archives.ruleOf(lots, plan.nodes().archive())),
             Optional.of(hosting));
     if (plan.has(REPAIRS)) cluster.offerRepairs(DiskLosses.drawOffer(random));
     faults = new RaftFaults(world, cluster, conditions, plan.selection(), RaftFault::strike);
@@ -243,6 +246,8 @@ public final class GroupsSimulation extends SimulationDriver {
       workloads.add(
           new PinnedFormat(
               worldOf("pin"), late.isPresent() ? Format.STAMPS : Format.ACROSS_PARTITIONS));
+    if (plan.has(WorkloadKind.ARCHIVE)) archives = Optional.of(new Archives(this));
+    archives.ifPresent(workloads::add);
     if (plan.has(ENTITIES)) {
       EntitySimulation.Plan bank =
           new EntitySimulation.Plan(
@@ -283,9 +288,12 @@ public final class GroupsSimulation extends SimulationDriver {
     // Under faults, the keyspaces would often be created only at the end.
     if (plan.isCombined()) workloads.add(() -> go(Duration.ofSeconds(1)));
     if (plan.has(BACKUPS))
-      workloads.add(
-          new Backups(
-              this, drawUser("backup").map(GroupsSimulation::keyspaceOf).orElse(Keyspace.DEFAULT)));
+      backups =
+          Optional.of(
+              new Backups(
+                  this,
+                  drawUser("backup").map(GroupsSimulation::keyspaceOf).orElse(Keyspace.DEFAULT)));
+    backups.ifPresent(workloads::add);
   }
 
   private void addFaults() {
@@ -430,6 +438,7 @@ public final class GroupsSimulation extends SimulationDriver {
   void judge() {
     if (plan.has(RECOVERY)) {
       workloads.get(workloads.size() - 1).judge();
+      if (log.none()) archives.ifPresent(Workload::judge);
       return;
     }
     settled.judge();

@@ -67,7 +67,8 @@ final class LostMajority implements Workload {
     if (!run.log.none()) return;
     survivor = survivors.get(0);
     run.clients.forEach(ClientLoop::stop);
-    run.log.keepOnly(List.of("recovery", "failure", "no storm", "nonce", "field", "version"));
+    run.log.keepOnly(
+        List.of("recovery", "failure", "no storm", "nonce", "field", "version", "archive"));
     cluster.loseMajority();
     Configuration members = Configuration.of(cluster.memberDisks());
     for (SimulatedMachine machine : machines) {

@@ -32,6 +32,7 @@ abstract class SimulatedCluster implements Machines.Processes, AutoCloseable {
 
   final Machines.World world;
   Optional<EntityNodes> entities = Optional.empty();
+  Consumer<SimulatedEnvironment> onEnvironment = environment -> {};
 
   /** The setting {@code max-format} of the nodes that start from now on. */
   Optional<Integer> maxFormat = Optional.empty();
@@ -207,6 +208,7 @@ abstract class SimulatedCluster implements Machines.Processes, AutoCloseable {
     SimulatedEnvironment environment = environment(machine);
     environment.entityNodes = entities;
     environment.maxFormat = maxFormat;
+    onEnvironment.accept(environment);
     system.spawn(Behaviors.setup(context -> guardian(context, environment)), machine.life().name());
     return arrived ->
         node(machine).ifPresent(node -> environment.receive(arrived, node.actors.transport));

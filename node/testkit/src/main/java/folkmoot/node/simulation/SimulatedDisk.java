@@ -171,6 +171,10 @@ public final class SimulatedDisk implements Disk {
     return seen.containsKey(name);
   }
 
+  long segments() {
+    return seen.keySet().stream().filter(name -> name.endsWith(".log")).count();
+  }
+
   @Override
   public DiskFile open(String name) throws IOException {
     requireRunning();

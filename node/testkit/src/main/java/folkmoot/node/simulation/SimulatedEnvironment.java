@@ -2,12 +2,14 @@ package folkmoot.node.simulation;
 
 import folkmoot.gateway.CountedHeap;
 import folkmoot.gateway.Exposure;
+import folkmoot.gateway.Gateway;
 import folkmoot.gateway.GatewaySettings;
 import folkmoot.gateway.ParticipantSettings;
 import folkmoot.gateway.outgoing.ParticipantClient;
 import folkmoot.node.Engines;
 import folkmoot.node.NodeEnvironment;
 import folkmoot.node.NodeRules;
+import folkmoot.node.archive.Archive;
 import folkmoot.node.crypto.Signatures;
 import folkmoot.node.engine.Engine;
 import folkmoot.node.engine.GroupStorage;
@@ -95,6 +97,8 @@ class SimulatedEnvironment implements NodeEnvironment {
   final SimulatedMachine machine;
   Optional<EntityNodes> entityNodes = Optional.empty();
   Optional<Integer> maxFormat = Optional.empty();
+  Optional<Archive.Setup> archive = Optional.empty();
+  Predicate<Gateway.Submit> passesGateway = submit -> true;
 
   /** The stores that this start has opened, by the ids of their groups. */
   final SortedMap<String, StateStore> stores = new TreeMap<>();
@@ -159,6 +163,11 @@ class SimulatedEnvironment implements NodeEnvironment {
   @Override
   public Optional<Integer> maxFormat() {
     return maxFormat;
+  }
+
+  @Override
+  public Optional<Archive.Setup> archive() {
+    return archive;
   }
 
   @Override

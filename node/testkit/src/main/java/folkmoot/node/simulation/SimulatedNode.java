@@ -1,5 +1,6 @@
 package folkmoot.node.simulation;
 
+import folkmoot.gateway.Gateway;
 import folkmoot.node.NodeActors;
 import folkmoot.node.engine.Engine;
 import folkmoot.node.engine.UnavailableEngine;
@@ -21,6 +22,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
@@ -143,6 +145,10 @@ final class SimulatedNode implements NodeActors.Guardian {
   @Override
   @SuppressWarnings("unchecked")
   public <T> ActorRef<T> spawn(Behavior<T> behavior, String name, Props props) {
+    if (name.equals("gateway") && environment.archive.isPresent())
+      behavior =
+          MessageFilter.around(
+              behavior, (Class<T>) Gateway.Submit.class, (Predicate<T>) environment.passesGateway);
     boolean hidesGroups = name.equals("watches") && !environment.servesWatches();
     ActorRef<T> child =
         context.spawn(

@@ -5,6 +5,8 @@ import folkmoot.node.store.StateStore;
 import folkmoot.protocol.client.LoadCall;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.data.VersionRule;
+import folkmoot.protocol.hold.Decision;
+import folkmoot.protocol.hold.HoldRef;
 import folkmoot.protocol.hold.HoldState;
 import folkmoot.protocol.once.Outcome;
 import folkmoot.protocol.raft.LogEntry;
@@ -12,6 +14,7 @@ import folkmoot.protocol.split.SplitProgress;
 import folkmoot.protocol.store.StateRules;
 import folkmoot.protocol.store.StoreCommandCodec;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,6 +32,7 @@ final class StateModel {
   private final List<Outcome> outcomes = new ArrayList<>();
 
   private final List<LoadCall> loadCalls = new ArrayList<>();
+  private final Map<HoldRef, Long> decidedShares = new LinkedHashMap<>();
 
   /**
    * @param committed the entries that somebody has held to be committed; grows
@@ -103,12 +107,20 @@ final class StateModel {
     return store.holds();
   }
 
+  /** Returns the index at which this group has committed each share of another partition. */
+  Map<HoldRef, Long> decidedShares() {
+    applyThrough(committed.size());
+    return decidedShares;
+  }
+
   private void applyThrough(long index) {
     while (hashes.size() <= index) {
       LogEntry entry = committed.get(hashes.size() - 1);
       if (StoreCommandCodec.isAdoption(entry.command()))
         loadCalls.forEach(call -> store.load(call, true));
       outcomes.addAll(store.apply(List.of(change(entry))));
+      for (Decision decision : store.holds().decisions())
+        decision.others().forEach(share -> decidedShares.putIfAbsent(share, entry.index()));
       store.flush();
       while (!store.servesReads() && store.split().fill() == SplitProgress.Fill.COPYING)
         store.fillChildren(true);

@@ -103,6 +103,13 @@ class CombinedSimulationTest {
     run.world.after(10, () -> liftLimitsOfRoom(run));
   }
 
+  /** No mutant here needs the archive, which costs time. */
+  private static Plan withoutArchive(long seed) {
+    Set<WorkloadKind> drawn = WorkloadKind.drawnBy(seed);
+    drawn.remove(WorkloadKind.ARCHIVE);
+    return Plan.combined(drawn, Selection.ALL);
+  }
+
   /** Tries the seeds that draw the needed workloads, and few others, since those cost time. */
   private static MutantHunt hunt(
       String mistake,
@@ -114,14 +121,14 @@ class CombinedSimulationTest {
         seed ->
             WorkloadKind.drawnBy(seed).containsAll(needed)
                 && !WorkloadKind.drawnBy(seed).contains(WorkloadKind.RECOVERY)
-                && WorkloadKind.drawnBy(seed).size() <= 5,
+                && withoutArchive(seed).workloads().size() <= 5,
         seed -> {
           GroupsSimulation run =
-              new GroupsSimulation(seed, breakRules.apply(plan(seed)), Optional.empty());
+              new GroupsSimulation(seed, breakRules.apply(withoutArchive(seed)), Optional.empty());
           run.workloads.add(0, () -> breakNodes.accept(run));
           return run.runSeed().violations();
         },
-        seed -> sound(seed).violations());
+        seed -> GroupsSimulation.run(seed, withoutArchive(seed)).violations());
   }
 
   @ParameterizedTest(name = "{0}")

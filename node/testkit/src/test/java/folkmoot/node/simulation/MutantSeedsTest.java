@@ -46,6 +46,7 @@ class MutantSeedsTest {
             StampSimulationTest.hunts(),
             LateServiceCallsTest.hunts(),
             SplitStoriesTest.hunts(),
+            ArchiveStoriesTest.hunts(),
             DamagedCopyStoriesTest.hunts(),
             EntitySimulationTest.hunts())
         .flatMap(all -> all)

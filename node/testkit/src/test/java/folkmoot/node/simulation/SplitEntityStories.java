@@ -46,8 +46,8 @@ final class SplitEntityStories {
 
   record Order(Verb verb, int number) {}
 
-  private static final EntityType<Order, String, String> CLERK = type("clerk");
-  private static final EntityType<Order, String, String> SINK = type("sink");
+  static final EntityType<Order, String, String> CLERK = type("clerk");
+  static final EntityType<Order, String, String> SINK = type("sink");
   private static final String RECEIVER = idIn(3, SINK, "");
 
   private SplitEntityStories() {}
@@ -182,8 +182,7 @@ final class SplitEntityStories {
     cluster.start(partitions, KeyspaceContent.ENTITIES);
   }
 
-  private static String ask(
-      SplitStoryCluster cluster, EntityType<?, ?, ?> type, String id, Order order) {
+  static String ask(SplitStoryCluster cluster, EntityType<?, ?, ?> type, String id, Order order) {
     Operation ask =
         new Operation.Ask(
             type.name(),
@@ -211,7 +210,7 @@ final class SplitEntityStories {
   }
 
   /** Returns an id in one of four partitions. */
-  private static String idIn(int partition, EntityType<?, ?, ?> type, String prefix) {
+  static String idIn(int partition, EntityType<?, ?, ?> type, String prefix) {
     return keyIn(partition, 4, type.name() + "|" + prefix).substring(type.name().length() + 1);
   }
 }

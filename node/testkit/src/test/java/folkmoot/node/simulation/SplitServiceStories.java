@@ -202,7 +202,7 @@ final class SplitServiceStories {
     return new SagaStep.Txn(cluster.group(0), new Transaction(List.of(), steps, List.of(), 0));
   }
 
-  private static void begin(SplitStoryCluster cluster, String key, String ofCompensation) {
+  static void begin(SplitStoryCluster cluster, String key, String ofCompensation) {
     Duration timeout = Duration.ofMinutes(1);
     List<SagaStep> steps =
         List.of(

@@ -1,0 +1,272 @@
+package folkmoot.node.simulation;
+
+import folkmoot.gateway.client.StoreClient;
+import folkmoot.gateway.services.ServiceClient;
+import folkmoot.node.archive.Archive;
+import folkmoot.node.archive.ArchiveFiles;
+import folkmoot.node.archive.ArchivePoint;
+import folkmoot.node.archive.ArchiveReader;
+import folkmoot.node.archive.ArchiveSettings;
+import folkmoot.node.archive.PointName;
+import folkmoot.node.journal.JournalSettings;
+import folkmoot.node.simulation.SimulatedTarget.Health;
+import folkmoot.protocol.Format;
+import folkmoot.protocol.archive.ArchiveRule;
+import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.catalog.KeyspaceSettings;
+import folkmoot.protocol.client.CatalogRequest;
+import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.data.Counters;
+import folkmoot.protocol.data.Transaction;
+import folkmoot.protocol.data.Transaction.Step;
+import folkmoot.protocol.stream.StreamEvent;
+import folkmoot.protocol.stream.StreamRule;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Runs the log archive on a target that fails, and has random points judged. */
+final class Archives implements Workload {
+  static final String FEED = "feed";
+  static final String LEDGER = "ledger";
+  static final String OFFSET = "offset";
+
+  /** Says what was committed when an archiver read the catalog, as a round does first and last. */
+  private record Moment(long wallMillis, Map<String, Integer> committed) {}
+
+  private final GroupsSimulation run;
+  private final ServicesWorld world;
+  private final SimulatedTarget target;
+  private final ArchiveSettings settings;
+  private final Map<PointName, Long> storedMillis = new HashMap<>();
+  private boolean hasLostFile;
+
+  /** The nodes must not have started. */
+  Archives(GroupsSimulation run) {
+    this.run = run;
+    world = run.worldOf("archive");
+    target = new SimulatedTarget(run.world);
+    settings =
+        new ArchiveSettings(
+            Duration.ofMillis(any(List.of(150, 400, 1000))),
+            Duration.ofSeconds(any(List.of(1, 5, 600))),
+            any(List.of(1, 512 << 10, 1 << 30)),
+            Duration.ofMillis(any(List.of(4, 30, 300))),
+            any(List.of(256, 4096, 4 << 20)));
+    target.onDeleted = name -> pointOf(name).ifPresent(this::onDeleted);
+    run.cluster.onEnvironment = this::equip;
+  }
+
+  /** After its real rests, an archiver takes few cuts under faults. So most seeds shorten them. */
+  static ArchiveRule ruleOf(SeededRandom lots, ArchiveRule planned) {
+    if (!planned.equals(ArchiveRule.STANDARD) || lots.isEvery(11)) return planned;
+    return new ArchiveRule() {
+      @Override
+      public Duration restAfter(Duration pause) {
+        return pause;
+      }
+    };
+  }
+
+  private <T> T any(List<T> choices) {
+    return choices.get(world.chance().nextInt(choices.size()));
+  }
+
+  @SuppressWarnings("ReferenceEquality") // Others make equal reads.
+  private void equip(SimulatedEnvironment node) {
+    Moment[] lastTwo = new Moment[2];
+    node.passesGateway =
+        submit -> {
+          if (submit.operation() == Archive.READ_CATALOG) {
+            Map<String, Integer> committed = new HashMap<>();
+            run.invariants.all().forEach((id, of) -> committed.put(id, of.committed().size()));
+            lastTwo[0] = lastTwo[1];
+            lastTwo[1] = new Moment(node.machine.wallMillis(), committed);
+          }
+          return true;
+        };
+    node.archive =
+        Optional.of(
+            new Archive.Setup(settings, target, call -> execute(call, lastTwo[0], lastTwo[1])));
+  }
+
+  private void execute(Runnable call, Moment begin, Moment end) {
+    target.execute(
+        () -> {
+          target.onStored =
+              file ->
+                  pointOf(file)
+                      .ifPresent(
+                          name -> world.after(Duration.ZERO, () -> onStored(name, begin, end)));
+          call.run();
+        });
+  }
+
+  private static Optional<PointName> pointOf(String path) {
+    return PointName.parse(path.substring(path.indexOf('/') + 1));
+  }
+
+  @Override
+  public void start() {
+    run.log.note("the archive has %s", settings);
+    project();
+    disturb();
+  }
+
+  /** Stores an offset after each event. Few of these writes cross partitions, so cuts are rare. */
+  private void project() {
+    if (world.isHealed()) return;
+    world.within(200, this::project);
+    List<Step> steps = new ArrayList<>(List.of(new Step.Increment(OFFSET, 1)));
+    if (world.chance().nextInt(5) == 0) steps.add(new Step.Increment("n" + world.nowMillis(), 1));
+    List<byte[]> event = List.of(StreamEvent.proposed("event", Counters.encode(1)));
+    write(
+        FEED,
+        StreamRule.STANDARD.append("stream", Optional.empty(), event),
+        () -> write(LEDGER, new Transaction(List.of(), steps, List.of(), 0), () -> {}));
+  }
+
+  private void write(String name, Transaction write, Runnable then) {
+    StoreClient store = world.anyNode().map(node -> node.actors.client).orElse(null);
+    if (store == null || store.keyspaces().level() < Format.ARCHIVE.level()) return;
+    var options = new TreeMap<>(Map.of("content", name.equals(FEED) ? "streams" : "keys"));
+    var wanted =
+        new KeyspaceSettings(
+            "raft",
+            KeyspaceSettings.USUAL,
+            name.equals(FEED) ? 1 : 2,
+            new TreeSet<>(),
+            Optional.empty(),
+            options);
+    Keyspace keyspace = store.keyspaces().find(name).orElse(null);
+    if (keyspace == null)
+      world.tellCatalog(
+          new CatalogRequest.Create(name, wanted, CrossWorld.TIMEOUT, world.system().nobody()));
+    else
+      store.execute(
+          keyspace,
+          ServiceClient.write(write),
+          CrossWorld.OPTIONS,
+          told ->
+              told.clientReply()
+                  .filter(ClientReply.Ran.class::isInstance)
+                  .ifPresent(ran -> then.run()));
+  }
+
+  /** The last fault of the target lasts until the cluster has come to rest without it. */
+  private void disturb() {
+    if (world.isHealed()) return;
+    world.within(run.lots.sometimes("long outages", 10_000, 1500), this::disturb);
+    boolean isSound = target.contents.isEmpty() || world.chance().nextInt(3) == 0;
+    target.health = isSound ? Health.SOUND : any(List.of(Health.values()));
+    world.count("target_" + target.health.name().toLowerCase(Locale.ROOT));
+    if (isSound || run.lots.sometimes("lost files", false, true)) return;
+    hasLostFile = true;
+    target.contents.remove(any(List.copyOf(target.contents.keySet())));
+  }
+
+  private boolean hasExpired(PointName point) {
+    long limit = world.nowMillis() - settings.keep().toMillis();
+    return storedMillis.keySet().stream()
+        .filter(later -> later.isComplete() && later.id().compareTo(point.id()) > 0)
+        .anyMatch(later -> storedMillis.get(later) < limit);
+  }
+
+  private void onDeleted(PointName point) {
+    world.count("point_expired");
+    run.log.check(hasExpired(point), "archive: %s is deleted too early", point.file());
+  }
+
+  private void onStored(PointName name, Moment begin, Moment end) {
+    storedMillis.putIfAbsent(name, world.nowMillis());
+    boolean hasTime = name.timeMillis() >= end.wallMillis() || run.late.isPresent();
+    run.log.check(hasTime, "archive: %s is dated before its reads", name.file());
+    read(
+        () -> {
+          ArchivePoint point = target.files.read(name);
+          for (Keyspace.Group group : point.catalog().groups()) {
+            String id = group.id();
+            if (run.cluster.hasLostMajority() || !point.whole().contains(Keyspace.nameOf(id)))
+              continue;
+            long index = point.partitions().get(id).last().index();
+            boolean isInRound =
+                begin.committed().getOrDefault(id, 0) <= index && index <= end.committed().get(id);
+            run.log.check(isInRound, "archive: %s has %s as of another time", name.file(), id);
+          }
+          if (world.chance().nextInt(world.isHealed() ? 30 : 3) > 0) return;
+          new PointJudge(run, point).judge(target.files);
+          if (!world.isHealed() && !point.whole().isEmpty()) world.count("point_replayed");
+          reader().check(done -> {});
+        });
+  }
+
+  private interface Reading {
+    void run() throws IOException;
+  }
+
+  /** Returns false if the archive is refused, which only a lost file excuses. */
+  private boolean read(Reading reading) {
+    try {
+      reading.run();
+      return true;
+    } catch (IOException | RuntimeException failed) {
+      world.count("point_refused");
+      run.log.check(hasLostFile && failed instanceof ArchiveFiles.Damaged, "archive: %s", failed);
+      return false;
+    }
+  }
+
+  private ArchiveReader reader() throws IOException {
+    return new ArchiveReader(target.files, run.plan.nodes().archive());
+  }
+
+  private void replay(PointName name) throws IOException {
+    new PointJudge(run, target.files.read(name)).judge(target.files);
+  }
+
+  @Override
+  public void judge() {
+    run.await(this::largeJournals, SimulationDriver.SETTLE_SECONDS);
+    target.health = Health.SOUND;
+    read(
+        () -> {
+          if (!reader().points().isEmpty()) replay(any(reader().points()));
+        });
+    long healed = world.nowMillis() + 1000;
+    // A failed cut takes two seconds, and a pause of its node six more. The rest is 100 times that.
+    for (int second = 0; run.log.none() && !hasPointAfter(healed); second++) {
+      run.log.check(
+          second < (run.lots.isEvery(11) ? 900 : 60),
+          "archive: no new point comes: %s",
+          world.anyNode().flatMap(node -> node.actors.archive()).map(Archive::status));
+      run.go(Duration.ofSeconds(1));
+    }
+    read(() -> reader().check(done -> {}));
+  }
+
+  private boolean hasPointAfter(long millis) {
+    return storedMillis.keySet().stream()
+        .max(Comparator.comparing(PointName::id))
+        .filter(
+            last ->
+                last.isComplete() && storedMillis.get(last) > millis && read(() -> replay(last)))
+        .isPresent();
+  }
+
+  private List<String> largeJournals() {
+    JournalSettings journal = run.conditions.journal();
+    long most = Math.max(settings.maxLogBytes(), journal.retainedBytes()) / journal.segmentBytes();
+    return run.cluster.members().stream()
+        .filter(each -> each.isAlive() && each.disk().files().segments() > most)
+        .map(machine -> "the journal of " + machine + " is over its limit")
+        .toList();
+  }
+}
