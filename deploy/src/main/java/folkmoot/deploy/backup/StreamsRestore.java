@@ -8,9 +8,9 @@ import java.util.stream.Collectors;
 /** Ends the restore of streams: the cluster learns of their splits, and skips lost positions. */
 record StreamsRestore(ClusterAccess cluster, boolean keepsPositions, Consumer<String> warnings) {
   static String forgetsSplit(String name) {
-    return "that "
+    return "the split of "
         + name
-        + " was split is left out: it needs format "
+        + " is left out: it needs format "
         + Format.SKIPPED_POSITIONS.level()
         + ", but a node is down, has an older release or holds the format";
   }

@@ -132,7 +132,7 @@ class RestoredStreamsTest {
       for (String id : List.of("a", "zz", "zzz", "abcd", "a"))
         old.client().keyspace("split").stream(id).append(-1, List.of(new NewEvent("t", 1))).join();
       run(old.httpPort(), "keyspace", "alter", "split", "--partitions=2");
-      assertThat(moot(old.httpPort(), "backup", "split")).contains("was split is left out");
+      assertThat(moot(old.httpPort(), "backup", "split")).contains("the split of");
       assertThat(manifest("split").format()).isEqualTo(1);
       assertThat(manifest("split").keyspaces().get(2).partitions())
           .allMatch(part -> part.inherited() == 0);
@@ -159,7 +159,7 @@ class RestoredStreamsTest {
 
     try (EmbeddedNode old = startNode("held", "folkmoot.max-format = 18")) {
       assertThat(moot(old.httpPort(), "restore", "split", "--keyspace=split=copy"))
-          .containsOnlyOnce("was split is left out")
+          .containsOnlyOnce("the split of")
           .containsOnlyOnce("positions of lost ones");
       assertThat(append(old.httpPort(), streams("copy"), 1)).isEqualTo(last + 1);
     }

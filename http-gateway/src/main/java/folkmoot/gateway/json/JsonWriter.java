@@ -1,5 +1,6 @@
 package folkmoot.gateway.json;
 
+import folkmoot.protocol.Internal;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -59,6 +60,7 @@ public final class JsonWriter {
     return this;
   }
 
+  @Internal
   public JsonWriter numbers(String name, List<Integer> values) {
     name(name);
     ascii(values.toString().replace(" ", ""));
