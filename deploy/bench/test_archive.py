@@ -11,7 +11,7 @@ archive = driver("archive")
 
 class ArchiveTest(unittest.TestCase):
     def test_only_the_time_between_two_points_under_load_counts(self):
-        ours, plain = (mock.Mock(warm_paths=set(), pids=[]) for _ in range(2))
+        ours, plain = (mock.Mock(steps={"messages": 0}, pids=[]) for _ in range(2))
         ours.rate_until_point.side_effect = [5000, 900, 5000, 1, 1]
         ours.total.side_effect = [7, 7.04, 8, 8.2, 8.2, 8.25]
         plain.rate.return_value = 1000
