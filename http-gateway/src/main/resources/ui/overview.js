@@ -24,19 +24,19 @@ export function overviewPanel(scene) {
         <h2>
           Last minute <small>${scene.minute.length < 59 ? `${scene.minute.length} s of it so far` : nothing}</small>
         </h2>
-        ${figures(scene)} ${orderCheck(scene)} ${archive(scene.view)} ${activeAlerts(scene)}
+        ${figures(scene)} ${orderCheck(scene)} ${archive(scene)} ${activeAlerts(scene)}
       </section>
     </div>
     ${events(scene.view)}
   </div>`;
 }
 
-function archive({ nodes, observer }) {
-  const known = nodes.find(({ id }) => id === observer)?.report?.host.archive;
-  if (!known) return nothing;
-  const { latestMs, problem } = known;
+function archive({ observer }) {
+  if (!observer.report?.host.archive) return nothing;
+  const { latestMs, problem } = observer.report.host.archive;
+  const health = problem || !latestMs ? 'warning' : 'ok';
   return html`<p id="archive">
-    ${badge(problem || !latestMs ? 'warning' : 'ok', 'Archive')}
+    ${badge(observer.fresh ? health : 'unknown', 'Archive')}
     ${latestMs ? `The latest point of the Raft keyspaces is from ${moment(latestMs)}.` : 'No point is known yet.'}
     ${problem ? sentence(`Problem: ${problem}.`) : nothing}
   </p>`;

@@ -49,7 +49,7 @@ final class ReportPace {
         host.crdtPercent(),
         host.entities(),
         host.repairs(),
-        host.archive().map(NodeReport.Archive::late),
+        host.archive().flatMap(NodeReport.Archive::problem),
         host.waitingForRoom());
   }
 }

@@ -159,10 +159,11 @@ final class Diagnosis {
   }
 
   RunbookStep archive() {
-    return ofAlert(
-        "archive",
-        AlertType.ARCHIVE_LAG,
-        "Check that all nodes have the same ARCHIVE, and can write there. The archive catches up by itself once the cause is gone. Until then, run `moot backup`.");
+    String advice =
+        "Check that all nodes have the same ARCHIVE, and can write there. The archive catches up by itself once the cause is gone. Until then, run `moot backup`.";
+    return Measurements.archiveProblem(seen, false)
+        .map(text -> RunbookStep.found("archive", text, Remedy.advice(advice)))
+        .orElseGet(() -> ofAlert("archive", AlertType.ARCHIVE_LAG, advice));
   }
 
   RunbookStep crdtMemory() {

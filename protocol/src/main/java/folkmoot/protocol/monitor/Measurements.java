@@ -63,7 +63,8 @@ final class Measurements {
               "The next failure stops ",
               "No keyspace is served by its last quorum.");
       case REPAIR_BLOCKED -> blockedRepairs();
-      case ARCHIVE_LAG -> archiveLag();
+      case ARCHIVE_LAG ->
+          Measurement.of(archiveProblem(seen, true), "No node has an archive that lags.");
       case DISK_LOW -> disks();
       case LESS_GUARDED -> lessGuarded();
       case CRDT_MEMORY -> crdtMemory();
@@ -204,23 +205,15 @@ final class Measurements {
   }
 
   /** All nodes repeat the cause that the archiver tells them, so one stands for all. */
-  private Measurement archiveLag() {
-    return Measurement.of(
-        reports.entrySet().stream()
-            .flatMap(
-                node ->
-                    node
-                        .getValue()
-                        .host()
-                        .archive()
-                        .filter(NodeReport.Archive::late)
-                        .flatMap(NodeReport.Archive::problem)
-                        .map(
-                            cause ->
-                                node.getKey() + " reports that the archive lags: " + cause + ".")
-                        .stream())
-            .findFirst(),
-        "No node has an archive that lags.");
+  static Optional<String> archiveProblem(Observation seen, boolean onlyIfLate) {
+    for (Map.Entry<String, NodeReport> node : seen.reports().entrySet()) {
+      Optional<NodeReport.Archive> archive = node.getValue().host().archive();
+      Optional<String> cause =
+          archive.filter(its -> its.late() || !onlyIfLate).flatMap(NodeReport.Archive::problem);
+      if (cause.isPresent())
+        return Optional.of(node.getKey() + " reports of the archive: " + cause.get() + ".");
+    }
+    return Optional.empty();
   }
 
   private Measurement slowLinks() {

@@ -305,12 +305,14 @@ class AlertsTest {
   }
 
   @Test
-  void aProblemOfTheArchiveCountsOnlyWhenItIsLate() {
+  void theRunbookFindsAProblemOfTheArchiveBeforeTheAlertFires() {
     cluster.node(1).archive =
         Optional.of(new NodeReport.Archive(Optional.of(5L), Optional.of("/mnt/a is full"), false));
     assertThat(cluster.after(Alerts.NONE, 1).state(AlertType.ARCHIVE_LAG)).isEqualTo(State.OK);
+    assertThat(Runbook.ARCHIVE.steps(cluster.assessment(), CopyComparison.NONE).get(0).state())
+        .isEqualTo(RunbookStep.State.FOUND);
     cause(AlertType.ARCHIVE_LAG);
     assertThat(cluster.after(Alerts.NONE, 1).get(AlertType.ARCHIVE_LAG).text())
-        .isEqualTo("node-2 reports that the archive lags: /mnt/a is full.");
+        .isEqualTo("node-2 reports of the archive: /mnt/a is full.");
   }
 }
