@@ -107,20 +107,33 @@ public final class ArchiveReader {
     Map<Long, BitSet> logsByTerm = new HashMap<>();
     for (int place = points.size() - 1; place >= 0; place--) {
       requireSuccessor(place);
-      ArchivePoint point = files.read(points.get(place));
-      for (ArchivedPartition partition : point.partitions().values())
-        if (images.add(partition.image().id())) files.read(partition.image(), content -> {});
-      for (TermStart start : point.logFiles().starts()) {
-        BitSet done = logsByTerm.computeIfAbsent(start.term(), term -> new BitSet());
-        long last = point.logFiles().lastIndexOf(start.term());
-        for (int next = done.nextClearBit((int) start.index());
-            next <= last;
-            next = done.nextClearBit(next)) {
-          files.read(ArchiveFiles.name(ArchiveFiles.LOG, point.logFile(next)));
-          done.set(next);
-        }
+      PointName name = points.get(place);
+      try {
+        check(files.read(name), images, logsByTerm);
+      } catch (ArchiveFiles.Damaged damaged) {
+        // The archiver may have deleted this point and all earlier ones meanwhile.
+        if (place < points.size() - 1
+            && files.lastPoint((point, millis) -> point.id().compareTo(name.id()) <= 0).isEmpty())
+          return;
+        throw damaged;
       }
       progress.accept(points.size() - place);
+    }
+  }
+
+  private void check(ArchivePoint point, Set<LogPosition> images, Map<Long, BitSet> logsByTerm)
+      throws IOException {
+    for (ArchivedPartition partition : point.partitions().values())
+      if (images.add(partition.image().id())) files.read(partition.image(), content -> {});
+    for (TermStart start : point.logFiles().starts()) {
+      BitSet done = logsByTerm.computeIfAbsent(start.term(), term -> new BitSet());
+      long last = point.logFiles().lastIndexOf(start.term());
+      for (int next = done.nextClearBit((int) start.index());
+          next <= last;
+          next = done.nextClearBit(next)) {
+        files.read(ArchiveFiles.name(ArchiveFiles.LOG, point.logFile(next)));
+        done.set(next);
+      }
     }
   }
 }

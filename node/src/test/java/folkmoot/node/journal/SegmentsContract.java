@@ -154,4 +154,26 @@ abstract class SegmentsContract extends DamagedJournalContract {
     journal.beginAfter("quiet", 1, 3);
     assertThat(segments(disk)).hasSizeLessThan(3);
   }
+
+  @Test
+  void anArchiveMayKeepTheJournalUpToItsLimitInBytesOrInEntries() {
+    assertThat(segmentsAtLimit(JournalRig.SMALL.withArchive(12 * 4096, 1L << 30)))
+        .isBetween(13, 14);
+    assertThat(segmentsAtLimit(JournalRig.SMALL.withArchive(1L << 30, 20 * 8 * 20)))
+        .isBetween(3, 5);
+  }
+
+  private int segmentsAtLimit(JournalSettings settings) {
+    Disk disk = emptyDisk();
+    JournalRig journal = new JournalRig(disk, settings);
+    TestInbox<Journal.Event> owner = TestInbox.create();
+    journal.kit().run(new Journal.Open("kept", owner.getRef()));
+    journal.write("kept", term(1));
+    for (int index = 1;
+        index < 500
+            && owner.getAllReceived().stream()
+                .noneMatch(Journal.ArchiveLimitReached.class::isInstance);
+        index++) journal.write("kept", List.of(entry(1, index, 400)));
+    return segments(disk).size();
+  }
 }
