@@ -6,6 +6,7 @@ import folkmoot.protocol.load.StagedContent;
 import folkmoot.protocol.split.SplitRule;
 import folkmoot.protocol.store.ContentHash;
 import folkmoot.protocol.store.StateRules;
+import folkmoot.protocol.stream.StreamKeys;
 import folkmoot.protocol.watch.HistoryBounds;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -31,6 +32,9 @@ import org.rocksdb.WriteOptions;
  * is on the disk is the state at the end of some batch.
  */
 final class RocksStateStore extends RecordStateStore {
+  private static final byte[] EVENTS = RecordLayout.userKey(StreamKeys.EVENTS);
+  private static final byte[] POSITIONS = RecordLayout.userKey(StreamKeys.POSITIONS);
+
   /** Fewer tombstones in the whole family cannot slow a scan down much. */
   private static final int MANY_TOMBSTONES = 64;
 
@@ -222,13 +226,19 @@ final class RocksStateStore extends RecordStateStore {
       boolean isUnknown = value.isEmpty() || batch.borrowers().contains(record.getKey());
       small.update(key, isUnknown ? null : value.get());
       if (isUnknown) bytes += known.remove(key);
-      else shrunkBytes = Math.max(0, shrunkBytes + known.add(key, value.get().length));
+      else if (!batch.hasEvents() || !isOfEvent(key))
+        shrunkBytes = Math.max(0, shrunkBytes + known.add(key, value.get().length));
     }
     if (new Garbage.Amount(shrunkBytes, 0).isNotable()) {
       bytes += shrunkBytes;
       shrunkBytes = 0;
     }
     return new Garbage.Amount(bytes, tombstones);
+  }
+
+  /** No put overwrites such a key, so it would only push others out of the cache. */
+  private static boolean isOfEvent(byte[] key) {
+    return RecordLayout.startsWith(key, EVENTS) || RecordLayout.startsWith(key, POSITIONS);
   }
 
   private void countGarbage() {
