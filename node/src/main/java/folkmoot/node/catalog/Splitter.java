@@ -14,6 +14,7 @@ import folkmoot.protocol.split.SplitRule;
 import folkmoot.protocol.split.SplitStage;
 import folkmoot.protocol.split.Splits;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -71,6 +72,7 @@ final class Splitter {
   private final Map<Copy, Integer> bestPercents = new HashMap<>();
 
   private long advancedNanos;
+  private Optional<Duration> longestFill = Optional.empty();
   private SplitStage stage;
   private long stageNanos;
   private boolean isRecording;
@@ -158,7 +160,9 @@ final class Splitter {
     if (answered.progress().isEmpty()) bestPercents.remove(answered.copy());
     else if (progress.percent() > bestPercents.getOrDefault(answered.copy(), -1)) {
       bestPercents.put(answered.copy(), progress.percent());
-      if (!progress.isFilled()) advancedNanos = store.coordinator().nanos();
+      if (!progress.isFilled()
+          && longestFill.filter(limit -> waited().compareTo(limit) > 0).isEmpty())
+        advancedNanos = store.coordinator().nanos();
     }
     String nodeId = answered.copy().replica().nodeId();
     if (progress.fill() == SplitProgress.Fill.NO_ROOM)
@@ -169,13 +173,21 @@ final class Splitter {
     return Behaviors.same();
   }
 
+  private Duration waited() {
+    return Duration.ofNanos(store.coordinator().nanos() - stageNanos);
+  }
+
   private void decide() {
-    Duration waited = Duration.ofNanos(store.coordinator().nanos() - stageNanos);
+    Duration waited = waited();
     if (failure.isPresent()) {
       SplitFailure cause = failure.get();
       write(now -> now.with(now.splits().cancelled(cause)));
     } else if (stage == SplitStage.FILLING) {
       boolean allAnswer = bestPercents.size() == survey.copies().size();
+      if (!allAnswer) longestFill = Optional.empty();
+      else if (longestFill.isEmpty()
+          && survey.mayClose(rule, ChronoUnit.FOREVER.getDuration(), waited))
+        longestFill = Optional.of(rule.longestFill(waited));
       long stalledNanos = allAnswer ? store.coordinator().nanos() - advancedNanos : 0;
       if (survey.mayClose(rule, Duration.ofNanos(stalledNanos), waited))
         write(

@@ -84,6 +84,16 @@ public interface SplitRule {
     return filled == replicas || (2 * filled > replicas && stalled.compareTo(patience) > 0);
   }
 
+  /**
+   * Returns up to which age of the fill a slow replica's progress counts. In a state that grows
+   * almost as fast as the replica copies, it could advance for hours.
+   *
+   * @param ofMajority the age at which a majority had filled, and all replicas answered
+   */
+  default Duration longestFill(Duration ofMajority) {
+    return ofMajority.multipliedBy(10).plusSeconds(30);
+  }
+
   /** Tells whether the children have the state that all other replicas give theirs. */
   default boolean mayFinish(SplitStage stage, boolean isFilled) {
     return stage == SplitStage.SEALED && isFilled;

@@ -98,8 +98,9 @@ final class SplitOperator implements Workload {
       driver.goUntil(this::isDone, STEP, GRACE_STEPS);
     }
     // An attempt that this operator has spoiled is followed by one with a limit of its own.
-    if (!isDone() && (endedSplits() > ended || (spoiledSplit == split && runningSplit() != split)))
-      awaitEnd();
+    if (!isDone()
+        && (endedSplits() > ended
+            || (split > 0 && spoiledSplit >= split && runningSplit() != split))) awaitEnd();
   }
 
   private long runningSplit() {
