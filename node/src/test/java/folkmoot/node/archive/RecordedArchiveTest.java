@@ -27,16 +27,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Reads an archive of each format, whole and damaged. {@code LogArchiveTest} records one. */
 public class RecordedArchiveTest {
   private static final Path RECORDINGS = Path.of("src/test/resources/archives");
-  private static final Path FIRST = RECORDINGS.resolve("19/target");
+  private static final Path FIRST = RECORDINGS.resolve("19/files");
 
   @TempDir Path target;
   private StoredArchive archive;
   private List<PointName> points;
 
   public static void record(Path target, Path recording) throws IOException {
-    copy(target, recording.resolve("target"));
+    copy(target, recording.resolve("files"));
     Files.write(
-        recording.resolve("hashes.txt"), StoredArchive.in(recording.resolve("target")).summaries());
+        recording.resolve("hashes.txt"), StoredArchive.in(recording.resolve("files")).summaries());
   }
 
   private static List<Path> filesIn(Path folder) throws IOException {
@@ -68,7 +68,7 @@ public class RecordedArchiveTest {
   void eachPointGivesTheRecordsThatItsReleaseGave() throws IOException {
     for (int format = Format.ARCHIVE.level(); format <= Release.LEVEL; format++) {
       Path recording = RECORDINGS.resolve(Integer.toString(format));
-      assertThat(StoredArchive.in(recording.resolve("target")).summaries())
+      assertThat(StoredArchive.in(recording.resolve("files")).summaries())
           .isNotEmpty()
           .isEqualTo(Files.readAllLines(recording.resolve("hashes.txt")));
     }
