@@ -23,8 +23,8 @@ import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -102,7 +102,7 @@ public final class ArchivedPoints {
   private void replay(
       ArchivePoint point, List<String> chosen, StateStores stores, BackupWriter writer)
       throws IOException {
-    SortedMap<String, Keyspace> wanted = new TreeMap<>(point.catalog().keyspaces());
+    Map<String, Keyspace> wanted = new TreeMap<>(point.catalog().keyspaces());
     if (!chosen.isEmpty()) wanted.keySet().retainAll(chosen);
     List<String> leftOut =
         wanted.keySet().stream().filter(name -> !point.whole().contains(name)).toList();
