@@ -8,6 +8,7 @@ import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.raft.LogPosition;
 import folkmoot.protocol.raft.TermStart;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -27,6 +28,9 @@ import java.util.stream.IntStream;
 
 /** Lists, chooses and checks the points of a log archive. It needs no cluster. */
 public final class ArchiveReader {
+  /** Even an idle cluster stores a point each minute. */
+  private static final Duration USUAL_GAP = Duration.ofSeconds(90);
+
   private final ArchiveFiles files;
   private final ArchiveRule rule;
   private final List<PointName> points;
@@ -77,7 +81,18 @@ public final class ArchiveReader {
               .toList();
       List<String> lacking = new ArrayList<>(keyspaces.isEmpty() ? covered : keyspaces);
       lacking.removeAll(point.whole());
-      if (lacking.isEmpty()) return Optional.of(point);
+      if (lacking.isEmpty()) {
+        time.filter(asked -> name.time().isBefore(asked.minus(USUAL_GAP)))
+            .ifPresent(
+                asked ->
+                    warnings.accept(
+                        "there is no point between "
+                            + name.time()
+                            + " and "
+                            + asked
+                            + ": writes of that time are missing"));
+        return Optional.of(point);
+      }
       if (place == count - 1)
         warnings.accept("the point of " + name.time() + " lacks " + String.join(", ", lacking));
       lacking.removeAll(covered);

@@ -157,4 +157,12 @@ public class RecordedArchiveTest {
     long[] parsed = Arrays.stream(times.split(" ", -1)).mapToLong(Long::parseLong).toArray();
     assertThat(ArchiveRule.STANDARD.countUpTo(parsed, 25)).isEqualTo(upTo25);
   }
+
+  @Test
+  void aPointLongBeforeTheAskedTimeComesWithAWarning() throws IOException {
+    Instant last = points.get(points.size() - 1).time();
+    List<String> warnings = new ArrayList<>();
+    archive.reader().choose(Optional.of(last.plusSeconds(600)), List.of(), warnings::add);
+    assertThat(warnings).singleElement().asString().contains("no point between " + last);
+  }
 }

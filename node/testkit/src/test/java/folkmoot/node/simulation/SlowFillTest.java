@@ -1,0 +1,76 @@
+package folkmoot.node.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import folkmoot.node.NodeRules;
+import folkmoot.protocol.Rules;
+import folkmoot.protocol.split.SplitRule;
+import folkmoot.protocol.split.SplitRules;
+import java.time.Duration;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("slow")
+@Tag("long")
+class SlowFillTest {
+  /** Copies one record at a time, and pauses as the test says. */
+  private static class Paced implements SplitRule {
+    Duration pause = Duration.ZERO;
+
+    @Override
+    public int pageBytes() {
+      return 1;
+    }
+
+    @Override
+    public Duration pauseAfterPage(Duration took, long entriesSinceLastPage) {
+      return pause;
+    }
+  }
+
+  /** One replica begins when the others have filled, and gains a percent each second. */
+  private static void split(Paced rule) {
+    try (SplitStoryCluster cluster =
+        new SplitStoryCluster(
+            1, 3, NodeRules.STANDARD.with(Rules.replace(SplitRules.STANDARD, rule)))) {
+      cluster.start(1);
+      int leader = 0;
+      for (int key = 0; key < 500; key++)
+        leader = cluster.leaderOf(cluster.put(0, "key-" + key, "1", SplitStoryCluster.MAJORITY));
+      int slow = cluster.followerBeside(leader);
+      String parent = cluster.group(0);
+      cluster.deafen(slow, parent);
+      cluster.beginSplit(2);
+      cluster.until(
+          "a majority has filled",
+          () ->
+              cluster
+                  .nodes()
+                  .allMatch(
+                      node -> node == slow || cluster.state(node, parent).split().isFilled()));
+      rule.pause = Duration.ofMillis(200);
+      cluster.heal();
+      cluster.awaitSwap();
+      cluster.awaitAllCopies();
+      assertThat(cluster.content()).hasSize(500);
+    }
+  }
+
+  @Test
+  void aSplitGoesOnWithoutAReplicaThatAdvancesSlowly() {
+    split(new Paced());
+  }
+
+  @Test
+  void withoutALimitItWaits() {
+    Paced patient =
+        new Paced() {
+          @Override
+          public Duration longestFill(Duration ofMajority) {
+            return Duration.ofDays(1);
+          }
+        };
+    assertThatThrownBy(() -> split(patient)).hasMessageContaining("the split ends");
+  }
+}
