@@ -9,8 +9,8 @@ import folkmoot.node.archive.ArchiveTargets;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.time.Instant;
+import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -25,7 +25,7 @@ public final class OpenArchive implements AutoCloseable {
   private static final int FIRST_ANSWER_SECONDS = 90;
 
   final ArchiveTarget target;
-  private final SortedSet<String> clusters = new TreeSet<>();
+  private final NavigableSet<String> clusters = new TreeSet<>();
 
   interface Work {
     void run() throws IOException;
