@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 final class ArchiveThreads {
   private final ContextFreePool pool =
       new ContextFreePool(
-          4, Duration.ofSeconds(30), new LinkedBlockingQueue<>(), ArchiveThreads::daemon);
+          4, Duration.ofSeconds(30), new LinkedBlockingQueue<>(16), ArchiveThreads::daemon);
   private final ArchiveTarget target;
 
   ArchiveThreads(ArchiveTarget target) {

@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -214,18 +215,22 @@ public final class Archive {
 
   /** Calls the target on one of its threads, and then one of the consumers. */
   <T> void call(Call<T> call, Consumer<T> onResult, Consumer<String> onFailure) {
-    setup
-        .threads()
-        .execute(
-            () -> {
-              try {
-                onResult.accept(call.on(new ArchiveFiles(setup.target(), clusterId)));
-              } catch (IOException failed) {
-                onFailure.accept(String.valueOf(failed.getMessage()));
-              } catch (RuntimeException | LinkageError failed) {
-                onFailure.accept(failed.toString());
-              }
-            });
+    try {
+      setup
+          .threads()
+          .execute(
+              () -> {
+                try {
+                  onResult.accept(call.on(new ArchiveFiles(setup.target(), clusterId)));
+                } catch (IOException failed) {
+                  onFailure.accept(String.valueOf(failed.getMessage()));
+                } catch (RuntimeException | LinkageError failed) {
+                  onFailure.accept(failed.toString());
+                }
+              });
+    } catch (RejectedExecutionException full) {
+      onFailure.accept("the target does not answer");
+    }
   }
 
   Duration since(long nanos) {

@@ -8,6 +8,8 @@ import folkmoot.protocol.raft.SeenRule;
 import folkmoot.protocol.raft.SurvivorRule;
 import folkmoot.protocol.store.StoreCommandCodec;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 
 /** Makes the decisions of the log archive, which {@code docs/protocols.md} describes. */
 public interface ArchiveRule {
@@ -40,11 +42,11 @@ public interface ArchiveRule {
   }
 
   /**
-   * Returns how long the next round waits, so that cuts pause the writes for 1 % of the time at
-   * most.
+   * Returns how long the next round waits, so that cuts pause the writes for 1 % of the time. The
+   * limit keeps a cut that meets a failover from stopping the points for minutes.
    */
   default Duration restAfter(Duration pause) {
-    return pause.multipliedBy(100);
+    return Collections.min(List.of(pause.multipliedBy(100), Duration.ofSeconds(30)));
   }
 
   /** Tells whether a recovery has replaced an entry on which the archive builds. */

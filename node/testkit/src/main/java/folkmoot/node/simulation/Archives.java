@@ -65,13 +65,16 @@ final class Archives implements Workload {
     run.cluster.onEnvironment = this::equip;
   }
 
-  /** After its real rests, an archiver takes few cuts under faults. So most seeds shorten them. */
-  static ArchiveRule ruleOf(SeededRandom lots, ArchiveRule planned) {
-    if (!planned.equals(ArchiveRule.STANDARD) || lots.isEvery(11)) return planned;
+  /**
+   * After its real rests, an archiver takes few cuts under faults. So most seeds shorten them at
+   * first. A slow disk could not bear so many cuts and a move for ever.
+   */
+  static ArchiveRule ruleOf(SimulationDriver run, ArchiveRule planned) {
+    if (!planned.equals(ArchiveRule.STANDARD) || run.lots.isEvery(11)) return planned;
     return new ArchiveRule() {
       @Override
       public Duration restAfter(Duration pause) {
-        return pause;
+        return run.nowNanos() < 20_000_000_000L ? pause : planned.restAfter(pause);
       }
     };
   }
@@ -241,10 +244,10 @@ final class Archives implements Workload {
           if (!reader().points().isEmpty()) replay(any(reader().points()));
         });
     long healed = world.nowMillis() + 1000;
-    // A failed cut takes two seconds, and a pause of its node six more. The rest is 100 times that.
+
     for (int second = 0; run.log.none() && !hasPointAfter(healed); second++) {
       run.log.check(
-          second < (run.lots.isEvery(11) ? 900 : 60),
+          second < SimulationDriver.SETTLE_SECONDS,
           "archive: no new point comes: %s",
           world.anyNode().flatMap(node -> node.actors.archive()).map(Archive::status));
       run.go(Duration.ofSeconds(1));

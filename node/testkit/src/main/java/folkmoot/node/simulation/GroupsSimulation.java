@@ -202,7 +202,7 @@ public final class GroupsSimulation extends SimulationDriver {
             conditions,
             invariants,
             RaftCluster.withBackOff(plan.nodes(), mostFactor())
-                .with(Archives.ruleOf(lots, plan.nodes().archive())),
+                .with(Archives.ruleOf(this, plan.nodes().archive())),
             Optional.of(hosting));
     if (plan.has(REPAIRS)) cluster.offerRepairs(DiskLosses.drawOffer(random));
     faults = new RaftFaults(world, cluster, conditions, plan.selection(), RaftFault::strike);

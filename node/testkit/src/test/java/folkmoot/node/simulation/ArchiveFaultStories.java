@@ -276,4 +276,14 @@ final class ArchiveFaultStories {
     archive.cluster.pass(6000);
     assertThat(deleted).hasSizeGreaterThan(10).isSorted();
   }
+
+  static void busyThreads(ArchivedCluster archive) throws IOException {
+    start(archive);
+    archive.areThreadsBusy = true;
+    archive.put("second", "2");
+    archive.cluster.pass(2000);
+    assertThat(archive.status().problem().orElse("")).endsWith("the target does not answer");
+    archive.areThreadsBusy = false;
+    requireNoBreak(archive);
+  }
 }

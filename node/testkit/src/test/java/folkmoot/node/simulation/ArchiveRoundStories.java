@@ -171,7 +171,7 @@ final class ArchiveRoundStories {
     assertThat(point.get(SagaStore.COUNT)).isEqualTo("1");
   }
 
-  /** The disks hang in each cut, so that it pauses the writes for 200 ms. */
+  /** The disks hang in each cut, so that it pauses the writes for 450 ms. */
   static void slowCut(ArchivedCluster archive) throws IOException {
     archive.cluster.start(2);
     archive.restoreNext();
@@ -184,10 +184,12 @@ final class ArchiveRoundStories {
             archive
                 .cluster
                 .members()
-                .forEach(machine -> archive.cluster.machines().hangDisk(machine, 200));
+                .forEach(machine -> archive.cluster.machines().hangDisk(machine, 450));
           return false;
         });
     for (int times = 0; times < 30; times++) transfer(archive.cluster);
     assertThat(cuts.size()).as("the cuts in six seconds").isEqualTo(1);
+    archive.cluster.pass(27_000);
+    assertThat(cuts.size()).as("the cuts after the longest rest").isEqualTo(2);
   }
 }

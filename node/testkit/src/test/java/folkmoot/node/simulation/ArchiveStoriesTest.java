@@ -53,6 +53,7 @@ class ArchiveStoriesTest {
     ENDLESS_IMAGE(ArchiveFaultStories::endlessImage),
     RETENTION(ArchiveFaultStories::retention),
     INTERRUPTED_DELETION(ArchiveFaultStories::interruptedDeletion),
+    BUSY_THREADS(ArchiveFaultStories::busyThreads),
     DEATH_AFTER_POINT(ArchiveFaultStories::deathAfterPoint),
     RECOVERY_OF_A_PARTITION(5, ArchiveFaultStories::recovery);
 

@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
@@ -49,6 +50,7 @@ final class ArchivedCluster {
 
   Duration keep = Duration.ofHours(1);
   UnaryOperator<ArchiveTarget> detour = UnaryOperator.identity();
+  boolean areThreadsBusy;
   private final ArchiveRule rule;
   private final List<Runnable> held = new ArrayList<>();
   private Predicate<Gateway.Submit> isHeld = submit -> false;
@@ -72,13 +74,18 @@ final class ArchivedCluster {
 
   private void equip(SimulatedEnvironment node) {
     var settings = new ArchiveSettings(Duration.ofMillis(300), keep, 1, minute, 1 << 20);
-    node.archive = Optional.of(new Archive.Setup(settings, detour.apply(target), target::execute));
+    node.archive = Optional.of(new Archive.Setup(settings, detour.apply(target), this::execute));
     node.passesGateway =
         submit -> {
           if (!isHeld.test(submit)) return true;
           held.add(() -> cluster.running(node.machine).actors.client.gateway().tell(submit));
           return false;
         };
+  }
+
+  private void execute(Runnable call) {
+    if (areThreadsBusy) throw new RejectedExecutionException();
+    target.execute(call);
   }
 
   void hold(Predicate<Gateway.Submit> more) {
