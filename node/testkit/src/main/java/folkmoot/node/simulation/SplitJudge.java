@@ -96,13 +96,16 @@ final class SplitJudge {
   }
 
   private void lookAtDisk(SimulatedMachine machine, Keyspace latest) {
-    // A new disk that has replaced nothing yet follows the parents, but is none of their replicas.
-    if (cluster.isNew(machine.voter)) return;
-    if (latest.splits().isSwitching())
-      for (int child = 0; child < latest.plannedPartitions(); child++)
-        lookAtChild(machine, name + "." + latest.splits().runningNumber() + "." + child);
-    for (Keyspace.Group group : latest.groups())
+    for (int partition = 0; partition < latest.groups().size(); partition++) {
+      Keyspace.Group group = latest.groups().get(partition);
+      // A new disk follows the group of the lost one, but founds none of its children.
+      if (group.members().stream().map(Voter::disk).noneMatch(machine.voter::equals)) continue;
+      if (latest.splits().isSwitching())
+        for (String child :
+            new Ancestry(latest).command(partition, SplitStage.SEALED).childGroups())
+          lookAtChild(machine, child);
       if (group.parentSeal().index() > 0 && group.revision() == 0) lookAtChild(machine, group.id());
+    }
   }
 
   private void lookAtChild(SimulatedMachine machine, String child) {
