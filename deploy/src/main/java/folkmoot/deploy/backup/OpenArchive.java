@@ -9,6 +9,7 @@ import folkmoot.node.archive.ArchiveTargets;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.time.Instant;
+import java.util.LongSummaryStatistics;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -53,12 +54,29 @@ public final class OpenArchive implements AutoCloseable {
   /** Returns the cluster that the user has named, or for null the only one. */
   public String choose(String named) {
     if (clusters.isEmpty())
-      throw Failure.of(ExitCode.NOT_FOUND, "no cluster has stored anything in this target");
+      throw Failure.of(
+          ExitCode.NOT_FOUND,
+          "no cluster has stored anything in this target: give the value of ARCHIVE, without the id of a cluster");
     if (named == null && clusters.size() == 1) return clusters.first();
     if (named != null && clusters.contains(named)) return named;
     throw Failure.of(
         named == null ? ExitCode.USAGE : ExitCode.NOT_FOUND,
-        "--cluster must name one of the clusters in this target: " + String.join(", ", clusters));
+        "--cluster must name one of the clusters in this target: "
+            + String.join(", ", clusters.stream().map(this::describe).toList()));
+  }
+
+  /** After a loss, the times tell the old cluster from the new one. */
+  private String describe(String cluster) {
+    LongSummaryStatistics times = new LongSummaryStatistics();
+    asking(() -> target.list(cluster + "/", file -> times.accept(file.modifiedMillis())));
+    return times.getCount() == 0
+        ? cluster
+        : cluster
+            + " (written from "
+            + Instant.ofEpochMilli(times.getMin())
+            + " to "
+            + Instant.ofEpochMilli(times.getMax())
+            + ")";
   }
 
   static Failure nothing(String what, Optional<Instant> upTo) {

@@ -103,7 +103,7 @@ class ArchiveCommandTest {
     assertThat(moot(0, "backup --to TARGET --keep 7d").get("deleted")).hasSize(1);
     assertThat(expired).doesNotExist();
     assertThat(kept).allMatch(Files::exists);
-    assertThat(moot(2, "archive TARGET").toString()).contains(ID, OTHER);
+    assertThat(moot(2, "archive TARGET").toString()).contains(ID + " (written from 1970-", OTHER);
     moot(0, "archive TARGET --max-age 2h --cluster " + ID);
     moot(3, "archive TARGET --max-age 2h --cluster " + OTHER);
     moot(3, "archive TARGET --cluster ..");

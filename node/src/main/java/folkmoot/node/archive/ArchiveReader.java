@@ -40,11 +40,18 @@ public final class ArchiveReader {
     this.files = files;
     this.rule = rule;
     SortedSet<PointName> found = new TreeSet<>(Comparator.comparing(PointName::id));
-    files.list(
-        ArchiveFiles.LATEST,
-        file -> PointName.parse(new String(files.read(file.name()), UTF_8)).ifPresent(found::add));
+    files.list(ArchiveFiles.LATEST, file -> namedIn(file.name()).ifPresent(found::add));
     files.list(ArchiveFiles.POINTS, file -> PointName.parse(file.name()).ifPresent(found::add));
     points = List.copyOf(found);
+  }
+
+  private Optional<PointName> namedIn(String file) throws IOException {
+    try {
+      return PointName.parse(new String(files.read(file), UTF_8));
+    } catch (ArchiveFiles.Damaged damaged) {
+      throw new ArchiveFiles.Damaged(
+          damaged.getMessage() + "; it has no data, so you may delete it");
+    }
   }
 
   /** Returns all points, the oldest first. */
@@ -97,7 +104,11 @@ public final class ArchiveReader {
         warnings.accept("the point of " + name.time() + " lacks " + String.join(", ", lacking));
       lacking.removeAll(covered);
       if (lacking.isEmpty()) continue;
-      warnings.accept(lacking.get(0) + " was no Raft keyspace at " + name.time());
+      warnings.accept(
+          lacking.get(0)
+              + " was no Raft keyspace at "
+              + name.time()
+              + ": if it was dropped, name an earlier time");
       break;
     }
     return Optional.empty();

@@ -24,6 +24,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -60,6 +61,7 @@ final class Archiver {
   private SortedMap<String, Long> bookmarks = new TreeMap<>();
   private Optional<ArchivePoint> last = Optional.empty();
   private String latest;
+  private final RecordedPoints recorded = new RecordedPoints(this);
   private long points;
   private long pointNanos;
   private long rounds;
@@ -100,7 +102,8 @@ final class Archiver {
   }
 
   private void raiseFormat() {
-    if (hasFormat()) insist(Task.LOG, this::readHead, this::resume);
+    if (hasFormat())
+      insist(Task.LOG, this::readHead, head -> recorded.read(isOwn -> resume(head, isOwn)));
     // The first catalog must be the one that has the key of session tokens.
     else if (node.store().keyspaces().all().isEmpty())
       after(Task.LOG, Duration.ofMillis(100), this::raiseFormat);
@@ -142,10 +145,10 @@ final class Archiver {
             : files.lastPoint((point, millis) -> point.isComplete()));
   }
 
-  private void resume(Head head) {
+  private void resume(Head head, Predicate<PointName> isOwn) {
     points = head.number();
     latest = head.complete().map(PointName::file).orElse("");
-    last = head.point().filter(point -> node.rule().continues(point.name().id().term(), term));
+    last = head.point().filter(point -> node.rule().continues(isOwn.test(point.name())));
     if (last.isPresent()) {
       logFiles = last.get().logFiles();
       last.get()
@@ -205,8 +208,19 @@ final class Archiver {
             servicesIndex,
             logFiles,
             new LogPosition(term, nextImage));
-    if (isNew(point)) write(point, stored, then);
+    if (isNew(point)) recordAndWrite(point, stored, then);
     else then.run();
+  }
+
+  private void recordAndWrite(ArchivePoint point, SortedMap<String, Long> stored, Runnable then) {
+    recorded.add(
+        last.map(ArchivePoint::name),
+        point.name(),
+        mayStore -> {
+          report(Task.LOG, mayStore ? "" : "the group system takes no writes");
+          if (mayStore) write(point, stored, then);
+          else then.run();
+        });
   }
 
   private Optional<ArchivePoint> ownLast() {

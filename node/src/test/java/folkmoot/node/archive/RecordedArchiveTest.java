@@ -45,7 +45,7 @@ public class RecordedArchiveTest {
     }
   }
 
-  private static void copy(Path from, Path to) throws IOException {
+  public static void copy(Path from, Path to) throws IOException {
     for (Path file : filesIn(from)) {
       Path copy = to.resolve(from.relativize(file));
       Files.createDirectories(copy.getParent());

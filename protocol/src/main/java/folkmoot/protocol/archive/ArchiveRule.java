@@ -5,7 +5,6 @@ import folkmoot.protocol.catalog.KeyspaceContent;
 import folkmoot.protocol.raft.LogEntry;
 import folkmoot.protocol.raft.LogPosition;
 import folkmoot.protocol.raft.SeenRule;
-import folkmoot.protocol.raft.SurvivorRule;
 import folkmoot.protocol.store.StoreCommandCodec;
 import java.time.Duration;
 import java.util.Collections;
@@ -60,10 +59,11 @@ public interface ArchiveRule {
   }
 
   /**
-   * Tells whether an archiver builds on a point. After a recovery, its ids may name other groups.
+   * Tells whether an archiver builds on a point. A recovery or an old disk may have lost its record
+   * in {@code system}.
    */
-  default boolean continues(long termOfPoint, long ownTerm) {
-    return ownTerm - termOfPoint < SurvivorRule.LEAP / 2;
+  default boolean continues(boolean isRecorded) {
+    return isRecorded;
   }
 
   /**

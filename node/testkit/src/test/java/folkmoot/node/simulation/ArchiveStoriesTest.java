@@ -240,7 +240,7 @@ class ArchiveStoriesTest {
               }
 
               @Override
-              public boolean continues(long termOfPoint, long ownTerm) {
+              public boolean continues(boolean isRecorded) {
                 return true;
               }
             }),
