@@ -39,8 +39,15 @@ public final class StoredBackups {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss.SSSX", Locale.ROOT).withZone(ZoneOffset.UTC);
 
+  /** An empty file with this ending stands beside each backup, and so shows its loss. */
+  private static final String STORED = ".stored";
+
   /** Describes a backup, with the time at which it began. */
-  public record Stored(ArchiveTarget.Listed file, int number, Instant time, boolean hasGaps) {}
+  public record Stored(ArchiveTarget.Listed file, int number, Instant time, boolean hasGaps) {
+    public boolean isMissing() {
+      return file.bytes() < 0;
+    }
+  }
 
   private final ArchiveTarget target;
   private final String prefix;
@@ -57,9 +64,16 @@ public final class StoredBackups {
   /** Returns the newest first. Files with other names are left alone. */
   public List<Stored> list() {
     SortedMap<String, Stored> all = new TreeMap<>(Comparator.reverseOrder());
-    OpenArchive.asking(
-        () -> target.list(prefix, file -> parse(file).ifPresent(one -> all.put(file.name(), one))));
+    OpenArchive.asking(() -> target.list(prefix, file -> add(file, all)));
     return List.copyOf(all.values());
+  }
+
+  private void add(ArchiveTarget.Listed file, SortedMap<String, Stored> all) {
+    parse(file).ifPresent(one -> all.put(file.name(), one));
+    if (!file.name().endsWith(STORED)) return;
+    String name = file.name().substring(0, file.name().length() - STORED.length());
+    parse(new ArchiveTarget.Listed(name, -1, file.modifiedMillis()))
+        .ifPresent(missing -> all.putIfAbsent(name, missing));
   }
 
   private Optional<Stored> parse(ArchiveTarget.Listed file) {
@@ -80,15 +94,22 @@ public final class StoredBackups {
     String time = TIME.format(Instant.parse(manifest.createdAt()));
     String gaps = manifest.gaps().isEmpty() ? "" : "-gaps";
     String name = String.format(Locale.ROOT, "%s%09d-%s%s.zip", prefix, number, time, gaps);
-    terminal.progress("storing " + name, (Files.size(file) >> 20) + " MiB");
-    OpenArchive.asking(() -> target.put(name, file));
+    long bytes = Files.size(file);
+    OpenArchive.asking(
+        () ->
+            target.put(
+                name,
+                file,
+                done ->
+                    terminal.progress("storing " + name, ((bytes - done) >> 20) + " MiB to go")));
     try {
-      copy(name, Files.size(file), OutputStream.nullOutputStream());
+      copy(name, bytes, OutputStream.nullOutputStream());
     } catch (Failure failure) {
       // It must not count as the newest backup without gaps.
       if (failure.exitCode() == ExitCode.VIOLATION) OpenArchive.asking(() -> target.delete(name));
       throw failure;
     }
+    OpenArchive.asking(() -> target.put(name + STORED, new byte[0]));
     return name;
   }
 
@@ -96,12 +117,14 @@ public final class StoredBackups {
   public List<String> deleteExpired(String newName, Duration keep) {
     List<Stored> all =
         list().stream().dropWhile(one -> !one.file().name().equals(newName)).toList();
-    Stored spared = all.stream().filter(one -> !one.hasGaps()).findFirst().orElse(null);
+    Stored spared =
+        all.stream().filter(one -> !one.hasGaps() && !one.isMissing()).findFirst().orElse(null);
     List<String> deleted = new ArrayList<>();
     for (Stored one : all) {
       long byName = Duration.between(one.time(), all.get(0).time()).abs().toMillis();
       long byTarget = all.get(0).file().modifiedMillis() - one.file().modifiedMillis();
       if (one.equals(spared) || Math.min(byName, byTarget) <= keep.toMillis()) continue;
+      OpenArchive.asking(() -> target.delete(one.file().name() + STORED));
       OpenArchive.asking(() -> target.delete(one.file().name()));
       deleted.add(one.file().name());
     }

@@ -114,7 +114,7 @@ final class ArchiveCommand extends MootCommand {
     List<StoredBackups.Stored> all = backups.list();
     all.stream().filter(one -> !one.hasGaps()).limit(1).forEach(one -> latest.add(one.time()));
     for (StoredBackups.Stored one : all) {
-      if (checks) check(backups, one);
+      if (checks || one.isMissing()) check(backups, one);
       table.row(
           "backup",
           one.time(),

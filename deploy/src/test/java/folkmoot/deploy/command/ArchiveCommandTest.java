@@ -134,6 +134,17 @@ class ArchiveCommandTest {
   }
 
   @Test
+  void aMissingBackupIsNamed() throws IOException {
+    store();
+    Path file = store();
+    Files.delete(file);
+    for (String line : List.of("archive TARGET", "backup FILE --archive TARGET --stored"))
+      assertThat(moot(7, line).toString()).contains(file.getFileName() + " is missing");
+    Files.delete(Path.of(file + ".stored"));
+    moot(0, "backup FILE --archive TARGET --stored");
+  }
+
+  @Test
   void aCutChangedOrReplacedBackupIsNamed() throws IOException {
     byte[] earlier = Files.readAllBytes(store());
     Path file = store();

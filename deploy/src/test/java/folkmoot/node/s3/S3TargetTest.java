@@ -85,7 +85,9 @@ class S3TargetTest {
 
   @Test
   void aLargeFileGoesInParts() throws IOException {
-    target.put("large/1", large);
+    List<Long> progress = new ArrayList<>();
+    target.put("large/1", large, progress::add);
+    assertThat(progress).hasSizeGreaterThan(1).endsWith(Files.size(large));
     try (InputStream in = target.open("large/1")) {
       assertThat(Arrays.mismatch(in.readAllBytes(), Files.readAllBytes(large))).isEqualTo(-1);
     }
@@ -165,7 +167,8 @@ class S3TargetTest {
           exchange.getResponseBody().write(body.getBytes(UTF_8));
           exchange.close();
         });
-    assertThatThrownBy(() -> target.put("a/1", large)).hasMessageEndingWith("400 QuotaExceeded");
+    assertThatThrownBy(() -> target.put("a/1", large, done -> {}))
+        .hasMessageEndingWith("400 QuotaExceeded");
     assertThat(methods).containsExactly("POST", "PUT", "DELETE");
   }
 }

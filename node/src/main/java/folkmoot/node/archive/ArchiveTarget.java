@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 
 /**
  * Stores files in a folder or a bucket. Names are relative, with {@code /} between their parts. Any
@@ -22,8 +23,8 @@ public interface ArchiveTarget extends AutoCloseable {
   /** Stores or replaces a file, durably. No reader ever sees a part of it. */
   void put(String name, byte[] content) throws IOException;
 
-  /** Does the same for a local file of any size. */
-  void put(String name, Path content) throws IOException;
+  /** Does the same for a local file of any size, and tells how many bytes are done. */
+  void put(String name, Path content, LongConsumer progress) throws IOException;
 
   /** Reads a file. It throws {@code NoSuchFileException} only if the target itself is there. */
   InputStream open(String name) throws IOException;

@@ -18,6 +18,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 
 /**
  * Stores an archive in a folder. It never creates that folder, whose absence may mean that a disk
@@ -37,17 +38,18 @@ record FolderTarget(Path root, long reserveBytes) implements ArchiveTarget {
 
   @Override
   public void put(String name, byte[] content) throws IOException {
-    store(resolve(name), new ByteArrayInputStream(content), content.length);
+    store(resolve(name), new ByteArrayInputStream(content), content.length, done -> {});
   }
 
   @Override
-  public void put(String name, Path content) throws IOException {
+  public void put(String name, Path content, LongConsumer progress) throws IOException {
     try (InputStream in = Files.newInputStream(content)) {
-      store(resolve(name), in, Files.size(content));
+      store(resolve(name), in, Files.size(content), progress);
     }
   }
 
-  private void store(Path file, InputStream content, long bytes) throws IOException {
+  private void store(Path file, InputStream content, long bytes, LongConsumer progress)
+      throws IOException {
     Path top = root.resolve(root.relativize(file.getParent()).getName(0));
     try {
       Path part = Files.createTempFile(create(unlinked(top.resolve(UNFINISHED))), "", ".part");
@@ -56,7 +58,13 @@ record FolderTarget(Path root, long reserveBytes) implements ArchiveTarget {
         if (Files.getFileStore(part).getUsableSpace() - bytes < reserveBytes)
           throw new IOException(root + " is full: " + (reserveBytes >> 30) + " GiB must stay free");
         try (FileOutputStream out = new FileOutputStream(part.toFile())) {
-          content.transferTo(out);
+          byte[] block = new byte[64 << 10];
+          long done = 0;
+          for (int read = content.read(block); read >= 0; read = content.read(block)) {
+            out.write(block, 0, read);
+            done += read;
+            if (done % (1 << 20) == 0 || done == bytes) progress.accept(done);
+          }
           out.getFD().sync();
         }
         create(file.getParent());

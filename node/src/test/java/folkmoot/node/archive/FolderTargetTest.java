@@ -46,7 +46,7 @@ class FolderTargetTest {
   @Test
   void filesAreReplacedListedAndDeleted() throws IOException {
     target.put("a/log/1", new byte[9]);
-    target.put("a/log/1", Files.write(outside.resolve("local"), CONTENT));
+    target.put("a/log/1", Files.write(outside.resolve("local"), CONTENT), done -> {});
     target.put("ab/log/1", CONTENT);
     try (InputStream in = target.open("a/log/1")) {
       assertThat(in).hasBinaryContent(CONTENT);

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
@@ -84,12 +85,13 @@ public final class S3Target implements ArchiveTarget {
   }
 
   @Override
-  public void put(String name, Path content) throws IOException {
+  public void put(String name, Path content, LongConsumer progress) throws IOException {
     if (Files.size(content) <= PART_BYTES) put(name, Files.readAllBytes(content));
-    else putInParts(name, key(name), content);
+    else putInParts(name, key(name), content, progress);
   }
 
-  private void putInParts(String name, String key, Path content) throws IOException {
+  private void putInParts(String name, String key, Path content, LongConsumer progress)
+      throws IOException {
     int size = Math.toIntExact(Math.max(PART_BYTES, Files.size(content) / MOST_PARTS + 1));
     String id =
         call(name, s3 -> s3.createMultipartUpload(r -> r.bucket(bucket).key(key))).uploadId();
@@ -101,6 +103,7 @@ public final class S3Target implements ArchiveTarget {
         RequestBody body = RequestBody.fromBytes(part);
         String tag = call(name, s3 -> s3.uploadPart(request.build(), body)).eTag();
         parts.add(CompletedPart.builder().partNumber(parts.size() + 1).eTag(tag).build());
+        progress.accept((parts.size() - 1L) * size + part.length);
       }
       call(
           name,

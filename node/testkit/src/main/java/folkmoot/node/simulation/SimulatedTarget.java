@@ -18,6 +18,7 @@ import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 
 /** Keeps an archive in memory. Its clock is always right. */
 final class SimulatedTarget implements ArchiveTarget {
@@ -74,7 +75,7 @@ final class SimulatedTarget implements ArchiveTarget {
   }
 
   @Override
-  public void put(String name, Path content) throws IOException {
+  public void put(String name, Path content, LongConsumer progress) throws IOException {
     put(name, Files.readAllBytes(content));
   }
 
