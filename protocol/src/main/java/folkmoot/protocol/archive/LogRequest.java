@@ -36,6 +36,7 @@ public record LogRequest(Point after, long through, List<Point> expected) {
       return new Page(status, Point.NONE, new byte[0]);
     }
 
+    @SuppressWarnings("EnumOrdinal") // New constants come last.
     public byte[] encode() {
       return write(last, new ByteWriter(entries.length + 64).code(status.ordinal()))
           .block(entries)

@@ -47,8 +47,15 @@ final class PointJudge {
         new ArchiveReplay.Dependencies(
             files, run.plan.nodes().archive(), this::open, any -> look());
     try (ArchiveReplay replay = new ArchiveReplay(parts, point, groups)) {
-      for (Keyspace.Group group : groups)
-        replay.export(group, records.computeIfAbsent(group.id(), id -> new ArrayList<>())::add);
+      for (Keyspace.Group group : groups) {
+        List<BackupRecord> found = records.computeIfAbsent(group.id(), id -> new ArrayList<>());
+        replay.export(
+            group,
+            record -> {
+              look();
+              found.add(record);
+            });
+      }
     }
     if (run.cluster.hasLostMajority()) return;
     groups.forEach(group -> judgeTransactions(group.id()));

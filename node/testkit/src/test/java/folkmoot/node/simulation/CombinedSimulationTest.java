@@ -10,6 +10,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import folkmoot.node.simulation.GroupsSimulation.Plan;
 import folkmoot.node.store.DiskBudget;
 import folkmoot.protocol.Rules;
+import folkmoot.protocol.archive.ArchiveRule;
+import folkmoot.protocol.hold.CutRule;
 import folkmoot.protocol.split.SplitCommand;
 import java.time.Duration;
 import java.util.Collections;
@@ -61,6 +63,22 @@ class CombinedSimulationTest {
 
   static Stream<MutantHunt> hunts() {
     return Stream.of(
+        withoutCuts(
+            WorkloadKind.TRANSACTIONS,
+            new ArchiveRule() {
+              @Override
+              public boolean needsCut(long crossingIndex, long cutIndex) {
+                return false;
+              }
+            }),
+        withoutCuts(
+            WorkloadKind.ENTITIES,
+            new CutRule() {
+              @Override
+              public boolean relayCrosses(boolean isTrim) {
+                return false;
+              }
+            }),
         hunt(
             "a repair does not know that a spare is full",
             Set.of(REPAIRS, FULL_DISKS),
@@ -76,6 +94,13 @@ class CombinedSimulationTest {
             Set.of(SPLITS, SLOW_DISK),
             plan -> Rules.replace(plan, new WaitsForAll()),
             run -> {}));
+  }
+
+  private static MutantHunt withoutCuts(WorkloadKind user, Object broken) {
+    Plan plan = Plan.combined(EnumSet.of(user, WorkloadKind.ARCHIVE), Selection.ALL);
+    return new MutationTarget<>(
+            plan, (seed, rules) -> GroupsSimulation.run(seed, rules).violations())
+        .hunt("combined: an archive of " + user.label() + " takes no cuts", broken);
   }
 
   private static final class WaitsForAll extends SmallPages {
@@ -103,7 +128,7 @@ class CombinedSimulationTest {
     run.world.after(10, () -> liftLimitsOfRoom(run));
   }
 
-  /** No mutant here needs the archive, which costs time. */
+  /** The archive costs time, so only its own mutants have it. */
   private static Plan withoutArchive(long seed) {
     Set<WorkloadKind> drawn = WorkloadKind.drawnBy(seed);
     drawn.remove(WorkloadKind.ARCHIVE);
@@ -134,6 +159,6 @@ class CombinedSimulationTest {
   @ParameterizedTest(name = "{0}")
   @MethodSource("hunts")
   void theSimulationFindsIt(MutantHunt hunt) {
-    assertThat(hunt.run().violation()).matches("(?s)(room:|liveness: the splits) .*");
+    assertThat(hunt.run().violation()).matches("(?s)(archive:|cut:|room:|liveness: the splits) .*");
   }
 }
