@@ -16,6 +16,8 @@
   <logger name="org.apache.pekko.io.TcpListener" level="OFF"/>
   <!-- Each attempt to reach a node that is down, every two seconds: who is unreachable is said once. -->
   <logger name="org.apache.pekko.stream.Materializer" level="ERROR"/>
+  <!-- At DEBUG, it logs the session token of an archive. -->
+  <logger name="software.amazon.awssdk" level="INFO"/>
   <root level="INFO">
     <appender-ref ref="console"/>
   </root>

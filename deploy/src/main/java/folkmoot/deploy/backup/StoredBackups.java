@@ -132,9 +132,17 @@ public final class StoredBackups {
   }
 
   /** Fetches the last backup that began up to a time. */
-  public Manifest fetch(Optional<Instant> upTo, Path into) throws IOException {
-    for (Stored one : list())
-      if (!one.time().isAfter(upTo.orElse(Instant.MAX))) return fetch(one, into);
+  public Manifest fetch(Optional<Instant> upTo, Path into, List<String> warnings)
+      throws IOException {
+    Instant limit = upTo.orElse(Instant.MAX);
+    for (Stored one : list()) {
+      if (one.time().isAfter(limit)) continue;
+      Instant stored = Instant.ofEpochMilli(one.file().modifiedMillis());
+      if (stored.isAfter(limit))
+        warnings.add(
+            "the backup was stored at " + stored + ", so it may have writes from after " + limit);
+      return fetch(one, into);
+    }
     throw OpenArchive.nothing("stored backup", upTo);
   }
 

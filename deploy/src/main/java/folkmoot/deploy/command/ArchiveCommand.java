@@ -104,6 +104,10 @@ final class ArchiveCommand extends MootCommand {
     Path file = BackupFileCommand.temporaryFile(BackupFileCommand.temporaryFolder(surroundings));
     try {
       backups.fetch(one, file);
+    } catch (Failure failure) {
+      // It may have expired during the check.
+      if (backups.list().stream().anyMatch(listed -> listed.number() == one.number()))
+        throw failure;
     } finally {
       Files.deleteIfExists(file);
     }

@@ -192,7 +192,7 @@ final class BackupCommand extends BackupFileCommand {
       throws IOException {
     try (OpenArchive target = new OpenArchive(archive)) {
       String id = target.choose(clusterId);
-      if (fetchesStored) return new StoredBackups(target, id, terminal).fetch(upTo, into);
+      if (fetchesStored) return new StoredBackups(target, id, terminal).fetch(upTo, into, warnings);
       Backup.Options options = new Backup.Options(keyspaces, compresses, /* cuts= */ false);
       return new ArchivedPoints(target, id, terminal).write(upTo, options, into, warnings);
     }

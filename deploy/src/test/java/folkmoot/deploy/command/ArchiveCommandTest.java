@@ -85,7 +85,12 @@ class ArchiveCommandTest {
     moot(3, "backup FILE --archive TARGET --stored --at " + time.minusMillis(1));
     moot(3, "backup FILE --archive TARGET");
     assertThat(output).isEmptyDirectory();
-    moot(0, "backup FILE --archive TARGET --stored --at " + time);
+    Files.setLastModifiedTime(first, FileTime.from(time.plusSeconds(60)));
+    assertThat(
+            moot(0, "backup FILE --archive TARGET --stored --at " + time)
+                .get("warnings")
+                .toString())
+        .contains("may have writes from after");
     assertThat(output.resolve("a.zip")).hasSameBinaryContentAs(first);
     moot(0, "backup FILE --archive TARGET --stored");
     assertThat(output.resolve("a.zip")).hasSameBinaryContentAs(second);

@@ -230,7 +230,7 @@ public final class S3Target implements ArchiveTarget {
     String text = String.valueOf(failed.getMessage());
     if (text.startsWith("Unable to load region")) return "there is no region; set AWS_REGION";
     if (text.startsWith("Unable to load credentials"))
-      return "there are no credentials; set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY";
+      return "there are no credentials; set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or check the role";
     for (Throwable cause = failed; cause != null; cause = cause.getCause())
       if (cause instanceof IOException)
         return "the connection has failed: " + cause.toString().replaceAll("\\S*@|\\p{Cc}", "");
