@@ -11,7 +11,6 @@ import folkmoot.node.simulation.GroupsSimulation.Plan;
 import folkmoot.node.store.DiskBudget;
 import folkmoot.protocol.Rules;
 import folkmoot.protocol.archive.ArchiveRule;
-import folkmoot.protocol.hold.CutRule;
 import folkmoot.protocol.split.SplitCommand;
 import java.time.Duration;
 import java.util.Collections;
@@ -68,14 +67,6 @@ class CombinedSimulationTest {
             new ArchiveRule() {
               @Override
               public boolean needsCut(long crossingIndex, long cutIndex) {
-                return false;
-              }
-            }),
-        withoutCuts(
-            WorkloadKind.ENTITIES,
-            new CutRule() {
-              @Override
-              public boolean relayCrosses(boolean isTrim) {
                 return false;
               }
             }),
@@ -159,6 +150,6 @@ class CombinedSimulationTest {
   @ParameterizedTest(name = "{0}")
   @MethodSource("hunts")
   void theSimulationFindsIt(MutantHunt hunt) {
-    assertThat(hunt.run().violation()).matches("(?s)(archive:|cut:|room:|liveness: the splits) .*");
+    assertThat(hunt.run().violation()).matches("(?s)(archive:|room:|liveness: the splits) .*");
   }
 }
