@@ -77,7 +77,7 @@ class ArchiveCommandTest {
   }
 
   @Test
-  void aBackupIsFetchedByItsTime() {
+  void aBackupIsFetchedByItsTime() throws IOException {
     Path first = store();
     Instant time = Instant.parse(shell.json().get("createdAt").asText());
     Path second = store();
