@@ -18,9 +18,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
@@ -39,7 +39,7 @@ public final class ArchiveReader {
   public ArchiveReader(ArchiveFiles files, ArchiveRule rule) throws IOException {
     this.files = files;
     this.rule = rule;
-    SortedSet<PointName> found = new TreeSet<>(Comparator.comparing(PointName::id));
+    NavigableSet<PointName> found = new TreeSet<>(Comparator.comparing(PointName::id));
     files.list(ArchiveFiles.LATEST, file -> namedIn(file.name()).ifPresent(found::add));
     files.list(ArchiveFiles.POINTS, file -> PointName.parse(file.name()).ifPresent(found::add));
     points = List.copyOf(found);
