@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -52,6 +53,8 @@ final class CatalogRequestHandler {
 
   private record News(CatalogPlanner planner) implements Command {}
 
+  private record ReadAgain() implements Command {}
+
   private record Deadline() implements Command {}
 
   /** So many new groups are asked at a time, since they start a few at a time. */
@@ -69,6 +72,9 @@ final class CatalogRequestHandler {
   private final StoreClient store;
   private final ActorRef<Keyspaces.Command> keyspaces;
 
+  /** A write that raises the format is under way at this node. */
+  private final AtomicBoolean isRaising;
+
   /** The catalog as it was read last: what replaces it is written on top of it. */
   private byte[] before = "{}".getBytes(StandardCharsets.UTF_8);
 
@@ -84,25 +90,29 @@ final class CatalogRequestHandler {
       CatalogRequest request,
       CatalogPlanner planner,
       StoreClient store,
-      ActorRef<Keyspaces.Command> keyspaces) {
+      ActorRef<Keyspaces.Command> keyspaces,
+      AtomicBoolean isRaising) {
     this.context = context;
     this.timers = timers;
     this.request = request;
     this.planner = planner;
     this.store = store;
     this.keyspaces = keyspaces;
+    this.isRaising = isRaising;
   }
 
   static Behavior<Command> create(
       CatalogRequest request,
       CatalogPlanner planner,
       StoreClient store,
-      ActorRef<Keyspaces.Command> keyspaces) {
+      ActorRef<Keyspaces.Command> keyspaces,
+      AtomicBoolean isRaising) {
     return Behaviors.setup(
         context ->
             Behaviors.withTimers(
                 timers ->
-                    new CatalogRequestHandler(context, timers, request, planner, store, keyspaces)
+                    new CatalogRequestHandler(
+                            context, timers, request, planner, store, keyspaces, isRaising)
                         .start()));
   }
 
@@ -218,16 +228,38 @@ final class CatalogRequestHandler {
 
   /** Only if nobody else was faster: else it is decided anew. */
   private Behavior<Command> write(Catalog next, long version) {
+    boolean raises = request instanceof CatalogRequest.RaiseLevel;
+    if (raises && !isRaising.compareAndSet(false, true)) return awaitOtherRaise();
     Precondition unchanged = version == 0 ? Precondition.absent() : Precondition.at(version);
     Operation.Put put =
         new Operation.Put(
             Catalog.KEY, CatalogCodec.encode(next, before), new WriteConcern.Majority());
-    ask(Keyspace.SYSTEM, new Operation.Conditional(unchanged, put), Written::new);
+    ask(
+        Keyspace.SYSTEM,
+        new Operation.Conditional(unchanged, put),
+        answer -> {
+          if (raises) isRaising.set(false);
+          return new Written(answer);
+        });
     return Behaviors.receive(Command.class)
         .onMessage(Written.class, this::onWritten)
         .onMessage(
             Deadline.class,
             over -> end(new CatalogReply.Unknown("The catalog has not answered in time")))
+        .build();
+  }
+
+  /**
+   * Many requests may need a format at once. If each wrote the catalog, a slow disk would never
+   * catch up.
+   */
+  private Behavior<Command> awaitOtherRaise() {
+    timers.startSingleTimer(new ReadAgain(), PAUSE);
+    return Behaviors.receive(Command.class)
+        .onMessage(ReadAgain.class, again -> isRaising.get() ? awaitOtherRaise() : read())
+        .onMessage(
+            Deadline.class,
+            over -> end(new CatalogReply.Unavailable("The catalog is not available")))
         .build();
   }
 

@@ -34,6 +34,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -186,6 +187,7 @@ public final class Keyspaces {
   private final DiskWatch disks;
   private final Repairs repairs;
   private final Splitters splitters;
+  private final AtomicBoolean isRaising = new AtomicBoolean();
   private final List<Waiting> waiting = new ArrayList<>();
   private Catalog catalog = Catalog.EMPTY;
   private long version;
@@ -378,7 +380,8 @@ public final class Keyspaces {
 
   private void inquire(CatalogRequest request) {
     context.spawnAnonymous(
-        CatalogRequestHandler.create(request, planner(), dependencies.store(), context.getSelf()));
+        CatalogRequestHandler.create(
+            request, planner(), dependencies.store(), context.getSelf(), isRaising));
   }
 
   private Behavior<Command> onPlannerNow(PlannerNow ask) {
