@@ -100,8 +100,9 @@ class LimitsIT {
 
     long beforeLast8 =
         served("GET", "/key/large-" + (STEPS - 9), "").json().path("version").asLong();
-    askWithoutReading(100, "/key/large-1", this::refusesLargeReads);
-    askWithoutReading(200, PLAIN + "/watch?from=" + beforeLast8, watchesStandStill());
+    // Refused and disconnected clients hold nothing, so more of them keep coming.
+    askWithoutReading(100, 400, "/key/large-1", this::refusesLargeReads);
+    askWithoutReading(200, 200, PLAIN + "/watch?from=" + beforeLast8, watchesStandStill());
     putUntil("a subscription is ended", this::endsOneOfManySubscriptions);
     sendInRounds(requests.bursts());
     sendAtOnce(requests.bundles());
@@ -174,13 +175,18 @@ class LimitsIT {
   }
 
   /** Each connection asks for more than the operating system takes, so the node holds the rest. */
-  private void askWithoutReading(int clients, String target, Callable<Boolean> isStuck)
-      throws IOException {
+  private void askWithoutReading(
+      int clients, int mostClients, String target, Callable<Boolean> isStuck) throws IOException {
     String pipelined = ("GET " + target + " HTTP/1.1\r\nHost: localhost\r\n\r\n").repeat(5);
     List<Socket> sockets = new ArrayList<>();
     try {
       for (int client = 0; client < clients; client++) sockets.add(sent(pipelined));
-      putUntil("the clients of " + target + " are stuck", isStuck);
+      putUntil(
+          "the clients of " + target + " are stuck",
+          () -> {
+            if (sockets.size() < mostClients) sockets.add(sent(pipelined));
+            return isStuck.call();
+          });
     } finally {
       for (Socket socket : sockets) socket.close();
     }
