@@ -1,6 +1,5 @@
 package folkmoot.protocol.hold;
 
-
 import folkmoot.protocol.backup.ExportRequest;
 
 /** Decides what makes the snapshots of a cut those of one instant. */
