@@ -6,6 +6,7 @@ import com.typesafe.config.ConfigUtil;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.ActorSystem;
 
 /** Completes the block of a plug-in with the settings that all plug-ins share. */
@@ -19,8 +20,8 @@ final class PluginSettings {
 
   /** Returns the settings of a plug-in, and warns of what its user may not expect. */
   static Config announced(ActorSystem system, Config own, String id) {
-    Config settings = of(system, own, id);
     String around = copyAround(system, id).orElse(ROOT);
+    Config settings = withNewKeyspaceOf(system, around + ".journal", of(system, own, id));
     List<String> unknown = unknown(system.settings().config().getConfig(around));
     if (!unknown.isEmpty())
       system.log().warning("No plug-in of Folkmoot reads the settings {} of {}", unknown, around);
@@ -46,6 +47,19 @@ final class PluginSettings {
               id,
               earlier);
     return settings;
+  }
+
+  /**
+   * Pekko starts its plug-ins side by side, so any of them may create the keyspace of the journal.
+   */
+  private static Config withNewKeyspaceOf(ActorSystem system, String journalId, Config settings) {
+    Config all = system.settings().config();
+    if (!all.hasPath(journalId + ".new-keyspace")) return settings;
+    Config journal = of(system, all.getConfig(journalId), journalId);
+    boolean isShared =
+        Stream.of("urls", "keyspace")
+            .allMatch(key -> journal.getValue(key).equals(settings.getValue(key)));
+    return isShared ? settings.withFallback(journal.withOnlyPath("new-keyspace")) : settings;
   }
 
   /** Returns the unknown settings of a shared block. Any block inside it may be of a plug-in. */

@@ -118,7 +118,7 @@ class SettingsTest {
 
   @Test
   void aNewKeyspaceHasTheSettingsOfItsJournalWhicheverPluginStartsFirst() {
-    Fixture.states(system, "wide.state");
+    within(Fixture.states(system, "wide.state").upsertObject("first", 1, "state", ""));
     Note.start(system, "d", "wide.journal", "wide.snapshot-store").add("a");
 
     assertThat(within(Fixture.NODE.client().call("GET", "/v1/keyspaces/wide", "")).path("groups"))
