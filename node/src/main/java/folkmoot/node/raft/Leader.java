@@ -453,6 +453,8 @@ final class Leader extends ReplicaRole {
                 timing.electionMax(),
                 timing.checkQuorum());
     if (paused) stepDown("this process was paused");
+    else if (silentNanos > timing.checkQuorum().toNanos() && !quiescence.grace().isZero())
+      replica.observer().wokeAmongMany(replica.self());
   }
 
   private void stepDown(String reason) {

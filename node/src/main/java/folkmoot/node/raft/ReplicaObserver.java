@@ -82,6 +82,9 @@ public interface ReplicaObserver {
   /** The replica uses timeouts that are longer by this factor. */
   default void backedOff(Voter self, int factor) {}
 
+  /** The leader runs again, and its group rests among many, so its followers have waited longer. */
+  default void wokeAmongMany(Voter self) {}
+
   /** The replica is about to grant this request for its vote, or for the promise of one. */
   default void granted(Voter self, RaftMessage request) {}
 

@@ -14,6 +14,9 @@ final class PausedLeaderInvariant {
   private static final Duration SURELY_LONG =
       Conditions.TIMING.checkQuorum().multipliedBy(108).dividedBy(100).plusMillis(20);
 
+  /** See "A group is idle" in docs/protocols.md. */
+  private static final Duration IDLE_GRACE = Duration.ofMillis(1500);
+
   private record Pause(long term, Duration span, long untilNanos) {}
 
   private final ViolationLog log;
@@ -33,6 +36,13 @@ final class PausedLeaderInvariant {
   void paused(Voter self, long term, Duration span) {
     if (span.compareTo(SURELY_LONG) < 0) return;
     pauses.put(self, new Pause(term, span, log.nowNanos() + span.toNanos()));
+  }
+
+  /** Only the rest of the pause counts, since the followers have waited longer, too. */
+  void wokeAmongMany(Voter self) {
+    Pause pause = pauses.get(self);
+    if (pause != null && pause.span().compareTo(SURELY_LONG.plus(IDLE_GRACE)) < 0)
+      pauses.remove(self);
   }
 
   /** The node does in this term what only a leader does. */

@@ -414,6 +414,11 @@ final class RaftInvariants implements ReplicaObserver {
     factors.used(self, factor);
   }
 
+  @Override
+  public void wokeAmongMany(Voter self) {
+    pausedLeaderInvariant.wokeAmongMany(self);
+  }
+
   int timeoutFactor(Voter self) {
     return factors.of(self);
   }
