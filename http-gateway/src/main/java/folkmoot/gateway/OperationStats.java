@@ -4,6 +4,7 @@ import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.BundleReplies;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.client.Polls;
 import folkmoot.protocol.monitor.FrequentItems;
 import folkmoot.protocol.monitor.LatencyRecorder;
 import folkmoot.protocol.monitor.RealTimeOrderRule;
@@ -51,8 +52,9 @@ final class OperationStats {
 
   /** An operation begins. Returns the receiver of its answer, which passes it on to the client. */
   Consumer<Answer> observe(Gateway.Submit submit, AcknowledgedIndex acknowledged, long beganNanos) {
-    if (submit.trace().isEmpty() || !OperationTraits.isAboutData(submit.operation()))
-      return submit.answer();
+    if (submit.trace().isEmpty()
+        || submit.trace().equals(Polls.TRACE)
+        || !OperationTraits.isAboutData(submit.operation())) return submit.answer();
     long floor = acknowledged.get();
     return answer -> {
       ended(submit, answer, acknowledged, floor, nanoClock.getAsLong() - beganNanos);

@@ -15,6 +15,7 @@ import folkmoot.node.membership.HelloTurns;
 import folkmoot.node.membership.Membership;
 import folkmoot.node.membership.MembershipSettings;
 import folkmoot.node.membership.PekkoCluster;
+import folkmoot.node.membership.QuickGossip;
 import folkmoot.node.monitor.Monitor;
 import folkmoot.node.raft.RaftReplica;
 import folkmoot.node.scrub.CopyVerifier;
@@ -340,6 +341,7 @@ final class ServerActors implements NodeActors.Guardian {
             node.transport,
             context.messageAdapter(Membership.Request.class, Node.Requested::new));
     membership = Optional.of(spawn(behavior, "membership", Props.empty()));
+    spawn(QuickGossip.create(), "quick-gossip", Props.empty());
     tellMonitor(new Monitor.Joined(founding));
   }
 

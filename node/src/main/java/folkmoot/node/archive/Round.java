@@ -11,6 +11,7 @@ import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.client.Polls;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.token.Point;
 import java.time.Duration;
@@ -32,7 +33,7 @@ import java.util.stream.Collectors;
 final class Round {
   private static final int KEYSPACES_AT_ONCE = 8;
   private static final int PARTITIONS_AT_ONCE = 32;
-  private static final RequestOptions OPTIONS = RequestOptions.of(Archiver.TIMEOUT);
+  private static final RequestOptions POLL = RequestOptions.of(Archiver.TIMEOUT, true, Polls.TRACE);
   private static final Operation READ_CROSSING =
       new Operation.Scan(
           ExportRequest.first(0).with(ExportRequest.Purpose.CROSSING).asScan(), ReadLevel.STRONG);
@@ -92,7 +93,7 @@ final class Round {
         .submit(
             Keyspace.SYSTEM,
             Archive.READ_CATALOG,
-            OPTIONS,
+            POLL,
             archiver.inActor(
                 answer -> {
                   if (answer.clientReply().orElse(null) instanceof ClientReply.Found found
@@ -149,10 +150,11 @@ final class Round {
         .submit(
             part.group.id(),
             READ_CROSSING,
-            OPTIONS,
+            part.track.hasFailedRead ? RequestOptions.of(Archiver.TIMEOUT) : POLL,
             archiver.inActor(
                 answer -> {
                   Optional<ExportPage> crossing = CutId.page(answer);
+                  part.track.hasFailedRead = crossing.isEmpty();
                   if (crossing.isPresent())
                     onRead(
                         part,

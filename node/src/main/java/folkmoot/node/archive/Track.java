@@ -31,6 +31,9 @@ final class Track {
   /** For so many rounds, some copies have lacked the entries and no other has answered. */
   int missedRounds;
 
+  /** A poll has to reach the leader. After a failure, any copy may serve the next read. */
+  boolean hasFailedRead;
+
   Track(String group, Optional<ArchivedPartition> restorable) {
     this.group = group;
     this.restorable = restorable;

@@ -70,22 +70,19 @@ final class Cleanup {
       ActorRef<EntityPartitions.Command> partitions,
       Function<Cleanup, Job> newJob) {
     return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> {
-                  timers.startTimerWithFixedDelay(Signal.POLL, EntityNode.POLL);
-                  Cleanup cleanup = new Cleanup(node, subject, context.getSelf(), partitions);
-                  Job job = newJob.apply(cleanup);
-                  return Behaviors.receive(Command.class)
-                      .onAnyMessage(command -> cleanup.onMessage(job, command))
-                      .onSignal(
-                          PostStop.class,
-                          stopped -> {
-                            job.reset();
-                            return Behaviors.same();
-                          })
-                      .build();
-                }));
+        context -> {
+          Cleanup cleanup = new Cleanup(node, subject, context.getSelf(), partitions);
+          Job job = newJob.apply(cleanup);
+          return Behaviors.receive(Command.class)
+              .onAnyMessage(command -> cleanup.onMessage(job, command))
+              .onSignal(
+                  PostStop.class,
+                  stopped -> {
+                    job.reset();
+                    return Behaviors.same();
+                  })
+              .build();
+        });
   }
 
   private Behavior<Command> onMessage(Job job, Command command) {

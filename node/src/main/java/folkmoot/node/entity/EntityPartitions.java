@@ -19,8 +19,8 @@ import folkmoot.protocol.entity.EventKeys;
 import folkmoot.protocol.entity.Repairs;
 import folkmoot.protocol.entity.Stored;
 import folkmoot.protocol.wire.EngineMessage;
+import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,7 +38,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
  * Keeps the schedulers and the outboxes of each partition of entities, and wakes those that have
- * new work, here or at the host.
+ * new work, here or at the host. It polls only the partitions that this node keeps or may host.
  */
 final class EntityPartitions {
   sealed interface Command {}
@@ -88,7 +88,21 @@ final class EntityPartitions {
 
   private record UpdateMeters() implements Command {}
 
+  private record BeginPolls() implements Command {}
+
+  /** Polls the next partitions, beginning with this one. */
+  private record PollFrom(String group) implements Command {}
+
   private record Received(Transport.Received received) implements Command {}
+
+  /** Partitions are polled in batches, which share wake-ups but do not crowd out clients. */
+  private static final int LEAST_BATCH = 8;
+
+  private static final int MOST_BATCHES = 32;
+  private static final Duration BETWEEN_BATCHES = Duration.ofMillis(10);
+
+  /** A scheduler that is no longer needed takes so many polls to stop, and to drop its calls. */
+  private static final int LAST_POLLS = 3;
 
   /** No plug-in can have this name. */
   private static final String ENGINE = "_entities";
@@ -122,6 +136,7 @@ final class EntityPartitions {
   private final ActorRef<Backlogs.Command> backlogs;
   private final QueueMeters meters;
   private final List<EntityCode<?, ?, ?>> types;
+  private final Map<String, Integer> pollsLeft = new TreeMap<>();
   private boolean isUpdateDue;
   private Map<String, SortedMap<String, VersionPin>> pins = Map.of();
   private final SortedMap<String, Partition> partitions = new TreeMap<>();
@@ -135,6 +150,11 @@ final class EntityPartitions {
     this.backlogs = watched(Backlogs.create(node));
     this.meters = new QueueMeters(node);
     this.types = new ArrayList<>(node.setup().types());
+    // Nodes that start together must not step in together.
+    context.scheduleOnce(
+        EntityNode.POLL.plusMillis(node.random().nextInt(1000)),
+        context.getSelf(),
+        new BeginPolls());
 
     transport.tell(
         new Transport.Register(
@@ -177,8 +197,46 @@ final class EntityPartitions {
           freed.type(),
           new Wake(FREED + EntityKeys.calls(freed.type()), freed.tag()));
     else if (command instanceof QueuesChanged) onQueuesChanged();
+    else if (command instanceof BeginPolls) beginPolls();
+    else if (command instanceof PollFrom next) pollFrom(next.group());
     else updateMeters();
     return Behaviors.same();
+  }
+
+  private void beginPolls() {
+    context.scheduleOnce(EntityNode.POLL, context.getSelf(), new BeginPolls());
+    pollFrom("");
+  }
+
+  private void pollFrom(String first) {
+    int room = Math.max(LEAST_BATCH, partitions.size() / MOST_BATCHES);
+    for (String group : partitions.tailMap(first).keySet()) {
+      if (room == 0) {
+        context.scheduleOnce(BETWEEN_BATCHES, context.getSelf(), new PollFrom(group));
+        return;
+      }
+      if (mayHaveWork(group)) pollsLeft.put(group, LAST_POLLS);
+      else if (pollsLeft.get(group) > 0) pollsLeft.merge(group, -1, Integer::sum);
+      else continue;
+      poll(partitions.get(group));
+      room--;
+    }
+  }
+
+  private boolean mayHaveWork(String group) {
+    return node.store().isMember(group)
+        || hosts.keySet().stream()
+            .anyMatch(type -> node.hosts().candidates(group, type).contains(node.self()));
+  }
+
+  private void poll(Partition partition) {
+    partition.outboxes().tell(new Outboxes.Poll());
+    partition.schedulers().values().forEach(each -> each.tell(EntityScheduler.Signal.POLL));
+    partition.erasures().values().forEach(each -> each.tell(Cleanup.Signal.POLL));
+    partition.expiries().values().forEach(each -> each.tell(Cleanup.Signal.POLL));
+    for (EntityCode<?, ?, ?> code : types)
+      if (!code.indexes().isEmpty())
+        partition.builders().get(code.name()).tell(IndexBuilder.Signal.POLL);
   }
 
   private void onOffer(Offer offer) {
@@ -278,6 +336,7 @@ final class EntityPartitions {
       Partition dropped = partitions.remove(group);
       context.stop(dropped.outboxes());
       node.suspended().remove(group);
+      pollsLeft.remove(group);
       stopWorkOnTypes(dropped);
     }
     for (Keyspace keyspace : node.store().client().keyspaces().all())
@@ -302,6 +361,7 @@ final class EntityPartitions {
   }
 
   private Partition open(String group, Supplier<ActorRef<Outboxes.Command>> outboxes) {
+    pollsLeft.put(group, LAST_POLLS);
     ActorRef<Command> self = context.getSelf();
     SortedMap<String, ActorRef<EntityScheduler.Command>> schedulers = new TreeMap<>();
     hosts.forEach(
@@ -336,9 +396,10 @@ final class EntityPartitions {
   }
 
   private void onHostsChanged(Optional<String> only) {
-    Collection<Partition> changed =
-        only.map(group -> partitions.subMap(group, group + '\0')).orElse(partitions).values();
-    for (Partition partition : changed) {
+    SortedMap<String, Partition> changed =
+        only.map(group -> partitions.subMap(group, group + '\0')).orElse(partitions);
+    changed.keySet().forEach(group -> pollsLeft.put(group, LAST_POLLS));
+    for (Partition partition : changed.values()) {
       partition
           .schedulers()
           .values()
@@ -428,6 +489,7 @@ final class EntityPartitions {
   }
 
   private void wakeHere(String group, Wake wake) {
+    pollsLeft.replace(group, LAST_POLLS);
     if (wake.queue().startsWith(FREED))
       scheduler(group, wake.queue().substring(FREED.length()))
           .ifPresent(calls -> calls.tell(new EntityScheduler.NameFreed(wake.dueMillis())));

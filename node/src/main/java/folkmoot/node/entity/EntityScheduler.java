@@ -154,11 +154,6 @@ final class EntityScheduler {
         context ->
             Behaviors.withTimers(
                 timers -> {
-                  timers.startTimerWithFixedDelay(
-                      Signal.POLL,
-                      Signal.POLL,
-                      EntityNode.POLL.plusMillis(node.random().nextInt(1000)),
-                      EntityNode.POLL);
                   context.getSelf().tell(Signal.HOST_CHANGED);
                   EntityScheduler scheduler =
                       new EntityScheduler(context, timers, node, subject, host, announceWork);

@@ -6,6 +6,7 @@ import folkmoot.gateway.client.StoreClient;
 import folkmoot.protocol.Format;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.client.Polls;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.client.WriteConcern;
 import folkmoot.protocol.data.ScanRange;
@@ -85,16 +86,16 @@ record EntityStore(StoreClient client) {
     read(group, keys, true, then);
   }
 
-  /** Reads keys. Unless they must be fresh, the copy of this node will do. */
+  /** Reads keys. Unless they must be fresh, this is a poll, as in {@link #scan}. */
   void read(String group, List<String> keys, boolean isFresh, Consumer<Reply<List<Value>>> then) {
     boolean isStrong = isFresh || !isMember(group);
     SortedMap<Integer, Answer> answers = new TreeMap<>();
     for (int next = 0; next < keys.size(); next++) {
       int index = next;
-      submit(
+      client.submit(
           group,
           new Operation.Read(keys.get(index), isStrong ? ReadLevel.STRONG : ReadLevel.EVENTUAL, 0),
-          isStrong,
+          RequestOptions.of(TIMEOUT, isStrong, isFresh ? "" : Polls.TRACE),
           answer -> {
             answers.put(index, answer);
             if (answers.size() == keys.size()) then.accept(joined(answers.values()));
@@ -157,10 +158,10 @@ record EntityStore(StoreClient client) {
   void scan(
       String group, ScanRange range, boolean isFresh, Consumer<Optional<ClientReply.Page>> then) {
     boolean isStrong = isFresh || !isMember(group);
-    submit(
+    client.submit(
         group,
         new Operation.Scan(range, isStrong ? ReadLevel.STRONG : ReadLevel.EVENTUAL),
-        isStrong,
+        RequestOptions.of(TIMEOUT, isStrong, isFresh ? "" : Polls.TRACE),
         answer -> then.accept(reply(answer, ClientReply.Page.class)));
   }
 

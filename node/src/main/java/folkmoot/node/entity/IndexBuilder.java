@@ -106,18 +106,14 @@ final class IndexBuilder {
   static Behavior<Command> create(
       EntityNode node, String group, EntityCode<?, ?, ?> code, ActorRef<EntityHost.Command> host) {
     return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> {
-                  if (!code.indexes().isEmpty())
-                    timers.startTimerWithFixedDelay(
-                        Signal.POLL, Signal.POLL, Duration.ZERO, EntityNode.POLL);
-                  IndexBuilder builder = new IndexBuilder(context, node, group, code, host);
-                  return Behaviors.receive(Command.class)
-                      .onAnyMessage(builder::onMessage)
-                      .onSignal(PostStop.class, stopped -> builder.onStop())
-                      .build();
-                }));
+        context -> {
+          if (!code.indexes().isEmpty()) context.getSelf().tell(Signal.POLL);
+          IndexBuilder builder = new IndexBuilder(context, node, group, code, host);
+          return Behaviors.receive(Command.class)
+              .onAnyMessage(builder::onMessage)
+              .onSignal(PostStop.class, stopped -> builder.onStop())
+              .build();
+        });
   }
 
   private Behavior<Command> onMessage(Command command) {

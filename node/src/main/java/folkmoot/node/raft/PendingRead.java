@@ -19,6 +19,7 @@ record PendingRead(
     Point seen,
     long arrivedNanos,
     long deadlineNanos,
+    boolean isPoll,
     ActorRef<ClientReply> replyTo) {
 
   boolean isExpired(long nowNanos) {
@@ -28,6 +29,6 @@ record PendingRead(
   /** The same, served strongly. */
   PendingRead strong() {
     return new PendingRead(
-        requestId, query, ReadLevel.STRONG, seen, arrivedNanos, deadlineNanos, replyTo);
+        requestId, query, ReadLevel.STRONG, seen, arrivedNanos, deadlineNanos, isPoll, replyTo);
   }
 }

@@ -8,6 +8,7 @@ import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.LoadCall;
 import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.client.Polls;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.client.Renewal;
 import folkmoot.protocol.client.SplitCall;
@@ -33,10 +34,16 @@ final class RequestHandler {
   }
 
   void take(ClientRequest request) {
+    if (request.operation() instanceof Operation.Query query
+        && request.trace().equals(Polls.TRACE)
+        && replica.role().leaderId().isPresent()) {
+      takePoll(request, query);
+      return;
+    }
     replica.sweepTimer().speedUp();
     if (request.operation() instanceof Operation.Query query) {
       replica.candidacy().demand(true);
-      takeRead(request, query);
+      takeRead(request, query, false);
     } else if (request.operation() instanceof Operation.Write write) {
       replica.candidacy().demand(true);
       takeWrite(request, write);
@@ -85,7 +92,20 @@ final class RequestHandler {
     request.replyTo().tell(ClientReply.Overloaded.of(request.requestId(), Share.UNSYNCED_WRITES));
   }
 
-  private void takeRead(ClientRequest request, Operation.Query query) {
+  /**
+   * A resting follower leaves a strong poll to the leader, since asking for an index wakes that.
+   */
+  private void takePoll(ClientRequest request, Operation.Query query) {
+    boolean isStrong = query.level() == ReadLevel.STRONG;
+    if (isStrong && replica.role() instanceof Follower && replica.role().rests()) {
+      notLeader(request.requestId(), request.replyTo());
+      return;
+    }
+    takeRead(request, query, true);
+    if (isStrong) replica.sweepTimer().speedUp();
+  }
+
+  private void takeRead(ClientRequest request, Operation.Query query, boolean isPoll) {
     if (!replica.rebuild().serves()) {
       unavailable(request, StateRebuild.REASON);
       return;
@@ -107,13 +127,14 @@ final class RequestHandler {
             request.mark().seen().of(replica.settings().group()),
             replica.clock().nanos(),
             deadline(request),
+            isPoll,
             request.replyTo());
     replica.replicatedLog().applyNow();
     switch (query.level()) {
       case STRONG -> replica.role().onStrongRead(pending);
       case BOUNDED_STALENESS -> serveWithin(query.bound().orElseThrow(), pending);
       default -> {
-        replica.role().keepFresh();
+        if (!isPoll) replica.role().keepFresh();
         reads.serveAt(0, pending);
       }
     }

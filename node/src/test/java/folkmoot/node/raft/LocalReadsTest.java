@@ -89,7 +89,7 @@ class LocalReadsTest {
 
   private void ask(ReadLevel level, Point seen) {
     Operation.Query query = new Operation.Read("k", level, 0);
-    reads.serveAt(0, new PendingRead(7, query, level, seen, 0, 1_000, client.getRef()));
+    reads.serveAt(0, new PendingRead(7, query, level, seen, 0, 1_000, false, client.getRef()));
   }
 
   private static LogEntry entry(long term, long index) {
