@@ -100,8 +100,8 @@ class Load:
             self.said = (self.said + line)[-2000:]
         raise systems.NotStarted(f"a client has ended: {self.said}")
 
-    def run(self, counters: int, seconds: int) -> dict[str, Any]:
-        return of_rate(lambda: self.order("rate", "add", counters, seconds), self.process.pid, seconds)
+    def run(self, counters: int, seconds: int, verb: str = "add") -> dict[str, Any]:
+        return of_rate(lambda: self.order("rate", verb, counters, seconds), self.process.pid, seconds)
 
     def gap(self, kill: Callable[[], object]) -> int:
         """Returns the longest time without an answer, in ms, when the host is killed after a second."""

@@ -28,7 +28,8 @@ class JavaClient:
         leader = cluster.ports[cluster.await_leader()]
         urls = [f"http://127.0.0.1:{port}" for port in sorted(cluster.ports, key=lambda port: port != leader)]
         self.process = subprocess.Popen(
-            [jvm.tool("java"), "-Xms1g", "-Xmx1g", "-XX:+UseParallelGC", "-cp", path, "LibraryLoad", *urls],
+            [jvm.tool("java"), "-Xms1g", "-Xmx1g", "-XX:+UseParallelGC", *cluster.client_options,
+             "-cp", path, "LibraryLoad", *urls],
             text=True, stdin=subprocess.PIPE, stdout=subprocess.PIPE)
 
     def run(self, load: Any, seconds: int) -> dict[str, Any]:

@@ -82,6 +82,7 @@ class Cluster:
     has_leader = compiles = True
     base64 = False
     client = None
+    client_options: tuple[str, ...] = ()  # For the JVM of the Java client.
     launcher: Path | None = None  # That of another checkout.
 
     def __init__(self, nodes, folder):

@@ -6,6 +6,9 @@ import folkmoot.entity.EntityProvider;
 import folkmoot.entity.EntityType;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 
 /** Counters as entities: the plug-in of the nodes, and their client. */
 @SuppressWarnings("DefaultPackage")
@@ -28,15 +31,20 @@ public final class FolkmootCounters implements EntityProvider {
     return List.of(TYPE);
   }
 
-  /** Takes the URLs of the nodes. */
+  /** Takes the URLs of the nodes. The verb {@code @NAME} adds in the keyspace of that name. */
   public static void main(String[] urls) throws InterruptedException {
     FolkmootClient client = FolkmootClient.builder(urls).build();
     KeyspaceClient keys = client.keyspace("default");
-    KeyspaceClient counters = client.keyspace("counters");
+    Map<String, KeyspaceClient> byVerb = new ConcurrentHashMap<>();
+    Function<String, KeyspaceClient> open =
+        verb -> client.keyspace(verb.startsWith("@") ? verb.substring(1) : "counters");
     CounterLoad.serve(
         (verb, counter, argument) ->
             verb.equals("put")
                 ? keys.put("k" + counter, counter)
-                : counters.entity(TYPE, Long.toString(counter)).ask(new Add(argument)));
+                : byVerb
+                    .computeIfAbsent(verb, open)
+                    .entity(TYPE, Long.toString(counter))
+                    .ask(new Add(argument)));
   }
 }
