@@ -11,11 +11,13 @@ import folkmoot.protocol.store.StoreCommand;
 import folkmoot.protocol.store.StoreCommand.ClusterMember;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -241,10 +243,11 @@ public final class Membership extends AbstractBehavior<Membership.Command> {
 
   private Behavior<Command> see(PeerSeen seen) {
     String nodeId = seen.hello().self().nodeId();
-    heard.put(nodeId, seen.hello());
+    Hello before = heard.put(nodeId, seen.hello());
     members.heard(seen.hello());
     timers.startSingleTimer(new Silent(nodeId), new Silent(nodeId), settings.presenceTimeout());
-    return decide();
+    // Each round repeats the Hellos of all peers, and a decision looks at all of them.
+    return seen.hello().equals(before) ? this : decide();
   }
 
   private Behavior<Command> onMembers(MembersChanged changed) {
@@ -440,12 +443,16 @@ public final class Membership extends AbstractBehavior<Membership.Command> {
 
   /** Until this node is Up, those of which it was told. */
   private SortedMap<ClusterMember, Reach> members() {
-    if (isUp) return members.all(roster, address -> listenedLong && isSilent(address));
+    Set<String> addresses = heard.values().stream().map(Hello::address).collect(Collectors.toSet());
+    boolean hearsHalf = hearsHalf();
+    Predicate<String> isSilent = address -> hearsHalf && !addresses.contains(address);
+    if (isUp) return members.all(roster, isSilent.and(address -> listenedLong));
     TreeMap<ClusterMember, Reach> told = new TreeMap<>();
     blockers()
         .forEach(
             member ->
-                told.put(member, isSilent(member.address()) ? Reach.SILENT : Reach.UNREACHABLE));
+                told.put(
+                    member, isSilent.test(member.address()) ? Reach.SILENT : Reach.UNREACHABLE));
     return told;
   }
 
@@ -454,11 +461,6 @@ public final class Membership extends AbstractBehavior<Membership.Command> {
         .filter(told -> applied.filter(now -> now.epoch() == told.epoch()).isPresent())
         .map(JoinBlocked::unreachable)
         .orElseGet(TreeSet::new);
-  }
-
-  private boolean isSilent(String address) {
-    return hearsHalf()
-        && heard.values().stream().noneMatch(hello -> hello.address().equals(address));
   }
 
   private SortedSet<String> waiting() {

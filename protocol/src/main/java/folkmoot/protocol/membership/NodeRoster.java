@@ -41,7 +41,8 @@ public record NodeRoster(long revision, SortedMap<Voter, String> members) {
 
   /** Tells whether this node is a member, on whatever disk. */
   public boolean has(String nodeId) {
-    return nodeIds().contains(nodeId);
+    SortedMap<Voter, String> from = members.tailMap(new Voter(nodeId, ""));
+    return !from.isEmpty() && from.firstKey().nodeId().equals(nodeId);
   }
 
   /** Returns the addresses that are known. */
