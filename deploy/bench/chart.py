@@ -54,5 +54,9 @@ def svg(all_kept: dict[str, Any]) -> str:
         title, peer = README[name]
         parts += [text(10, y, title), text(PEERS, y, peer, colour="#666"),
                   *bar(y, all_kept[name]["verdict"], more_is_better[name])]
+    return document(height, parts)
+
+
+def document(height: int, parts: list[str]) -> str:
     return "\n".join([f'<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 {WIDTH} {height}" width="{WIDTH}" '
                       'font-family="sans-serif" font-size="13">', *parts, "</svg>\n"])

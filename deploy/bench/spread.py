@@ -1,153 +1,130 @@
 """Measures the CPU time of the busiest node while nodes, partitions and open calls grow together."""
 import argparse
-import functools
+import contextlib
 import json
 import time
-from dataclasses import asdict, dataclass
-from pathlib import Path
-from statistics import mean
-from typing import Any
+from collections.abc import Iterator
+from dataclasses import asdict, replace
 
-import counters_system
-import processes
-import results
 import systems
-import warmth
+from herd_system import Herd
 from load import Load
+from scale_side import Stopwatch
+from spread_figures import COMMANDS, HTTP, IDLE, PUTS, Run
+from warmth import QUIET_SHARE, say
 
-NODES = (3, 6, 9)
+# The JVM gets warmer with time, so three nodes before nine would flatter their ratio.
+NODES = [9, 3, 30]
 COPIES = 3
 PARTITIONS_PER_NODE = 4
-IDLE_SECONDS = 5
-HEADINGS = ["load", "nodes", "a second", "busiest, ms per 1000", "against the first", "without compiler",
-            "against the first", "of it idle", "mean node", "most copies", "most leaders", "errors"]
+KEYS_PER_NODE = 3333
+KEYSPACES = {PUTS: "many", COMMANDS: "counters", HTTP: "many"}
+REST_SECONDS, IDLE_SECONDS = 5, 10
 
 
-@dataclass(frozen=True)
-class Run:
-    """Each list has a figure for each node. Neither `work_s` nor `idle_cores` includes the compiler."""
-
-    load: str
-    requests: int
-    errors: int | None
-    seconds: float
-    cpu_s: list[float]
-    work_s: list[float]
-    idle_cores: list[float]
-    copies: list[int]
-    leaders: list[int]
-
-    def ms_per_1000(self, seconds: float) -> float:
-        return seconds * 1e6 / self.requests
+def calm_dilation(nodes: int) -> float:
+    """Without load, half the dilation is enough, and saves time."""
+    return max(1, nodes / 6)
 
 
-class Spread(counters_system.Counters):
-    """It has a keyspace of keys and one of entities, and a Java client for each that knows all nodes."""
+def prepare(herd: Herd, nodes: int) -> None:
+    def leaders() -> list[int]:
+        return herd.shares("many")[1] + herd.shares("counters")[1]
 
-    def __init__(self, nodes: int, folder: str, calls_per_node: int) -> None:
-        super().__init__(Path(systems.MOOT), folder, nodes)
-        self.calls = calls_per_node * nodes
+    def is_settled() -> bool:
+        before = leaders()
+        herd.clock.sleep(systems.BALANCE_PAUSE)
+        return sum(before) == 2 * partitions and leaders() == before
 
-    def start(self) -> None:
-        self.moot("help")  # The launcher builds the libraries if they are missing.
-        self.programs = counters_system.Programs(self, self.running, ["FolkmootCounters"])
-        super().start()
-        self.grow("many", "keys")
-        self.grow("counters", "entities")
-
-    def grow(self, name: str, content: str) -> None:
-        self.create(name=name, replicas=COPIES, content=content)
-        self.moot("keyspace", "alter", name, "--partitions", str(PARTITIONS_PER_NODE * self.nodes))
-
-    def loads(self) -> dict[str, Load]:
-        return {"puts": Load(target="all", connections=self.calls, keyspace="many", java=True),
-                "commands": Load("ask", target="all", connections=self.calls, keyspace="counters")}
-
-    @functools.cached_property
-    def counters(self) -> counters_system.Load:
-        return self.programs.client("FolkmootCounters", self, f"-Dopen={self.calls}")
-
-    def run(self, load: Load, seconds: int) -> dict[str, Any]:
-        return self.counters.run(load.keys, seconds)
-
-    def shares(self, keyspace: str) -> tuple[list[int], list[int]]:
-        """Returns how many groups of a keyspace each node keeps, and how many it leads."""
-        copies, leaders = [], []
-        for node in range(self.nodes):
-            name = f"node-{node + 1}"
-            groups = json.loads(self.get(node, f"/v1/keyspaces/{keyspace}")[1])["groups"]
-            copies.append(sum(name in group["members"] for group in groups))
-            leaders.append(sum(name == group["leader"] for group in groups))
-        return copies, leaders
+    say(f"starting {nodes} nodes")
+    herd.begin(nodes, calm_dilation(nodes))
+    partitions = PARTITIONS_PER_NODE * nodes
+    for name, content in ("many", "keys"), ("counters", "entities"):
+        herd.create(name=name, replicas=COPIES, partitions=partitions, content=content)
+    herd.clock.sleep(systems.BALANCE_PAUSE)
+    systems.await_true("settled leaders", is_settled)
+    herd.clock.dilate(nodes / 3)
 
 
-class Stopwatch:
-    """Tells the CPU time of each node since it was created."""
-
-    def __init__(self, cluster: systems.Cluster) -> None:
-        self.before = {pid: (processes.cpu_seconds(pid), processes.thread_seconds(pid)) for pid in cluster.pids}
-
-    def cpu(self) -> list[float]:
-        return [round(processes.cpu_seconds(pid) - cpu, 2) for pid, (cpu, _) in self.before.items()]
-
-    def work(self) -> list[float]:
-        """It adds up the other threads, since a compiler thread may have ended meanwhile."""
-        return [round(sum(seconds - threads.get(thread, 0) for thread, seconds in processes.thread_seconds(pid).items()
-                          if not thread[1].startswith(processes.COMPILERS)), 2)
-                for pid, (_, threads) in self.before.items()]
+@contextlib.contextmanager
+def loading(herd: Herd, load: str, calls: int) -> Iterator[None]:
+    """The Java client goes on from run to run, while wrk starts anew for each."""
+    if load != HTTP:
+        herd.order("load", KEYSPACES[load], calls * herd.nodes, KEYS_PER_NODE * herd.nodes)
+    yield
+    herd.order("rest")
 
 
-def measure(cluster: Spread, name: str, seconds: int) -> Run:
-    load = cluster.loads()[name]
-    watch = Stopwatch(cluster)
-    said = load.run(cluster, seconds)
-    cpu, work = watch.cpu(), watch.work()
-    if not (requests := said["answers"] - said["not2xx"]):
-        raise systems.NoAnswer(f"no {name} have succeeded in {seconds} s")
-    errors = said["not2xx"] if load.java else None  # The client of the counters tells only its successes.
-    watch = Stopwatch(cluster)
-    time.sleep(IDLE_SECONDS)
-    idle = [round(each / IDLE_SECONDS, 3) for each in watch.work()]
-    return Run(name, requests, errors, said["seconds"], cpu, work, idle, *cluster.shares(load.keyspace))
+def lap(herd: Herd, load: str, seconds: float, calls: int = 0) -> Run:
+    """It takes real seconds, and the run has those of the nodes' clock."""
+    watch, began, said = Stopwatch(herd.pids), herd.order("lap")[0], None
+    if load == HTTP:
+        said = Load(target="all", connections=max(calls // 2, 1) * herd.nodes, keys=KEYS_PER_NODE * herd.nodes,
+                    keyspace=KEYSPACES[load]).run(herd, max(round(seconds), 1))
+    else:
+        time.sleep(seconds)
+    ended, done, failed, *nanos = herd.order("lap")
+    if said:
+        done = said["answers"] - said["not2xx"]
+        failed = sum(said[name] for name in ("not2xx", "connect", "read", "write", "timeout"))
+    return Run(load, herd.nodes, (ended - began) / 1e9, done, failed, max(nanos) / 1e9, sum(nanos) / 1e9,
+               *watch.read())
+
+
+def warm_up(herd: Herd, seconds: int, calls: int) -> None:
+    """The loads take turns, since each changes what is compiled for the others."""
+    turns = max(1, seconds // 18)
+    for _ in range(turns):
+        shares = []
+        for load in KEYSPACES:
+            with loading(herd, load, calls):
+                shares.append(lap(herd, load, seconds / turns / len(KEYSPACES), calls).compilers)
+        say(f"warming up: the compilers took up to {max(shares):.0%}")
+        if max(shares) < QUIET_SHARE / 2:
+            return
+
+
+def measure(herd: Herd, load: str, options: argparse.Namespace) -> Run:
+    """Returns the median run, with the errors and elections of all runs. A first run lets the load settle."""
+    elections, seconds = herd.elections(), max(options.seconds, herd.clock.factor)
+    with loading(herd, load, options.calls):
+        runs = [lap(herd, load, each, options.calls) for each in [seconds / 2] + [seconds] * options.runs]
+    if not all(run.calls for run in runs[1:]):
+        raise systems.NoAnswer(f"no {load} have succeeded in {seconds:.0f} s")
+    say(f"{load}, µs at the busiest of {herd.nodes} nodes: {', '.join(f'{run.cost:.1f}' for run in runs[1:])}")
+    copies, leaders = map(max, herd.shares(KEYSPACES[load]))
+    return replace(sorted(runs[1:], key=lambda run: run.cost)[len(runs[1:]) // 2], copies=copies, leaders=leaders,
+                   errors=sum(run.errors for run in runs), elections=herd.elections() - elections)
+
+
+def idle(herd: Herd) -> Run:
+    herd.clock.dilate(calm_dilation(herd.nodes))
+    herd.clock.sleep(REST_SECONDS)
+    return lap(herd, IDLE, IDLE_SECONDS * herd.clock.factor)
+
+
+@contextlib.contextmanager
+def reporting_failure() -> Iterator[None]:
+    try:
+        yield
+    except systems.FAILURES as failure:
+        say(f"failed: {failure}")
 
 
 def measure_all(options: argparse.Namespace) -> list[Run]:
-    """Returns the median run of each load and size. A cluster that fails loses its remaining loads only."""
-    medians = []
-    for nodes in NODES:
-        cluster = Spread(nodes, options.dir, options.calls)
-        try:
-            warmth.say(f"starting {nodes} nodes")
-            cluster.start()
-            for name, load in cluster.loads().items():
-                # Each node compiles the same code, and all do so on the same cores.
-                seconds = options.warmup * nodes // NODES[0]
-                warmth.say(f"warming up with {name} for {seconds} s")
-                warmth.unmeasured(cluster, load, seconds)
-                runs = [measure(cluster, name, options.seconds) for _ in range(options.runs)]
-                for run in runs:
-                    print(json.dumps({"dimension": "spread", "size": nodes, **asdict(run)}), flush=True)
-                medians.append(sorted(runs, key=lambda run: run.ms_per_1000(max(run.cpu_s)))[len(runs) // 2])
-        except systems.FAILURES as failure:
-            warmth.say(f"failed: {failure}")
-        finally:
-            cluster.stop()
-    return medians
-
-
-def is_whole(runs: list[Run]) -> bool:
-    return len(runs) == 2 * len(NODES)
-
-
-def table(runs: list[Run]) -> tuple[list[str], list[list[str]]]:
-    def line(run: Run) -> list[str]:
-        first = next(each for each in runs if each.load == run.load)
-        cpu, work = run.ms_per_1000(max(run.cpu_s)), run.ms_per_1000(max(run.work_s))
-        idle = run.idle_cores[run.work_s.index(max(run.work_s))] * run.seconds
-        return [run.load, str(len(run.cpu_s)), f"{run.requests / run.seconds:.0f}",
-                f"{cpu:.1f}", f"{cpu / first.ms_per_1000(max(first.cpu_s)):.2f}×",
-                f"{work:.1f}", f"{work / first.ms_per_1000(max(first.work_s)):.2f}×",
-                f"{run.ms_per_1000(idle):.1f}", f"{run.ms_per_1000(mean(run.work_s)):.1f}",
-                str(max(run.copies)), str(max(run.leaders)), results.number(run.errors)]
-
-    return HEADINGS, [line(run) for run in sorted(runs, key=lambda run: run.load != "puts")]
+    """Returns a run of each load and size. As long as the JVM lives, one that fails does not lose the others."""
+    runs: list[Run] = []
+    herd = Herd(options.dir)
+    with contextlib.ExitStack() as running, reporting_failure():
+        running.callback(herd.stop)
+        herd.start()
+        for nodes in options.nodes:
+            with reporting_failure():
+                prepare(herd, nodes)
+                # The start of a cluster makes the JVM discard some compiled code.
+                warm_up(herd, options.warmup // 4 if runs else options.warmup, options.calls)
+                for load in *KEYSPACES, IDLE:
+                    with reporting_failure():
+                        runs.append(idle(herd) if load == IDLE else measure(herd, load, options))
+                        print(json.dumps({"dimension": "spread", **asdict(runs[-1])}), flush=True)
+    return runs

@@ -9,7 +9,6 @@ import checkouts
 import dimensions
 import jraft_system
 import results
-import spread
 import systems
 import warmth
 from load import Load
@@ -189,32 +188,6 @@ class Figures(unittest.TestCase):
     def test_a_stall_of_jraft_weighs_as_in_wrk(self):
         said = jraft_system.as_wrk({500: 999, 500_000: 1}, 0, 1, 1)
         self.assertEqual([said[name] for name in ("answers", "p50_ms", "p99_ms", "max_ms")], [1000, 0.5, 486, 500])
-
-    def test_spread_compares_the_busiest_nodes_of_each_load(self):
-        def run(load, cpu, work):
-            return spread.Run(load, 2000, 7, 10, cpu, work, [0.1, 0.05], [12, 17], [5, 4])
-
-        _, lines = spread.table([run("puts", [8, 6], [4, 4]), run("commands", [1, 1], [1, 1]),
-                                 run("puts", [4, 3], [0.5, 1])])
-        self.assertEqual(lines[1], ["puts", "2", "200", "2000.0", "0.50×", "500.0", "0.25×", "250.0", "375.0",
-                                    "17", "5", "7"])
-        self.assertEqual(lines[2][4], "1.00×")
-
-    def test_spread_prints_the_other_sizes_if_one_fails(self):
-        def run(load, cluster, _seconds):
-            if cluster.nodes == 6:
-                raise systems.NotStarted("it is too slow")
-            self.assertEqual(load.connections, 2 * cluster.nodes)
-            return SAID
-
-        watch = mock.Mock(cpu=lambda: [2.0], work=lambda: [1.0])
-        with (mock.patch.multiple(spread.Spread, start=mock.Mock(), shares=lambda *_: ([12], [4])),
-              mock.patch.multiple(spread, Stopwatch=lambda _: watch, time=mock.Mock()),
-              mock.patch.object(Load, "run", run), mock.patch.object(results, "unfit", return_value=None),
-              mock.patch("signal.signal"), contextlib.redirect_stderr(io.StringIO()),
-              contextlib.redirect_stdout(io.StringIO()) as out):
-            self.assertEqual(driver("growth").main(["spread", "--calls", "2"]), 5)
-        self.assertEqual(out.getvalue().count("\ncommands "), 2)
 
     def test_a_table_of_growth_hides_no_error(self):
         run = {"rps": 2000, "p99_ms": 9, "cpu_s_per_1000": 0.1, "compiler_pct": 4, "rss_mib": [200, 300],

@@ -16,7 +16,7 @@ public final class FolkmootCounters implements EntityProvider {
   /** Adds one, now or by a timer at this time. */
   public record Add(long atMillis) {}
 
-  private static final EntityType<Add, Long, Long> TYPE =
+  static final EntityType<Add, Long, Long> TYPE =
       EntityType.of("counter", Add.class, Long.class, Long.class, 0L, FolkmootCounters::handle);
 
   private static Effect<Long, Long> handle(EntityContext<Add> context, Long count, Add add) {
