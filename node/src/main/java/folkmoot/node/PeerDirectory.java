@@ -5,6 +5,7 @@ import folkmoot.gateway.PeerLocations;
 import folkmoot.node.archive.Archive;
 import folkmoot.node.catalog.Keyspaces;
 import folkmoot.node.crdt.CrdtDisk;
+import folkmoot.node.heartbeat.HeartbeatTable;
 import folkmoot.node.heartbeat.PeerLiveness;
 import folkmoot.node.membership.Membership;
 import folkmoot.node.raft.RaftReplica;
@@ -41,7 +42,7 @@ final class PeerDirectory implements RaftReplica.NodeFacts, PeerLocations, Keysp
   private final ConcurrentSkipListMap<String, Life> lives = new ConcurrentSkipListMap<>();
   private final ConcurrentSkipListMap<String, Speaks> spoken = new ConcurrentSkipListMap<>();
   private final ConcurrentSkipListMap<String, String> places = new ConcurrentSkipListMap<>();
-  private final PeerLiveness pulses;
+  private final HeartbeatTable pulses;
   private final Optional<Speaks.Hold> ownHold;
   private final Supplier<String> notReady;
   private volatile long networkErrors;
@@ -62,7 +63,7 @@ final class PeerDirectory implements RaftReplica.NodeFacts, PeerLocations, Keysp
       String self,
       Clock clock,
       Duration presence,
-      PeerLiveness pulses,
+      HeartbeatTable pulses,
       Supplier<String> notReady,
       Optional<Integer> maxFormat) {
     this.self = self;
@@ -191,6 +192,11 @@ final class PeerDirectory implements RaftReplica.NodeFacts, PeerLocations, Keysp
   @Override
   public PeerLiveness heartbeats() {
     return pulses;
+  }
+
+  @Override
+  public Optional<HeartbeatTable> heartbeatTable() {
+    return Optional.of(pulses);
   }
 
   PeerLiveness heartbeatsForPlugin() {

@@ -103,7 +103,9 @@ public enum Format {
   /** The archiver reads crossings, images and entries from any copy. */
   ARCHIVE(19),
   /** A restore or a recovery of streams skips positions, and a restore remembers splits. */
-  SKIPPED_POSITIONS(19);
+  SKIPPED_POSITIONS(19),
+  /** The heartbeat of a node lists its replicas. No stored data depends on it. */
+  LISTED_REPLICAS(19);
 
   private final int level;
 

@@ -93,19 +93,18 @@ public final class HeartbeatSender {
   }
 
   private Behavior<Command> onBeat() {
-    long number = heartbeatTable.beat();
-    for (Voter other : targets.next(others)) {
-      NodeHeartbeat heartbeat = new NodeHeartbeat(number, heartbeatTable.numberOf(other));
-      transport.tell(new Transport.Send(other.nodeId(), heartbeat));
-    }
+    heartbeatTable.beat();
+    for (Voter other : targets.next(others))
+      transport.tell(new Transport.Send(other.nodeId(), heartbeatTable.heartbeatFor(other)));
     return Behaviors.same();
   }
 
   private Behavior<Command> onHeard(Transport.Received received) {
     NodeHeartbeat heartbeat = (NodeHeartbeat) received.message();
-    others.stream()
-        .filter(other -> other.nodeId().equals(received.fromNode()))
-        .forEach(other -> heartbeatTable.heard(other, heartbeat.number(), heartbeat.echoed()));
+    for (Voter other : others.tailSet(new Voter(received.fromNode(), ""))) {
+      if (!other.nodeId().equals(received.fromNode())) break;
+      heartbeatTable.heard(other, heartbeat);
+    }
     return Behaviors.same();
   }
 }

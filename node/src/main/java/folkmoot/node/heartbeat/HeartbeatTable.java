@@ -1,8 +1,10 @@
 package folkmoot.node.heartbeat;
 
 import folkmoot.node.time.Clock;
+import folkmoot.protocol.membership.NodeHeartbeat;
 import folkmoot.protocol.raft.Voter;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
@@ -16,6 +18,9 @@ public final class HeartbeatTable implements PeerLiveness {
   private static final int REMEMBERED = 1024;
 
   private static final int LIFE_SHIFT = 32;
+
+  /** A node that was silent for so many usual gaps is not sent the ids of a list. */
+  private static final int GAPS_WITHOUT_LIST = 12;
 
   /**
    * A late heartbeat of a lost disk counts for the next disk of its node, whose numbers are lower.
@@ -38,7 +43,9 @@ public final class HeartbeatTable implements PeerLiveness {
   private final Silences own;
   private final ConcurrentMap<Voter, Peer> peers = new ConcurrentHashMap<>();
   private final long[] sentNanos = new long[REMEMBERED];
+  private final ReplicaLists lists = new ReplicaLists();
   private final long firstNumber;
+  private volatile long beatNanos;
   private volatile long latest;
   private volatile long usualGapNanos = Long.MAX_VALUE / 2;
   private volatile Duration lag = Duration.ZERO;
@@ -50,6 +57,7 @@ public final class HeartbeatTable implements PeerLiveness {
     this.clock = clock;
     this.firstNumber = incarnation << LIFE_SHIFT;
     this.latest = firstNumber;
+    this.beatNanos = clock.nanos();
     this.own = new Silences(clock.nanos());
   }
 
@@ -88,6 +96,15 @@ public final class HeartbeatTable implements PeerLiveness {
         : link.silences().heldNanos(clock.nanos(), latest, usualGapNanos + lag.toNanos());
   }
 
+  public ReplicaLists lists() {
+    return lists;
+  }
+
+  /** Returns when this node sent its latest heartbeat. */
+  public long beatNanos() {
+    return beatNanos;
+  }
+
   /** A longer time between two heartbeats is a silence. */
   void setUsualGap(Duration gap) {
     usualGapNanos = gap.toNanos();
@@ -105,7 +122,22 @@ public final class HeartbeatTable implements PeerLiveness {
     // A slow start has held up no request.
     own.heard(now, number, latest == firstNumber ? Long.MAX_VALUE : usualGapNanos);
     latest = number;
+    long gap = now - beatNanos;
+    lists.beat(number, gap, gap > usualGapNanos, other -> isOlder(answeredNanos(other), 1));
+    beatNanos = now;
     return number;
+  }
+
+  /** Returns the latest heartbeat of this node, as another node gets it. */
+  NodeHeartbeat heartbeatFor(Voter other) {
+    return new NodeHeartbeat(
+        latest,
+        numberOf(other),
+        lists.partFor(other, !isOlder(heardNanos(other), GAPS_WITHOUT_LIST)));
+  }
+
+  private boolean isOlder(OptionalLong nanos, int usualGaps) {
+    return nanos.isEmpty() || (clock.nanos() - nanos.getAsLong()) / usualGaps > usualGapNanos;
   }
 
   /** The highest number of this node that has come; 0 for none. */
@@ -117,11 +149,13 @@ public final class HeartbeatTable implements PeerLiveness {
   /** Its node is another on another disk now. */
   void forget(Voter voter) {
     peers.remove(voter);
+    lists.heard(voter, Optional.empty());
     links.remove(voter.nodeId());
   }
 
   /** One that was overtaken says nothing new. */
-  void heard(Voter voter, long number, long echoed) {
+  void heard(Voter voter, NodeHeartbeat heartbeat) {
+    long number = heartbeat.number();
     Peer before = peers.get(voter);
     if (before != null && number == before.number()) return;
     if (before != null && number < before.number() && before.overtaken() < BEATS_TO_RETURN) {
@@ -130,7 +164,8 @@ public final class HeartbeatTable implements PeerLiveness {
     }
     OptionalLong known = before == null ? OptionalLong.empty() : before.answeredNanos();
     long now = clock.nanos();
-    peers.put(voter, new Peer(number, now, answered(echoed, known), 0));
+    lists.heard(voter, heartbeat.replicas());
+    peers.put(voter, new Peer(number, now, answered(heartbeat.echoed(), known), 0));
     Link link = links.get(voter.nodeId());
     if (link == null || link.life() != life(voter))
       links.put(voter.nodeId(), new Link(life(voter), new Silences(now)));

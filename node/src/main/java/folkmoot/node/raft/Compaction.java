@@ -42,6 +42,11 @@ final class Compaction {
     return replica.facts().archiveRule().mayCompactThrough(bookmark, forced);
   }
 
+  /** Returns true if the journal waits for this log to be compacted. */
+  boolean isOverdue() {
+    return pinned > replica.log().terms().base().index();
+  }
+
   void compact() {
     // The other copies may lack these entries, and cannot get them from this state.
     if (replica.rebuild().isStopped()) return;

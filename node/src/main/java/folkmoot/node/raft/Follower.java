@@ -41,6 +41,13 @@ final class Follower extends NonLeaderRole {
   private long wakeDueNanos;
   private boolean wasLate;
 
+  /** The latest heartbeat of the leader's node that is known to have listed the leader. */
+  private long listedNanos = Long.MIN_VALUE;
+
+  private long drawnNanos;
+  private boolean isAsleep;
+  private boolean isWatched;
+
   /** When it stands first, if that is not drawn. */
   private final Optional<Duration> turn;
 
@@ -87,7 +94,11 @@ final class Follower extends NonLeaderRole {
     boolean denies =
         message instanceof RaftMessage.ReadIndexReply reply
             && reply.verdict() == RaftMessage.ReadVerdict.NOT_LEADING;
-    if (denies || stands && message.term() > replica.term()) rests = false;
+    if (!denies && !(stands && message.term() > replica.term())) return;
+    rests = false;
+    replica.listing().end();
+    endSleep();
+    listedNanos = Long.MIN_VALUE;
   }
 
   @Override
@@ -95,17 +106,58 @@ final class Follower extends NonLeaderRole {
     return (rests || (leader.isEmpty() && super.rests())) && waitingReads() == 0;
   }
 
-  /** When the leader was heard, or, while it rests, its node. */
+  @Override
+  boolean fallAsleep() {
+    if (!hasIdleGrace() || !replica.listing().setAlarm()) {
+      endSleep();
+      return false;
+    }
+    if (!isAsleep) wakeAfter(replica.settings().timing().sleep());
+    isAsleep = true;
+    return true;
+  }
+
+  @Override
+  void onAlarm() {
+    replica.observer().alarmed(replica.self());
+    endSleep();
+  }
+
+  /** This node may have been paused, so the leader's messages get time to be read. */
+  private void endSleep() {
+    if (!isAsleep) return;
+    noteListing();
+    replica.listing().clearAlarm();
+    patience = drawPatience();
+    wakeAfter(patience);
+  }
+
+  /** A follower that sleeps would have been woken if its leader had left the list before. */
+  private void noteListing() {
+    if (isAsleep || isLeaderListed())
+      listedNanos =
+          Math.max(listedNanos, heardOfNode(replica.settings().timing().listCounts(rests)));
+  }
+
+  private boolean isLeaderListed() {
+    return replica.listing().isOn() && replica.listing().isListed(leader.orElseThrow());
+  }
+
+  /** Returns when the leader was heard, or its node, while the leader rests or is listed. */
   private long heard() {
-    if (!rests || leader.isEmpty()) return heardNanos;
-    if (replica.facts().heartbeats().life(leader.get().disk()) != leadersLife) return heardNanos;
+    if (leader.isEmpty()) return heardNanos;
+    noteListing();
+    return Math.max(
+        listedNanos, rests ? heardOfNode(replica.settings().timing().pulseSpeaks()) : heardNanos);
+  }
+
+  private long heardOfNode(Duration counts) {
+    Voter disk = leader.orElseThrow().disk();
+    if (replica.facts().heartbeats().life(disk) != leadersLife) return heardNanos;
     return replica
         .rules()
         .rest()
-        .heard(
-            heardNanos,
-            replica.facts().heartbeats().heardNanos(leader.get().disk()),
-            replica.settings().timing().pulseSpeaks());
+        .heard(heardNanos, replica.facts().heartbeats().heardNanos(disk), counts);
   }
 
   @Override
@@ -113,6 +165,8 @@ final class Follower extends NonLeaderRole {
     replica.timeouts().countNonLeader(1);
     heardNanos = replica.clock().nanos();
     askedNanos = heardNanos;
+    drawnNanos = heardNanos;
+    leader.ifPresent(known -> replica.listing().setPeers(List.of(known)));
     patience = turn.orElseGet(this::drawPatience);
     wakeAfter(patience);
   }
@@ -163,6 +217,7 @@ final class Follower extends NonLeaderRole {
 
   /** Who could lead but not serve clients is not to be the first. */
   private Duration drawPatience() {
+    drawnNanos = replica.clock().nanos();
     Duration drawn = replica.candidacy().randomElectionTimeout();
     if (replica.candidacy().isFitToLead()) return drawn;
     return drawn.plus(replica.timing().electionMax().multipliedBy(2));
@@ -176,6 +231,7 @@ final class Follower extends NonLeaderRole {
   }
 
   private void wakeAfter(Duration time) {
+    isAsleep = false;
     if (!replica.candidacy().isVoter()) return;
     wakeDueNanos = replica.clock().nanos() + time.toNanos();
     replica
@@ -193,6 +249,9 @@ final class Follower extends NonLeaderRole {
     if (!replica.candidacy().isVoter()) return;
     long now = replica.clock().nanos();
     boolean late = now - wakeDueNanos > replica.settings().timing().heartbeat().toNanos();
+    // The timeouts change while a sleeping leader is silent.
+    if (isLeaderListed() && heard() - drawnNanos > replica.settings().timing().rest().toNanos())
+      patience = drawPatience();
     long grace = rests ? replica.timeouts().idleGrace().toNanos() : 0;
     long left = heard() + patience.toNanos() + grace - now;
     if (left > 0) {
@@ -216,6 +275,8 @@ final class Follower extends NonLeaderRole {
     hear(message.from());
     rests = message.rests();
     if (rests) replica.candidacy().demand(false);
+    else endSleep();
+    if (replica.listing().isListed(message.from())) replica.listing().begin();
     leadersLife = replica.facts().heartbeats().life(message.from().disk());
     replica.startCatchUp().heard(message.commitIndex());
     AppendRule.Decision decision = replica.rules().append().decide(replica.log().terms(), message);
@@ -243,13 +304,14 @@ final class Follower extends NonLeaderRole {
     replica.observer().heard(replica.self(), replica.term());
     long now = replica.clock().nanos();
     noteSilence(now);
-    if (leader.isPresent() && !rests) replica.timeouts().silenceEnds(now - heardNanos);
+    if (leader.isPresent() && !rests) replica.timeouts().silenceEnds(now - heard());
     heardNanos = now;
     patience = drawPatience();
     if (leader.filter(speaker::equals).isPresent()) return;
     Invariants.check(
         leader.isEmpty(), "term %s has one leader: %s, not %s", replica.term(), leader, speaker);
     leader = Optional.of(speaker);
+    replica.listing().setPeers(List.of(speaker));
     replica.transitions().announce();
   }
 
@@ -279,6 +341,12 @@ final class Follower extends NonLeaderRole {
             .committed(replica.commitIndex(), message.commitIndex(), accept.matchedIndex());
     replica.replicatedLog().commit(committed);
     replica.initialCatchUp().heard(message);
+    if (isWatched && !fresh.isEmpty()) {
+      isWatched = false;
+      // A leader whose follower is read sends no slow heartbeats, so the watch does not wait for
+      // one.
+      if (isLeaderListed()) keepFresh();
+    }
     boolean isHeartbeat = message.entries().isEmpty();
     // The answer may wait long for the disk, and must not keep repeated entries in the heap.
     RaftMessage.AppendEntries head = withFirstEntries(message, 0);
@@ -425,8 +493,13 @@ final class Follower extends NonLeaderRole {
   /** A busy leader sends its commit index with the next entries, or with a round of reads. */
   @Override
   void askForCommit() {
-    if (replica.replicatedLog().isBusy() && replica.candidacy().isVoter())
+    if ((replica.replicatedLog().isBusy() || isLeaderListed()) && replica.candidacy().isVoter())
       leader.ifPresent(reads::askSoon);
+  }
+
+  @Override
+  void onWatched() {
+    isWatched = true;
   }
 
   @Override

@@ -35,7 +35,7 @@ final class FollowerFeed {
   private final Replica replica;
   private final Voter peer;
   private final ActorRef<Replicator.Command> replicator;
-  private final long heartbeatNanos;
+  private long heartbeatNanos;
   private List<LogEntry> held = new ArrayList<>();
   private long heldBytes;
   private boolean isSpare;
@@ -138,6 +138,11 @@ final class FollowerFeed {
     lacksRound = false;
     released = beat.log();
     replicator.tell(command);
+  }
+
+  void setSlow(boolean isSlow) {
+    RaftSettings.Timing timing = replica.settings().timing();
+    heartbeatNanos = (isSlow ? timing.slowHeartbeat() : timing.heartbeat()).toNanos();
   }
 
   void setSpareForReads(boolean spare) {

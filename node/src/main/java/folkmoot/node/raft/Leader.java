@@ -18,7 +18,6 @@ import folkmoot.protocol.split.SplitStage;
 import folkmoot.protocol.store.StoreCommand;
 import folkmoot.protocol.store.StoreCommandCodec;
 import folkmoot.protocol.watch.HistoryBounds;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -44,6 +43,7 @@ final class Leader extends ReplicaRole {
   private final SnapshotScheduler snapshotScheduler;
   private final Replicators replicators;
   private final LeadershipTransfer transfer;
+  private final HeartbeatTimer heartbeats;
   private boolean hasCaughtUp;
 
   /** The format level for which this leader has last chosen the history. */
@@ -64,6 +64,7 @@ final class Leader extends ReplicaRole {
     this.proposals = new Proposals(replica, term, pending, this::votersHeard);
     this.time = new TimeKeeper(replica, proposals);
     this.replicators = new Replicators(replica, term, followers);
+    this.heartbeats = new HeartbeatTimer(replica, quiescence, replicators);
     this.transfer =
         new LeadershipTransfer(replica, term, followers, contact::answers, this::stepDown);
     this.rounds =
@@ -97,7 +98,7 @@ final class Leader extends ReplicaRole {
     proposals.add(LogEntry.Kind.NO_OP, new byte[0]);
     onAppendProposals();
     onHeartbeatTick();
-    beatEvery(replica.settings().timing().heartbeat());
+    heartbeats.start();
   }
 
   private Configuration configuration() {
@@ -106,13 +107,6 @@ final class Leader extends ReplicaRole {
         .rules()
         .configuration()
         .counted(replica.configuration(), replica.peers().wanted().members());
-  }
-
-  private void beatEvery(Duration interval) {
-    replica
-        .timers()
-        .startTimerWithFixedDelay(
-            Replica.Timer.HEARTBEAT, new RaftReplica.HeartbeatTick(), interval);
   }
 
   @Override
@@ -136,7 +130,7 @@ final class Leader extends ReplicaRole {
   void onMembers() {
     replicators.adjust();
     reconfiguration.onChange();
-    wakeUp();
+    hurry();
   }
 
   @Override
@@ -144,10 +138,9 @@ final class Leader extends ReplicaRole {
     onAppendProposals();
     boolean allIsSaid = allIsSaid();
     if (!allIsSaid) wakeUp();
-    else if (!quiescence.isOn() && quiescence.begins()) {
-      replica.candidacy().demand(false);
-      beatEvery(replica.settings().timing().rest());
-    }
+    else if (!quiescence.isOn() && quiescence.begins()) replica.candidacy().demand(false);
+    if (transfer.isUnderWay() || reconfiguration.isUnderWay()) heartbeats.hurry();
+    heartbeats.onHeartbeat();
     rounds.heartbeatTick();
     if (transfer.isUnderWay()) transfer.goOn();
     else reconfigure();
@@ -181,14 +174,30 @@ final class Leader extends ReplicaRole {
   /** Anything but what is said also while there is nothing to do. */
   @Override
   void onAnyMessage(RaftMessage message) {
-    if (!(message instanceof RaftMessage.AppendEntriesReply reply && reply.success())) wakeUp();
+    if (!(message instanceof RaftMessage.AppendEntriesReply reply && reply.success())) hurry();
+  }
+
+  private void hurry() {
+    heartbeats.hurry();
+    wakeUp();
+  }
+
+  @Override
+  boolean fallAsleep() {
+    return heartbeats.isAsleep() && replica.listing().setAlarm();
+  }
+
+  @Override
+  void onAlarm() {
+    replica.observer().alarmed(replica.self());
+    replica.sweepTimer().onSweep();
   }
 
   /** Keys expire at a sweep, so a group that has such keys sweeps as usual. */
   @Override
   boolean rests() {
     return quiescence.isOn()
-        && replica.timeouts().leadsMany()
+        && (replica.timeouts().leadsMany() || heartbeats.isAsleep())
         && replica.storageEvents().nextExpiryMillis() == Long.MAX_VALUE;
   }
 
@@ -196,7 +205,7 @@ final class Leader extends ReplicaRole {
   private void wakeUp() {
     if (!quiescence.wakeUp()) return;
     replica.sweepTimer().speedUp();
-    beatEvery(replica.settings().timing().heartbeat());
+    heartbeats.start();
     rounds.heartbeat();
   }
 
@@ -243,6 +252,7 @@ final class Leader extends ReplicaRole {
 
   @Override
   void onLags(RaftReplica.Lags lags) {
+    heartbeats.hurry();
     if (lags.term() == term) snapshotScheduler.lags(lags.peer());
   }
 
@@ -395,7 +405,7 @@ final class Leader extends ReplicaRole {
 
   @Override
   void confirm() {
-    wakeUp();
+    hurry();
     rounds.noteFreshness();
   }
 
@@ -441,14 +451,20 @@ final class Leader extends ReplicaRole {
   @Override
   void onWake(long silentNanos) {
     RaftSettings.Timing timing = replica.timing();
+    long ofNode = Math.min(silentNanos, replica.listing().takePauseNanos());
+    long pausedNanos = silentNanos;
+    if (quiescence.isOn())
+      pausedNanos =
+          replica
+              .rules()
+              .rest()
+              .pausedNanos(silentNanos - replica.sweepTimer().extraNanos(), ofNode);
     boolean paused =
         replica
             .rules()
             .pause()
             .stepsDown(
-                silentNanos
-                    - (quiescence.isOn() ? replica.sweepTimer().extraNanos() : 0)
-                    - quiescence.grace().toNanos(),
+                pausedNanos - quiescence.grace().toNanos(),
                 replica.health().health().allowance(),
                 timing.electionMax(),
                 timing.checkQuorum());
@@ -469,6 +485,7 @@ final class Leader extends ReplicaRole {
   @Override
   void onSweep() {
     long now = replica.clock().nanos();
+    if (heartbeats.fallsBack()) rounds.heartbeat();
     rounds.expireReads(now);
     // Without a state no key expires, and one empty entry would follow the other.
     time.sweep(hasCaughtUp && !replica.rebuild().isStopped());
@@ -541,7 +558,7 @@ final class Leader extends ReplicaRole {
       ActorRef<RaftReplica.LeadershipTransferred> replyTo,
       boolean stepsDown,
       Optional<Voter> successor) {
-    wakeUp();
+    hurry();
     replicators.useAll();
     transfer.begin(replyTo, stepsDown, successor);
     appendProposals();

@@ -58,7 +58,10 @@ final class LeaderRounds {
    * entries.
    */
   void heartbeatTick() {
-    isOptional = reads.size() == 0 && !quiescence.isOn() && replica.replicatedLog().isCrowded();
+    isOptional =
+        reads.size() == 0
+            && !quiescence.isOn()
+            && (replicators.isSlow() || replica.replicatedLog().isCrowded());
     heartbeat();
     isOptional = false;
   }

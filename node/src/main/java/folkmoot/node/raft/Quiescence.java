@@ -14,6 +14,11 @@ final class Quiescence {
   private final FollowerTable followers;
   private boolean isOn;
   private long stirredNanos;
+  private long beganNanos;
+
+  /** Until then the lists of their nodes stood for the answers of all followers. */
+  private long sleptNanos = Long.MIN_VALUE;
+
   private OptionalLong endedNanos = OptionalLong.empty();
 
   Quiescence(Replica replica, FollowerTable followers) {
@@ -29,6 +34,11 @@ final class Quiescence {
   /** Returns how much longer the followers bear silence now. */
   Duration grace() {
     return isOn ? replica.timeouts().idleGrace() : Duration.ZERO;
+  }
+
+  /** Gives a follower that has left its list the time that it would have without the sleep. */
+  void sleepEnds() {
+    sleptNanos = replica.clock().nanos() - replica.settings().timing().rest().toNanos();
   }
 
   /** There is something to do; true if it rested until now. */
@@ -47,7 +57,16 @@ final class Quiescence {
     Duration restAfter =
         replica.timeouts().leadsMany() ? timing.heartbeat().multipliedBy(3) : timing.rest();
     isOn = replica.rules().rest().mayRest(quiet, restAfter);
+    beganNanos = replica.clock().nanos();
     return isOn;
+  }
+
+  /** Returns true if this follower has answered a heartbeat of the present rest. */
+  boolean isKnownTo(Voter peer) {
+    return replica
+        .rules()
+        .rest()
+        .knowsOfRest(followers.heard(peer, replica.clock().nanos()), beganNanos);
   }
 
   /** True if the node of this voter answers pulses, now. */
@@ -68,14 +87,18 @@ final class Quiescence {
    */
   long heard(Voter voter, long now) {
     long heard = followers.heard(voter, now);
-    if (!isOn && !hasJustEnded(now)) return heard;
+    boolean isListed = replica.listing().isListed(voter);
+    boolean rests = isOn || hasJustEnded(now);
+    if (!rests && !isListed) return heard;
+    RaftSettings.Timing timing = replica.settings().timing();
+    // No answer was due before the rest or the sleep ended.
+    long due = Math.max(heard, isListed ? endedNanos.orElse(heard) : sleptNanos);
+    Duration counts =
+        (isListed ? timing.listCounts(rests) : timing.pulseSpeaks()).plusNanos(due - heard);
     return replica
         .rules()
         .rest()
-        .heard(
-            heard,
-            replica.facts().heartbeats().answeredNanos(voter.disk()),
-            replica.settings().timing().pulseSpeaks());
+        .heard(heard, replica.facts().heartbeats().answeredNanos(voter.disk()), counts);
   }
 
   private boolean hasJustEnded(long now) {

@@ -1,5 +1,6 @@
 package folkmoot.node.raft;
 
+import folkmoot.node.heartbeat.HeartbeatTable;
 import folkmoot.node.heartbeat.PeerLiveness;
 import folkmoot.node.journal.Journal;
 import folkmoot.node.statemachine.StateMachine;
@@ -101,6 +102,9 @@ public final class RaftReplica {
 
   /** Look for what is past its deadline, and whether a majority still answers. */
   record Sweep() implements Command {}
+
+  /** The heartbeats of the nodes no longer count for a peer of this sleeping replica. */
+  record Alarm() implements Command {}
 
   /** Ask the leader again for an index to read at. */
   record RetryReads() implements Command {}
@@ -259,6 +263,11 @@ public final class RaftReplica {
     /** Whose node was heard: what a replica goes by while its group rests. */
     default PeerLiveness heartbeats() {
       return PeerLiveness.NONE;
+    }
+
+    /** Is empty for a replica without a node around it. */
+    default Optional<HeartbeatTable> heartbeatTable() {
+      return Optional.empty();
     }
   }
 

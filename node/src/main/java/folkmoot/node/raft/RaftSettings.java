@@ -67,6 +67,23 @@ public record RaftSettings(
       return times(heartbeat, 50);
     }
 
+    /** Returns the time between two heartbeats of a group whose busy node speaks for it. */
+    Duration slowHeartbeat() {
+      return times(heartbeat, 5);
+    }
+
+    /** Returns the time between two heartbeats, and between two sweeps, of a sleeping group. */
+    Duration sleep() {
+      return times(heartbeat, 600);
+    }
+
+    /**
+     * Returns for how long after a listed replica's last message the heartbeat of its node counts.
+     */
+    Duration listCounts(boolean rests) {
+      return times(heartbeat, rests ? 1500 : 20);
+    }
+
     /** Duration.multipliedBy computes with BigDecimal, and each heartbeat needs these. */
     private static Duration times(Duration time, int factor) {
       return Duration.ofNanos(time.toNanos() * factor);

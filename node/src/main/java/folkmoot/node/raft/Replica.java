@@ -76,6 +76,7 @@ final class Replica {
   private final ChildActors children;
   private final SweepTimer sweepTimer;
   private final Timeouts timeouts;
+  private final Listing listing;
   private final TermTracker termTracker;
   private final StartCatchUp startCatchUp;
   private final LoadHandler loads;
@@ -106,6 +107,7 @@ final class Replica {
             .timeouts()
             .orElseGet(
                 () -> new Timeouts(BackOffRule.DOUBLING, settings.timing(), clock(), Meters.NONE));
+    this.listing = new Listing(this);
     this.termTracker = new TermTracker(timeouts, clock(), log.term());
     this.startCatchUp = new StartCatchUp(this, dependencies.start().upToDate());
     this.health = new ReplicaHealth(clock(), log, rules.slowDisk(), () -> timing().diskPatience());
@@ -235,6 +237,7 @@ final class Replica {
   }
 
   private void releaseMemory() {
+    listing.close();
     log.close();
     applier.close();
     loads.close();
@@ -272,6 +275,10 @@ final class Replica {
 
   Timeouts timeouts() {
     return timeouts;
+  }
+
+  Listing listing() {
+    return listing;
   }
 
   TermTracker termTracker() {

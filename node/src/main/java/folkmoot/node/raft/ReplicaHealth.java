@@ -15,6 +15,9 @@ final class ReplicaHealth {
   /** Between two sweeps of a replica that has something to do. */
   static final Duration USUAL = Duration.ofMillis(50);
 
+  /** Any lateness has faded after this time. */
+  private static final long FORGOTTEN_NANOS = Duration.ofSeconds(5).toNanos();
+
   private final Clock clock;
   private final DurableLog log;
   private final SlowDiskRule slowDisk;
@@ -60,8 +63,9 @@ final class ReplicaHealth {
   void swept(long now, Duration pause) {
     long late = now - sweptNanos - pause.toNanos();
     // What was observed before fades with time, however often it is looked.
-    for (long passed = 0; passed < pause.toNanos(); passed += USUAL.toNanos())
-      health = health.observe(late);
+    for (long passed = 0;
+        passed < Math.min(pause.toNanos(), FORGOTTEN_NANOS);
+        passed += USUAL.toNanos()) health = health.observe(late);
     sweptNanos = now;
   }
 

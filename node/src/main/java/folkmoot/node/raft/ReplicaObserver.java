@@ -9,6 +9,7 @@ import folkmoot.protocol.raft.LogPosition;
 import folkmoot.protocol.raft.LogTerms;
 import folkmoot.protocol.raft.RaftMessage;
 import folkmoot.protocol.raft.Voter;
+import java.time.Duration;
 import java.util.List;
 
 /**
@@ -84,6 +85,12 @@ public interface ReplicaObserver {
 
   /** The leader runs again, and its group rests among many, so its followers have waited longer. */
   default void wokeAmongMany(Voter self) {}
+
+  /** The replica, which leads, sends its heartbeats at this interval from now on. */
+  default void beatsEvery(Voter self, Duration interval) {}
+
+  /** The node has woken this sleeping replica. */
+  default void alarmed(Voter self) {}
 
   /** The replica is about to grant this request for its vote, or for the promise of one. */
   default void granted(Voter self, RaftMessage request) {}

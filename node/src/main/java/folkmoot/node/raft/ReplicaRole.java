@@ -58,6 +58,7 @@ abstract class ReplicaRole {
             RaftReplica.FetchEnded.class, then((role, report) -> replica.snapshots().ended(report)))
         .onMessage(RaftReplica.HeartbeatTick.class, then((role, tick) -> role.onHeartbeatTick()))
         .onMessage(RaftReplica.Sweep.class, then((role, tick) -> replica.sweepTimer().onSweep()))
+        .onMessage(RaftReplica.Alarm.class, then((role, alarm) -> role.onAlarm()))
         .onMessage(RaftReplica.RetryReads.class, then((role, tick) -> role.onRetryReads()))
         .onMessage(RaftReplica.PeerDown.class, then((role, down) -> role.onPeerDown(down.nodeId())))
         .onMessage(
@@ -89,9 +90,14 @@ abstract class ReplicaRole {
    */
   private <M> Function<M, Behavior<Command>> then(BiConsumer<ReplicaRole, M> handler) {
     return message -> {
+      replica.listing().step();
       // First of all: what came while this process was not running is not for a leader.
       replica.role().onWake(replica.health().silentNanos());
+      // Whatever may change the replica is followed by a sweep.
+      if (!(message instanceof RaftReplica.Report || message instanceof RaftReplica.Sweep))
+        replica.sweepTimer().resume();
       handler.accept(replica.role(), message);
+      replica.listing().step();
       return replica.role() == this ? Behaviors.same() : replica.role().behavior();
     };
   }
@@ -240,6 +246,17 @@ abstract class ReplicaRole {
   boolean rests() {
     return false;
   }
+
+  /** Stops the frequent timers of a role that rests, and returns true, if its node can wake it. */
+  boolean fallAsleep() {
+    return false;
+  }
+
+  /** The node wakes a role that has fallen asleep. */
+  void onAlarm() {}
+
+  /** A watch waits for the next changes of this replica. */
+  void onWatched() {}
 
   /** Another node should lead. */
   void onBalance(String nodeId) {}

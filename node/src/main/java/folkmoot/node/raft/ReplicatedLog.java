@@ -141,6 +141,15 @@ final class ReplicatedLog {
     return load.isCrowded(replica.timeouts().replicas(), replica.clock().nanos());
   }
 
+  boolean hasSeveralGroups() {
+    return load.areSeveral(replica.timeouts().replicas());
+  }
+
+  /** See {@link WriteLoad}. */
+  boolean isLoaded() {
+    return load.isLoaded(replica.timeouts().replicas(), replica.clock().nanos());
+  }
+
   private boolean hasAppendedRecently(long now) {
     return now - appendedNanos < WriteLoad.WINDOW.toNanos();
   }

@@ -31,6 +31,9 @@ final class Replicators {
 
   private int started;
 
+  /** The heartbeats are slow, and all that waits for the next one waits longer. */
+  private boolean isSlow;
+
   /** The latest round that reads waited for, when it was sent, and the latest one confirmed. */
   private long readRound;
 
@@ -52,6 +55,7 @@ final class Replicators {
       replica.meters().followerLag(nodeId, 0);
     }
     wanted.forEach((nodeId, peer) -> feeds.computeIfAbsent(nodeId, first -> start(peer)));
+    replica.listing().setPeers(peers());
   }
 
   private FollowerFeed start(Voter peer) {
@@ -69,6 +73,15 @@ final class Replicators {
     return new FollowerFeed(replica, peer, replica.children().spawn(replicator, name));
   }
 
+  void setSlow(boolean slow) {
+    isSlow = slow;
+    feeds.values().forEach(feed -> feed.setSlow(slow));
+  }
+
+  boolean isSlow() {
+    return isSlow;
+  }
+
   SortedSet<Voter> peers() {
     SortedSet<Voter> peers = new TreeSet<>();
     feeds.values().forEach(feed -> peers.add(feed.peer()));
@@ -79,7 +92,7 @@ final class Replicators {
    * @param needsAll something waits for more followers than a majority takes
    */
   void appended(List<LogEntry> entries, boolean needsAll) {
-    boolean mayHold = !needsAll && replica.replicatedLog().isBusy();
+    boolean mayHold = !needsAll && (isSlow || replica.replicatedLog().isBusy());
     for (FollowerFeed feed : feeds.values()) feed.append(entries, mayHold);
     awaitQuorum();
   }
@@ -97,7 +110,9 @@ final class Replicators {
       replica
           .timers()
           .startSingleTimer(
-              Replica.Timer.QUORUM, new RaftReplica.QuorumDue(last, readRound), QUORUM_TIMEOUT);
+              Replica.Timer.QUORUM,
+              new RaftReplica.QuorumDue(last, readRound),
+              isSlow ? replica.settings().timing().heartbeat() : QUORUM_TIMEOUT);
   }
 
   /**
@@ -137,7 +152,7 @@ final class Replicators {
 
   /** In a busy group the commit index travels with the next entries or the next heartbeat. */
   void announceCommit() {
-    if (replica.replicatedLog().isBusy()) return;
+    if (isSlow || replica.replicatedLog().isBusy()) return;
     Replicator.Committed committed = new Replicator.Committed(replica.commitIndex());
     feeds.values().forEach(feed -> feed.replicator().tell(committed));
   }
@@ -202,6 +217,7 @@ final class Replicators {
     }
     replica.context().stop(feed.replicator());
     feeds.put(peer.nodeId(), start(peer));
+    replica.listing().setPeers(peers());
   }
 
   void stopAll() {

@@ -9,7 +9,6 @@ import folkmoot.protocol.raft.SnapshotMessage;
 import folkmoot.protocol.raft.SnapshotMessage.FetchSnapshot;
 import folkmoot.protocol.raft.SnapshotMessage.SnapshotChunk;
 import folkmoot.protocol.raft.Voter;
-import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -80,6 +79,7 @@ final class SnapshotSender {
   private final ActorRef<StateMachine.SnapshotOpened> opened;
   private final SortedMap<Voter, Receiver> receivers = new TreeMap<>();
   private boolean hasState = true;
+  private boolean isLookDue;
 
   private SnapshotSender(
       ActorContext<Command> context,
@@ -107,21 +107,17 @@ final class SnapshotSender {
       RaftReplica.NodeFacts facts,
       SnapshotMeters meters) {
     return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> {
-                  Duration look = settings.snapshots().timeout().dividedBy(LOOKS);
-                  timers.startTimerWithFixedDelay(new Look(), look);
-                  ActorRef<Transport.Received> asked =
-                      context.messageAdapter(
-                          Transport.Received.class,
-                          received -> new Asked((FetchSnapshot) received.message()));
-                  String channel = SnapshotMessage.channelOfSource(settings.group());
-                  transport.tell(new Transport.Register(channel, asked));
-                  return new SnapshotSender(
-                          context, settings, stateMachine, transport, places, facts, meters)
-                      .serving();
-                }));
+        context -> {
+          ActorRef<Transport.Received> asked =
+              context.messageAdapter(
+                  Transport.Received.class,
+                  received -> new Asked((FetchSnapshot) received.message()));
+          String channel = SnapshotMessage.channelOfSource(settings.group());
+          transport.tell(new Transport.Register(channel, asked));
+          return new SnapshotSender(
+                  context, settings, stateMachine, transport, places, facts, meters)
+              .serving();
+        });
   }
 
   private Behavior<Command> serving() {
@@ -162,6 +158,7 @@ final class SnapshotSender {
       Runnable wake = () -> self.tell(new Woken(request.from()));
       Receiver receiver = new Receiver(request, places.placeFor(settings.group(), wake));
       receivers.put(request.from(), receiver);
+      lookLater();
       openOrDelay(receiver);
     }
   }
@@ -258,7 +255,16 @@ final class SnapshotSender {
                 settings.group(), settings.self(), request.transfer(), reason)));
   }
 
+  private void lookLater() {
+    if (isLookDue || receivers.isEmpty()) return;
+    isLookDue = true;
+    context.scheduleOnce(
+        settings.snapshots().timeout().dividedBy(LOOKS), context.getSelf(), new Look());
+  }
+
   private Behavior<Command> onLook() {
+    isLookDue = false;
+    lookLater();
     for (Voter peer : new TreeSet<>(receivers.keySet())) {
       Receiver receiver = receivers.get(peer);
       receiver.looksSinceAsked++;

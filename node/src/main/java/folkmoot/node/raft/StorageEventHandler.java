@@ -73,6 +73,8 @@ final class StorageEventHandler {
       replica.split().onProgress(known.progress());
     } else if (event instanceof StateMachine.ChildrenFilled) {
       replica.split().onFilled();
+    } else if (event instanceof StateMachine.Watched) {
+      replica.role().onWatched();
     } else if (event instanceof StateMachine.AnswersSent) {
       stateMachine.actor().tell(new StateMachine.AnswersPassedOn());
     } else if (event instanceof StateMachine.ExpiryKnown known) {

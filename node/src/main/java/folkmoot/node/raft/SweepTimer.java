@@ -16,6 +16,7 @@ final class SweepTimer {
   private final Applier applier;
   private final Compaction compaction;
   private Duration interval = Duration.ZERO;
+  private boolean isAsleep;
 
   SweepTimer(Replica replica, Applier applier, Compaction compaction) {
     this.replica = replica;
@@ -26,6 +27,11 @@ final class SweepTimer {
   /** Sweeps at the usual interval from now on: something has a deadline. */
   void speedUp() {
     sweepEvery(USUAL);
+  }
+
+  /** Ends the sleep of the sweeps. */
+  void resume() {
+    if (isAsleep) sweepEvery(SELDOM);
   }
 
   /** Returns by how much the present interval is longer than the usual one. */
@@ -46,10 +52,21 @@ final class SweepTimer {
     replica.stats().sample(applier.handedBytes());
     boolean rests =
         replica.role().rests() && replica.reads().size() + replica.pending().size() == 0;
-    sweepEvery(rests ? SELDOM : USUAL);
+    boolean sleeps = rests && !awaitsChange() && replica.role().fallAsleep();
+    if (sleeps) sweepEvery(replica.settings().timing().sleep());
+    else sweepEvery(rests ? SELDOM : USUAL);
+    isAsleep = sleeps;
+  }
+
+  /** No message reports the changes that these parts wait for. */
+  private boolean awaitsChange() {
+    return !replica.candidacy().isFitToLead()
+        || replica.split().applied().isRunning()
+        || compaction.isOverdue();
   }
 
   private void sweepEvery(Duration next) {
+    isAsleep = false;
     if (next.equals(interval)) return;
     replica.health().swept(replica.clock().nanos(), interval);
     interval = next;

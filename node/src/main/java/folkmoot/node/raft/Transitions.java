@@ -114,6 +114,8 @@ final class Transitions {
     role = next;
     // What it still has to answer names the leader that is known now, not one that was lost.
     if (left != null) left.leave();
+    replica.listing().end();
+    replica.sweepTimer().resume();
     role.enter();
     announce();
   }

@@ -14,16 +14,24 @@ import java.time.Duration;
  * also stand in for a heartbeat that is due within half an interval.
  *
  * <p>A follower may then wait one and a half intervals for its leader.
+ *
+ * <p>A node with more than 8 groups is <em>loaded</em> from a fifth of these writes on, and for a
+ * second longer. Its groups may then send slow heartbeats ({@link HeartbeatTimer}).
  */
 public final class WriteLoad {
   /** Writes are counted in windows of this length. */
   static final Duration WINDOW = Duration.ofMillis(50);
+
+  private static final int WINDOWS_OF_LOAD = 20;
 
   private final int threshold;
   private final int manyReplicas;
 
   private long window;
   private long writes;
+  private long period;
+  private long writesInPeriod;
+  private volatile long loadedPeriod = Long.MIN_VALUE;
   private volatile long busyWindow = Long.MIN_VALUE;
 
   /**
@@ -52,6 +60,19 @@ public final class WriteLoad {
     writes = now == window ? writes + count : count;
     window = now;
     if (writes >= threshold) busyWindow = now;
+    long second = Math.floorDiv(now, WINDOWS_OF_LOAD);
+    writesInPeriod = second == period ? writesInPeriod + count : count;
+    period = second;
+    if (writesInPeriod >= (long) threshold * WINDOWS_OF_LOAD / 5) loadedPeriod = second;
+  }
+
+  boolean areSeveral(int replicas) {
+    return replicas > manyReplicas / 2;
+  }
+
+  boolean isLoaded(int replicas, long nowNanos) {
+    return areSeveral(replicas)
+        && Math.floorDiv(windowAt(nowNanos), WINDOWS_OF_LOAD) <= loadedPeriod + 1;
   }
 
   boolean isBusy(long nowNanos) {

@@ -361,6 +361,10 @@ public final class StateMachine {
    */
   public record AnswersSent() implements Event {}
 
+  /** A watch waits for the next changes. */
+  @Internal
+  public record Watched() implements Event {}
+
   /** A read of a Raft replica has met damage. The rest of the state is still served. */
   public record ReadDamaged(long token) implements Event {}
 

@@ -170,7 +170,7 @@ final class StateMachineBehavior {
             then(passed -> reads.ifPresent(ReadQueue::onPassedOn)))
         .onMessage(
             StateMachine.RoomForReads.class, then(room -> reads.ifPresent(ReadQueue::onRoom)))
-        .onMessage(ReadChanges.class, then(reader::readChanges))
+        .onMessage(ReadChanges.class, then(this::onReadChanges))
         .onMessage(Summarize.class, then(reader::summarize))
         .onMessage(FlushDue.class, then(due -> flusher.flush()))
         .onMessage(FlushNow.class, then(now -> flusher.flush()))
@@ -320,5 +320,11 @@ final class StateMachineBehavior {
     reads.ifPresent(ReadQueue::giveBackAll);
     store.close();
     return Behaviors.same();
+  }
+
+  private void onReadChanges(ReadChanges read) {
+    // Only Raft has a queue of reads. The engine of a plug-in may not know this event.
+    if (read.waits() && reads.isPresent()) replica.tell(new StateMachine.Watched());
+    reader.readChanges(read);
   }
 }

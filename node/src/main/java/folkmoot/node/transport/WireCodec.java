@@ -120,6 +120,8 @@ public final class WireCodec {
       if (message instanceof RaftMessage.AppendEntriesReply reply) {
         return AppendEntriesCodec.encode(VERSION, APPEND_ENTRIES_REPLY, reply);
       }
+      if (message instanceof NodeHeartbeat beat && peerLevel < Format.LISTED_REPLICAS.level())
+        return encodeRare(new NodeHeartbeat(beat.number(), beat.echoed()));
       Optional<byte[]> cheaper =
           peerLevel >= Format.FORWARDED_PUTS_IN_BINARY.level()
               ? ForwardCodec.encode(VERSION, message)

@@ -3,6 +3,7 @@ package folkmoot.node.heartbeat;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.node.time.Clock;
+import folkmoot.protocol.membership.NodeHeartbeat;
 import folkmoot.protocol.raft.Voter;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
@@ -47,7 +48,7 @@ class PulsesTest {
     long first = beatAt(1100);
     beatAt(1200);
     now.set(1250);
-    heartbeatTable.heard(B, 5, first);
+    heartbeatTable.heard(B, new NodeHeartbeat(5, first));
     assertThat(heartbeatTable.heardNanos(B)).hasValue(1250);
     assertThat(heartbeatTable.answeredNanos(B)).hasValue(1100);
     assertThat(heartbeatTable.numberOf(B)).isEqualTo(5);
@@ -57,10 +58,10 @@ class PulsesTest {
   void one_that_was_overtaken_says_nothing_new() {
     long first = beatAt(1100);
     long second = beatAt(1200);
-    heartbeatTable.heard(B, 5, second);
+    heartbeatTable.heard(B, new NodeHeartbeat(5, second));
     now.set(1300);
-    heartbeatTable.heard(B, 4, first);
-    heartbeatTable.heard(B, 5, second);
+    heartbeatTable.heard(B, new NodeHeartbeat(4, first));
+    heartbeatTable.heard(B, new NodeHeartbeat(5, second));
     assertThat(heartbeatTable.heardNanos(B)).hasValue(1200);
     assertThat(heartbeatTable.answeredNanos(B)).hasValue(1200);
   }
@@ -69,9 +70,9 @@ class PulsesTest {
   @Test
   void an_echo_of_a_former_life_is_none() {
     beatAt(1100);
-    heartbeatTable.heard(B, 5, FIRST);
-    heartbeatTable.heard(B, 6, FIRST - 3);
-    heartbeatTable.heard(B, 7, FIRST + 2);
+    heartbeatTable.heard(B, new NodeHeartbeat(5, FIRST));
+    heartbeatTable.heard(B, new NodeHeartbeat(6, FIRST - 3));
+    heartbeatTable.heard(B, new NodeHeartbeat(7, FIRST + 2));
     assertThat(heartbeatTable.answeredNanos(B)).isEmpty();
     assertThat(heartbeatTable.heardNanos(B)).hasValue(1100);
   }
@@ -80,18 +81,18 @@ class PulsesTest {
   void an_echo_that_is_too_old_to_be_remembered_is_none() {
     long first = beatAt(1100);
     for (int beat = 0; beat < 1024; beat++) beatAt(1200 + beat);
-    heartbeatTable.heard(B, 5, first);
+    heartbeatTable.heard(B, new NodeHeartbeat(5, first));
     assertThat(heartbeatTable.answeredNanos(B)).isEmpty();
-    heartbeatTable.heard(B, 6, first + 1);
+    heartbeatTable.heard(B, new NodeHeartbeat(6, first + 1));
     assertThat(heartbeatTable.answeredNanos(B)).hasValue(1200);
   }
 
   @Test
   void who_hears_this_one_no_more_but_is_heard_is_known_to_have_heard_it_once() {
     long first = beatAt(1100);
-    heartbeatTable.heard(B, 5, first);
+    heartbeatTable.heard(B, new NodeHeartbeat(5, first));
     beatAt(1300);
-    heartbeatTable.heard(B, 6, first);
+    heartbeatTable.heard(B, new NodeHeartbeat(6, first));
     assertThat(heartbeatTable.heardNanos(B)).hasValue(1300);
     assertThat(heartbeatTable.answeredNanos(B)).hasValue(1100);
   }
@@ -99,7 +100,7 @@ class PulsesTest {
   @Test
   void a_node_on_another_disk_is_another() {
     long first = beatAt(1100);
-    heartbeatTable.heard(B, 5, first);
+    heartbeatTable.heard(B, new NodeHeartbeat(5, first));
     Voter another = new Voter("b", "disk-c");
     assertThat(heartbeatTable.answeredNanos(another)).isEmpty();
     heartbeatTable.forget(B);
@@ -110,14 +111,14 @@ class PulsesTest {
   void a_silence_counts_until_this_node_has_run_for_a_while() {
     heartbeatTable.setUsualGap(Duration.ofNanos(200));
     beatAt(1000);
-    heartbeatTable.heard(B, 1, 0);
+    heartbeatTable.heard(B, new NodeHeartbeat(1, 0));
     now.set(1200);
     assertThat(heartbeatTable.heldHereNanos()).isZero();
     now.set(9000);
     assertThat(heartbeatTable.heldHereNanos()).isEqualTo(8000);
     for (int beat = 0; beat <= Silences.BACKLOG_BEATS; beat++) {
       beatAt(9000 + beat);
-      heartbeatTable.heard(B, 2 + beat, 0);
+      heartbeatTable.heard(B, new NodeHeartbeat(2 + beat, 0));
       assertThat(heartbeatTable.heldHereNanos()).isEqualTo(8000 + beat);
       assertThat(heartbeatTable.heldNanos("b")).isEqualTo(8000 + beat);
     }
@@ -138,9 +139,9 @@ class PulsesTest {
   @Test
   void the_time_before_a_new_start_of_a_node_is_no_silence() {
     heartbeatTable.setUsualGap(Duration.ofNanos(200));
-    heartbeatTable.heard(B, 1, 0);
+    heartbeatTable.heard(B, new NodeHeartbeat(1, 0));
     now.set(9000);
-    heartbeatTable.heard(B, FIRST + 1, 0);
+    heartbeatTable.heard(B, new NodeHeartbeat(FIRST + 1, 0));
     assertThat(heartbeatTable.heldNanos("b")).isZero();
   }
 }

@@ -1,6 +1,9 @@
 package folkmoot.protocol.membership;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import folkmoot.protocol.wire.WireMessage;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * What a node says to every other one at each beat, for all its groups that rest: that it runs, and
@@ -8,8 +11,30 @@ import folkmoot.protocol.wire.WireMessage;
  *
  * @param number of this beat of the speaker, ascending over all its starts
  * @param echoed the highest number of the hearer that the speaker has heard; 0 for none
+ * @param replicas empty as long as neither node lists a replica to the other
  */
-public record NodeHeartbeat(long number, long echoed) implements WireMessage {
+public record NodeHeartbeat(
+    long number,
+    long echoed,
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Replicas> replicas)
+    implements WireMessage {
+  /**
+   * Says for which replicas of the sender this heartbeat counts.
+   *
+   * @param version the number of the heartbeat at which the sender's list last changed; 0 if it is
+   *     empty
+   * @param known the version of the receiver's list that the sender has
+   * @param ids the sender's list, until the receiver has this version
+   */
+  public record Replicas(
+      long version,
+      long known,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<List<Long>> ids) {}
+
+  public NodeHeartbeat(long number, long echoed) {
+    this(number, echoed, Optional.empty());
+  }
+
   /** The channel on which a node expects it. */
   public static final String CHANNEL = "pulse";
 

@@ -1,5 +1,6 @@
 package folkmoot.protocol.raft;
 
+import folkmoot.protocol.Internal;
 import java.time.Duration;
 import java.util.OptionalLong;
 
@@ -21,6 +22,12 @@ import java.util.OptionalLong;
  * <p>If the replica of an idle leader fails alone, while its node runs, it is missed after 2.5 s
  * plus an election timeout. Groups whose round trip exceeds the shortest election timeout are never
  * idle.
+ *
+ * <p>At a node with more than 8 replicas, the heartbeat also <em>lists</em> the leaders for which
+ * it counts, and their followers list themselves in return. A replica leaves the list as soon as it
+ * changes its role, stops or hangs. So the heartbeat can count for longer: for 20 intervals in a
+ * group that has work, and for 1500 in one that rests. If all followers are listed, the leader of a
+ * busy node sends a heartbeat in 5 intervals. A resting one <em>sleeps</em>, and sends one in 600.
  */
 public interface RestRule {
   /**
@@ -40,6 +47,50 @@ public interface RestRule {
    * @return monotonic nanoseconds, never before {@code voiceNanos}
    */
   long heard(long voiceNanos, OptionalLong pulseNanos, Duration atMost);
+
+  /**
+   * Decides whether the heartbeat of a node lists one of its replicas.
+   *
+   * @param hasRole it still leads, or follows the same leader
+   * @param beatsInMessage for so many heartbeats it has been handling one message
+   */
+  @Internal
+  default boolean lists(boolean hasRole, int beatsInMessage) {
+    return hasRole && beatsInMessage == 0;
+  }
+
+  /** Decides whether a stored list counts for a heartbeat that names this version. */
+  @Internal
+  default boolean isListCurrent(long storedVersion, long heardVersion) {
+    return storedVersion == heardVersion;
+  }
+
+  /** Decides whether a replica may leave it to the heartbeats of the nodes to watch a peer. */
+  @Internal
+  default boolean reliesOnNode(boolean isPeerListed, long unansweredNanos, Duration atMost) {
+    return isPeerListed && unansweredNanos <= atMost.toNanos();
+  }
+
+  /**
+   * Decides whether a follower is known to have the last commit index, so that its leader may
+   * sleep.
+   */
+  @Internal
+  default boolean knowsOfRest(long answeredSentNanos, long restBeganNanos) {
+    return answeredSentNanos - restBeganNanos >= 0;
+  }
+
+  /** Decides whether a node wakes a sleeping replica. */
+  @Internal
+  default boolean wakes(boolean reliesOnNodes) {
+    return !reliesOnNodes;
+  }
+
+  /** Returns for how long a leader has not run. One that sleeps has no timer that would be late. */
+  @Internal
+  default long pausedNanos(long ofReplica, long ofNode) {
+    return Math.max(ofReplica, ofNode);
+  }
 
   static RestRule bounded() {
     return new RestRule() {
