@@ -131,7 +131,9 @@ public final class NodeActors {
             environment.self(),
             environment.repairOffer(),
             environment.incarnation() == 1);
-    heartbeatTable = new HeartbeatTable(environment.clock(), environment.incarnation());
+    heartbeatTable =
+        new HeartbeatTable(
+            environment.clock(), environment.incarnation(), environment.pauseForecast());
     peers =
         new PeerDirectory(
             self(),

@@ -177,6 +177,11 @@ public interface NodeEnvironment {
     return WriteLoad.standard();
   }
 
+  /** Returns what tells whether the garbage collector may stop this node soon. */
+  default BooleanSupplier pauseForecast() {
+    return () -> false;
+  }
+
   default long pbftKeptBytes() {
     return PbftEngine.KEPT_BYTES;
   }

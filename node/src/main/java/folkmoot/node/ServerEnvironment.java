@@ -10,6 +10,7 @@ import folkmoot.node.entity.ActivityPool;
 import folkmoot.node.entity.Entities;
 import folkmoot.node.entity.EntityObserver;
 import folkmoot.node.entity.HandlerPool;
+import folkmoot.node.heartbeat.PauseForecast;
 import folkmoot.node.journal.MeteredDisk;
 import folkmoot.node.pbft.Adversary;
 import folkmoot.node.pbft.FaultyMember;
@@ -33,6 +34,7 @@ import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -150,6 +152,11 @@ record ServerEnvironment(
   @Override
   public Optional<Path> pluginFolder(String engine) {
     return Optional.of(data.plugins().folder(engine).resolve("own.files"));
+  }
+
+  @Override
+  public BooleanSupplier pauseForecast() {
+    return PauseForecast.ofThisJvm();
   }
 
   @Override

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.function.BooleanSupplier;
 
 /**
  * Whose pulse this node has heard, and who has heard its own: written by the {@link
@@ -18,6 +19,9 @@ public final class HeartbeatTable implements PeerLiveness {
   private static final int REMEMBERED = 1024;
 
   private static final int LIFE_SHIFT = 32;
+
+  /** All replicas have run again so many heartbeats after a pause. */
+  private static final int BEATS_AFTER_WARNING = 4;
 
   /** A node that was silent for so many usual gaps is not sent the ids of a list. */
   private static final int GAPS_WITHOUT_LIST = 12;
@@ -46,6 +50,11 @@ public final class HeartbeatTable implements PeerLiveness {
   private final ReplicaLists lists = new ReplicaLists();
   private final long firstNumber;
   private volatile long beatNanos;
+  private final BooleanSupplier isPauseNear;
+
+  /** The number of the latest heartbeat that has warned of a pause. */
+  private volatile long warned;
+
   private volatile long latest;
   private volatile long usualGapNanos = Long.MAX_VALUE / 2;
   private volatile Duration lag = Duration.ZERO;
@@ -54,6 +63,12 @@ public final class HeartbeatTable implements PeerLiveness {
    * @param incarnation the number of this start of the node on its disk, from 1
    */
   public HeartbeatTable(Clock clock, long incarnation) {
+    this(clock, incarnation, () -> false);
+  }
+
+  /** The same for a node that warns of its pauses, see {@link PauseForecast}. */
+  public HeartbeatTable(Clock clock, long incarnation, BooleanSupplier isPauseNear) {
+    this.isPauseNear = isPauseNear;
     this.clock = clock;
     this.firstNumber = incarnation << LIFE_SHIFT;
     this.latest = firstNumber;
@@ -105,6 +120,11 @@ public final class HeartbeatTable implements PeerLiveness {
     return beatNanos;
   }
 
+  /** Returns true if this node has warned of a pause, which may just have ended. */
+  public boolean hasWarnedOfPause() {
+    return latest - warned <= BEATS_AFTER_WARNING;
+  }
+
   /** A longer time between two heartbeats is a silence. */
   void setUsualGap(Duration gap) {
     usualGapNanos = gap.toNanos();
@@ -125,6 +145,7 @@ public final class HeartbeatTable implements PeerLiveness {
     long gap = now - beatNanos;
     lists.beat(number, gap, gap > usualGapNanos, other -> isOlder(answeredNanos(other), 1));
     beatNanos = now;
+    if (!lists.isEmpty() && isPauseNear.getAsBoolean()) warned = number;
     return number;
   }
 
@@ -133,7 +154,7 @@ public final class HeartbeatTable implements PeerLiveness {
     return new NodeHeartbeat(
         latest,
         numberOf(other),
-        lists.partFor(other, !isOlder(heardNanos(other), GAPS_WITHOUT_LIST)));
+        lists.partFor(other, !isOlder(heardNanos(other), GAPS_WITHOUT_LIST), warned == latest));
   }
 
   private boolean isOlder(OptionalLong nanos, int usualGaps) {

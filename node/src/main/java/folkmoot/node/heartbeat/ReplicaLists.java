@@ -44,10 +44,11 @@ public final class ReplicaLists {
 
   private record Sent(long version, List<Long> ids) {}
 
-  private record Received(long heardVersion, long storedVersion, Set<Long> ids, long known) {}
+  private record Received(
+      long heardVersion, long storedVersion, Set<Long> ids, long known, boolean mayPause) {}
 
   private static final Sent NOTHING_SENT = new Sent(0, List.of());
-  private static final Received NOTHING_RECEIVED = new Received(0, 0, Set.of(), 0);
+  private static final Received NOTHING_RECEIVED = new Received(0, 0, Set.of(), 0, false);
 
   private final Queue<Member> added = new ConcurrentLinkedQueue<>();
   private final List<Member> members = new ArrayList<>();
@@ -63,6 +64,15 @@ public final class ReplicaLists {
   public boolean isListed(Voter disk, long id, RestRule rule) {
     Received list = received.getOrDefault(disk, NOTHING_RECEIVED);
     return rule.isListCurrent(list.storedVersion(), list.heardVersion()) && list.ids().contains(id);
+  }
+
+  /** Returns true if the latest heartbeat from the node with this disk has warned of a pause. */
+  public boolean mayPause(Voter disk) {
+    return received.getOrDefault(disk, NOTHING_RECEIVED).mayPause();
+  }
+
+  boolean isEmpty() {
+    return sent.isEmpty();
   }
 
   /**
@@ -95,7 +105,7 @@ public final class ReplicaLists {
   /**
    * @param isHeard a silent node gets no ids, since they would only fill the queue of its link
    */
-  Optional<NodeHeartbeat.Replicas> partFor(Voter receiver, boolean isHeard) {
+  Optional<NodeHeartbeat.Replicas> partFor(Voter receiver, boolean isHeard, boolean mayPause) {
     Sent own = sent.getOrDefault(receiver, NOTHING_SENT);
     Received theirs = received.getOrDefault(receiver, NOTHING_RECEIVED);
     if (own.version() == 0 && theirs.storedVersion() == 0) return Optional.empty();
@@ -104,6 +114,7 @@ public final class ReplicaLists {
         new NodeHeartbeat.Replicas(
             own.version(),
             theirs.storedVersion(),
+            mayPause,
             sendsIds ? Optional.of(own.ids()) : Optional.empty()));
   }
 
@@ -122,6 +133,7 @@ public final class ReplicaLists {
             version,
             ids.isPresent() ? version : before.storedVersion(),
             ids.orElse(before.ids()),
-            part.get().known()));
+            part.get().known(),
+            part.get().mayPause()));
   }
 }

@@ -254,6 +254,10 @@ final class Follower extends NonLeaderRole {
       patience = drawPatience();
     long grace = rests ? replica.timeouts().idleGrace().toNanos() : 0;
     long left = heard() + patience.toNanos() + grace - now;
+    if (left <= 0 && leader.isPresent() && grace == 0)
+      left =
+          Math.min(
+              patience.toNanos(), left + replica.listing().graceForPauseOf(leader.get()).toNanos());
     if (left > 0) {
       noteSilence(now);
       wasLate = false;

@@ -465,7 +465,11 @@ final class Leader extends ReplicaRole {
             .pause()
             .stepsDown(
                 pausedNanos - quiescence.grace().toNanos(),
-                replica.health().health().allowance(),
+                replica
+                    .health()
+                    .health()
+                    .allowance()
+                    .plus(replica.listing().graceForPauseOf(replica.self())),
                 timing.electionMax(),
                 timing.checkQuorum());
     if (paused) stepDown("this process was paused");

@@ -125,6 +125,16 @@ final class Listing implements ReplicaLists.Member {
     isAlarmSet.set(false);
   }
 
+  /** Returns how much longer this leader, which may be the replica itself, may be silent now. */
+  Duration graceForPauseOf(Voter leader) {
+    if (!isOn) return Duration.ZERO;
+    boolean hasWarned =
+        leader.equals(replica.self())
+            ? table.orElseThrow().hasWarnedOfPause()
+            : isListed(leader) && table.orElseThrow().lists().mayPause(leader.disk());
+    return rule.graceForPause(hasWarned, replica.settings().timing().checkQuorum());
+  }
+
   /** Returns the longest time in which the node has not run since the last call. */
   long takePauseNanos() {
     if (!isOn) return 0;

@@ -24,11 +24,13 @@ public record NodeHeartbeat(
    * @param version the number of the heartbeat at which the sender's list last changed; 0 if it is
    *     empty
    * @param known the version of the receiver's list that the sender has
+   * @param mayPause the garbage collector may stop the sender soon
    * @param ids the sender's list, until the receiver has this version
    */
   public record Replicas(
       long version,
       long known,
+      boolean mayPause,
       @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<List<Long>> ids) {}
 
   public NodeHeartbeat(long number, long echoed) {

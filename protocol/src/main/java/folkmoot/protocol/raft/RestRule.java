@@ -92,6 +92,12 @@ public interface RestRule {
     return Math.max(ofReplica, ofNode);
   }
 
+  /** Returns how much longer a listed leader may be silent, if its node has warned of a pause. */
+  @Internal
+  default Duration graceForPause(boolean hasWarned, Duration checkQuorum) {
+    return hasWarned ? checkQuorum : Duration.ZERO;
+  }
+
   static RestRule bounded() {
     return new RestRule() {
       @Override
