@@ -79,6 +79,8 @@ public final class CrdtStore {
 
   private record TellBudget() implements Engine.Command {}
 
+  private record FlushChanges() implements Engine.Command {}
+
   private record Updated(UpdateResponse<?> response) implements Engine.Command {}
 
   private record Got(GetResponse<?> response) implements Engine.Command {}
@@ -136,6 +138,7 @@ public final class CrdtStore {
       "This node was removed from the Pekko Cluster, and joins it again";
 
   private final ActorContext<Engine.Command> context;
+  private final TimerScheduler<Engine.Command> timers;
   private final Dependencies dependencies;
   private final CrdtSettings settings;
   private final CrdtMeters meters;
@@ -169,6 +172,7 @@ public final class CrdtStore {
       Dependencies dependencies,
       CrdtSettings settings) {
     this.context = context;
+    this.timers = timers;
     this.dependencies = dependencies;
     this.settings = settings;
     this.meters = new CrdtMeters(dependencies.meters());
@@ -354,6 +358,7 @@ public final class CrdtStore {
         .onMessage(Received.class, same(this::onReceived))
         .onMessage(Tick.class, same(tick -> onTick()))
         .onMessage(TellBudget.class, same(tell -> tellBudget()))
+        .onMessage(FlushChanges.class, same(due -> distributed.flushChanges()))
         .onMessage(QuorumRequests.Expired.class, same(quorums::onExpired))
         .onMessage(Deletions.Later.class, same(later -> later.step().run()))
         .onMessage(Engine.SetGroups.class, this::onSetGroups)
@@ -427,6 +432,9 @@ public final class CrdtStore {
   private Behavior<Engine.Command> onSetGroups(Engine.SetGroups wanted) {
     Set<String> before = groups.ids();
     groups.set(wanted);
+    if (groups.ids().isEmpty()) timers.cancel(new FlushChanges());
+    else if (!timers.isTimerActive(new FlushChanges()))
+      timers.startTimerWithFixedDelay(new FlushChanges(), settings.notice());
     for (String group : before) if (!groups.has(group)) drop(group);
     for (String group : groups.ids()) if (!before.contains(group)) buckets.open(group);
     quorums.onGroupsChanged();

@@ -26,7 +26,8 @@ final class Replication {
             .withDurableStoreProps(durableStore)
             .withDurableKeys(Set.of("*"))
             .withGossipInterval(DurationConverters.toScala(settings.gossip()))
-            .withNotifySubscribersInterval(DurationConverters.toScala(settings.notice()))
+            // The store asks for the notices, and only while it has a group.
+            .withNotifySubscribersInterval(DurationConverters.toScala(Duration.ofDays(1)))
             .withMaxDeltaElements(settings.gossipEntries())
             .withDeltaCrdtEnabled(true)
             .withPruning(NEVER, DurationConverters.toScala(Duration.ofMinutes(5)))

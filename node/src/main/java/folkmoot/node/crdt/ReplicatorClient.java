@@ -120,12 +120,16 @@ final class ReplicatorClient {
     if (!telling) tellAll();
   }
 
+  void flushChanges() {
+    tell(Replicator.flushChanges());
+  }
+
   /** The count is answered behind what is told, by the same actor. */
   private void tellAll() {
     List<Runnable> asked = untold;
     untold = new ArrayList<>();
     telling = true;
-    tell(Replicator.flushChanges());
+    flushChanges();
     count(
         known -> {
           telling = false;

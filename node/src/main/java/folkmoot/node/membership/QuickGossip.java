@@ -1,7 +1,7 @@
 package folkmoot.node.membership;
 
 import java.time.Duration;
-import org.apache.pekko.actor.ActorRef;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -15,7 +15,7 @@ import org.apache.pekko.cluster.InternalClusterAction;
  * interval: a long one delays a join, and a short one takes a twentieth of an idle node's time.
  */
 public final class QuickGossip {
-  static final Duration INTERVAL = Duration.ofMillis(100);
+  private static final Duration INTERVAL = Duration.ofMillis(100);
   static final int ROUNDS = 50;
 
   private record Tick() {}
@@ -28,16 +28,18 @@ public final class QuickGossip {
           Cluster cluster = Cluster.get(context.getSystem());
           cluster.subscribe(
               Adapter.toClassic(context.getSelf()), ClusterEvent.ClusterDomainEvent.class);
-          return Behaviors.withTimers(timers -> gossiping(cluster.clusterCore(), timers, 0));
+          return Behaviors.withTimers(
+              timers -> gossiping(Adapter.toTyped(cluster.clusterCore()), timers, 0));
         });
   }
 
-  static Behavior<Object> gossiping(ActorRef core, TimerScheduler<Object> timers, int roundsLeft) {
+  static Behavior<Object> gossiping(
+      ActorRef<Object> core, TimerScheduler<Object> timers, int roundsLeft) {
     return Behaviors.receiveMessage(
         message -> {
           int left = message instanceof Tick ? roundsLeft - 1 : ROUNDS;
           if (left > 0 && !timers.isTimerActive(new Tick())) {
-            core.tell(InternalClusterAction.GossipTick$.MODULE$, ActorRef.noSender());
+            core.tell(InternalClusterAction.GossipTick$.MODULE$);
             timers.startSingleTimer(new Tick(), INTERVAL);
           }
           return gossiping(core, timers, left);

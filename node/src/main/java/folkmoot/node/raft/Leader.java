@@ -400,7 +400,8 @@ final class Leader extends ReplicaRole {
 
   @Override
   void onStrongRead(PendingRead read) {
-    addRead(new LocalReadIndex(replica, read));
+    if (read.isPoll() && !rounds.isFull()) rounds.add(new LocalReadIndex(replica, read));
+    else addRead(new LocalReadIndex(replica, read));
   }
 
   @Override
@@ -491,6 +492,8 @@ final class Leader extends ReplicaRole {
     long now = replica.clock().nanos();
     if (heartbeats.fallsBack()) rounds.heartbeat();
     rounds.expireReads(now);
+    // A poll has not woken the group, and its round may be lost.
+    if (quiescence.isOn() && rounds.waitingReads() > 0) wakeUp();
     // Without a state no key expires, and one empty entry would follow the other.
     time.sweep(hasCaughtUp && !replica.rebuild().isStopped());
     writes.parked().resume();

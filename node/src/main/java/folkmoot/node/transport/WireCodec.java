@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
+import folkmoot.protocol.ByteReader;
 import folkmoot.protocol.Format;
 import folkmoot.protocol.Release;
 import folkmoot.protocol.client.Forwarded;
@@ -39,7 +40,7 @@ import java.util.Optional;
 /**
  * Encodes a {@link WireMessage}: a version byte, a byte for the kind, then its fields. {@link
  * AppendEntriesCodec} encodes the two most frequent kinds, which is 1.8 times as fast as CBOR, and
- * {@link ForwardCodec} the next two; all others are CBOR.
+ * {@link ForwardCodec} and {@link HeartbeatCodec} the next three; all others are CBOR.
  *
  * <p>Nodes of different versions exchange messages during an upgrade. So unknown fields are
  * ignored, and a missing {@code Optional} is empty: a field that is added later must be an {@code
@@ -122,6 +123,7 @@ public final class WireCodec {
       }
       if (message instanceof NodeHeartbeat beat && peerLevel < Format.LISTED_REPLICAS.level())
         return encodeRare(new NodeHeartbeat(beat.number(), beat.echoed()));
+      if (message instanceof NodeHeartbeat beat) return HeartbeatCodec.encode(VERSION, beat);
       Optional<byte[]> cheaper =
           peerLevel >= Format.FORWARDED_PUTS_IN_BINARY.level()
               ? ForwardCodec.encode(VERSION, message)
@@ -147,6 +149,7 @@ public final class WireCodec {
         case APPEND_ENTRIES -> AppendEntriesCodec.decode(bytes, 2);
         case APPEND_ENTRIES_REPLY -> AppendEntriesCodec.decodeReply(bytes, 2);
         case ForwardCodec.PUT, ForwardCodec.WRITTEN -> ForwardCodec.decode(bytes);
+        case HeartbeatCodec.KIND -> ByteReader.readAll(bytes, HeartbeatCodec::decode);
         default -> decodeRare(bytes);
       };
     } catch (IOException | RuntimeException broken) {

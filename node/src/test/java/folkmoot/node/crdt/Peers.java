@@ -392,6 +392,7 @@ final class Peers implements AutoCloseable {
             """
             pekko.remote.artery.canonical { hostname = "127.0.0.1", port = %d }
             pekko.remote.artery.bind.port = %d
+            pekko.cluster.gossip-interval = 200 ms
             pekko.cluster.failure-detector.acceptable-heartbeat-pause = 1500 ms
             pekko.cluster.failure-detector.heartbeat-interval = 200 ms
             pekko.cluster.failure-detector.expected-response-after = 200 ms

@@ -41,6 +41,7 @@ class DeafnessTest {
         ConfigFactory.parseString(
                 """
                 pekko.remote.artery.canonical { hostname = "127.0.0.1", port = 0 }
+                pekko.cluster.gossip-interval = 200 ms
                 pekko.cluster.failure-detector.acceptable-heartbeat-pause = 1500 ms
                 pekko.cluster.failure-detector.heartbeat-interval = 200 ms
                 pekko.cluster.failure-detector.expected-response-after = 200 ms

@@ -48,6 +48,7 @@ final class ArchivedCluster {
   /** The nodes have these from their next start on. An hour takes three seconds. */
   Duration minute = Duration.ofMillis(50);
 
+  Duration every = Duration.ofMillis(300);
   Duration keep = Duration.ofHours(1);
   UnaryOperator<ArchiveTarget> detour = UnaryOperator.identity();
   boolean areThreadsBusy;
@@ -73,7 +74,7 @@ final class ArchivedCluster {
   }
 
   private void equip(SimulatedEnvironment node) {
-    var settings = new ArchiveSettings(Duration.ofMillis(300), keep, 1, minute, 1 << 20);
+    var settings = new ArchiveSettings(every, keep, 1, minute, 1 << 20);
     node.archive = Optional.of(new Archive.Setup(settings, detour.apply(target), this::execute));
     node.passesGateway =
         submit -> {

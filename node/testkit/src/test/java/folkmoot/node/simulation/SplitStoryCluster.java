@@ -86,6 +86,8 @@ final class SplitStoryCluster extends SimulatedCluster {
   /** The nodes have these settings from their next start on. */
   RaftSettings.Snapshots snapshots = RaftSettings.Snapshots.DEFAULT;
 
+  Consumer<Transport.Send> onSend = send -> {};
+
   private final NodeRules rules;
   private final List<Deafness> deaf = new ArrayList<>();
   private List<EntityCode<?, ?, ?>> types = List.of();
@@ -355,6 +357,7 @@ final class SplitStoryCluster extends SimulatedCluster {
   }
 
   private boolean arrives(Transport.Command command) {
+    if (command instanceof Transport.Send sent) onSend.accept(sent);
     return !(command instanceof Transport.Send send)
         || deaf.stream()
             .noneMatch(
