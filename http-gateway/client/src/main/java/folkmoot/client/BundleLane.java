@@ -11,7 +11,11 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Keeps one bundle of a kind open at a node, and joins the calls that arrive meanwhile into the
- * next one. A full bundle leaves at once. Only appends wait for {@link ReturningCallers}.
+ * next one. A full bundle leaves at once. Appends wait for {@link ReturningCallers}.
+ *
+ * <p>After a bundle of other writes, the next one waits for the rest of its {@link LaneGroup}: at
+ * most as long as its own answer has taken, and at most 20 ms. If another node is slower than that
+ * again and again, the waiting pauses.
  */
 final class BundleLane {
   record Address(String keyspace, Bundle.Kind kind, int node) {}
@@ -24,6 +28,11 @@ final class BundleLane {
    */
   private static final long FAR_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
+  /** A node is given this much longer for each further partition that has open calls. */
+  private static final long PARTITION_NANOS = TimeUnit.MILLISECONDS.toNanos(4);
+
+  private static final int MOST_PARTITIONS = 16;
+
   /** The calls of a bundle share the deadline of its oldest one. */
   private static final long MAX_SPREAD_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -31,17 +40,23 @@ final class BundleLane {
   private final Flusher flusher;
   private final Flusher endOfWait;
   private final Address address;
+  private final LaneGroup group;
   private final boolean bundlesLoneCalls;
   private final Deque<BundledCall<?>> waiting = new ArrayDeque<>();
   private final ReturningCallers returning = new ReturningCallers();
   private int waitingBytes;
+  private int partitions;
   private int open;
   private int openAlone;
+  private int openCalls;
+  private long lastAnswerNanos;
   private long sentNanos;
+  private long endedBefore;
   private List<BundledCall<?>> latest = List.of();
   private long fastestNanos = FAR_NANOS;
 
-  BundleLane(Cluster cluster, Address address, boolean bundlesLoneCalls) {
+  BundleLane(Cluster cluster, Address address, LaneGroup group, boolean bundlesLoneCalls) {
+    this.group = group;
     this.cluster = cluster;
     this.flusher = new Flusher(cluster.threads(), this::flush);
     this.endOfWait = new Flusher(cluster.threads(), this::flush);
@@ -49,10 +64,11 @@ final class BundleLane {
     this.bundlesLoneCalls = bundlesLoneCalls;
   }
 
-  void add(BundledCall<?> call) {
+  void add(BundledCall<?> call, int partitionsOfKeyspace) {
     boolean isFull;
     synchronized (this) {
       waiting.add(call);
+      partitions = partitionsOfKeyspace;
       waitingBytes += BundleCodec.mostBytes(call.item());
       isFull = isFull();
     }
@@ -66,9 +82,9 @@ final class BundleLane {
 
   private void flush() {
     for (List<BundledCall<?>> calls = next(); !calls.isEmpty(); calls = next()) {
-      long began = System.nanoTime();
+      long began = cluster.threads().nanoTime();
       List<BundledCall<?>> sent = calls;
-      Runnable onEnd = () -> onEnd(sent, System.nanoTime() - began);
+      Runnable onEnd = () -> onEnd(sent, cluster.threads().nanoTime() - began);
       if (address.kind() == Bundle.Kind.APPENDS) {
         var unused = calls.get(0).result().thenRun(() -> onAnswer(sent.size(), began));
       }
@@ -79,31 +95,47 @@ final class BundleLane {
 
   /** The callers are awaited for at most as long as their answer has taken. */
   private synchronized void onAnswer(int calls, long beganNanos) {
-    long now = System.nanoTime();
+    long now = cluster.threads().nanoTime();
     returning.onAnswer(calls + waiting.size(), now + Math.min(now - beganNanos, SLOW_NANOS));
   }
 
   private boolean waitsForCallers(long nowNanos) {
-    long nanos = isFull() ? 0 : returning.waitNanos(waiting.size(), nowNanos);
+    if (isFull() || !returning.isAwaiting()) return false;
+    long back =
+        address.kind() == Bundle.Kind.APPENDS ? waiting.size() : group.ended(flusher) - endedBefore;
+    long nanos = returning.waitNanos(back, nowNanos);
     if (nanos > 0) endOfWait.after(nanos);
     return nanos > 0;
   }
 
   private synchronized List<BundledCall<?>> next() {
     if (waiting.isEmpty()) return List.of();
-    long now = System.nanoTime();
+    long now = cluster.threads().nanoTime();
     if (waitsForCallers(now)) return List.of();
-    int usual = open == openAlone || fastestNanos > FAR_NANOS ? 2 : 1;
-    if (open >= usual && !latest.isEmpty() && !isFull() && now - sentNanos < SLOW_NANOS) {
-      flusher.after(SLOW_NANOS - (now - sentNanos));
+    long extra = extraNanos();
+    int usual = open == openAlone || fastestNanos > FAR_NANOS + extra ? 2 : 1;
+    long untilSlow =
+        Math.max(SLOW_NANOS, Math.min(SLOW_NANOS + extra, 2 * lastAnswerNanos)) - (now - sentNanos);
+    if (open >= usual && !latest.isEmpty() && !isFull() && untilSlow > 0) {
+      flusher.after(Math.min(untilSlow, SLOW_NANOS));
       return List.of();
     }
     List<BundledCall<?>> calls = take();
     open++;
+    openCalls += calls.size();
+    group.onSent(calls.size());
     if (calls.size() == 1) openAlone++;
     sentNanos = now;
     latest = calls;
     return calls;
+  }
+
+  /** Each partition costs a round. If that makes a node slow, smaller bundles only add rounds. */
+  private long extraNanos() {
+    if (openCalls == openAlone || address.kind() == Bundle.Kind.READS) return 0;
+    if (Boolean.getBoolean("folkmoot.lanes-impatient")) return 0;
+    int atNode = 1 + (partitions - 1) / cluster.nodes().count();
+    return PARTITION_NANOS * (Math.min(MOST_PARTITIONS, Math.min(openCalls, atNode)) - 1);
   }
 
   private List<BundledCall<?>> take() {
@@ -129,13 +161,25 @@ final class BundleLane {
     boolean hasWaiting;
     synchronized (this) {
       open--;
+      openCalls -= calls.size();
+      if (calls.size() > 1) lastAnswerNanos = nanos;
       if (calls.size() == 1) openAlone--;
       // Those that it has overtaken are slow.
       if (!latest.isEmpty() && latest.get(0).result() == calls.get(0).result()) latest = List.of();
       // It rises slowly, so that it follows a leader that moves away.
       fastestNanos = Math.min(nanos, fastestNanos + fastestNanos / 64 + 1);
       hasWaiting = !waiting.isEmpty();
+      long ended = group.onEnded(calls.size());
+      if (open == 0 && calls.size() > 1) awaitOtherLanes(ended, nanos);
     }
     if (hasWaiting) flusher.afterCallbacks();
+  }
+
+  private void awaitOtherLanes(long ended, long nanos) {
+    if (address.kind() == Bundle.Kind.APPENDS || address.kind() == Bundle.Kind.READS) return;
+    if (Boolean.getBoolean("folkmoot.lanes-apart")) return;
+    endedBefore = ended;
+    returning.onAnswer(
+        (int) (group.sent() - ended), cluster.threads().nanoTime() + Math.min(nanos, SLOW_NANOS));
   }
 }

@@ -24,6 +24,7 @@ final class Bundles {
   private final Transport.Bundling bundling;
   private final Map<BundleLane.Address, BundleLane> lanes = new ConcurrentHashMap<>();
 
+  private final Map<Map.Entry<String, Bundle.Kind>, LaneGroup> groups = new ConcurrentHashMap<>();
   private final AtomicIntegerArray openByNode;
 
   Bundles(Cluster cluster, Transport transport) {
@@ -47,16 +48,23 @@ final class Bundles {
       return CompletableFuture.failedFuture(refusal.get());
     }
     // A lane that is forgotten still sends what it has.
-    if (lanes.size() > MAX_LANES) lanes.clear();
+    if (lanes.size() > MAX_LANES) {
+      lanes.clear();
+      groups.clear();
+    }
     BundleLane.Address address =
         new BundleLane.Address(name, item.verb().kind(), cluster.nodes().choose(leader.get()));
     BundledCall<T> call = new BundledCall<>(of, place, item, form, now, new UserFuture<>());
     cluster.room().enter(BundledCall.bytes(item));
-    lanes
-        .computeIfAbsent(
-            address, first -> new BundleLane(cluster, first, bundling == Transport.Bundling.ALWAYS))
-        .add(call);
+    lanes.computeIfAbsent(address, this::newLane).add(call, keyspace.partitions());
     return call.result();
+  }
+
+  private BundleLane newLane(BundleLane.Address address) {
+    LaneGroup group =
+        groups.computeIfAbsent(
+            Map.entry(address.keyspace(), address.kind()), first -> new LaneGroup());
+    return new BundleLane(cluster, address, group, bundling == Transport.Bundling.ALWAYS);
   }
 
   /** Sends calls as a bundle, or else each alone. */

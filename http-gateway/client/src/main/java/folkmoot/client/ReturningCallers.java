@@ -2,7 +2,8 @@ package folkmoot.client;
 
 /**
  * Decides whether a bundle waits for the callers of the last one. The actors of a journal come back
- * one by one, and if the first left alone, all would need two or three rounds of replication.
+ * one by one, and if the first left alone, all would need two or three rounds of replication. Other
+ * writes wait in the same way for the calls that are open at other nodes.
  *
  * <p>Callers that do not wait for their answers never come back. So the waiting pauses after it has
  * been in vain. Only one thread at a time may use it.
@@ -35,8 +36,12 @@ final class ReturningCallers {
     this.untilNanos = untilNanos;
   }
 
+  boolean isAwaiting() {
+    return awaited > 0;
+  }
+
   /** Returns how much longer so many calls wait for others, or 0 if they leave now. */
-  long waitNanos(int calls, long nowNanos) {
+  long waitNanos(long calls, long nowNanos) {
     if (awaited == 0) return 0;
     if (calls < awaited && untilNanos - nowNanos > 0) return untilNanos - nowNanos;
     credit = calls < awaited ? credit - COST_OF_FAILURE : Math.min(MOST_CREDIT, credit + 1);

@@ -141,7 +141,7 @@ class Threads {
         : Optional.empty();
   }
 
-  /** Returns the time by which locks are renewed. A test may let it run ahead. */
+  /** Returns the time by which locks are renewed and bundles wait. A test may let it run ahead. */
   long nanoTime() {
     return System.nanoTime();
   }
