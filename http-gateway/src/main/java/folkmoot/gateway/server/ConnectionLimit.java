@@ -14,6 +14,11 @@ public final class ConnectionLimit {
    */
   static final int RESERVED = 512;
 
+  /** With so many descriptors, RocksDB may keep 2048 tables of the states open instead of 256. */
+  private static final int MANY = 8192;
+
+  private static final int RESERVED_OF_MANY = RESERVED + 2048 - 256;
+
   private ConnectionLimit() {}
 
   /**
@@ -27,7 +32,8 @@ public final class ConnectionLimit {
 
   /** Where there are few descriptors, HTTP gets a quarter of them. */
   static int of(int configured, long descriptors) {
-    long share = Math.max(descriptors / 4, descriptors - RESERVED);
+    long share =
+        Math.max(descriptors / 4, descriptors - (descriptors < MANY ? RESERVED : RESERVED_OF_MANY));
     return (int) Math.max(1, Math.min(configured, share));
   }
 

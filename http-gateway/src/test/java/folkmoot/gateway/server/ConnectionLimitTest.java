@@ -9,6 +9,7 @@ class ConnectionLimitTest {
   @ParameterizedTest
   @CsvSource({
     "1024, 1048576, 1024",
+    "9000,    8192, 5888",
     "1024,    1536, 1024",
     "1024,    1024,  512",
     " 100,    1024,  100",

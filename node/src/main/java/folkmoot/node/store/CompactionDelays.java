@@ -26,7 +26,7 @@ final class CompactionDelays {
   /** A replay of a stream looks into each file. */
   private static final int MOST_FILES = 12;
 
-  /** The database keeps only 256 files open. */
+  /** The database may keep only 256 files open. */
   private static final int MOST_FILES_OF_ALL = 96;
 
   /** This is four times the size at which RocksDB compacts level 0 whatever its number of files. */

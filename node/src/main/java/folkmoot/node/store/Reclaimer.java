@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Compacts the column families of a database in which much was deleted. RocksDB compacts only when
  * enough is written; until then deleted data keep their space, and scans step over them. It also
- * keeps the {@link CompactionDelays} up to date.
+ * keeps the {@link CompactionDelays} and {@link OpenTables} up to date.
  */
 final class Reclaimer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Reclaimer.class);
@@ -34,6 +34,7 @@ final class Reclaimer implements AutoCloseable {
           .setExclusiveManualCompaction(false)
           .setBottommostLevelCompaction(BottommostLevelCompaction.kForceOptimized);
   private final CompactionDelays delays = new CompactionDelays();
+  private final OpenTables openTables = new OpenTables();
   private long rewrittenBytes;
   private volatile boolean closed;
 
@@ -71,6 +72,11 @@ final class Reclaimer implements AutoCloseable {
 
   private void look() {
     List<RocksFamily> all = families.get();
+    try {
+      if (!closed) openTables.adjust(database, all.size());
+    } catch (RocksDBException failed) {
+      LOG.debug("the limit of open files in {} stays for now: {}", folder, failed.getMessage());
+    }
     int delay =
         CompactionDelays.files(
             all.stream().filter(RocksFamily::hasEvents).count(), folder.toFile().getUsableSpace());

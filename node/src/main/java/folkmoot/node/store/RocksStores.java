@@ -462,7 +462,7 @@ public final class RocksStores implements AutoCloseable {
         .setAvoidFlushDuringShutdown(true)
         .setDbWriteBufferSize(settings.writeBufferBytes())
         .setMaxBackgroundJobs(settings.backgroundJobs())
-        .setMaxOpenFiles(256)
+        .setMaxOpenFiles(OpenTables.FEW)
         .setMaxManifestFileSize(4 << 20)
         // RocksDB would take megabytes in advance for each new file, even the last ones of a disk.
         .setAllowFAllocate(false)
