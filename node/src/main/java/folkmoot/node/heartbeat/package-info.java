@@ -7,14 +7,14 @@
  * <caption>Messages</caption>
  * <tr><th>message</th><th>sender</th><th>receiver</th><th>purpose</th></tr>
  * <tr><td>NodeHeartbeat</td><td>HeartbeatSender</td><td>HeartbeatSender of other nodes</td>
- *     <td>this node runs; the latest heartbeat that it got from the receiver</td></tr>
+ *     <td>this node runs; the latest heartbeat that it got from the receiver; the replicas for which it counts</td></tr>
  * <tr><td>HeartbeatSender.Others</td><td>node</td><td>HeartbeatSender</td>
  *     <td>the nodes to send to</td></tr>
  * </table>
  *
  * <p>Replicas get no message for a heartbeat. They read {@link
  * folkmoot.node.heartbeat.HeartbeatTable} when one of their timers needs to know whether another
- * node runs. So the cost of a heartbeat does not depend on the number of idle groups.
+ * node runs. A replica that sleeps is woken by {@link folkmoot.node.heartbeat.ReplicaLists}.
  *
  * <p>Gaps between heartbeats also show for how long a write may have been held up, in a node that
  * stood still or on a link ({@link folkmoot.node.heartbeat.Silences}).

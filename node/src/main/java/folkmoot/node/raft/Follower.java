@@ -507,6 +507,16 @@ final class Follower extends NonLeaderRole {
   }
 
   @Override
+  boolean appliesAtSweeps() {
+    return replica.listing().isOn()
+        && !rests
+        && !reads.isInUse()
+        && replica.replicatedLog().isLoaded()
+        && replica.candidacy().isVoter()
+        && !replica.settings().group().equals(Keyspace.SYSTEM);
+  }
+
+  @Override
   int waitingReads() {
     return reads.size();
   }

@@ -53,6 +53,11 @@ final class FollowerReads {
     ask(leader);
   }
 
+  /** Returns true if this follower was read or watched lately. */
+  boolean isInUse() {
+    return readId > 0 && replica.clock().nanos() - askedNanos < 2 * KEPT_FRESH.toNanos();
+  }
+
   /** Has the leader start a round after this moment. */
   void askSoon(Voter leader) {
     if (asks) asksAgain = true;

@@ -229,7 +229,7 @@ final class Leader extends ReplicaRole {
 
   @Override
   void onAppendProposals() {
-    if (proposals.isDue()) appendProposals();
+    if (replicators.isDue(proposals)) appendProposals();
   }
 
   private void appendProposals() {
@@ -333,7 +333,7 @@ final class Leader extends ReplicaRole {
       replica.replicatedLog().commit(committed);
       replicators.committed(committed);
 
-      if (proposals.isDue()) appendProposals();
+      if (replicators.isDue(proposals)) appendProposals();
       else replicators.announceCommit();
       rounds.open();
     }
@@ -490,6 +490,7 @@ final class Leader extends ReplicaRole {
   void onSweep() {
     long now = replica.clock().nanos();
     if (heartbeats.fallsBack()) rounds.heartbeat();
+    if (replicators.isSlow()) onAppendProposals();
     rounds.expireReads(now);
     // Without a state no key expires, and one empty entry would follow the other.
     time.sweep(hasCaughtUp && !replica.rebuild().isStopped());

@@ -258,6 +258,13 @@ abstract class ReplicaRole {
   /** A watch waits for the next changes of this replica. */
   void onWatched() {}
 
+  /**
+   * Returns true if nobody reads this replica of a loaded node, so it may sweep and apply seldom.
+   */
+  boolean appliesAtSweeps() {
+    return false;
+  }
+
   /** Another node should lead. */
   void onBalance(String nodeId) {}
 

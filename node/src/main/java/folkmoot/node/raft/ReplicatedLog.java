@@ -17,6 +17,9 @@ final class ReplicatedLog {
   /** A busy follower applies at most one batch in this time, unless it is read. */
   private static final Duration APPLY_INTERVAL = Duration.ofMillis(40);
 
+  /** More entries than these are worth a batch before the next sweep. */
+  private static final int FEW_ENTRIES = 32;
+
   private final Replica replica;
   private final Applier applier;
   private final WriteLoad load;
@@ -24,6 +27,7 @@ final class ReplicatedLog {
   private long commitIndex;
   private long appendedNanos;
   private boolean wasBusy;
+  private boolean awaitsSweep;
 
   ReplicatedLog(Replica replica, Applier applier, WriteLoad load, long commitIndex) {
     this.load = load;
@@ -36,6 +40,10 @@ final class ReplicatedLog {
 
   long commitIndex() {
     return commitIndex;
+  }
+
+  WriteLoad load() {
+    return load;
   }
 
   LogGrowth growth() {
@@ -115,11 +123,20 @@ final class ReplicatedLog {
     boolean isAwaited =
         !(replica.role() instanceof Follower)
             || replica.reads().size() + replica.pending().size() > 0;
-    if (isAwaited || applier.isCatchingUp() || !isBusy()) applyNow();
+    boolean isUrgent = isAwaited || applier.isCatchingUp();
+    if (!isUrgent
+        && commitIndex - applier.appliedIndex() < FEW_ENTRIES
+        && replica.role().appliesAtSweeps()) awaitsSweep = true;
+    else if (isUrgent || !isBusy()) applyNow();
     else applySoon();
   }
 
+  void onSweep() {
+    if (awaitsSweep) applyNow();
+  }
+
   void applyNow() {
+    awaitsSweep = false;
     applier.pump(commitIndex);
     if (applier.waitsForRoom()) applySoon();
   }

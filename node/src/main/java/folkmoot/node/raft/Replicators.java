@@ -1,17 +1,21 @@
 package folkmoot.node.raft;
 
+import folkmoot.protocol.raft.Configuration;
 import folkmoot.protocol.raft.LogEntry;
 import folkmoot.protocol.raft.LogTerms;
 import folkmoot.protocol.raft.Voter;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 
 /**
@@ -30,6 +34,8 @@ final class Replicators {
   private final SortedMap<String, FollowerFeed> feeds = new TreeMap<>();
 
   private int started;
+  private SharedBatches shared;
+  private SharedBatches.Member member;
 
   /** The heartbeats are slow, and all that waits for the next one waits longer. */
   private boolean isSlow;
@@ -55,6 +61,13 @@ final class Replicators {
       replica.meters().followerLag(nodeId, 0);
     }
     wanted.forEach((nodeId, peer) -> feeds.computeIfAbsent(nodeId, first -> start(peer)));
+    ActorRef<RaftReplica.Command> self = replica.context().getSelf();
+    shared =
+        replica
+            .replicatedLog()
+            .load()
+            .batchesTo(feeds.keySet(), replica.settings().timing().batchDelay());
+    member = shared.new Member(() -> self.tell(new RaftReplica.AppendProposals()));
     replica.listing().setPeers(peers());
   }
 
@@ -78,6 +91,16 @@ final class Replicators {
     feeds.values().forEach(feed -> feed.setSlow(slow));
   }
 
+  /** Returns true if the proposals are to be appended now, alone or with those of other groups. */
+  boolean isDue(Proposals proposals) {
+    long now = replica.clock().nanos();
+    if (!isSlow || NO_WAVES || !(member.isWaiting() || replica.replicatedLog().load().isBusy(now)))
+      return proposals.isDue();
+    return proposals.size() > 0 && member.mayAppend(proposals.lastIndex(), now);
+  }
+
+  private static final boolean NO_WAVES = Boolean.getBoolean("nowaves");
+
   boolean isSlow() {
     return isSlow;
   }
@@ -93,6 +116,9 @@ final class Replicators {
    */
   void appended(List<LogEntry> entries, boolean needsAll) {
     boolean mayHold = !needsAll && (isSlow || replica.replicatedLog().isBusy());
+    Set<String> needed = shared.needed();
+    if (isSlow && !needed.isEmpty())
+      feeds.forEach((node, feed) -> feed.setSpare(!needed.contains(node)));
     for (FollowerFeed feed : feeds.values()) feed.append(entries, mayHold);
     awaitQuorum();
   }
@@ -147,6 +173,15 @@ final class Replicators {
 
   /** The followers that lack this committed index are spare from now on. */
   void committed(long index) {
+    long now = replica.clock().nanos();
+    member.onCommit(index, now);
+    if (isSlow && !NO_WAVES) {
+      Set<String> holders = new HashSet<>();
+      for (FollowerFeed feed : feeds.values())
+        if (followers.durable(feed.peer()) >= index) holders.add(feed.peer().nodeId());
+      if (holders.size() < Configuration.majority(replica.configuration().size()))
+        shared.committedBy(holders, now);
+    }
     for (FollowerFeed feed : feeds.values()) feed.setSpare(followers.durable(feed.peer()) < index);
   }
 

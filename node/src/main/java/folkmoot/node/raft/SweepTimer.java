@@ -12,6 +12,8 @@ final class SweepTimer {
   /** While there is nothing to do: of hundreds of groups that a node keeps most rest. */
   private static final Duration SELDOM = Duration.ofMillis(500);
 
+  private static final Duration UNDER_LOAD = Duration.ofMillis(200);
+
   private final Replica replica;
   private final Applier applier;
   private final Compaction compaction;
@@ -44,16 +46,18 @@ final class SweepTimer {
     replica.health().swept(now, interval);
     replica.reads().expire(now);
     replica.pending().expire(now, replica.role()::holders);
+    replica.replicatedLog().onSweep();
     replica.rebuild().sweep(now);
     replica.role().onSweep();
     replica.startCatchUp().look();
     replica.split().look();
     compaction.compact();
     replica.stats().sample(applier.handedBytes());
-    boolean rests =
-        replica.role().rests() && replica.reads().size() + replica.pending().size() == 0;
+    boolean hasDeadlines = replica.reads().size() + replica.pending().size() > 0;
+    boolean rests = replica.role().rests() && !hasDeadlines;
     boolean sleeps = rests && !awaitsChange() && replica.role().fallAsleep();
     if (sleeps) sweepEvery(replica.settings().timing().sleep());
+    else if (!hasDeadlines && replica.role().appliesAtSweeps()) sweepEvery(UNDER_LOAD);
     else sweepEvery(rests ? SELDOM : USUAL);
     isAsleep = sleeps;
   }

@@ -1,6 +1,9 @@
 package folkmoot.node.raft;
 
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
 
 /**
  * Tells whether the Raft groups of a node together get many writes. Only then do replicas delay
@@ -23,10 +26,13 @@ public final class WriteLoad {
   static final Duration WINDOW = Duration.ofMillis(50);
 
   private static final int WINDOWS_OF_LOAD = 20;
+  private static final int BATCH_DELAYS_OF_A_WAVE = 10;
+  private static final int MOST_SETS_OF_NODES = 1024;
 
   private final int threshold;
   private final int manyReplicas;
 
+  private final Map<Set<String>, SharedBatches> batches = new HashMap<>();
   private long window;
   private long writes;
   private long period;
@@ -64,6 +70,13 @@ public final class WriteLoad {
     writesInPeriod = second == period ? writesInPeriod + count : count;
     period = second;
     if (writesInPeriod >= (long) threshold * WINDOWS_OF_LOAD / 5) loadedPeriod = second;
+  }
+
+  synchronized SharedBatches batchesTo(Set<String> nodes, Duration batchDelay) {
+    if (batches.size() > MOST_SETS_OF_NODES) batches.clear();
+    return batches.computeIfAbsent(
+        Set.copyOf(nodes),
+        first -> new SharedBatches(batchDelay.multipliedBy(BATCH_DELAYS_OF_A_WAVE)));
   }
 
   boolean areSeveral(int replicas) {
