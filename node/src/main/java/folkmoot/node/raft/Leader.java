@@ -229,7 +229,7 @@ final class Leader extends ReplicaRole {
 
   @Override
   void onAppendProposals() {
-    if (proposals.isDue()) appendProposals();
+    if (replicators.isDue(proposals)) appendProposals();
   }
 
   private void appendProposals() {
@@ -333,7 +333,7 @@ final class Leader extends ReplicaRole {
       replica.replicatedLog().commit(committed);
       replicators.committed(committed);
 
-      if (proposals.isDue()) appendProposals();
+      if (replicators.isDue(proposals)) appendProposals();
       else replicators.announceCommit();
       rounds.open();
     }
@@ -491,6 +491,7 @@ final class Leader extends ReplicaRole {
   void onSweep() {
     long now = replica.clock().nanos();
     if (heartbeats.fallsBack()) rounds.heartbeat();
+    if (replicators.isSlow()) onAppendProposals();
     rounds.expireReads(now);
     // A poll has not woken the group, and its round may be lost.
     if (quiescence.isOn() && rounds.waitingReads() > 0) wakeUp();
