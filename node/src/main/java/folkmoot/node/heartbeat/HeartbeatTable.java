@@ -4,7 +4,6 @@ import folkmoot.node.time.Clock;
 import folkmoot.protocol.membership.NodeHeartbeat;
 import folkmoot.protocol.raft.Voter;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
@@ -170,7 +169,7 @@ public final class HeartbeatTable implements PeerLiveness {
   /** Its node is another on another disk now. */
   void forget(Voter voter) {
     peers.remove(voter);
-    lists.heard(voter, Optional.empty());
+    lists.forget(voter);
     links.remove(voter.nodeId());
   }
 
@@ -185,7 +184,7 @@ public final class HeartbeatTable implements PeerLiveness {
     }
     OptionalLong known = before == null ? OptionalLong.empty() : before.answeredNanos();
     long now = clock.nanos();
-    lists.heard(voter, heartbeat.replicas());
+    lists.heard(voter, heartbeat.replicas(), before == null ? now : before.heardNanos());
     peers.put(voter, new Peer(number, now, answered(heartbeat.echoed(), known), 0));
     Link link = links.get(voter.nodeId());
     if (link == null || link.life() != life(voter))

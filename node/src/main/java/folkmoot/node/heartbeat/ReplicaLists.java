@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -47,6 +48,9 @@ public final class ReplicaLists {
   private record Received(
       long heardVersion, long storedVersion, Set<Long> ids, long known, boolean mayPause) {}
 
+  /** The list before the present one, and when its last heartbeat came. */
+  private record Former(Set<Long> ids, long heardNanos) {}
+
   private static final Sent NOTHING_SENT = new Sent(0, List.of());
   private static final Received NOTHING_RECEIVED = new Received(0, 0, Set.of(), 0, false);
 
@@ -54,6 +58,7 @@ public final class ReplicaLists {
   private final List<Member> members = new ArrayList<>();
   private final Map<Voter, Sent> sent = new HashMap<>();
   private final Map<Voter, Received> received = new ConcurrentHashMap<>();
+  private final Map<Voter, Former> former = new ConcurrentHashMap<>();
   private boolean hasNews;
 
   public void add(Member member) {
@@ -69,6 +74,22 @@ public final class ReplicaLists {
   /** Returns true if the latest heartbeat from the node with this disk has warned of a pause. */
   public boolean mayPause(Voter disk) {
     return received.getOrDefault(disk, NOTHING_RECEIVED).mayPause();
+  }
+
+  /**
+   * Returns when the last heartbeat came whose list had this id, if that list has just been
+   * replaced.
+   */
+  public OptionalLong listedUntil(Voter disk, long id) {
+    Former list = former.get(disk);
+    return list != null && list.ids().contains(id)
+        ? OptionalLong.of(list.heardNanos())
+        : OptionalLong.empty();
+  }
+
+  void forget(Voter disk) {
+    hasNews |= received.remove(disk) != null;
+    former.remove(disk);
   }
 
   boolean isEmpty() {
@@ -118,14 +139,21 @@ public final class ReplicaLists {
             sendsIds ? Optional.of(own.ids()) : Optional.empty()));
   }
 
-  void heard(Voter sender, Optional<NodeHeartbeat.Replicas> part) {
+  /**
+   * @param previousNanos when the heartbeat before this one came
+   */
+  void heard(Voter sender, Optional<NodeHeartbeat.Replicas> part, long previousNanos) {
+    Received before = received.getOrDefault(sender, NOTHING_RECEIVED);
+    long version = part.isEmpty() ? 0 : part.get().version();
+    if (version != before.heardVersion()) {
+      hasNews = true;
+      if (before.storedVersion() == before.heardVersion())
+        former.put(sender, new Former(before.ids(), previousNanos));
+    }
     if (part.isEmpty()) {
-      hasNews |= received.remove(sender) != null;
+      received.remove(sender);
       return;
     }
-    Received before = received.getOrDefault(sender, NOTHING_RECEIVED);
-    long version = part.get().version();
-    hasNews |= version != before.heardVersion();
     Optional<Set<Long>> ids = part.get().ids().map(Set::copyOf);
     received.put(
         sender,

@@ -15,6 +15,7 @@ import folkmoot.protocol.store.StoreCommandCodec;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * Follows a leader: appends its entries, answers candidates, and starts an election if it hears of
@@ -134,9 +135,12 @@ final class Follower extends NonLeaderRole {
 
   /** A follower that sleeps would have been woken if its leader had left the list before. */
   private void noteListing() {
-    if (isAsleep || isLeaderListed())
-      listedNanos =
-          Math.max(listedNanos, heardOfNode(replica.settings().timing().listCounts(rests)));
+    Duration counts = replica.settings().timing().listCounts(rests);
+    if (isAsleep || isLeaderListed()) listedNanos = Math.max(listedNanos, heardOfNode(counts));
+    else if (replica.listing().isOn()) {
+      OptionalLong until = replica.listing().listedUntil(leader.orElseThrow());
+      listedNanos = Math.max(listedNanos, replica.rules().rest().heard(heardNanos, until, counts));
+    }
   }
 
   private boolean isLeaderListed() {

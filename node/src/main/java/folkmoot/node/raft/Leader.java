@@ -247,6 +247,7 @@ final class Leader extends ReplicaRole {
 
   @Override
   void onEntriesWanted(RaftReplica.EntriesWanted wanted) {
+    heartbeats.hurry();
     if (wanted.term() == term) replicators.fetch(wanted);
   }
 

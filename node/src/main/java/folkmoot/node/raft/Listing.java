@@ -94,6 +94,11 @@ final class Listing implements ReplicaLists.Member {
     return id != null && table.isPresent() && table.get().lists().isListed(peer.disk(), id, rule);
   }
 
+  /** Returns when a peer that has just left its list was last listed. */
+  OptionalLong listedUntil(Voter peer) {
+    return table.orElseThrow().lists().listedUntil(peer.disk(), peerIds.get(peer));
+  }
+
   /** Returns true if all peers are listed, and their nodes answer well before any timeout. */
   boolean reliesOnNodes() {
     if (!isOn) return false;

@@ -67,6 +67,7 @@ final class Replicators {
             .replicatedLog()
             .load()
             .batchesTo(feeds.keySet(), replica.settings().timing().batchDelay());
+    leaveWaves();
     member = shared.new Member(() -> self.tell(new RaftReplica.AppendProposals()));
     replica.listing().setPeers(peers());
   }
@@ -87,6 +88,7 @@ final class Replicators {
   }
 
   void setSlow(boolean slow) {
+    leaveWaves();
     isSlow = slow;
     feeds.values().forEach(feed -> feed.setSlow(slow));
   }
@@ -145,7 +147,10 @@ final class Replicators {
    * @param heartbeat sends a new round to all followers
    */
   void onQuorumDue(RaftReplica.QuorumDue due, Runnable heartbeat) {
-    if (replica.commitIndex() < due.index()) useAll();
+    if (replica.commitIndex() < due.index()) {
+      useAll();
+      if (isSlow) shared.forgetChoice();
+    }
     if (confirmedRound < due.round() && feeds.values().stream().anyMatch(FollowerFeed::lacksRound))
       heartbeat.run();
     awaitQuorum();
@@ -255,7 +260,12 @@ final class Replicators {
     replica.listing().setPeers(peers());
   }
 
+  private void leaveWaves() {
+    if (isSlow) member.leave(replica.clock().nanos());
+  }
+
   void stopAll() {
+    leaveWaves();
     replica.timers().cancel(Replica.Timer.QUORUM);
     feeds.values().forEach(feed -> replica.context().stop(feed.replicator()));
     feeds.clear();

@@ -51,6 +51,11 @@ final class SharedBatches {
     if (joined == wave && --uncommitted == 0 && !waiting.isEmpty()) begin(now);
   }
 
+  private synchronized void cancel(long joined, Runnable onBegin, long now) {
+    if (joined > wave) waiting.remove(onBegin);
+    else committed(joined, now);
+  }
+
   private boolean isOver(long now) {
     return uncommitted == 0 || now - beganNanos >= longestNanos;
   }
@@ -75,6 +80,11 @@ final class SharedBatches {
     chosenNanos = now;
   }
 
+  /** The chosen followers were too slow, so the next commit chooses again. */
+  synchronized void forgetChoice() {
+    needed = Set.of();
+  }
+
   /** Takes one group through the waves. Only its leader uses it. */
   final class Member {
     private final Runnable onBegin;
@@ -95,6 +105,13 @@ final class SharedBatches {
       openIndex = lastIndex;
       awaitedWave = 0;
       return true;
+    }
+
+    /** The others no longer wait for this group. */
+    void leave(long now) {
+      if (isWaiting()) cancel(awaitedWave, onBegin, now);
+      awaitedWave = 0;
+      onCommit(openIndex, now);
     }
 
     boolean isWaiting() {

@@ -43,6 +43,8 @@ final class OpenTables {
             families,
             database.getAggregatedLongProperty("rocksdb.live-sst-files-size"),
             descriptors);
+    // RocksDB has pinned up to a quarter of the many files, and the others need room beside them.
+    if (limit > FEW) wanted = Math.max(wanted, FEW + MANY / 4);
     if (wanted == limit) return;
     database.setDBOptions(MutableDBOptions.builder().setMaxOpenFiles(wanted).build());
     limit = wanted;

@@ -6,16 +6,16 @@ import java.lang.management.MemoryUsage;
 import org.junit.jupiter.api.Test;
 
 class PauseForecastTest {
-  private final PauseForecast forecast = new PauseForecast();
+  private PauseForecast forecast = new PauseForecast(17);
 
   private boolean isNear(long used, long survivors) {
-    return forecast.isNear(new MemoryUsage(0, used, 100, 200), survivors);
+    return forecast.isNear(new MemoryUsage(0, used << 20, 100 << 20, 200 << 20), survivors << 20);
   }
 
   @Test
   void itWarnsOnlyWhileTheNextPromotionMayNotFit() {
-    for (int used = 60; used <= 94; used += 2) assertThat(isNear(used, 4)).isFalse();
-    assertThat(isNear(96, 4)).isTrue();
+    for (int used = 60; used <= 92; used += 2) assertThat(isNear(used, 4)).isFalse();
+    assertThat(isNear(94, 4)).isTrue();
     assertThat(isNear(40, 0)).isFalse();
   }
 
@@ -27,8 +27,19 @@ class PauseForecastTest {
 
   @Test
   void anIdleNodeWithAFullOldGenerationStopsWarning() {
-    for (int beat = 0; beat < 40; beat++) assertThat(isNear(99, 4)).isTrue();
-    assertThat(isNear(99, 4)).isFalse();
-    assertThat(isNear(99, 3)).isTrue();
+    for (int beat = 0; beat < 40; beat++) assertThat(isNear(100, 4)).isTrue();
+    assertThat(isNear(100, 4)).isFalse();
+    assertThat(isNear(100, 3)).isTrue();
+  }
+
+  @Test
+  void aNewerJavaExpandsTheOldGenerationWithoutAPause() {
+    forecast = new PauseForecast(25);
+    assertThat(isNear(100, 4)).isFalse();
+  }
+
+  @Test
+  void survivorsThatDieYoungCauseNoWarning() {
+    for (int beat = 0; beat < 9; beat++) assertThat(isNear(98, 4 + beat % 2)).isFalse();
   }
 }

@@ -54,4 +54,14 @@ class SharedBatchesTest {
     shared.committedBy(Set.of("c"), 500 * MILLI);
     assertThat(shared.needed()).containsExactly("c");
   }
+
+  @Test
+  void nobodyWaitsForAGroupThatHasLeft() {
+    assertThat(first.mayAppend(5, 0)).isTrue();
+    assertThat(late.mayAppend(2, MILLI)).isFalse();
+    late.leave(MILLI);
+    first.leave(MILLI);
+    assertThat(second.mayAppend(1, 3 * MILLI)).isTrue();
+    assertThat(woken).isEmpty();
+  }
 }
