@@ -76,7 +76,8 @@ class Herd(systems.Folkmoot):
         self.process = self.running.enter_context(subprocess.Popen(
             [*processes.BATCH, jvm.tool("java"), *OPTIONS, *os.environ.get("MOOT_NODE_OPTS", "").split(),
              "-cp", path, "Herd"], env=dict(os.environ, LD_PRELOAD=library, DILATION_FILE=str(self.clock.file)),
-            cwd=self.folder, text=True, stdin=subprocess.PIPE, stdout=log, stderr=subprocess.PIPE))
+            cwd=self.folder, text=True, stdin=subprocess.PIPE, stdout=log, stderr=subprocess.PIPE,
+            start_new_session=True))
         self.pids = [self.process.pid]
 
     def order(self, *words: object) -> list[int]:

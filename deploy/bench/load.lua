@@ -9,7 +9,7 @@ local VALUE_BYTES = tonumber(env('BENCH_VALUE_BYTES'))
 local BASE64 = env('BENCH_BASE64') == 'yes'
 local MIXED = env('BENCH_MIXED') == 'yes'
 local RUN = env('BENCH_RUN') or ''
-local POOL = math.min(500, math.ceil(4 * 2 ^ 20 / VALUE_BYTES))
+local POOL = tonumber(env('BENCH_POOL')) or math.min(500, math.ceil(4 * 2 ^ 20 / VALUE_BYTES))
 
 local ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/'
 local PLAIN = 'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789'

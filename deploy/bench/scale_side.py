@@ -16,21 +16,28 @@ MESSAGES = "folkmoot_link_sent_messages_total"
 # By default, leaders move only to a node that has answered for 30 s.
 EARLY_BALANCE = "-Dfolkmoot.placement.balance-after=2s"
 ROUND_SECONDS = 3
+MOST_PARTITIONS = 256  # Of one keyspace.
+# The longest back-off fades in about a minute.
+CALM_PATIENCE = 70
 
 
 class Side(counters_system.Counters):
-    """Beside `default`, it has only the keyspace of the present row. It neither builds nor changes its checkout."""
+    """Beside `default`, it has only the keyspaces of the present row. It neither builds nor changes its checkout."""
 
     pids: list[Any]
     commands: list[Any]
-    keyspace = "default"
     created = 0
 
     def __init__(self, name: str, root: Path, options: str, folder: str) -> None:
         self.name, self.node_options, self.home = name, options, root / DISTRIBUTION
         self.client_options = tuple(option for option in options.split() if option.startswith("-D"))
+        self.keyspaces: list[str] = []
         self.shape: tuple[int, str] | None = None
         super().__init__(root / "deploy/moot", folder)
+
+    @property
+    def keyspace(self) -> str:
+        return self.keyspaces[-1] if self.keyspaces else "default"
 
     def start(self) -> None:
         self.programs = counters_system.Programs(self, self.running, ["FolkmootCounters"])
@@ -67,12 +74,13 @@ class Side(counters_system.Counters):
         self.await_ready()
         if self.shape != (partitions, content):
             self.shape = None
-            if self.keyspace != "default":
-                self.drop(self.keyspace)
-            self.created += 1
-            self.keyspace = "default" if (partitions, content) == (1, "keys") else f"scale{self.created}"
-            if self.keyspace != "default":
-                self.shard(self.keyspace, partitions, content=content)
+            while self.keyspaces:
+                self.drop(self.keyspaces.pop())
+            if (partitions, content) != (1, "keys"):
+                for left in range(partitions, 0, -MOST_PARTITIONS):
+                    self.created += 1
+                    self.keyspaces.append(f"scale{self.created}")
+                    self.shard(self.keyspace, min(left, MOST_PARTITIONS), content=content)
             self.shape = partitions, content
         self.await_calm()
 
@@ -87,13 +95,20 @@ class Side(counters_system.Counters):
 
     def await_calm(self) -> None:
         """Returns when no node stretches its timeouts, and no leader has moved in a round of the balancer."""
+        def all_leaders() -> list[str]:
+            return [leader for name in self.keyspaces or ["default"] for leader in self.leaders(name)]
+
         def is_calm() -> bool:
-            factor, leaders = self.timeout_factor(), self.leaders(self.keyspace)
+            factor, leaders = self.timeout_factor(), all_leaders()
             time.sleep(systems.BALANCE_PAUSE)
             return (factor <= 1 and all(leaders) and len(set(leaders)) == min(len(leaders), self.nodes)
-                    and leaders == self.leaders(self.keyspace))
+                    and leaders == all_leaders())
 
-        systems.await_true(f"settled leaders at {self.name}", is_calm)
+        try:
+            systems.await_true("settled leaders", is_calm, CALM_PATIENCE)
+        except systems.NotStarted:
+            print(f"{self.name} has NOT SETTLED for the next row; its back-off is {self.timeout_factor():g}",
+                  flush=True)
 
     @functools.cached_property
     def counters(self) -> counters_system.Load:

@@ -8,7 +8,7 @@ from dataclasses import asdict, replace
 
 import systems
 from herd_system import Herd
-from load import Load
+from load import Load, said_by
 from scale_side import Stopwatch
 from spread_figures import COMMANDS, HTTP, IDLE, PUTS, Run
 from warmth import QUIET_SHARE, say
@@ -59,8 +59,11 @@ def lap(herd: Herd, load: str, seconds: float, calls: int = 0) -> Run:
     """It takes real seconds, and the run has those of the nodes' clock."""
     watch, began, said = Stopwatch(herd.pids), herd.order("lap")[0], None
     if load == HTTP:
-        said = Load(target="all", connections=max(calls // 2, 1) * herd.nodes, keys=KEYS_PER_NODE * herd.nodes,
-                    keyspace=KEYSPACES[load]).run(herd, max(round(seconds), 1))
+        puts = Load(target="all", connections=max(calls // 2, 1) * herd.nodes, keys=KEYS_PER_NODE * herd.nodes,
+                    keyspace=KEYSPACES[load])
+        command, environment = puts.wrk(herd, max(round(seconds), 1))
+        # The threads of wrk prepare their values in turn. With many values, the first node would be loaded longest.
+        said = said_by(command, dict(environment, BENCH_POOL="16"))
     else:
         time.sleep(seconds)
     ended, done, failed, *nanos = herd.order("lap")
