@@ -105,6 +105,8 @@ public final class WireCodec {
   }
 
   /**
+   * Encodes a message in the form that every release reads.
+   *
    * @throws IllegalArgumentException if the message is of no kind that this version knows, or has a
    *     field that no bytes can say
    */
