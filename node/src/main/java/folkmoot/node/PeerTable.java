@@ -21,10 +21,12 @@ import java.util.TreeSet;
 final class PeerTable {
   private final NodeAddresses where;
   private final SortedMap<String, PeerEntry> heard = new TreeMap<>();
+  private final SortedMap<String, String> configuredUrls = new TreeMap<>();
   private NodeRoster roster = NodeRoster.NONE;
 
   PeerTable(NodeAddresses where) {
     this.where = where;
+    where.peers().forEach(peer -> configuredUrls.putIfAbsent(peer.address(), urlOf(peer)));
   }
 
   void setRoster(NodeRoster next) {
@@ -90,10 +92,7 @@ final class PeerTable {
   }
 
   private Optional<String> configuredUrl(String address) {
-    return where.peers().stream()
-        .filter(peer -> peer.address().equals(address))
-        .map(this::urlOf)
-        .findFirst();
+    return Optional.ofNullable(configuredUrls.get(address));
   }
 
   private String urlOf(Peer peer) {

@@ -107,7 +107,9 @@ final class DiskWatch {
 
   void onHello(Voter speaker) {
     lastHeard.put(speaker, now);
-    lastHeard.replaceAll((disk, last) -> rule.endsSilence(speaker, disk) ? now : last);
+    lastHeard
+        .subMap(new Voter(speaker.nodeId(), ""), new Voter(speaker.nodeId() + "\0", ""))
+        .replaceAll((disk, last) -> rule.endsSilence(speaker, disk) ? now : last);
   }
 
   void onHeard(Keyspaces.Heard heard) {

@@ -4,6 +4,7 @@ import folkmoot.protocol.membership.DiskAssignments;
 import folkmoot.protocol.membership.Hello;
 import folkmoot.protocol.membership.LocalNode;
 import folkmoot.protocol.membership.NodeRoster;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -17,12 +18,16 @@ final class AddressBook {
   /** A node counts as silent after so many rounds of Hellos without one from it. */
   static final int SILENT_ROUNDS = 3;
 
-  /** Holds when a node was heard, and which other addresses it has named. */
+  /** Holds when a node was heard, and which addresses it has named. */
   private record Contact(long round, SortedSet<String> named) {}
 
   private final BootstrapSettings settings;
   private final Identity identity;
   private final SortedMap<String, Contact> contacts = new TreeMap<>();
+
+  /** All that the contacts name. Collecting it takes the square of their number. */
+  private Optional<SortedSet<String>> named = Optional.empty();
+
   private RosterFile saved;
   private NodeRoster roster;
   private DiskAssignments disks;
@@ -74,15 +79,15 @@ final class AddressBook {
 
   /** Notes that a node is there. If it belongs to a cluster, its peers are greeted, too. */
   void heard(Hello hello) {
-    SortedSet<String> named = new TreeSet<>();
-    if (hello.founding().isPresent()) named.addAll(hello.peers());
-    named.remove(hello.address());
-    contacts.put(hello.address(), new Contact(round, named));
+    SortedSet<String> peers = hello.founding().isPresent() ? hello.peers() : new TreeSet<>();
+    Contact before = contacts.put(hello.address(), new Contact(round, peers));
+    if (before == null || !before.named().equals(peers)) named = Optional.empty();
   }
 
   void nextRound() {
     round++;
-    contacts.values().removeIf(contact -> round - contact.round() > SILENT_ROUNDS);
+    if (contacts.values().removeIf(contact -> round - contact.round() > SILENT_ROUNDS))
+      named = Optional.empty();
     save();
   }
 
@@ -102,7 +107,13 @@ final class AddressBook {
   /** Returns the addresses at which this node or one that it hears expects a member. */
   SortedSet<String> expected() {
     SortedSet<String> expected = roster.addresses();
-    contacts.values().forEach(contact -> expected.addAll(contact.named()));
+    if (named.isEmpty()) {
+      named = Optional.of(new TreeSet<>());
+      for (var contact : contacts.entrySet())
+        for (String address : contact.getValue().named())
+          if (!address.equals(contact.getKey())) named.get().add(address);
+    }
+    expected.addAll(named.get());
     if (needsConfigured()) expected.addAll(settings.configured());
     expected.remove(settings.address());
     return expected;

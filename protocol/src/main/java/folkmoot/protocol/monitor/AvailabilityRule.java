@@ -326,8 +326,9 @@ public final class AvailabilityRule {
     NodeReport leader = reports.get(replica.leader().get());
     if (leader == null) return Condition.SERVING;
     if (leader.host().isFull()) return Condition.DISK_FULL;
-    for (String other : leader.links().reaches())
-      if (!side.contains(other) && group.isAt(other)) return Condition.BRIDGED;
+    for (String other : group.nodes())
+      if (!side.contains(other) && leader.links().reaches().contains(other))
+        return Condition.BRIDGED;
     return Condition.SERVING;
   }
 }
