@@ -100,6 +100,8 @@ public enum Format {
    * nonces.
    */
   ENTITY_CONTROLS(19),
+  /** Older nodes would move the copies and leaders of an even keyspace elsewhere. */
+  EVEN_PLACEMENT(19),
   /** The archiver reads crossings, images and entries from any copy. */
   ARCHIVE(19),
   /** A restore or a recovery of streams skips positions, and a restore remembers splits. */

@@ -7,8 +7,15 @@ public final class GroupIds {
 
   /** Returns the keyspace number in the id of a group, or 0 if it has none. */
   public static long numberOf(String group) {
-    int from = group.indexOf('.') + 1;
-    int to = group.lastIndexOf('.');
+    return number(group, group.indexOf('.') + 1, group.lastIndexOf('.'));
+  }
+
+  /** Returns the partition in the id of a group, or 0 if it has none. */
+  public static int partitionOf(String group) {
+    return Math.max(0, (int) number(group, group.lastIndexOf('.') + 1, group.length()));
+  }
+
+  private static long number(String group, int from, int to) {
     long number = 0;
     for (int at = from; at < to; at++) {
       int digit = Character.digit(group.charAt(at), 10);

@@ -108,7 +108,8 @@ record AlterPlanner(CatalogPlanner planner, Catalog catalog) {
             name,
             altered.number(),
             altered.settings(),
-            type.place(name, altered.settings(), next.topology().orElseThrow().sites()));
+            PlacementRule.place(
+                altered, type, altered.settings(), next.topology().orElseThrow().sites()));
     Optional<InvalidSetting> tooMany = planner.copies().check(next.with(placed), name);
     if (tooMany.isPresent())
       return Optional.of(refuse(new InvalidSetting("replicas", tooMany.get().reason())));

@@ -33,8 +33,8 @@ import java.util.TreeSet;
  * disks}, {@code level}, {@code keys} and {@code keyspaces}. A keyspace has its settings and, in
  * {@code placement}, the members of each partition as {@code [node id, disk id]}.
  *
- * <p>{@code formerNames} and a keyspace's {@code versionBase}, {@code sizing}, {@code pins} and
- * {@code next} are absent while they say nothing.
+ * <p>{@code formerNames} and a keyspace's {@code versionBase}, {@code sizing}, {@code pins}, {@code
+ * even} and {@code next} are absent while they say nothing.
  *
  * <p>Later releases may add fields and strategies to this format. A node keeps fields that it does
  * not know: it writes a catalog on top of the one that it has read. Every release gives each
@@ -130,6 +130,7 @@ public final class CatalogCodec {
 
   private static ObjectNode withChanges(Keyspace keyspace, ObjectNode json) {
     write(keyspace.settings(), json);
+    if (keyspace.isEven()) json.put("even", true);
     SplitCodec.write(keyspace.splits(), json);
     json.remove(List.of("sizing", "next", "pins"));
     for (Map.Entry<String, VersionPin> each : keyspace.pins().entrySet()) {
@@ -161,6 +162,7 @@ public final class CatalogCodec {
       SortedMap<String, Keyspace> keyspaces = new TreeMap<>();
       for (JsonNode each : root.required("keyspaces")) {
         Keyspace keyspace = new Ancestry(keyspace(each).with(SplitCodec.read(each))).withSeals();
+        keyspace = keyspace.withEven(each.path("even").asBoolean());
         keyspaces.put(keyspace.name(), keyspace.withPins(pins(each.path("pins"))));
       }
       return new Catalog(

@@ -18,6 +18,7 @@ import folkmoot.protocol.engine.EngineType;
 import folkmoot.protocol.engine.EngineTypes;
 import folkmoot.protocol.engine.raft.RaftStrategy;
 import folkmoot.protocol.lock.LockRule;
+import folkmoot.protocol.placement.EvenPlacement;
 import folkmoot.protocol.raft.SurvivorRule;
 import folkmoot.protocol.raft.Voter;
 import java.util.List;
@@ -49,6 +50,7 @@ record CatalogPlanner(
   private static final long MAX_RECOVERIES = 1L << (LockRule.VERSION_BITS - 1 - Integer.SIZE);
 
   private static final int MAX_PINS = 256;
+  private static final int EVEN_LEVEL = Format.EVEN_PLACEMENT.level();
 
   /** What is to be done for a request. */
   sealed interface Plan {}
@@ -145,7 +147,9 @@ record CatalogPlanner(
     SortedSet<String> behind = below(type.level(settings), catalog);
     if (!behind.isEmpty())
       return new AwaitNews(notAllUpdated(type.strategy(), type.level(settings), behind));
-    List<SortedSet<Voter>> placement = type.place(name, settings, sites);
+    boolean isEven = isEven(settings, sites, catalog);
+    List<SortedSet<Voter>> placement =
+        isEven ? EvenPlacement.ofNew(name, settings, sites) : type.place(name, settings, sites);
     // A cluster needs its default keyspace even to say that a disk is full.
     List<String> keepers =
         name.equals(Keyspace.DEFAULT)
@@ -196,7 +200,18 @@ record CatalogPlanner(
                     + " since its start: start or remove those nodes, or choose a new name"));
       next = withBase(next, name, clockBase);
     }
+    if (isEven) next = next.with(next.find(name).orElseThrow().withEven(true)).atLevel(EVEN_LEVEL);
     return new Write(next.atLevel(type.level(settings)).sealed(seals.get()));
+  }
+
+  /** A keyspace with all its partitions on each node is not worth raising the format. */
+  private boolean isEven(
+      KeyspaceSettings settings, SortedSet<NodeLocation> sites, Catalog catalog) {
+    return settings.partitions() > 1
+        && !membership.plugins().isOfPlugin(settings.strategy())
+        && (catalog.level() >= EVEN_LEVEL
+            || settings.replicas() < KeyspaceRule.eligible(settings, sites).size())
+        && below(EVEN_LEVEL, catalog).isEmpty();
   }
 
   /** While a node lacks the level, the versions begin at 1, as in its release. */

@@ -20,7 +20,7 @@ record PluginCoverage(KnownNodes nodes, EngineTypes types) {
     return heard != null && isOfPlugin(strategy) && !heard.plugins().contains(strategy);
   }
 
-  private boolean isOfPlugin(String strategy) {
+  boolean isOfPlugin(String strategy) {
     return nodes.heard().values().stream().anyMatch(node -> node.plugins().contains(strategy));
   }
 

@@ -5,9 +5,9 @@ import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.engine.raft.RaftStrategy;
 import folkmoot.protocol.placement.LeaderPlan;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /** Computes the {@link LeaderPlan} of all Raft groups, once for each version of the catalog. */
@@ -16,7 +16,7 @@ final class PlannedLeaders {
   private final KeyspaceCache directory;
   private final Supplier<SortedSet<String>> avoiding;
   private Catalog planned = Catalog.EMPTY;
-  private LeaderPlan plan = LeaderPlan.of(List.of());
+  private LeaderPlan plan = LeaderPlan.of(List.of(), new TreeSet<>());
 
   PlannedLeaders(KeyspaceCache directory, Supplier<SortedSet<String>> avoiding) {
     this.avoiding = avoiding;
@@ -27,16 +27,14 @@ final class PlannedLeaders {
     Catalog catalog = directory.catalog().orElse(Catalog.EMPTY);
     SortedSet<String> avoided = avoiding.get();
     if (!catalog.equals(planned) || !avoided.equals(plan.avoided()))
-      plan = LeaderPlan.of(groups(catalog), avoided);
+      plan =
+          LeaderPlan.of(
+              catalog.keyspaces().values().stream().filter(this::isRaft).toList(), avoided);
     planned = catalog;
     return plan;
   }
 
-  private List<Keyspace.Group> groups(Catalog catalog) {
-    List<Keyspace.Group> groups = new ArrayList<>();
-    for (Keyspace keyspace : catalog.keyspaces().values())
-      if (directory.types().of(keyspace).filter(RaftStrategy.class::isInstance).isPresent())
-        groups.addAll(keyspace.groups());
-    return groups;
+  private boolean isRaft(Keyspace keyspace) {
+    return directory.types().of(keyspace).filter(RaftStrategy.class::isInstance).isPresent();
   }
 }

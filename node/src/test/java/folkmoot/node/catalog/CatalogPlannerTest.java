@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
@@ -177,6 +178,47 @@ class CatalogPlannerTest {
     assertThat(deaf.plan(create, at18)).isInstanceOf(CatalogPlanner.AwaitNews.class);
     written(planner(raft, unknown).plan(create, at18));
     written(deaf.plan(create, dropped.atLevel(19)));
+  }
+
+  private Catalog createOn(int nodes, int partitions, int allowedLevel, Catalog catalog) {
+    SortedSet<Voter> founders = new TreeSet<>();
+    for (int node = 1; node <= nodes; node++) founders.add(new Voter("node-" + node, "disk"));
+    EngineTypes raft = new EngineTypes(List.of(RaftStrategy.RAFT));
+    KnownNodes known = new KnownNodes(founders, new TreeMap<>(), new TreeMap<>());
+    NodePlanner membership =
+        new NodePlanner(
+            known,
+            (level, nodeIds) -> level > allowedLevel ? nodeIds : new TreeSet<>(),
+            new PlacementRule(raft, CatalogRule.strict(), 2),
+            RemovalRule.STRICT);
+    KeyspaceSettings settings = new KeyspaceSettings("raft", 3, partitions, new TreeSet<>());
+    Catalog next =
+        written(
+            new CatalogPlanner(membership, true, () -> "", new CopyLimit(74 << 20, 0), CLOCK_BASE)
+                .plan(
+                    new CatalogRequest.Create("many", settings, Duration.ZERO, client.getRef()),
+                    catalog));
+    Catalog read = CatalogCodec.decode(CatalogCodec.encode(next));
+    assertThat(PlacementRule.pending(read.with(known.topology(read)).atLevel(19), raft))
+        .as("moves after an upgrade")
+        .allMatch(move -> move.group().equals("system"));
+    return read;
+  }
+
+  @Test
+  void aKeyspaceIsEvenOnlyIfAllNodesAgreeOnItsPlaces() {
+    assertThat(
+            List.of(
+                createOn(9, 36, 19, Catalog.EMPTY),
+                createOn(9, 36, 19, Catalog.EMPTY.without("many")),
+                createOn(9, 36, 18, Catalog.EMPTY),
+                createOn(9, 1, 19, Catalog.EMPTY),
+                createOn(3, 36, 19, Catalog.EMPTY),
+                createOn(3, 36, 19, Catalog.EMPTY.atLevel(19))))
+        .extracting(
+            catalog -> catalog.find("many").orElseThrow().isEven() + " at " + catalog.level())
+        .containsExactly(
+            "true at 19", "true at 19", "false at 1", "false at 1", "false at 1", "true at 19");
   }
 
   private static CatalogPlanner justStarted(CatalogPlanner planner) {

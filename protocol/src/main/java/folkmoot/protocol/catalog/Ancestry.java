@@ -131,6 +131,7 @@ public record Ancestry(Keyspace keyspace) {
     return new Ancestry(
             created
                 .withPins(keyspace.pins())
+                .withEven(keyspace.isEven())
                 .with(keyspace.splits().after(new Splits.Former(keyspace.number(), seals))))
         .withSeals();
   }
@@ -151,7 +152,8 @@ public record Ancestry(Keyspace keyspace) {
         keyspace.sizing(),
         keyspace.next(),
         keyspace.splits(),
-        keyspace.pins());
+        keyspace.pins(),
+        keyspace.isEven());
   }
 
   private Division division() {

@@ -24,6 +24,7 @@ import java.util.TreeSet;
  * @param sizing how its number of replicas follows the nodes
  * @param next its settings once the present moves have ended; they differ only in their levels
  * @param pins by the types of entities
+ * @param isEven false if its copies lie on the hash ring, or where a plug-in puts them
  */
 public record Keyspace(
     String name,
@@ -33,7 +34,8 @@ public record Keyspace(
     Sizing sizing,
     Optional<KeyspaceSettings> next,
     @Internal Splits splits,
-    @Internal SortedMap<String, VersionPin> pins) {
+    @Internal SortedMap<String, VersionPin> pins,
+    @Internal boolean isEven) {
   /** Says how the number of replicas follows the nodes that may keep the keyspace. */
   public enum Sizing {
     FIXED,
@@ -89,7 +91,7 @@ public record Keyspace(
       List<Group> groups,
       Sizing sizing,
       Optional<KeyspaceSettings> next) {
-    this(name, number, settings, groups, sizing, next, Splits.NONE, new TreeMap<>());
+    this(name, number, settings, groups, sizing, next, Splits.NONE, new TreeMap<>(), false);
   }
 
   /** Creates one that was never altered. */
@@ -98,17 +100,22 @@ public record Keyspace(
   }
 
   public Keyspace with(KeyspaceSettings now, Sizing other, Optional<KeyspaceSettings> later) {
-    return new Keyspace(name, number, now, groups, other, later, splits, pins);
+    return new Keyspace(name, number, now, groups, other, later, splits, pins, isEven);
   }
 
   @Internal
   public Keyspace with(Splits changed) {
-    return new Keyspace(name, number, settings, groups, sizing, next, changed, pins);
+    return new Keyspace(name, number, settings, groups, sizing, next, changed, pins, isEven);
   }
 
   @Internal
   public Keyspace withPins(SortedMap<String, VersionPin> changed) {
-    return new Keyspace(name, number, settings, groups, sizing, next, splits, changed);
+    return new Keyspace(name, number, settings, groups, sizing, next, splits, changed, isEven);
+  }
+
+  @Internal
+  public Keyspace withEven(boolean even) {
+    return new Keyspace(name, number, settings, groups, sizing, next, splits, pins, even);
   }
 
   /** Returns how many partitions it has, or will have after its running split. */
@@ -298,7 +305,8 @@ public record Keyspace(
         sizing,
         next,
         splits.cancelled(SplitFailure.MEMBERS),
-        pins);
+        pins,
+        isEven);
   }
 
   /**
@@ -370,6 +378,10 @@ public record Keyspace(
 
   /** The group of this id, if it is one of this keyspace. */
   public Optional<Group> group(String id) {
+    // The id ends with its partition, except in the view of only one.
+    int partition = GroupIds.partitionOf(id);
+    if (partition < groups.size() && groups.get(partition).id().equals(id))
+      return Optional.of(groups.get(partition));
     for (Group group : groups) if (group.id().equals(id)) return Optional.of(group);
     return Optional.empty();
   }

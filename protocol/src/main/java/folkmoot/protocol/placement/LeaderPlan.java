@@ -2,9 +2,13 @@ package folkmoot.protocol.placement;
 
 import folkmoot.protocol.catalog.Keyspace;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -16,24 +20,25 @@ import java.util.TreeSet;
  *
  * @param leaders node ids by group
  * @param avoided the nodes that lead only the groups that have no other member
+ * @param exact the groups that go to their planned leader even from a node within its share
  */
-public record LeaderPlan(SortedMap<String, String> leaders, SortedSet<String> avoided) {
+public record LeaderPlan(
+    SortedMap<String, String> leaders, SortedSet<String> avoided, Set<String> exact) {
   public LeaderPlan {
+    exact = Set.copyOf(exact);
     avoided = Collections.unmodifiableSortedSet(new TreeSet<>(avoided));
     leaders = Collections.unmodifiableSortedMap(new TreeMap<>(leaders));
   }
 
-  public static LeaderPlan of(List<Keyspace.Group> groups) {
-    return of(groups, new TreeSet<>());
-  }
-
   /**
-   * Gives each group to its member with the fewest so far. Groups with few members choose first.
+   * Gives each group on the hash ring to its member with the fewest so far, as earlier releases do.
+   * Groups with few members choose first. Each even keyspace then gets {@link EvenLeaders}.
    */
-  public static LeaderPlan of(List<Keyspace.Group> groups, SortedSet<String> avoided) {
+  public static LeaderPlan of(Collection<Keyspace> keyspaces, SortedSet<String> avoided) {
     SortedMap<String, String> leaders = new TreeMap<>();
     SortedMap<String, Integer> counts = new TreeMap<>();
-    List<Keyspace.Group> ordered = new ArrayList<>(groups);
+    List<Keyspace.Group> ordered = new ArrayList<>();
+    for (Keyspace keyspace : keyspaces) if (!keyspace.isEven()) ordered.addAll(keyspace.groups());
     ordered.sort(Comparator.comparingInt(group -> group.members().size()));
     for (Keyspace.Group group : ordered) {
       String nodeId =
@@ -44,28 +49,43 @@ public record LeaderPlan(SortedMap<String, String> leaders, SortedSet<String> av
       leaders.put(group.id(), nodeId);
       counts.merge(nodeId, 1, Integer::sum);
     }
-    return new LeaderPlan(leaders, avoided);
+    Set<String> exact = new HashSet<>();
+    for (Keyspace keyspace : keyspaces) {
+      if (!keyspace.isEven()) continue;
+      for (var led : new EvenLeaders(keyspace.groups(), avoided, counts).byNode().entrySet()) {
+        led.getValue().forEach(group -> leaders.put(group, led.getKey()));
+        counts.merge(led.getKey(), led.getValue().size(), Integer::sum);
+      }
+      // While copies move, the plan changes too often to follow it exactly.
+      if (keyspace.groups().stream().allMatch(group -> group.move().isEmpty()))
+        keyspace.groups().forEach(group -> exact.add(group.id()));
+    }
+    return new LeaderPlan(leaders, avoided, exact);
   }
 
   /**
    * Returns the groups of which a node should hand one over. A node that leads no more than its
-   * share keeps all, because each transfer delays writes.
+   * share keeps all but the exact ones, because each transfer delays writes.
    */
   public List<String> surplus(String nodeId, SortedSet<String> led) {
-    return excess(nodeId, led) == 0
-        ? List.of()
-        : led.stream()
-            .filter(group -> !leaders.getOrDefault(group, nodeId).equals(nodeId))
-            .toList();
+    boolean givesAny = avoided.contains(nodeId) || beyondShare(nodeId, led) > 0;
+    return led.stream()
+        .filter(group -> givesAny || exact.contains(group))
+        .filter(group -> !leaders.getOrDefault(group, nodeId).equals(nodeId))
+        .toList();
   }
 
-  /** Returns how many groups a node leads beyond its share. */
+  /** Returns how many groups a node should hand over. */
   public long excess(String nodeId, SortedSet<String> led) {
-    if (avoided.contains(nodeId))
-      return led.stream()
-          .filter(group -> !leaders.getOrDefault(group, nodeId).equals(nodeId))
-          .count();
-    int share = Math.max(1, Collections.frequency(leaders.values(), nodeId));
-    return Math.max(0, led.stream().filter(leaders::containsKey).count() - share);
+    List<String> surplus = surplus(nodeId, led);
+    if (avoided.contains(nodeId)) return surplus.size();
+    return beyondShare(nodeId, led) + surplus.stream().filter(exact::contains).count();
+  }
+
+  private long beyondShare(String nodeId, SortedSet<String> led) {
+    Map<String, String> others = new TreeMap<>(leaders);
+    exact.forEach(others::remove);
+    int share = Math.max(1, Collections.frequency(others.values(), nodeId));
+    return Math.max(0, led.stream().filter(others::containsKey).count() - share);
   }
 }

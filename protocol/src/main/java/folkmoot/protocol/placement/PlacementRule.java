@@ -1,8 +1,10 @@
 package folkmoot.protocol.placement;
 
+import folkmoot.protocol.catalog.Ancestry;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.CatalogRule;
 import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.catalog.KeyspaceRule;
 import folkmoot.protocol.catalog.KeyspaceSettings;
 import folkmoot.protocol.catalog.NodeEntry;
 import folkmoot.protocol.catalog.NodeKey;
@@ -24,7 +26,7 @@ import java.util.TreeSet;
 import java.util.function.BiPredicate;
 
 /**
- * Moves the groups of a catalog towards their places on the hash ring, a few at a time.
+ * Moves the groups of a catalog towards their places, a few at a time.
  *
  * @param moves how many groups move at a time
  * @param movesPerNode in how many of these moves one node takes part
@@ -35,9 +37,7 @@ public record PlacementRule(EngineTypes types, CatalogRule rule, int moves, int 
     this(types, rule, moves, moves);
   }
 
-  /**
-   * Returns all moves that are under way or still to be made. It builds a ring for each keyspace.
-   */
+  /** Returns all moves that are under way or still to be made. It places each keyspace anew. */
   public static List<PlannedMove> pending(Catalog catalog, EngineTypes types) {
     if (catalog.topology().isEmpty()) return List.of();
     SortedSet<Voter> existing =
@@ -55,6 +55,19 @@ public record PlacementRule(EngineTypes types, CatalogRule rule, int moves, int 
               !target.hasEnoughDisks() || isLost(target, existing)));
     }
     return pending;
+  }
+
+  /** Returns the disks on which each partition of a keyspace belongs with these settings. */
+  public static List<SortedSet<Voter>> place(
+      Keyspace keyspace,
+      EngineType type,
+      KeyspaceSettings settings,
+      SortedSet<NodeLocation> sites) {
+    if (keyspace.isEven()) return EvenPlacement.of(keyspace, settings, sites);
+    // Nodes of earlier releases place all other keyspaces, too, and must agree.
+    return new Ancestry(keyspace).wasSplit()
+        ? KeyspaceRule.placeEvenly(keyspace.name(), settings, sites)
+        : type.place(keyspace.name(), settings, sites);
   }
 
   /** Returns the groups that have lost too many copies to move. */

@@ -1,6 +1,5 @@
 package folkmoot.protocol.placement;
 
-import folkmoot.protocol.catalog.Ancestry;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceRule;
@@ -39,11 +38,7 @@ record Target(
       if (type.isEmpty()) continue;
       KeyspaceSettings settings =
           keyspace.settings().withReplicas(replicas(keyspace, type.get(), sites));
-      // Nodes of earlier releases place all other keyspaces, too, and must agree.
-      List<SortedSet<Voter>> placement =
-          new Ancestry(keyspace).wasSplit()
-              ? KeyspaceRule.placeEvenly(keyspace.name(), settings, sites)
-              : type.get().place(keyspace.name(), settings, sites);
+      List<SortedSet<Voter>> placement = PlacementRule.place(keyspace, type.get(), settings, sites);
       for (int partition = 0; partition < placement.size(); partition++)
         targets.add(
             new Target(

@@ -17,6 +17,7 @@ import folkmoot.protocol.engine.quorum.QuorumStrategy;
 import folkmoot.protocol.engine.raft.RaftStrategy;
 import folkmoot.protocol.raft.Voter;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
@@ -187,19 +188,19 @@ class PlacementRuleTest {
 
   @Test
   void aNodeThatAvoidsLeadingHasNoShareUnlessAllDo() {
-    List<Keyspace.Group> groups = cluster(3, RaftStrategy.RAFT, 8).groups();
-    LeaderPlan plan = LeaderPlan.of(groups, new TreeSet<>(List.of("node-1")));
+    Collection<Keyspace> all = cluster(3, RaftStrategy.RAFT, 8).keyspaces().values();
+    LeaderPlan plan = LeaderPlan.of(all, new TreeSet<>(List.of("node-1")));
     assertThat(plan.leaders().values()).containsOnly("node-2", "node-3");
     assertThat(plan.surplus("node-1", new TreeSet<>(List.of("orders.1.0")))).hasSize(1);
 
-    assertThat(
-            LeaderPlan.of(groups, new TreeSet<>(List.of("node-1", "node-2", "node-3"))).leaders())
-        .isEqualTo(LeaderPlan.of(groups).leaders());
+    assertThat(LeaderPlan.of(all, new TreeSet<>(List.of("node-1", "node-2", "node-3"))).leaders())
+        .isEqualTo(LeaderPlan.of(all, new TreeSet<>()).leaders());
   }
 
   @Test
   void leadersSpreadEvenly() {
-    LeaderPlan plan = LeaderPlan.of(cluster(5, RaftStrategy.RAFT, 64).groups());
+    LeaderPlan plan =
+        LeaderPlan.of(cluster(5, RaftStrategy.RAFT, 64).keyspaces().values(), new TreeSet<>());
     for (int node = 1; node <= 5; node++)
       assertThat(Collections.frequency(plan.leaders().values(), "node-" + node)).isBetween(12, 14);
     assertThat(plan.surplus("node-1", new TreeSet<>(plan.leaders().keySet())))

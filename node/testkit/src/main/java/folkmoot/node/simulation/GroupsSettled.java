@@ -160,11 +160,7 @@ final class GroupsSettled {
   /** Returns the nodes that still have to hand leaderships over. */
   List<String> unbalanced() {
     List<String> open = new ArrayList<>();
-    LeaderPlan plan =
-        LeaderPlan.of(
-            catalogs.latest().groups().stream()
-                .filter(group -> !group.id().equals(Keyspace.SYSTEM))
-                .toList());
+    LeaderPlan plan = LeaderPlan.of(catalogs.latest().keyspaces().values(), new TreeSet<>());
     for (SimulatedMachine machine : cluster.members()) {
       SortedSet<String> led = new TreeSet<>(groups().keySet());
       led.removeIf(group -> !leads(invariants.find(group).orElseThrow(), machine));

@@ -28,8 +28,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  * environment of the nodes, and tells them their groups.
  */
 abstract class SimulatedCluster implements Machines.Processes, AutoCloseable {
-  private static final int HELLO_MILLIS = 250;
-
+  int helloMillis = 250;
   final Machines.World world;
   Optional<EntityNodes> entities = Optional.empty();
   Consumer<SimulatedEnvironment> onEnvironment = environment -> {};
@@ -189,7 +188,7 @@ abstract class SimulatedCluster implements Machines.Processes, AutoCloseable {
     nodes
         .values()
         .forEach(speaker -> nodes.values().forEach(listener -> sayHello(speaker, listener)));
-    world.after(HELLO_MILLIS, this::sayHellos);
+    world.after(helloMillis, this::sayHellos);
   }
 
   /** A twin speaks under the name of another node, and is not announced. */
