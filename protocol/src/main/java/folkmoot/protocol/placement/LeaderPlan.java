@@ -5,10 +5,8 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -23,9 +21,9 @@ import java.util.TreeSet;
  * @param exact the groups that go to their planned leader even from a node within its share
  */
 public record LeaderPlan(
-    SortedMap<String, String> leaders, SortedSet<String> avoided, Set<String> exact) {
+    SortedMap<String, String> leaders, SortedSet<String> avoided, SortedSet<String> exact) {
   public LeaderPlan {
-    exact = Set.copyOf(exact);
+    exact = Collections.unmodifiableSortedSet(new TreeSet<>(exact));
     avoided = Collections.unmodifiableSortedSet(new TreeSet<>(avoided));
     leaders = Collections.unmodifiableSortedMap(new TreeMap<>(leaders));
   }
@@ -49,7 +47,7 @@ public record LeaderPlan(
       leaders.put(group.id(), nodeId);
       counts.merge(nodeId, 1, Integer::sum);
     }
-    Set<String> exact = new HashSet<>();
+    SortedSet<String> exact = new TreeSet<>();
     for (Keyspace keyspace : keyspaces) {
       if (!keyspace.isEven()) continue;
       for (var led : new EvenLeaders(keyspace.groups(), avoided, counts).byNode().entrySet()) {
