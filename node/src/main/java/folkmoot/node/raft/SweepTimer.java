@@ -12,10 +12,13 @@ final class SweepTimer {
   /** While there is nothing to do: of hundreds of groups that a node keeps most rest. */
   private static final Duration SELDOM = Duration.ofMillis(500);
 
+  private static final Duration UNDER_LOAD = Duration.ofMillis(200);
+
   private final Replica replica;
   private final Applier applier;
   private final Compaction compaction;
   private Duration interval = Duration.ZERO;
+  private boolean isAsleep;
 
   SweepTimer(Replica replica, Applier applier, Compaction compaction) {
     this.replica = replica;
@@ -28,6 +31,11 @@ final class SweepTimer {
     sweepEvery(USUAL);
   }
 
+  /** Ends the sleep of the sweeps. */
+  void resume() {
+    if (isAsleep) sweepEvery(SELDOM);
+  }
+
   /** Returns by how much the present interval is longer than the usual one. */
   long extraNanos() {
     return interval.toNanos() - USUAL.toNanos();
@@ -38,18 +46,31 @@ final class SweepTimer {
     replica.health().swept(now, interval);
     replica.reads().expire(now);
     replica.pending().expire(now, replica.role()::holders);
+    replica.replicatedLog().onSweep();
     replica.rebuild().sweep(now);
     replica.role().onSweep();
     replica.startCatchUp().look();
     replica.split().look();
     compaction.compact();
     replica.stats().sample(applier.handedBytes());
-    boolean rests =
-        replica.role().rests() && replica.reads().size() + replica.pending().size() == 0;
-    sweepEvery(rests ? SELDOM : USUAL);
+    boolean hasDeadlines = replica.reads().size() + replica.pending().size() > 0;
+    boolean rests = replica.role().rests() && !hasDeadlines;
+    boolean sleeps = rests && !awaitsChange() && replica.role().fallAsleep();
+    if (sleeps) sweepEvery(replica.settings().timing().sleep());
+    else if (!hasDeadlines && replica.role().appliesAtSweeps()) sweepEvery(UNDER_LOAD);
+    else sweepEvery(rests ? SELDOM : USUAL);
+    isAsleep = sleeps;
+  }
+
+  /** No message reports the changes that these parts wait for. */
+  private boolean awaitsChange() {
+    return !replica.candidacy().isFitToLead()
+        || replica.split().applied().isRunning()
+        || compaction.isOverdue();
   }
 
   private void sweepEvery(Duration next) {
+    isAsleep = false;
     if (next.equals(interval)) return;
     replica.health().swept(replica.clock().nanos(), interval);
     interval = next;

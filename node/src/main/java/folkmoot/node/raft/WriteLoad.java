@@ -1,6 +1,9 @@
 package folkmoot.node.raft;
 
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
 
 /**
  * Tells whether the Raft groups of a node together get many writes. Only then do replicas delay
@@ -14,16 +17,27 @@ import java.time.Duration;
  * also stand in for a heartbeat that is due within half an interval.
  *
  * <p>A follower may then wait one and a half intervals for its leader.
+ *
+ * <p>A node with more than 8 groups is <em>loaded</em> from a fifth of these writes on, and for a
+ * second longer. Its groups may then send slow heartbeats ({@link HeartbeatTimer}).
  */
 public final class WriteLoad {
   /** Writes are counted in windows of this length. */
   static final Duration WINDOW = Duration.ofMillis(50);
 
+  private static final int WINDOWS_OF_LOAD = 20;
+  private static final int BATCH_DELAYS_OF_A_WAVE = 10;
+  private static final int MOST_SETS_OF_NODES = 1024;
+
   private final int threshold;
   private final int manyReplicas;
 
+  private final Map<Set<String>, SharedBatches> batches = new HashMap<>();
   private long window;
   private long writes;
+  private long period;
+  private long writesInPeriod;
+  private volatile long loadedPeriod = Long.MIN_VALUE;
   private volatile long busyWindow = Long.MIN_VALUE;
 
   /**
@@ -52,6 +66,26 @@ public final class WriteLoad {
     writes = now == window ? writes + count : count;
     window = now;
     if (writes >= threshold) busyWindow = now;
+    long second = Math.floorDiv(now, WINDOWS_OF_LOAD);
+    writesInPeriod = second == period ? writesInPeriod + count : count;
+    period = second;
+    if (writesInPeriod >= (long) threshold * WINDOWS_OF_LOAD / 5) loadedPeriod = second;
+  }
+
+  synchronized SharedBatches batchesTo(Set<String> nodes, Duration batchDelay) {
+    if (batches.size() > MOST_SETS_OF_NODES) batches.clear();
+    return batches.computeIfAbsent(
+        Set.copyOf(nodes),
+        first -> new SharedBatches(batchDelay.multipliedBy(BATCH_DELAYS_OF_A_WAVE)));
+  }
+
+  boolean areSeveral(int replicas) {
+    return replicas > manyReplicas / 2;
+  }
+
+  boolean isLoaded(int replicas, long nowNanos) {
+    return areSeveral(replicas)
+        && Math.floorDiv(windowAt(nowNanos), WINDOWS_OF_LOAD) <= loadedPeriod + 1;
   }
 
   boolean isBusy(long nowNanos) {
