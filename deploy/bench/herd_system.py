@@ -18,12 +18,13 @@ from scale_side import DISTRIBUTION, EARLY_BALANCE
 HERE = Path(systems.HERE)
 LIBRARIES = ROOT / DISTRIBUTION / "lib"
 ORDER_PATIENCE = 180
+NICENESS = 8
 # The compiler has the settings of bin/folkmoot. The caches would otherwise grow with the shared heap.
 OPTIONS = ["-Xms5g", "-Xmx5g", "-Xmn512m", "-XX:+UseParallelGC", "-XX:MetaspaceSize=256m",
            "-XX:+ExitOnOutOfMemoryError", "-XX:MaxInlineLevel=6", "-XX:FreqInlineSize=100", "-XX:InlineSmallCode=1000",
            f"-Djava.library.path={LIBRARIES}/native", "-Dio.netty.leakDetection.level=disabled",
            "-Dlogback.configurationFile=node-log.xml", "-Dfolkmoot.resources.block-cache-bytes=16MiB",
-           "-Dfolkmoot.resources.write-buffer-bytes=32MiB", EARLY_BALANCE]
+           "-Dfolkmoot.resources.write-buffer-bytes=32MiB", "-XX:-UseDynamicNumberOfCompilerThreads", EARLY_BALANCE]
 
 
 class SlowClock:
@@ -79,6 +80,11 @@ class Herd(systems.Folkmoot):
             cwd=self.folder, text=True, stdin=subprocess.PIPE, stdout=log, stderr=subprocess.PIPE,
             start_new_session=True))
         self.pids = [self.process.pid]
+        self.order("lap")
+        # Among the threads of 30 nodes the compilers would starve, and so seem quiet. New threads inherit this.
+        for thread, name in processes.thread_seconds(self.process.pid):
+            if not name.startswith(processes.COMPILERS):
+                os.setpriority(os.PRIO_PROCESS, int(thread), os.nice(0) + NICENESS)
 
     def order(self, *words: object) -> list[int]:
         """Returns the figures of `lap` in Herd.java."""
