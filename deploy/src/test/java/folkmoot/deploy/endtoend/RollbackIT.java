@@ -89,7 +89,10 @@ class RollbackIT extends ChangingReleases {
     assertTimersAndMessagesCountOnce();
     assertControlsOfEntitiesAreRefused(1);
     split("journal");
-    restartTheOthers(PRESENT, pinned);
+    restart(PRESENT, 3, pinned);
+    new MixedHeartbeats(ground).assertLeadersStayUntilTheyFail(this);
+    restart(PRESENT, 4, pinned);
+    assertAllRun(PRESENT);
 
     JoinedCalls.assertEachCountsOnce(ports, previous);
     assertTheWorkIsDone();
@@ -116,7 +119,8 @@ class RollbackIT extends ChangingReleases {
     stamped.assertRepetitionsDoNotCountAt(ground.port(1));
     assertTimersAndMessagesCountOnce();
     assertControlsOfEntitiesAreRefused(NODES);
-    restartTheOthers(previous, Map.of());
+    for (int node = 3; node <= NODES; node++) restart(previous, node, Map.of());
+    assertAllRun(previous);
 
     assertTheWorkIsDone();
   }
@@ -146,11 +150,6 @@ class RollbackIT extends ChangingReleases {
 
   private static void split(String keyspace) {
     requireSuccess(ground.moot("ks", "alter", keyspace, "--partitions=2", "--timeout", TIMEOUT));
-  }
-
-  private void restartTheOthers(Path version, Map<String, String> settings) throws IOException {
-    for (int node = 3; node <= NODES; node++) restart(version, node, settings);
-    assertAllRun(version);
   }
 
   private void assertTheWorkIsDone() {

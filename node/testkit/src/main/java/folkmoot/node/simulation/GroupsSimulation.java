@@ -204,6 +204,7 @@ public final class GroupsSimulation extends SimulationDriver {
             RaftCluster.withBackOff(plan.nodes(), mostFactor())
                 .with(Archives.ruleOf(this, plan.nodes().archive())),
             Optional.of(hosting));
+    cluster.hasManyGroups = plan.has(WorkloadKind.MANY_GROUPS);
     if (plan.has(REPAIRS)) cluster.offerRepairs(DiskLosses.drawOffer(random));
     faults = new RaftFaults(world, cluster, conditions, plan.selection(), RaftFault::strike);
     if (hasLateCalls()) late = Optional.of(new LateCalls(world, cluster.machines()));
@@ -272,7 +273,7 @@ public final class GroupsSimulation extends SimulationDriver {
           .ifPresent(
               calm -> workloads.add(judge.calmly(calm, conditions.journal().reserveBytes())));
     }
-    if (plan.has(KEYS, ALTER)) workloads.add(keys);
+    if (plan.has(KEYS, ALTER, WorkloadKind.MANY_GROUPS)) workloads.add(keys);
     hosting.services().ifPresent(all -> workloads.add(all.usedBy(worldOf("services"), plan)));
     if (plan.has(RANGES))
       workloads.add(() -> new RangeJudge(worldOf("ranges")).begin(growth(RANGES, 2).get(0)));

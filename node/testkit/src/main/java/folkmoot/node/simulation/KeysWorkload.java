@@ -1,11 +1,15 @@
 package folkmoot.node.simulation;
 
+import folkmoot.protocol.catalog.KeyspaceSettings;
+import folkmoot.protocol.client.CatalogRequest;
 import folkmoot.protocol.raft.LogEntry;
 import folkmoot.protocol.store.StoreCommand;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
 
 /**
  * Reads and writes keys, while one more client creates and drops their keyspaces. Two values of a
@@ -15,8 +19,27 @@ record KeysWorkload(GroupsSimulation run, GroupsWorld groups) implements Workloa
   @Override
   public void start() {
     for (int client = 1; run.plan.has(WorkloadKind.KEYS) && client <= run.plan.clients(); client++)
-      run.start(new KeyspaceClient(run.cluster, client, groups));
-    run.start(new CatalogClient(run.cluster, groups, run.plan));
+      run.start(new KeyspaceClient(run.cluster, client, groups, false));
+    if (run.plan.has(WorkloadKind.KEYS, WorkloadKind.ALTER))
+      run.start(new CatalogClient(run.cluster, groups, run.plan));
+    if (!run.plan.has(WorkloadKind.MANY_GROUPS)) return;
+    createMany(run.worldOf("many groups"));
+    for (int client = 1; client <= 2; client++)
+      run.start(new KeyspaceClient(run.cluster, run.plan.clients() + client, groups, true));
+    // Otherwise the faults would begin before any group sleeps.
+    run.go(Duration.ofSeconds(2));
+  }
+
+  /** Gives each member 18 more replicas. */
+  private void createMany(ServicesWorld world) {
+    if (world.catalogs().latest().find(KeyspaceClient.MANY).isPresent()) return;
+    int partitions = 6 * Math.max(3, run.cluster.memberDisks().size());
+    KeyspaceSettings settings =
+        new KeyspaceSettings("raft", KeyspaceSettings.USUAL, partitions, new TreeSet<>());
+    world.tellCatalog(
+        new CatalogRequest.Create(
+            KeyspaceClient.MANY, settings, Duration.ofSeconds(1), world.system().nobody()));
+    world.within(300, () -> createMany(world));
   }
 
   /** The first election of a keyspace that is still to be created is none without a cause. */

@@ -22,15 +22,20 @@ final class KeyspaceClient extends ClientLoop {
   /** At most one keyspace has each of these names at a time. */
   static final List<String> NAMES = List.of(Keyspace.DEFAULT, "alpha", "beta");
 
+  /** This keyspace has so many partitions that most of them rest. */
+  static final String MANY = "many";
+
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
   private static final int KEYS = 3;
 
   private final int client;
   private final GroupsWorld world;
+  private final boolean usesMany;
   private SessionToken token = SessionToken.EMPTY;
 
-  KeyspaceClient(SimulatedCluster cluster, int client, GroupsWorld world) {
-    super(cluster, "client-" + client, world.conditions().clientPauseMillis());
+  KeyspaceClient(SimulatedCluster cluster, int client, GroupsWorld world, boolean usesMany) {
+    super(cluster, "client-" + client, usesMany ? 600 : world.conditions().clientPauseMillis());
+    this.usesMany = usesMany;
     this.client = client;
     this.world = world;
   }
@@ -45,10 +50,10 @@ final class KeyspaceClient extends ClientLoop {
     // While nodes change, the last keyspace is left alone: groups must also move while they rest.
     int busyNames = NAMES.size() - (world.changesNodes() ? 1 : 0);
     String keyspace = isFinishing ? Keyspace.DEFAULT : NAMES.get(random.nextInt(busyNames));
-    String key = (isCausal() ? "c" : "k") + random.nextInt(KEYS);
+    String key = (isCausal() ? "c" : "k") + random.nextInt(usesMany ? 8 * KEYS : KEYS);
     cluster
         .node(node)
-        .flatMap(running -> running.actors.keyspaces.find(keyspace))
+        .flatMap(running -> running.actors.keyspaces.find(usesMany ? MANY : keyspace))
         .ifPresentOrElse(found -> ask(node, found.groupOf(key), key), () -> end(false));
   }
 
@@ -83,7 +88,7 @@ final class KeyspaceClient extends ClientLoop {
           Optional<ClientReply> reply =
               told.map(any -> VersionJudge.withoutBase(any, group.versionBase()));
           if (!isFinishing && reply.orElse(null) instanceof ClientReply.Written)
-            cluster.machines().count("key_written");
+            cluster.machines().count(usesMany ? "written_among_many" : "key_written");
           if (reply.isPresent()) {
             world.told(name, id, operation, sent, invoked, reply.get());
             token = new Answer.Replied(reply.get()).toOneWhoHasSeen(token, id).seen();

@@ -55,6 +55,9 @@ final class RaftCluster extends SimulatedCluster {
   /** Is set before the nodes start, so that their invariants can end with the loss. */
   boolean mayLoseMajority;
 
+  /** Then the nodes count their replicas as real ones do, and are busy on every second seed. */
+  boolean hasManyGroups;
+
   /** The parts of a simulation whose nodes keep the groups of the real catalog. */
   record Hosting(
       SortedSet<Voter> founders,
@@ -221,7 +224,8 @@ final class RaftCluster extends SimulatedCluster {
               parts
                   .judge()
                   .begins(group.replicaOn(self()), group.id(), Configuration.of(group.founders())));
-      ReplicaObserver observer = invariants.find(group.id()).orElseThrow();
+      RaftInvariants observer = invariants.find(group.id()).orElseThrow();
+      if (hasManyGroups) observer.probes = machines()::count;
       return mayLoseMajority ? untilTheLoss(observer) : observer;
     }
 
@@ -249,6 +253,7 @@ final class RaftCluster extends SimulatedCluster {
     /** Simulated clients are slow, so some seeds batch as under load whatever comes. */
     @Override
     public WriteLoad writeLoad() {
+      if (hasManyGroups) return world.lots().isEvery(2) ? new WriteLoad(1) : WriteLoad.standard();
       return new WriteLoad(isBusy ? 1 : Integer.MAX_VALUE, isCrowded ? 0 : Integer.MAX_VALUE);
     }
 

@@ -64,6 +64,9 @@ final class RaftInvariants implements ReplicaObserver {
   private Consumer<Voter> onStanding = voter -> {};
   private BiConsumer<Voter, Long> onInstalling = (voter, index) -> {};
 
+  /** Counts the probes of the heartbeats. */
+  Consumer<String> probes = probe -> {};
+
   /** Names the group in the trace. */
   String inGroup = "";
 
@@ -417,6 +420,18 @@ final class RaftInvariants implements ReplicaObserver {
   @Override
   public void wokeAmongMany(Voter self) {
     pausedLeaderInvariant.wokeAmongMany(self);
+  }
+
+  @Override
+  public void beatsEvery(Voter self, Duration interval) {
+    if (interval.toSeconds() > 1) probes.accept("group_asleep");
+    else if (interval.toSeconds() == 0 && !interval.equals(Conditions.TIMING.heartbeat()))
+      probes.accept("slow_heartbeats");
+  }
+
+  @Override
+  public void alarmed(Voter self) {
+    probes.accept("alarm");
   }
 
   int timeoutFactor(Voter self) {

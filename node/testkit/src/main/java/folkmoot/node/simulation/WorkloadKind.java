@@ -32,6 +32,7 @@ public enum WorkloadKind {
       "rejection_parked"),
   TRANSACTIONS("cross_committed", "cross_repeated", "cut_read", "late_hold", "lease_renewed"),
   KEYS("key_written", "keyspace_created", "keyspace_dropped", "snapshot"),
+  MANY_GROUPS("written_among_many", "group_asleep", "alarm", "slow_heartbeats"),
   ALTER("keyspace_altered", "copy_deleted"),
   MEMBERSHIP("nodes_changed", "node_added", "node_removed", "node_replaced", "step_hit"),
   REPAIRS("node_repaired", "disk_replaced", "spare_used", "disk_returned"),
@@ -110,9 +111,9 @@ public enum WorkloadKind {
     return kinds.contains(SUBSCRIPTIONS) && !kinds.contains(ENTITIES);
   }
 
-  /** A seed with a recovery lacks the final verdicts of the other workloads, so it is rarer. */
+  /** A recovery ends the verdicts of the other workloads, and many groups cost time. */
   private int oneIn() {
-    return this == RECOVERY ? 5 : 3;
+    return this == RECOVERY || this == MANY_GROUPS ? 5 : 3;
   }
 
   /** Returns the workloads of a combined seed. A new kind leaves the draws of the others alone. */

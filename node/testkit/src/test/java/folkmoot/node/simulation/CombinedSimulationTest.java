@@ -119,10 +119,11 @@ class CombinedSimulationTest {
     run.world.after(10, () -> liftLimitsOfRoom(run));
   }
 
-  /** The archive costs time, so only its own mutants have it. */
-  private static Plan withoutArchive(long seed) {
+  /** The archive and many groups cost time, and these mutants need neither. */
+  private static Plan cheapPlan(long seed) {
     Set<WorkloadKind> drawn = WorkloadKind.drawnBy(seed);
     drawn.remove(WorkloadKind.ARCHIVE);
+    drawn.remove(WorkloadKind.MANY_GROUPS);
     return Plan.combined(drawn, Selection.ALL);
   }
 
@@ -137,14 +138,14 @@ class CombinedSimulationTest {
         seed ->
             WorkloadKind.drawnBy(seed).containsAll(needed)
                 && !WorkloadKind.drawnBy(seed).contains(WorkloadKind.RECOVERY)
-                && withoutArchive(seed).workloads().size() <= 5,
+                && cheapPlan(seed).workloads().size() <= 5,
         seed -> {
           GroupsSimulation run =
-              new GroupsSimulation(seed, breakRules.apply(withoutArchive(seed)), Optional.empty());
+              new GroupsSimulation(seed, breakRules.apply(cheapPlan(seed)), Optional.empty());
           run.workloads.add(0, () -> breakNodes.accept(run));
           return run.runSeed().violations();
         },
-        seed -> GroupsSimulation.run(seed, withoutArchive(seed)).violations());
+        seed -> GroupsSimulation.run(seed, cheapPlan(seed)).violations());
   }
 
   @ParameterizedTest(name = "{0}")

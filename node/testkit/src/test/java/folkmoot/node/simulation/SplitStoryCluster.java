@@ -19,6 +19,8 @@ import folkmoot.node.journal.JournalSettings;
 import folkmoot.node.raft.RaftEngine;
 import folkmoot.node.raft.RaftReplica;
 import folkmoot.node.raft.RaftSettings;
+import folkmoot.node.raft.ReplicaObserver;
+import folkmoot.node.raft.WriteLoad;
 import folkmoot.node.store.StateStore;
 import folkmoot.node.transport.SendBudget;
 import folkmoot.node.transport.Transport;
@@ -62,7 +64,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 
 /** Runs the real catalog and one Raft keyspace for a {@link SplitStory}. It counts nodes from 0. */
-final class SplitStoryCluster extends SimulatedCluster {
+class SplitStoryCluster extends SimulatedCluster {
   static final String NAME = "stock";
   static final Duration TIMEOUT = Duration.ofSeconds(5);
   static final RequestOptions OPTIONS = RequestOptions.of(TIMEOUT);
@@ -346,7 +348,7 @@ final class SplitStoryCluster extends SimulatedCluster {
     return indexOf(reply(written, ClientReply.Written.class).served().nodeId());
   }
 
-  private int indexOf(String nodeId) {
+  int indexOf(String nodeId) {
     return members().indexOf(machines().member(nodeId));
   }
 
@@ -354,7 +356,19 @@ final class SplitStoryCluster extends SimulatedCluster {
     return node(node).orElseThrow().store(group);
   }
 
-  private boolean arrives(Transport.Command command) {
+  ReplicaObserver observer(SimulatedMachine machine, String group) {
+    return ReplicaObserver.NONE;
+  }
+
+  WriteLoad load() {
+    return WriteLoad.standard();
+  }
+
+  NodeRules rulesOf(SimulatedMachine machine) {
+    return rules;
+  }
+
+  boolean arrives(SimulatedMachine from, Transport.Command command) {
     return !(command instanceof Transport.Send send)
         || deaf.stream()
             .noneMatch(
@@ -365,7 +379,17 @@ final class SplitStoryCluster extends SimulatedCluster {
 
   @Override
   SimulatedEnvironment environment(SimulatedMachine machine) {
-    return new SimulatedEnvironment(machine, world, rules, false) {
+    return new SimulatedEnvironment(machine, world, rulesOf(machine), false) {
+      @Override
+      public ReplicaObserver raftObserver(Keyspace.Group group) {
+        return observer(machine, group.id());
+      }
+
+      @Override
+      public WriteLoad writeLoad() {
+        return load();
+      }
+
       @Override
       public Settings settings() {
         Settings usual = super.settings();
@@ -391,7 +415,9 @@ final class SplitStoryCluster extends SimulatedCluster {
       @Override
       public Behavior<Transport.Command> transport(ActorSystem<?> system, SendBudget budget) {
         return MessageFilter.around(
-            super.transport(system, budget), Transport.Command.class, command -> arrives(command));
+            super.transport(system, budget),
+            Transport.Command.class,
+            command -> arrives(machine, command));
       }
 
       @Override
