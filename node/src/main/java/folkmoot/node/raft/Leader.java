@@ -489,7 +489,14 @@ final class Leader extends ReplicaRole {
   @Override
   void onSweep() {
     long now = replica.clock().nanos();
-    if (heartbeats.fallsBack()) rounds.heartbeat();
+    if (heartbeats.fallsBack()) {
+      if (quiescence.isOn() && !allIsSaid()) {
+        // The followers must lose their grace before the next sweep can end the leadership.
+        wakeUp();
+        return;
+      }
+      rounds.heartbeat();
+    }
     rounds.expireReads(now);
     // Without a state no key expires, and one empty entry would follow the other.
     time.sweep(hasCaughtUp && !replica.rebuild().isStopped());

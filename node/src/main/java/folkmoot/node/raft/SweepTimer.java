@@ -31,7 +31,7 @@ final class SweepTimer {
 
   /** Ends the sleep of the sweeps. */
   void resume() {
-    if (isAsleep) sweepEvery(SELDOM);
+    if (isAsleep) speedUp();
   }
 
   /** Returns by how much the present interval is longer than the usual one. */
