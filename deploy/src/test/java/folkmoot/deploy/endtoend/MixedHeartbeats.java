@@ -25,7 +25,7 @@ record MixedHeartbeats(LocalClusterExtension ground) {
     long before =
         sumOfTerms(awaitLeaders(leaders -> leaders.containsAll(Set.of("node-3", "node-4"))));
     // The other groups rest for longer than the previous release trusts a silent leader.
-    cluster.awaitAnswer("PUT", KEYSPACE + "/keys/brief?ttlMs=16000", "1", "\"success\":true");
+    cluster.awaitAnswer("PUT", KEYSPACE + "/keys/brief?ttl=16000", "1", "\"success\":true");
     Poll.until(
         "the key expires",
         () -> Http.get(ground.port(1), KEYSPACE + "/keys/brief").status() == 404);

@@ -184,11 +184,46 @@ final class HeartbeatStories {
             cluster.indexOf(send.toNode()) == follower
                 && send.message() instanceof RaftMessage.AppendEntries append
                 && append.group().equals(cluster.group(0))
+                && append.entries().isEmpty()
                 && append.commitIndex() > before;
     millisOfAPut(cluster, leader);
     cluster.pass(cluster.scene == Scene.MANY_REST ? 400 : 1200);
     cluster.loses = (from, send) -> false;
     return untilItHasAll(cluster, follower);
+  }
+
+  /** Returns when the follower has been told of the rest again. It must not miss its leader. */
+  static long lostLastHeartbeat(ManyGroupsCluster cluster) {
+    int follower = cluster.follower(1);
+    millisOfAPut(cluster, cluster.leader());
+    AtomicLong told = new AtomicLong();
+    cluster.loses =
+        (from, send) ->
+            cluster.indexOf(send.toNode()) == follower
+                && send.message() instanceof RaftMessage.AppendEntries append
+                && append.group().equals(cluster.group(0))
+                && append.rests()
+                && told.incrementAndGet() == 1;
+    cluster.until("the group rests", () -> told.get() > 0);
+    long millis = cluster.millisUntil("the follower is told", () -> told.get() > 1);
+    cluster.settle();
+    assertThat(cluster.preVotes).as("pre-votes").isZero();
+    return millis;
+  }
+
+  /** Returns the number of requests for pre-votes. */
+  static long warnedPause(ManyGroupsCluster cluster) {
+    cluster.warnsOfPauses = true;
+    cluster.pass(100);
+    cluster.machines().pause(cluster.machine(cluster.leader()), 450);
+    cluster.settle();
+    return cluster.preVotes;
+  }
+
+  static long warnedFreeze(ManyGroupsCluster cluster) {
+    cluster.warnsOfPauses = true;
+    cluster.pass(100);
+    return frozenNode(cluster);
   }
 
   static long followerBehind(ManyGroupsCluster cluster) {

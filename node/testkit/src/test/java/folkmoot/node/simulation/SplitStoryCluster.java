@@ -88,6 +88,9 @@ class SplitStoryCluster extends SimulatedCluster {
   /** The nodes have these settings from their next start on. */
   RaftSettings.Snapshots snapshots = RaftSettings.Snapshots.DEFAULT;
 
+  /** All nodes expect a long pause of the garbage collector. */
+  boolean warnsOfPauses;
+
   private final NodeRules rules;
   private final List<Deafness> deaf = new ArrayList<>();
   private List<EntityCode<?, ?, ?>> types = List.of();
@@ -388,6 +391,11 @@ class SplitStoryCluster extends SimulatedCluster {
       @Override
       public WriteLoad writeLoad() {
         return load();
+      }
+
+      @Override
+      public BooleanSupplier pauseForecast() {
+        return () -> warnsOfPauses;
       }
 
       @Override
