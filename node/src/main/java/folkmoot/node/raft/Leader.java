@@ -229,7 +229,7 @@ final class Leader extends ReplicaRole {
 
   @Override
   void onAppendProposals() {
-    if (proposals.isDue()) appendProposals();
+    if (replicators.isDue(proposals)) appendProposals();
   }
 
   private void appendProposals() {
@@ -247,6 +247,7 @@ final class Leader extends ReplicaRole {
 
   @Override
   void onEntriesWanted(RaftReplica.EntriesWanted wanted) {
+    heartbeats.hurry();
     if (wanted.term() == term) replicators.fetch(wanted);
   }
 
@@ -333,7 +334,7 @@ final class Leader extends ReplicaRole {
       replica.replicatedLog().commit(committed);
       replicators.committed(committed);
 
-      if (proposals.isDue()) appendProposals();
+      if (replicators.isDue(proposals)) appendProposals();
       else replicators.announceCommit();
       rounds.open();
     }
@@ -400,7 +401,8 @@ final class Leader extends ReplicaRole {
 
   @Override
   void onStrongRead(PendingRead read) {
-    addRead(new LocalReadIndex(replica, read));
+    if (read.isPoll() && !rounds.isFull()) rounds.add(new LocalReadIndex(replica, read));
+    else addRead(new LocalReadIndex(replica, read));
   }
 
   @Override
@@ -497,7 +499,10 @@ final class Leader extends ReplicaRole {
       }
       rounds.heartbeat();
     }
+    if (replicators.isSlow()) onAppendProposals();
     rounds.expireReads(now);
+    // A poll has not woken the group, and its round may be lost.
+    if (quiescence.isOn() && rounds.waitingReads() > 0) wakeUp();
     // Without a state no key expires, and one empty entry would follow the other.
     time.sweep(hasCaughtUp && !replica.rebuild().isStopped());
     writes.parked().resume();

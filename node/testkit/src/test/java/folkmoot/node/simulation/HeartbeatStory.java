@@ -39,7 +39,7 @@ enum HeartbeatStory {
   WARNED_FREEZE(HeartbeatStories::warnedFreeze, -1, -1, 1000),
   PAUSED_LEADER(HeartbeatStories::pausedLeader, 1, 1, 1),
   EXPIRY(HeartbeatStories::expiry, 100, 100, 350),
-  FULL_DISK(HeartbeatStories::fullDisk, 100, 400, 350),
+  FULL_DISK(HeartbeatStories::fullDisk, 400, 400, 350),
   LOW_DISK(HeartbeatStories::lowDisk, 600, 900, 600),
   SPLIT(HeartbeatStories::split, -1, 14500, -1),
   MOVE(HeartbeatStories::move, -1, 7200, -1),

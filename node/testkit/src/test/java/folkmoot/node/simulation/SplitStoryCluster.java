@@ -91,6 +91,8 @@ class SplitStoryCluster extends SimulatedCluster {
   /** All nodes expect a long pause of the garbage collector. */
   boolean warnsOfPauses;
 
+  Consumer<Transport.Send> onSend = send -> {};
+
   private final NodeRules rules;
   private final List<Deafness> deaf = new ArrayList<>();
   private List<EntityCode<?, ?, ?>> types = List.of();
@@ -372,6 +374,7 @@ class SplitStoryCluster extends SimulatedCluster {
   }
 
   boolean arrives(SimulatedMachine from, Transport.Command command) {
+    if (command instanceof Transport.Send sent) onSend.accept(sent);
     return !(command instanceof Transport.Send send)
         || deaf.stream()
             .noneMatch(
