@@ -491,7 +491,14 @@ final class Leader extends ReplicaRole {
   @Override
   void onSweep() {
     long now = replica.clock().nanos();
-    if (heartbeats.fallsBack()) rounds.heartbeat();
+    if (heartbeats.fallsBack()) {
+      if (quiescence.isOn() && !allIsSaid()) {
+        // The followers must lose their grace before the next sweep can end the leadership.
+        wakeUp();
+        return;
+      }
+      rounds.heartbeat();
+    }
     if (replicators.isSlow()) onAppendProposals();
     rounds.expireReads(now);
     // A poll has not woken the group, and its round may be lost.
