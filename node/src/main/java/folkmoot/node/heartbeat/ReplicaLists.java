@@ -5,6 +5,7 @@ import folkmoot.protocol.raft.RestRule;
 import folkmoot.protocol.raft.Voter;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -154,7 +155,7 @@ public final class ReplicaLists {
       received.remove(sender);
       return;
     }
-    Optional<Set<Long>> ids = part.get().ids().map(Set::copyOf);
+    Optional<Set<Long>> ids = part.get().ids().map(HashSet::new);
     received.put(
         sender,
         new Received(

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Tells whether the Raft groups of a node together get many writes. Only then do replicas delay
@@ -75,7 +76,7 @@ public final class WriteLoad {
   synchronized SharedBatches batchesTo(Set<String> nodes, Duration batchDelay) {
     if (batches.size() > MOST_SETS_OF_NODES) batches.clear();
     return batches.computeIfAbsent(
-        Set.copyOf(nodes),
+        new TreeSet<>(nodes),
         first -> new SharedBatches(batchDelay.multipliedBy(BATCH_DELAYS_OF_A_WAVE)));
   }
 
