@@ -10,9 +10,10 @@ import java.util.function.ToLongFunction;
  * Gives the highest result that each story may have in each {@link Scene}; -1 leaves a scene out.
  *
  * <p>The times are those that groups need with their own heartbeats: the longest of several seeds,
- * rounded up. Lists may cost more in three cases. A busy leader misses one follower an interval
- * later, a follower that nobody reads learns a commit only with the next heartbeat, and a warning
- * delays a failover.
+ * rounded up. Lists may cost more in these cases: a hanging leader or a single follower is missed
+ * an interval later, a follower that nobody reads learns a commit only with the next heartbeat, a
+ * sleeping leader hands over from a full disk as late as one among many, and a warning delays a
+ * failover.
  */
 enum HeartbeatStory {
   KILLED_NODE(HeartbeatStories::killedNode, 120, 180, 120),
@@ -21,7 +22,7 @@ enum HeartbeatStory {
   QUICK_RESTART(HeartbeatStories::quickRestart, 350, 950, 400),
   STOPPED_LEADER(HeartbeatStories::stoppedLeader, 2800, 4300, 300),
   STOPPED_LEADER_BEHIND_A_CUT(HeartbeatStories::stoppedLeaderBehindACut, 2800, 4300, 300),
-  HANGING_LEADER(HeartbeatStories::hangingLeader, 300, 1150, 300),
+  HANGING_LEADER(HeartbeatStories::hangingLeader, 360, 1150, 360),
   DEPOSED_LEADER(HeartbeatStories::deposedLeader, 2950, 4300, 550),
   STOPPED_FOLLOWER(HeartbeatStories::stoppedFollower, 50, 50, 100),
   STOPPED_FOLLOWERS(HeartbeatStories::stoppedFollowers, 3150, 5050, 650),
@@ -44,7 +45,7 @@ enum HeartbeatStory {
   SPLIT(HeartbeatStories::split, -1, 14500, -1),
   MOVE(HeartbeatStories::move, -1, 7200, -1),
   OCCASIONAL_USE(HeartbeatStories::occasionalUse, 60, 60, -1),
-  CALM(HeartbeatStories::calm, 45, 50, 300);
+  CALM(HeartbeatStories::calm, 45, 50, 400);
 
   @SuppressWarnings("ImmutableEnumChecker") // It has no state.
   private final ToLongFunction<ManyGroupsCluster> script;
