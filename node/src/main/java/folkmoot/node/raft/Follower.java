@@ -139,7 +139,10 @@ final class Follower extends NonLeaderRole {
     if (isAsleep || isLeaderListed()) listedNanos = Math.max(listedNanos, heardOfNode(counts));
     else if (replica.listing().isOn()) {
       OptionalLong until = replica.listing().listedUntil(leader.orElseThrow());
-      listedNanos = Math.max(listedNanos, replica.rules().rest().heard(heardNanos, until, counts));
+      // The leader may have hung for an interval by then.
+      long interval = replica.settings().timing().heartbeat().toNanos();
+      if (until.isPresent())
+        listedNanos = replica.rules().rest().heard(heardNanos, until, counts) - interval;
     }
   }
 

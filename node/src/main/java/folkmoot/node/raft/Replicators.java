@@ -34,6 +34,11 @@ final class Replicators {
   private final SortedMap<String, FollowerFeed> feeds = new TreeMap<>();
 
   private int started;
+  private long appendedNanos;
+
+  /** How long the slowest of the recent commits has taken. */
+  private long commitNanos;
+
   private SharedBatches shared;
   private SharedBatches.Member member;
 
@@ -118,10 +123,13 @@ final class Replicators {
    */
   void appended(List<LogEntry> entries, boolean needsAll) {
     boolean mayHold = !needsAll && (isSlow || replica.replicatedLog().isBusy());
+    appendedNanos = replica.clock().nanos();
     Set<String> needed = shared.needed();
-    if (isSlow && !needed.isEmpty())
-      feeds.forEach((node, feed) -> feed.setSpare(!needed.contains(node)));
-    for (FollowerFeed feed : feeds.values()) feed.append(entries, mayHold);
+    for (FollowerFeed feed : feeds.values()) {
+      boolean isNeeded = isSlow && needed.contains(feed.peer().nodeId());
+      if (isSlow && !isNeeded && !needed.isEmpty()) feed.setSpare(true);
+      feed.append(entries, mayHold && !isNeeded);
+    }
     awaitQuorum();
   }
 
@@ -138,9 +146,17 @@ final class Replicators {
       replica
           .timers()
           .startSingleTimer(
-              Replica.Timer.QUORUM,
-              new RaftReplica.QuorumDue(last, readRound),
-              isSlow ? replica.settings().timing().heartbeat() : QUORUM_TIMEOUT);
+              Replica.Timer.QUORUM, new RaftReplica.QuorumDue(last, readRound), quorumTimeout());
+  }
+
+  /**
+   * At a loaded node most commits take longer than the usual timeout, and no follower would be
+   * spare.
+   */
+  private Duration quorumTimeout() {
+    if (!isSlow) return QUORUM_TIMEOUT;
+    long nanos = Math.min(2 * commitNanos, replica.settings().timing().heartbeat().toNanos());
+    return Duration.ofNanos(Math.max(nanos, QUORUM_TIMEOUT.toNanos()));
   }
 
   /**
@@ -180,6 +196,7 @@ final class Replicators {
   void committed(long index) {
     long now = replica.clock().nanos();
     member.onCommit(index, now);
+    commitNanos = Math.max(now - appendedNanos, commitNanos - commitNanos / 8);
     if (isSlow && !NO_WAVES) {
       Set<String> holders = new HashSet<>();
       for (FollowerFeed feed : feeds.values())

@@ -41,6 +41,8 @@ final class StorageEventHandler {
       replica.recovery().madeWhole();
     } else if (event instanceof Journal.RoomLeft left) {
       replica.health().hasRoom(left.room());
+      // A listed leader may sleep, and hands over at a sweep.
+      if (replica.listing().isOn()) replica.sweepTimer().onSweep();
     } else if (event instanceof Journal.Pins pins) {
       cutThrough(pins.throughIndex());
     } else if (event instanceof Journal.ArchiveLimitReached limit) {

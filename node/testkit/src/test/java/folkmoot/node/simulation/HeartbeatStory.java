@@ -10,10 +10,9 @@ import java.util.function.ToLongFunction;
  * Gives the highest result that each story may have in each {@link Scene}; -1 leaves a scene out.
  *
  * <p>The times are those that groups need with their own heartbeats: the longest of several seeds,
- * rounded up. Lists may cost more in these cases: a hanging leader or a single follower is missed
- * an interval later, a follower that nobody reads learns a commit only with the next heartbeat, a
- * sleeping leader hands over from a full disk as late as one among many, and a warning delays a
- * failover.
+ * rounded up. Lists may cost more in these cases: a follower in a later term is noticed an interval
+ * later, a follower that nobody reads learns a commit only with the next heartbeat, and a warning
+ * delays a failover.
  */
 enum HeartbeatStory {
   KILLED_NODE(HeartbeatStories::killedNode, 120, 180, 120),
@@ -22,9 +21,9 @@ enum HeartbeatStory {
   QUICK_RESTART(HeartbeatStories::quickRestart, 350, 950, 400),
   STOPPED_LEADER(HeartbeatStories::stoppedLeader, 2800, 4300, 300),
   STOPPED_LEADER_BEHIND_A_CUT(HeartbeatStories::stoppedLeaderBehindACut, 2800, 4300, 300),
-  HANGING_LEADER(HeartbeatStories::hangingLeader, 360, 1150, 360),
+  HANGING_LEADER(HeartbeatStories::hangingLeader, 300, 1150, 300),
   DEPOSED_LEADER(HeartbeatStories::deposedLeader, 2950, 4300, 550),
-  STOPPED_FOLLOWER(HeartbeatStories::stoppedFollower, 50, 50, 100),
+  STOPPED_FOLLOWER(HeartbeatStories::stoppedFollower, 50, 50, 50),
   STOPPED_FOLLOWERS(HeartbeatStories::stoppedFollowers, 3150, 5050, 650),
   FOLLOWER_IN_A_LATER_TERM(HeartbeatStories::followerInALaterTerm, 1000, 1000, 110),
   MUTE_LEADER(HeartbeatStories::muteLeader, 500, 1900, 400),
@@ -40,12 +39,12 @@ enum HeartbeatStory {
   WARNED_FREEZE(HeartbeatStories::warnedFreeze, -1, -1, 1000),
   PAUSED_LEADER(HeartbeatStories::pausedLeader, 1, 1, 1),
   EXPIRY(HeartbeatStories::expiry, 100, 100, 350),
-  FULL_DISK(HeartbeatStories::fullDisk, 400, 400, 350),
+  FULL_DISK(HeartbeatStories::fullDisk, 50, 400, 350),
   LOW_DISK(HeartbeatStories::lowDisk, 600, 900, 600),
   SPLIT(HeartbeatStories::split, -1, 14500, -1),
   MOVE(HeartbeatStories::move, -1, 7200, -1),
   OCCASIONAL_USE(HeartbeatStories::occasionalUse, 60, 60, -1),
-  CALM(HeartbeatStories::calm, 45, 50, 400);
+  CALM(HeartbeatStories::calm, 45, 50, 250);
 
   @SuppressWarnings("ImmutableEnumChecker") // It has no state.
   private final ToLongFunction<ManyGroupsCluster> script;
