@@ -51,7 +51,7 @@ final class DiskReserve {
   }
 
   DiskBudget newBudget() {
-    return new DiskBudget(this::usableBytes, reserveBytes, clock::nanos);
+    return new DiskBudget(this::usableBytes, this::invalidate, reserveBytes, clock::nanos);
   }
 
   /** Other nodes go on sending writes. They are refused before they take the room for a drop. */
@@ -115,6 +115,10 @@ final class DiskReserve {
       return !(merge.update() instanceof Update.Remove || merge.update() instanceof Update.Delete);
     return !(operation instanceof Operation.OpenSession)
         && Growth.addsData(WriteCommands.change((Operation.Write) operation));
+  }
+
+  private synchronized void invalidate() {
+    nextLookNanos = clock.nanos();
   }
 
   private synchronized long usableBytes() {

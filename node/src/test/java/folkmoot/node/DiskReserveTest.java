@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import folkmoot.node.journal.FileDisk;
 import folkmoot.node.journal.ForwardingDisk;
+import folkmoot.node.store.DiskBudget;
 import folkmoot.node.store.RocksRowStore;
 import folkmoot.node.store.RowStore;
 import folkmoot.node.store.RowStore.Row;
@@ -21,6 +22,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -55,11 +58,15 @@ class DiskReserveTest {
   }
 
   private DiskReserve withFree(long bytes) {
+    return withFree(() -> bytes);
+  }
+
+  private DiskReserve withFree(LongSupplier bytes) {
     ForwardingDisk small =
         new ForwardingDisk(disk) {
           @Override
           public long usableBytes() {
-            return bytes;
+            return bytes.getAsLong();
           }
         };
     return new DiskReserve(small, RESERVE, Clock.system());
@@ -89,5 +96,14 @@ class DiskReserveTest {
       full.write(List.of(new Row(ONE, Optional.empty())));
       assertThat(rows.get(ONE)).isEmpty();
     }
+  }
+
+  @Test
+  void aNewCopyIsRefusedRightAfterTheDiskHasFilled() {
+    AtomicLong free = new AtomicLong(2 * RESERVE);
+    DiskBudget.Room room = withFree(free::get).newBudget().roomOf("group");
+    assertThat(room.claim(1, DiskBudget.Purpose.NEW_COPY)).isTrue();
+    free.set(RESERVE);
+    assertThat(room.claim(1, DiskBudget.Purpose.NEW_COPY)).isFalse();
   }
 }

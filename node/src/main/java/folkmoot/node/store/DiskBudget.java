@@ -44,6 +44,7 @@ public final class DiskBudget {
   private static final Duration PAUSE_AFTER_WRITING = Duration.ofMinutes(10);
 
   private final LongSupplier usableBytes;
+  private final Runnable invalidate;
   private final long reserveBytes;
   private final LongSupplier nanos;
 
@@ -54,6 +55,13 @@ public final class DiskBudget {
   private volatile long storedBytes;
 
   public DiskBudget(LongSupplier usableBytes, long reserveBytes, LongSupplier nanos) {
+    this(usableBytes, () -> {}, reserveBytes, nanos);
+  }
+
+  /** The same for free bytes that are cached until {@code invalidate} runs. */
+  public DiskBudget(
+      LongSupplier usableBytes, Runnable invalidate, long reserveBytes, LongSupplier nanos) {
+    this.invalidate = invalidate;
     this.usableBytes = usableBytes;
     this.reserveBytes = reserveBytes;
     this.nanos = nanos;
@@ -126,6 +134,7 @@ public final class DiskBudget {
     /** Claims room for the bytes that are still to come. If there is none, the copy waits. */
     public boolean claim(long bytes, Purpose purpose) {
       if (isCatalog()) return true;
+      invalidate.run();
       synchronized (DiskBudget.this) {
         if (freeBytes() < needed(bytes, purpose)) {
           await(needed(bytes, purpose), PAUSE_AFTER_REFUSAL);
