@@ -72,7 +72,7 @@ public final class EvenPlacement {
     List<String> ids = even.circle.stream().map(site -> site.voter().nodeId()).toList();
     for (Keyspace.Group group : keyspace.groups()) {
       SortedSet<String> unfilled = Target.nodeIds(group.members());
-      group.settledNodes().forEach(unfilled::remove);
+      for (String settled : group.settledNodes()) unfilled.remove(settled);
       even.add(
           group.members().stream().map(copy -> ids.indexOf(copy.nodeId())).filter(at -> at >= 0),
           unfilled.stream().map(ids::indexOf).toList());
