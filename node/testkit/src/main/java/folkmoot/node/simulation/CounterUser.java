@@ -256,10 +256,15 @@ final class CounterUser {
 
   private void submit(
       String key, Operation operation, RequestOptions options, Consumer<Answer> then) {
+    long began = cross.nowNanos();
     cross.<Answer>ask(
         options.timeout(),
         (store, answer) ->
-            store.submit(cross.keyspaceAt(store).groupOf(key).id(), operation, options, answer),
+            store.submit(
+                cross.keyspaceAt(store).groupOf(key).id(),
+                operation,
+                cross.aged(options, began),
+                answer),
         answer -> then.accept(answer.orElseGet(Answer.Timeout::new)));
   }
 

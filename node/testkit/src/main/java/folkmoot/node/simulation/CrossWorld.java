@@ -79,10 +79,19 @@ record CrossWorld(
         .laterForNobody(patience.plusMillis(500).toNanos(), () -> once.accept(Optional.empty()));
   }
 
+  /** A client states the age of a repetition when it sends it, so its search for a node counts. */
+  RequestOptions aged(RequestOptions options, long sinceNanos) {
+    long millis = (nowNanos() - sinceNanos) / 1_000_000;
+    return options.withKey(
+        options.key().map(key -> key.aged(key.ageMillis().map(age -> age + millis))));
+  }
+
   void execute(Operation operation, RequestOptions options, Consumer<Answer> then) {
+    long began = nowNanos();
     this.<Answer>ask(
         options.timeout(),
-        (store, answer) -> store.execute(keyspaceAt(store), operation, options, answer),
+        (store, answer) ->
+            store.execute(keyspaceAt(store), operation, aged(options, began), answer),
         answer -> then.accept(answer.orElseGet(Answer.Timeout::new)));
   }
 
