@@ -101,12 +101,10 @@ final class Replicators {
   /** Returns true if the proposals are to be appended now, alone or with those of other groups. */
   boolean isDue(Proposals proposals) {
     long now = replica.clock().nanos();
-    if (!isSlow || NO_WAVES || !(member.isWaiting() || replica.replicatedLog().load().isBusy(now)))
+    if (!isSlow || !(member.isWaiting() || replica.replicatedLog().load().isBusy(now)))
       return proposals.isDue();
     return proposals.size() > 0 && member.mayAppend(proposals.lastIndex(), now);
   }
-
-  private static final boolean NO_WAVES = Boolean.getBoolean("nowaves");
 
   boolean isSlow() {
     return isSlow;
@@ -197,7 +195,7 @@ final class Replicators {
     long now = replica.clock().nanos();
     member.onCommit(index, now);
     commitNanos = Math.max(now - appendedNanos, commitNanos - commitNanos / 8);
-    if (isSlow && !NO_WAVES) {
+    if (isSlow) {
       Set<String> holders = new HashSet<>();
       for (FollowerFeed feed : feeds.values())
         if (followers.durable(feed.peer()) >= index) holders.add(feed.peer().nodeId());
