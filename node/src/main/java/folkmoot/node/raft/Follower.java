@@ -359,6 +359,8 @@ final class Follower extends NonLeaderRole {
       if (isLeaderListed()) keepFresh();
     }
     boolean isHeartbeat = message.entries().isEmpty();
+    // No entries follow, so it does not pay to wait for a larger batch.
+    if (isHeartbeat) replica.replicatedLog().applyPostponed();
     // The answer may wait long for the disk, and must not keep repeated entries in the heap.
     RaftMessage.AppendEntries head = withFirstEntries(message, 0);
     Runnable acknowledge = () -> acknowledge(head, isHeartbeat, accept.matchedIndex());

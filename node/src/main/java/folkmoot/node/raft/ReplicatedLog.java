@@ -131,7 +131,7 @@ final class ReplicatedLog {
     else applySoon();
   }
 
-  void onSweep() {
+  void applyPostponed() {
     if (awaitsSweep) applyNow();
   }
 

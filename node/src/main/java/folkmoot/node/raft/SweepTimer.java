@@ -46,7 +46,7 @@ final class SweepTimer {
     replica.health().swept(now, interval);
     replica.reads().expire(now);
     replica.pending().expire(now, replica.role()::holders);
-    replica.replicatedLog().onSweep();
+    replica.replicatedLog().applyPostponed();
     replica.rebuild().sweep(now);
     replica.role().onSweep();
     replica.startCatchUp().look();
