@@ -28,11 +28,6 @@ final class BundleLane {
    */
   private static final long FAR_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
-  /** A node is given this much longer for each further partition that has open calls. */
-  private static final long PARTITION_NANOS = TimeUnit.MILLISECONDS.toNanos(4);
-
-  private static final int MOST_PARTITIONS = 16;
-
   /** The calls of a bundle share the deadline of its oldest one. */
   private static final long MAX_SPREAD_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -45,11 +40,8 @@ final class BundleLane {
   private final Deque<BundledCall<?>> waiting = new ArrayDeque<>();
   private final ReturningCallers returning = new ReturningCallers();
   private int waitingBytes;
-  private int partitions;
   private int open;
   private int openAlone;
-  private int openCalls;
-  private long lastAnswerNanos;
   private long sentNanos;
   private long endedBefore;
   private List<BundledCall<?>> latest = List.of();
@@ -64,11 +56,10 @@ final class BundleLane {
     this.bundlesLoneCalls = bundlesLoneCalls;
   }
 
-  void add(BundledCall<?> call, int partitionsOfKeyspace) {
+  void add(BundledCall<?> call) {
     boolean isFull;
     synchronized (this) {
       waiting.add(call);
-      partitions = partitionsOfKeyspace;
       waitingBytes += BundleCodec.mostBytes(call.item());
       isFull = isFull();
     }
@@ -112,30 +103,18 @@ final class BundleLane {
     if (waiting.isEmpty()) return List.of();
     long now = cluster.threads().nanoTime();
     if (waitsForCallers(now)) return List.of();
-    long extra = extraNanos();
-    int usual = open == openAlone || fastestNanos > FAR_NANOS + extra ? 2 : 1;
-    long untilSlow =
-        Math.max(SLOW_NANOS, Math.min(SLOW_NANOS + extra, 2 * lastAnswerNanos)) - (now - sentNanos);
-    if (open >= usual && !latest.isEmpty() && !isFull() && untilSlow > 0) {
-      flusher.after(Math.min(untilSlow, SLOW_NANOS));
+    int usual = open == openAlone || fastestNanos > FAR_NANOS ? 2 : 1;
+    if (open >= usual && !latest.isEmpty() && !isFull() && now - sentNanos < SLOW_NANOS) {
+      flusher.after(SLOW_NANOS - (now - sentNanos));
       return List.of();
     }
     List<BundledCall<?>> calls = take();
     open++;
-    openCalls += calls.size();
     group.onSent(calls.size());
     if (calls.size() == 1) openAlone++;
     sentNanos = now;
     latest = calls;
     return calls;
-  }
-
-  /** Each partition costs a round. If that makes a node slow, smaller bundles only add rounds. */
-  private long extraNanos() {
-    if (openCalls == openAlone || address.kind() == Bundle.Kind.READS) return 0;
-    if (Boolean.getBoolean("folkmoot.lanes-impatient")) return 0;
-    int atNode = 1 + (partitions - 1) / cluster.nodes().count();
-    return PARTITION_NANOS * (Math.min(MOST_PARTITIONS, Math.min(openCalls, atNode)) - 1);
   }
 
   private List<BundledCall<?>> take() {
@@ -161,8 +140,6 @@ final class BundleLane {
     boolean hasWaiting;
     synchronized (this) {
       open--;
-      openCalls -= calls.size();
-      if (calls.size() > 1) lastAnswerNanos = nanos;
       if (calls.size() == 1) openAlone--;
       // Those that it has overtaken are slow.
       if (!latest.isEmpty() && latest.get(0).result() == calls.get(0).result()) latest = List.of();
@@ -177,7 +154,6 @@ final class BundleLane {
 
   private void awaitOtherLanes(long ended, long nanos) {
     if (address.kind() == Bundle.Kind.APPENDS || address.kind() == Bundle.Kind.READS) return;
-    if (Boolean.getBoolean("folkmoot.lanes-apart")) return;
     endedBefore = ended;
     returning.onAnswer(
         (int) (group.sent() - ended), cluster.threads().nanoTime() + Math.min(nanos, SLOW_NANOS));

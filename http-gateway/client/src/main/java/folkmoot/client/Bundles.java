@@ -56,7 +56,7 @@ final class Bundles {
         new BundleLane.Address(name, item.verb().kind(), cluster.nodes().choose(leader.get()));
     BundledCall<T> call = new BundledCall<>(of, place, item, form, now, new UserFuture<>());
     cluster.room().enter(BundledCall.bytes(item));
-    lanes.computeIfAbsent(address, this::newLane).add(call, keyspace.partitions());
+    lanes.computeIfAbsent(address, this::newLane).add(call);
     return call.result();
   }
 

@@ -74,10 +74,6 @@ final class Partitions {
       return place.map(Call.Place::keyspace).orElse("") + '/' + partition(layout, place);
     }
 
-    int partitions() {
-      return layout.leaders().length();
-    }
-
     BundleOffer bundles(Bundle.Kind kind) {
       return offers.get(kind);
     }

@@ -33,7 +33,6 @@ class BundleLaneTest {
   private final LaneGroup group = new LaneGroup();
   private final List<BundleLane> lanes = List.of(lane(0), lane(1));
   private long nanos;
-  private int partitions = 2;
 
   private final class ManualThreads extends Threads {
     ManualThreads() {
@@ -128,9 +127,7 @@ class BundleLaneTest {
             Bundle.Result::number, (alone, same) -> new CompletableFuture<>());
     long began = System.nanoTime();
     for (int left = count; left > 0; left--)
-      lanes
-          .get(node)
-          .add(new BundledCall<>(calls, place, item, form, began, new UserFuture<>()), partitions);
+      lanes.get(node).add(new BundledCall<>(calls, place, item, form, began, new UserFuture<>()));
     pass(0);
   }
 
@@ -168,16 +165,5 @@ class BundleLaneTest {
       round(answerMillis, calls);
       assertThat(millisUntilOpen(1)).isEqualTo(round < 2 ? waitMillis : 0);
     }
-  }
-
-  @ParameterizedTest
-  @CsvSource({"1, 50, 0", "64, 5, 20", "64, 25, 50", "64, 50, 80", "8, 50, 32"})
-  void onlyASlowNodeWithManyPartitionsGetsMoreTime(int count, int answerMillis, int waitMillis) {
-    partitions = count;
-    call(0, 20);
-    round(answerMillis, 20);
-    assertThat(open.get(0)).hasSize(1);
-    call(0, 20);
-    assertThat(millisUntilOpen(2)).isEqualTo(waitMillis);
   }
 }
