@@ -10,11 +10,15 @@ import java.util.OptionalLong;
  * reads are confirmed by rounds, as ever.
  */
 final class Quiescence {
+  /** A group that had work so often since its last rest is in steady use. */
+  private static final int STEADY_USES = 5;
+
   private final Replica replica;
   private final FollowerTable followers;
   private boolean isOn;
   private long stirredNanos;
   private long beganNanos;
+  private long uses;
 
   /** Until then the lists of their nodes stood for the answers of all followers. */
   private long sleptNanos = Long.MIN_VALUE;
@@ -44,6 +48,7 @@ final class Quiescence {
   /** There is something to do; true if it rested until now. */
   boolean wakeUp() {
     stirredNanos = replica.clock().nanos();
+    uses = isOn ? 1 : uses + 1;
     if (!isOn) return false;
     isOn = false;
     endedNanos = OptionalLong.of(stirredNanos);
@@ -54,8 +59,12 @@ final class Quiescence {
   boolean begins() {
     Duration quiet = Duration.ofNanos(replica.clock().nanos() - stirredNanos);
     RaftSettings.Timing timing = replica.settings().timing();
+    // A short gap in the load must not give the group the slower failover of an idle one.
+    boolean isSteady = uses >= STEADY_USES && replica.replicatedLog().isLoaded();
     Duration restAfter =
-        replica.timeouts().leadsMany() ? timing.heartbeat().multipliedBy(3) : timing.rest();
+        replica.timeouts().leadsMany() && !isSteady
+            ? timing.heartbeat().multipliedBy(3)
+            : timing.rest();
     isOn = replica.rules().rest().mayRest(quiet, restAfter);
     beganNanos = replica.clock().nanos();
     return isOn;

@@ -12,7 +12,8 @@ import java.util.OptionalLong;
  *
  * <p>If a group had nothing to do for 20 heartbeats and all followers have everything on disk, its
  * leader sends one heartbeat a second; at a node that leads more than 16 groups, after 3
- * heartbeats. In between, one heartbeat per node covers all its groups.
+ * heartbeats, unless the group was in steady use at a loaded node. In between, one heartbeat per
+ * node covers all its groups.
  *
  * <p>The heartbeat of a node counts for one of its replicas for at most 50 heartbeats after the
  * replica's last message, only within one process lifetime, and not after the replica has asked for

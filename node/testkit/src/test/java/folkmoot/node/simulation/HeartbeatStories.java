@@ -46,6 +46,18 @@ final class HeartbeatStories {
     return untilAllAreLedWithout(cluster, leader);
   }
 
+  /** One of many groups has a short gap in its load. It must not get the grace of an idle one. */
+  static long freezeInAGap(ManyGroupsCluster cluster) {
+    int leader = cluster.leader();
+    for (int puts = 0; puts < 500; puts++) {
+      cluster.send(leader, new Operation.Put(cluster.key(0), VALUE, MAJORITY), OPTIONS, any -> {});
+      cluster.pass(2);
+    }
+    cluster.pass(700);
+    cluster.machines().pause(cluster.machine(leader), 60_000);
+    return untilReplaced(cluster, leader);
+  }
+
   static long writeAfterAFreeze(ManyGroupsCluster cluster) {
     int leader = cluster.leader();
     int asked = cluster.follower(1);
