@@ -44,6 +44,7 @@ abstract class RecordStateStore implements StateStore, StateBatch.Before {
   private Deduplicator deduplicator;
   private StampLimit stampLimit;
   private Expiries expiries;
+  private ExpiryChanges expiryChanges;
   private TermStarts terms;
   private SessionToken behind = SessionToken.EMPTY;
   private ChangeHistory history;
@@ -127,6 +128,7 @@ abstract class RecordStateStore implements StateStore, StateBatch.Before {
     deduplicator = new Deduplicator(rules, this, holds, split);
     stampLimit = new StampLimit(rules.once().idempotency(), this);
     expiries = new Expiries(rules.data().expiry(), this);
+    expiryChanges = new ExpiryChanges(this::expiriesFrom);
     terms = new TermStarts(this);
     history = new ChangeHistory(rules.watch(), this, progress.applied().index());
     batches = new BatchHistory(this);
@@ -256,13 +258,7 @@ abstract class RecordStateStore implements StateStore, StateBatch.Before {
     AppliedPoint end = progress.applied().after(changes);
     StateBatch written =
         new StateBatch(
-            rules.data(),
-            this,
-            this::expiriesFrom,
-            history,
-            stampLimit,
-            progress.keys(),
-            versionBase());
+            rules.data(), this, expiryChanges, history, stampLimit, progress.keys(), versionBase());
     List<Outcome> outcomes = new ArrayList<>(changes.size());
     Progress next;
     try {
@@ -299,6 +295,7 @@ abstract class RecordStateStore implements StateStore, StateBatch.Before {
       throw failed;
     }
     progress = next;
+    expiryChanges.onWritten(written.adoption().isPresent());
     children.follow(split.command());
     dropEndedLoad();
     if (written.versionBase() != versionBase()) loggedBase = written.versionBase();

@@ -26,7 +26,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.function.Function;
 
 /**
  * What a batch of commands does to the records, put together before any of it is written: the one
@@ -89,13 +88,12 @@ final class StateBatch {
   private long versionBase;
 
   /**
-   * @param cursors the records as they were before the batch, from a key on
    * @param history where changes of users' keys are noted
    */
   StateBatch(
       DataRules rules,
       Before before,
-      Function<byte[], RecordCursor> cursors,
+      ExpiryChanges expiries,
       ChangeHistory history,
       StampLimit stampLimit,
       long keysBefore,
@@ -103,7 +101,7 @@ final class StateBatch {
     this.versionBase = versionBase;
     this.history = history;
     this.stampLimit = stampLimit;
-    this.expiries = new ExpiryChanges(cursors);
+    this.expiries = expiries;
     this.rules = rules;
     this.before = before;
     this.keys = keysBefore;

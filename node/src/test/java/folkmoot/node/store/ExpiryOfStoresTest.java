@@ -6,8 +6,11 @@ import folkmoot.node.store.StateStore.Change;
 import folkmoot.protocol.data.Precondition;
 import folkmoot.protocol.once.Outcome;
 import folkmoot.protocol.store.StoreCommand;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -102,6 +105,31 @@ class ExpiryOfStoresTest extends BothStores {
       assertThat(other.size()).isEqualTo(1);
       applyAt(10, Optional.empty());
       assertThat(other.contentHash()).isEqualTo(store.contentHash());
+    }
+  }
+
+  /** Keys are added and removed before, between and after those that the store has read ahead. */
+  @ParameterizedTest
+  @EnumSource
+  void every_key_expires_in_time_among_many_small_batches(Ground ground) {
+    open(ground);
+    Random random = new Random(1);
+    Map<String, Long> deadlines = new HashMap<>();
+    for (int step = 0; step < 3000; step++) {
+      long now = 3L * step;
+      String key = "k" + random.nextInt(200);
+      int millis = 1 + random.nextInt(step % 5 == 0 ? 30 : 1500);
+      deadlines.values().removeIf(deadline -> deadline <= now);
+      if (step % 7 == 0) {
+        applyAt(now, new StoreCommand.Delete(key));
+        deadlines.remove(key);
+      } else {
+        applyAt(now, putFor(key, "1", millis));
+        deadlines.put(key, now + millis);
+      }
+      long first = deadlines.values().stream().min(Long::compare).orElse(Long.MAX_VALUE);
+      assertThat(store.nextExpiry()).as("step %s", step).isBetween(now + 1, first);
+      assertThat(store.size()).as("step %s", step).isEqualTo(deadlines.size());
     }
   }
 }
