@@ -4,7 +4,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>folkmoot</groupId>
   <artifactId>folkmoot</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>1.0.0</version>
   <packaging>pom</packaging>
   <name>Folkmoot</name>
   <description>A replicated state runtime of typed actors: one API, a choice of guarantees.</description>

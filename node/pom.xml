@@ -5,7 +5,7 @@
   <parent>
     <groupId>folkmoot</groupId>
     <artifactId>folkmoot</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>1.0.0</version>
   </parent>
   <artifactId>folkmoot-runtime</artifactId>
   <name>Folkmoot runtime: the actors of a node, and the server</name>

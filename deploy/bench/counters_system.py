@@ -43,7 +43,7 @@ class Programs:
     def add_tracing(self) -> None:
         """Gives the nodes and later clients folkmoot-opentelemetry, and an SDK that samples 1 % of the calls."""
         classes = os.path.join(self.folder, "traced")
-        module = glob.glob(os.path.join(HERE, "../../http-gateway/opentelemetry/target/*-SNAPSHOT.jar"))
+        module = glob.glob(os.path.join(HERE, "../../http-gateway/opentelemetry/target/*[0-9].jar"))
         if not module:
             raise systems.NotStarted("folkmoot-opentelemetry is not built: run mvn package -DskipTests first")
         for path in [*glob.glob(os.path.join(jvm.jars("counters"), "opentelemetry-*")), *module]:

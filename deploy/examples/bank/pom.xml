@@ -17,7 +17,7 @@
       <dependency>
         <groupId>folkmoot</groupId>
         <artifactId>folkmoot-bom</artifactId>
-        <version>0.1.0-SNAPSHOT</version>
+        <version>1.0.0</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
