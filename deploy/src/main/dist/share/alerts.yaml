@@ -81,7 +81,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: 'A certificate of {{ $labels.instance }} expires within 14 days.'
-          runbook: docs/security.md
+          runbook: docs/tls.md
 
       - alert: FolkmootTlsFilesRefused
         expr: folkmoot_tls_files_usable == 0
@@ -89,7 +89,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: '{{ $labels.instance }} has refused the new files in TLS_DIR.'
-          runbook: docs/security.md
+          runbook: docs/tls.md
 
       - alert: FolkmootClockJumped
         expr: increase(folkmoot_clock_jumps_total[10m]) > 0

@@ -1,4 +1,4 @@
-# Adds TLS and tokens to compose.yaml. SECRETS is an absolute path; docs/security.md says how to fill that folder.
+# Adds TLS and tokens to compose.yaml. SECRETS is an absolute path; docs/tls.md says how to fill that folder.
 #   SECRETS=$PWD/certs docker compose -f share/compose.yaml -f share/compose-secure.yaml up --build
 x-environment: &environment
   - TLS_DIR=/etc/folkmoot/tls

@@ -1,5 +1,5 @@
 # Adds TLS and tokens to kubernetes.yaml: kubectl apply -k share. Clients use https://folkmoot:4000.
-# It needs the secrets folkmoot-tls and folkmoot-access; docs/security.md says how to make them.
+# It needs the secrets folkmoot-tls and folkmoot-access; docs/tls.md says how to make them.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources: [kubernetes.yaml]
