@@ -1,5 +1,6 @@
 """Runs deploy/check-release in a repository of its own, in which scripts play Maven, `moot` and the soak."""
 import os
+import re
 import shutil
 import signal
 import subprocess
@@ -24,7 +25,7 @@ echo "<testsuite><testcase>$inner</testcase></testsuite>" >"deploy/target/failsa
 """,
     "deploy/moot": """#!/bin/sh
 one="{\\"seeds\\":$((${5#*..} - ${5%..*} + 1 - ${UNFINISHED:-0})),\\"failures\\":[]}"
-echo "{\\"strategies\\":[$one,$one]}"
+if [ "$3" = all ]; then echo "{\\"strategies\\":[$one,$one]}"; else echo "$one"; fi
 exit "${SIMULATE:-0}"
 """,
     "deploy/bench/soak": """#!/bin/sh
@@ -70,16 +71,19 @@ class CheckRelease(unittest.TestCase):
     def test_a_larger_run_goes_on_from_a_smaller_one(self):
         small = self.check("--seeds 3 --minutes 2", 0)
         self.assertIn("passed: AIT, BIT\n", small)
-        self.assertIn("passed: 4 seeds", small)
+        self.assertIn("passed: 7 seeds", small)
         self.assertIn("still needs these steps in their full size: seeds, soak.", small)
         self.check("--status", 1)
-        large = self.check("--seeds 50", 0)
+        large = self.check("--seeds 1000", 0)
         self.assertNotIn("== releases", large)
-        self.assertIn("passed: 50 seeds", large)
+        self.assertIn("passed: 1000 seeds", large)
         self.assertIn("passed: 2 minutes, 60 minutes", large)
-        ranges = [line.split()[2].split("..") for line in (small + large).splitlines() if line.startswith("== seeds")]
-        seeds = [seed for first, last in ranges for seed in range(int(first), int(last) + 1)]
-        self.assertEqual(seeds, list(range(seeds[0], seeds[0] + 25)))
+        seeds = {}
+        for strategy, first, last in re.findall(r"== seeds: (\w+) (\d+)\.\.(\d+)", small + large):
+            seeds.setdefault(strategy, []).extend(range(int(first), int(last) + 1))
+        self.assertEqual({strategy: len(each) for strategy, each in seeds.items()},
+                         {"all": 100, "pbft": 50, "quorum": 50, "combined": 700})
+        self.assertEqual(len(set().union(*seeds.values())), 900)
 
     def test_a_pass_counts_only_for_its_tree(self):
         self.check("soak", 0)
