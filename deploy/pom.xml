@@ -116,6 +116,7 @@
     <build.began>${maven.build.timestamp}</build.began>
     <!-- A command is no library. -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
+    <assembly.skipAssembly>false</assembly.skipAssembly>
     <end-to-end.forks>2</end-to-end.forks>
     <example.classes>${project.build.directory}/plugin-classes</example.classes>
     <bank.classes>${project.build.directory}/bank-classes</bank.classes>
@@ -191,6 +192,13 @@
                 <resource>
                   <directory>src/plugin/resources</directory>
                 </resource>
+                <resource>
+                  <directory>${project.basedir}/..</directory>
+                  <includes>
+                    <include>LICENSE</include>
+                  </includes>
+                  <targetPath>META-INF</targetPath>
+                </resource>
               </resources>
             </configuration>
           </execution>
@@ -205,6 +213,13 @@
               <resources>
                 <resource>
                   <directory>examples/bank/src/main/resources</directory>
+                </resource>
+                <resource>
+                  <directory>${project.basedir}/..</directory>
+                  <includes>
+                    <include>LICENSE</include>
+                  </includes>
+                  <targetPath>META-INF</targetPath>
                 </resource>
               </resources>
             </configuration>
@@ -283,6 +298,28 @@
                 <argument>${build.began}</argument>
                 <argument>${project.build.directory}/${project.build.finalName}-proof-of-work.jar</argument>
                 <argument>${project.build.directory}/${project.build.finalName}-bank.jar</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <!-- Only the archive has the Javadoc. The class path of the tests includes folkmoot-pekko. -->
+          <execution>
+            <id>javadoc</id>
+            <phase>package</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <skip>${assembly.skipAssembly}</skip>
+              <executable>${java.home}/bin/java</executable>
+              <classpathScope>test</classpathScope>
+              <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>-XX:+UseSerialGC</argument>
+                <argument>-classpath</argument>
+                <classpath/>
+                <argument>folkmoot.deploy.distribution.ApiJavadoc</argument>
+                <argument>${project.basedir}/..</argument>
+                <argument>${project.build.directory}/javadoc</argument>
               </arguments>
             </configuration>
           </execution>

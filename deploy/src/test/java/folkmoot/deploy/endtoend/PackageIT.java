@@ -1,5 +1,8 @@
 package folkmoot.deploy.endtoend;
 
+import java.util.zip.ZipFile;
+import java.util.stream.Stream;
+
 import static folkmoot.node.Poll.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -109,6 +112,27 @@ class PackageIT {
   void theManualComesWithIt() {
     for (String page : List.of("README.md", "docs/tutorial.md"))
       assertThat(installed.resolve(page)).hasSameBinaryContentAs(Path.of("..", page));
+  }
+
+  @Test
+  void theJavadocHasOnlyPublishedTypes() {
+    Path pages = installed.resolve("docs/javadoc/folkmoot");
+    for (String type : List.of("client/FolkmootClient", "pekko/FolkmootSetup", "testkit/Moot"))
+      assertThat(pages.resolve(type + ".html")).isNotEmptyFile();
+    assertThat(pages.resolve("node/raft/WriteLoad.html")).doesNotExist();
+  }
+
+  @Test
+  void ourJarsHaveTheirLicense() throws IOException {
+    try (Stream<Path> files = Files.walk(installed)) {
+      assertThat(files.filter(file -> file.getFileName().toString().matches("folkmoot-.*\\.jar")))
+          .isNotEmpty()
+          .allSatisfy(jar -> {
+            try (ZipFile zip = new ZipFile(jar.toFile())) {
+              assertThat(zip.getEntry("META-INF/LICENSE")).isNotNull();
+            }
+          });
+    }
   }
 
   @Test
