@@ -233,11 +233,11 @@ final class Leader extends ReplicaRole {
   }
 
   private void appendProposals() {
-    boolean needsAll = proposals.needAllFollowers() || transfer.isUnderWay();
-    List<LogEntry> entries = proposals.append();
-    if (entries.isEmpty()) return;
+    if (proposals.size() == 0) return;
+    // A heartbeat after the append would make the replicators read the new entries from the disk.
     wakeUp();
-    replicators.appended(entries, needsAll || reconfiguration.isUnderWay());
+    boolean needsAll = proposals.needAllFollowers() || transfer.isUnderWay();
+    replicators.appended(proposals.append(), needsAll || reconfiguration.isUnderWay());
   }
 
   @Override

@@ -49,13 +49,18 @@ final class HeartbeatStories {
   /** One of many groups has a short gap in its load. It must not get the grace of an idle one. */
   static long freezeInAGap(ManyGroupsCluster cluster) {
     int leader = cluster.leader();
-    for (int puts = 0; puts < 500; puts++) {
-      cluster.send(leader, new Operation.Put(cluster.key(0), VALUE, MAJORITY), OPTIONS, any -> {});
-      cluster.pass(2);
-    }
+    putSteadily(cluster, 500);
     cluster.pass(700);
     cluster.machines().pause(cluster.machine(leader), 60_000);
     return untilReplaced(cluster, leader);
+  }
+
+  /** Returns when a group that the load has woken sends slow heartbeats. */
+  static long loadAfterARest(ManyGroupsCluster cluster) {
+    long began = cluster.millis();
+    while (cluster.heartbeatInterval().toMillis() != 250 && cluster.millis() - began < 5000)
+      putSteadily(cluster, 1);
+    return cluster.millis() - began;
   }
 
   static long writeAfterAFreeze(ManyGroupsCluster cluster) {
@@ -372,5 +377,13 @@ final class HeartbeatStories {
     long began = cluster.millis();
     cluster.put(node, cluster.key(0), "1", MAJORITY);
     return cluster.millis() - began;
+  }
+
+  private static void putSteadily(ManyGroupsCluster cluster, int puts) {
+    int leader = cluster.leader();
+    for (int sent = 0; sent < puts; sent++) {
+      cluster.send(leader, new Operation.Put(cluster.key(0), VALUE, MAJORITY), OPTIONS, any -> {});
+      cluster.pass(2);
+    }
   }
 }

@@ -85,6 +85,7 @@ final class ManyGroupsCluster extends SplitStoryCluster {
 
   private final Map<Copy, ReplicaView> views = new HashMap<>();
   private final Map<Copy, Runnable> interruptions = new HashMap<>();
+  private final Map<Copy, Duration> intervals = new HashMap<>();
   private final Random chance = world.lots().of("story", 0);
 
   ManyGroupsCluster(long seed, int nodes, Scene scene, NodeRules rules) {
@@ -134,6 +135,10 @@ final class ManyGroupsCluster extends SplitStoryCluster {
   boolean leads(int node, String group) {
     ReplicaView view = views.get(new Copy(node, group));
     return view != null && view.role() == Role.LEADER;
+  }
+
+  Duration heartbeatInterval() {
+    return intervals.get(new Copy(leader(), group(0)));
   }
 
   boolean knowsLeader(int node) {
@@ -222,6 +227,11 @@ final class ManyGroupsCluster extends SplitStoryCluster {
       @Override
       public void role(Voter self, ReplicaView view) {
         views.put(copy, view);
+      }
+
+      @Override
+      public void beatsEvery(Voter self, Duration interval) {
+        intervals.put(copy, interval);
       }
 
       @Override
