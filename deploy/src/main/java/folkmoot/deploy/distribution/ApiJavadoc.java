@@ -10,7 +10,15 @@ import java.util.spi.ToolProvider;
 /** Writes the Javadoc of the types that {@code docs/published-api.txt} lists. */
 public final class ApiJavadoc {
 
-  private static final List<String> MODULES = List.of("protocol", "protocol/checker", "http-gateway", "http-gateway/client", "http-gateway/pekko", "node", "node/testkit");
+  private static final List<String> MODULES =
+      List.of(
+          "protocol",
+          "protocol/checker",
+          "http-gateway",
+          "http-gateway/client",
+          "http-gateway/pekko",
+          "node",
+          "node/testkit");
 
   private ApiJavadoc() {}
 

@@ -1,8 +1,5 @@
 package folkmoot.deploy.endtoend;
 
-import java.util.zip.ZipFile;
-import java.util.stream.Stream;
-
 import static folkmoot.node.Poll.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -17,6 +14,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import java.util.zip.ZipFile;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -127,11 +125,12 @@ class PackageIT {
     try (Stream<Path> files = Files.walk(installed)) {
       assertThat(files.filter(file -> file.getFileName().toString().matches("folkmoot-.*\\.jar")))
           .isNotEmpty()
-          .allSatisfy(jar -> {
-            try (ZipFile zip = new ZipFile(jar.toFile())) {
-              assertThat(zip.getEntry("META-INF/LICENSE")).isNotNull();
-            }
-          });
+          .allSatisfy(
+              jar -> {
+                try (ZipFile zip = new ZipFile(jar.toFile())) {
+                  assertThat(zip.getEntry("META-INF/LICENSE")).isNotNull();
+                }
+              });
     }
   }
 
