@@ -207,12 +207,14 @@ final class LocalReads {
         causal ? behind : SessionToken.EMPTY);
   }
 
-  /** A strong read misses nothing that was committed before it came. */
+  /** A strong read and a bound refer to the arrival of the read, so their staleness does, too. */
   private Optional<Long> staleness(PendingRead read, long appliedIndex) {
     if (read.given() == ReadLevel.STRONG) return Optional.of(0L);
     OptionalLong since = held.freshSince(read.query(), staleness.since(appliedIndex));
     if (since.isEmpty()) return Optional.empty();
-    long nanos = Math.max(0, clock.nanos() - since.getAsLong());
+    boolean isBounded = read.given() == ReadLevel.BOUNDED_STALENESS;
+    long untilNanos = isBounded ? read.arrivedNanos() : clock.nanos();
+    long nanos = Math.max(0, untilNanos - since.getAsLong());
     return Optional.of((nanos + 999_999) / 1_000_000);
   }
 

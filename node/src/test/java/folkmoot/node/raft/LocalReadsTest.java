@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import folkmoot.node.statemachine.StateMachine;
 import folkmoot.node.statemachine.StateMachineRef;
 import folkmoot.node.time.Clock;
+import folkmoot.protocol.client.Bound;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
@@ -41,11 +42,12 @@ class LocalReadsTest {
   private final TestInbox<StateMachine.Command> stateMachine = TestInbox.create();
   private final TestInbox<StateMachine.Event> replica = TestInbox.create();
   private final TestInbox<ClientReply> client = TestInbox.create();
+  private final StalenessTracker staleness = new StalenessTracker(StalenessRule.paper());
   private final LocalReads reads =
       new LocalReads(
           new StateMachineRef(stateMachine.getRef(), replica.getRef()),
           new AppliedTermIndex(SeenRule.exact(), LogTerms.EMPTY.append(1)),
-          new StalenessTracker(StalenessRule.paper()),
+          staleness,
           STILL,
           () -> SERVED,
           new HeldReads(HoldRules.STANDARD.hold(), new KnownHolds()));
@@ -78,6 +80,23 @@ class LocalReadsTest {
     ask(ReadLevel.SESSION, new Point(2, 2));
     reads.handed(List.of(entry(1, 2)));
     assertLost(new Point(1, 2));
+  }
+
+  @Test
+  void counts_the_staleness_of_a_bounded_read_until_its_arrival() {
+    staleness.confirmed(1, -503_000_000, -502_000_000);
+    Optional<Bound> bound = Optional.of(new Bound(Optional.of(500L), Optional.empty()));
+    assertThat(stalenessAfter4Ms(1, new Operation.Read("k", ReadLevel.BOUNDED_STALENESS, 0, bound)))
+        .isEqualTo(499);
+    assertThat(stalenessAfter4Ms(2, new Operation.Read("k", ReadLevel.EVENTUAL, 0))).isEqualTo(503);
+  }
+
+  private long stalenessAfter4Ms(long token, Operation.Query query) {
+    Point seen = new Point(1, 1);
+    reads.serveAt(
+        1, new PendingRead(7, query, query.level(), seen, -4_000_000, 1, false, client.getRef()));
+    reads.answered(new StateMachine.KeyRead(token, "k", Optional.empty(), 1));
+    return ((ClientReply.Absent) client.receiveMessage()).given().stalenessMillis().orElseThrow();
   }
 
   private void assertLost(Point committed) {
