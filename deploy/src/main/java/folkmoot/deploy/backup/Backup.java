@@ -157,7 +157,24 @@ public final class Backup {
         throw Failure.usage("--keyspace " + name + ": its strategy has no export");
       entry.ifPresentOrElse(keyspaces::add, () -> leftOut.add(name));
     }
+    keyspaces.forEach(this::warnOfPins);
     return gaps.manifest(began, keyspaces, leftOut, hasRanges);
+  }
+
+  private void warnOfPins(Manifest.Entry keyspace) {
+    if (keyspace.content() != KeyspaceContent.ENTITIES) return;
+    String name = keyspace.name();
+    HttpAnswer answer = cluster.get(name, ClusterAccess.path(name) + "/entity-types");
+    for (JsonNode type : answer.json().path("types"))
+      if (type.hasNonNull("pin"))
+        terminal.complain(
+            lacksPin(name, type.path("name").asText(), type.at("/pin/version").asInt()));
+  }
+
+  static String lacksPin(String keyspace, String type, int version) {
+    return Terminal.plain(
+        "a backup has no version pins: restore with --paused, and run `moot entity pin %s %s %s`"
+            .formatted(keyspace, type, version));
   }
 
   /**

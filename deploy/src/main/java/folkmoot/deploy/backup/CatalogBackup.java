@@ -58,6 +58,11 @@ final class CatalogBackup {
     List<Manifest.Part> parts = new ArrayList<>();
     for (Keyspace.Group group : keyspace.groups())
       parts.add(partition(keyspace, group, parts.size()));
+    keyspace
+        .pins()
+        .forEach(
+            (type, pin) ->
+                terminal.complain(Backup.lacksPin(keyspace.name(), type, pin.version())));
     List<Integer> former =
         hasPositions(keyspace) ? keyspace.splits().formerPartitions() : List.of();
     entries.add(

@@ -204,6 +204,22 @@ class EntityIncidentsIT {
   }
 
   @Test
+  void aBackupNamesThePinsThatItLeavesOut(@TempDir Path data) {
+    String backup = "backup " + folder.resolve("pinned.zip");
+    String pin = "entity pin shop plan 3";
+    try (EmbeddedNode own =
+        EmbeddedNode.builder(data).timeout(Poll.PATIENCE).entities(Subscriptions.CENTS).start()) {
+      own.ready().join();
+      moot(own.httpPort(), 0, "keyspace create shop --content entities");
+      moot(own.httpPort(), 0, "entity ask shop plan ann Subscribe {'price':5}");
+      assertThat(moot(own.httpPort(), 0, backup)).doesNotContain("version pins");
+      moot(own.httpPort(), 0, pin);
+      assertThat(moot(own.httpPort(), 0, backup)).containsOnlyOnce(pin);
+    }
+    assertThat(moot(0, backup + " --data-dir " + data)).containsOnlyOnce(pin);
+  }
+
+  @Test
   void aRepairNamesTheVersionOfItsState() {
     String euros = " {'price':5,'isActive':false,'bills':0}";
     assertThat(moot(0, "entity show repairs plan ann")).contains("state version: 1");
