@@ -2793,7 +2793,7 @@ components:
       description: The level that was really given; of a write `strong`, or `eventual` if it may yet be lost.
       schema: { type: string }
     X-Staleness-Ms:
-      description: The state misses nothing that was committed so long before; left out if the node does not know.
+      description: The state misses nothing that was committed so long before the answer, or before the arrival of a strong or bounded read; left out if the node does not know.
       schema: { type: integer, format: int64, minimum: 0 }
     X-Served-Region:
       description: Where a region was named - that of the node that served; of a page of several partitions, of each.
@@ -3150,7 +3150,7 @@ components:
     Subscription:
       description: >-
         Server-Sent Events. `event` has a StreamEvent, and its number as id. `progress` comes first, after events of other types, and after
-        2 s of silence; it has `caughtUp`, and `oldest` if wanted events were trimmed. `end` has the reason `stopping` or `busy`; connect again with the last id. In a keyspace it may also be `complete`, `dropped` or `unavailable`. `refused` is as for a watch.
+        2 s of silence; it has `caughtUp`, and `oldest` if wanted events were trimmed. `end` has the reason `stopping`, `busy` or `unavailable`; connect again with the last id. In a keyspace it may also be `complete` or `dropped`. `refused` is as for a watch.
         If `from` is beyond the next event, the first `progress` has `ahead` and the `last` number. A Last-Event-ID or a consumer beyond
         the last event gets 409 ahead_of_stream, and so does a position that a restore or a recovery has skipped.
         A subscription that waits at such a position ends with `unavailable`.

@@ -223,6 +223,22 @@ class ServiceFeaturesTest {
     }
   }
 
+  @Test
+  void aNodeWithoutAMajoritySendsItsSubscribersAway(@TempDir Path folder) throws IOException {
+    try (LocalNodes pair = new LocalNodes(2, folder, Map.of())) {
+      JsonCalls survivor = new JsonCalls(pair, 0);
+      survivor.send(200, "PUT /v1/locks/chief", wish("ann", 0));
+      try (Socket stream = survivor.open("GET /v1/streams/subscribe", "");
+          Socket lock = survivor.open("GET /v1/locks/chief/watch", "")) {
+        List<Iterator<String>> feeds = List.of(JsonCalls.events(stream), JsonCalls.events(lock));
+        for (Iterator<String> feed : feeds) assertThat(feed.next()).doesNotStartWith("end");
+        pair.node(1).crash();
+        for (Iterator<String> feed : feeds)
+          Poll.until("the end", () -> feed.next().equals("end {'reason':'unavailable'}"));
+      }
+    }
+  }
+
   private static String call(String path, String more) {
     return "{'call':{'participant':'shop','path':'" + path + "'," + more + "}}";
   }

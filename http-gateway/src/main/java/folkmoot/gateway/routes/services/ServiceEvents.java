@@ -159,9 +159,8 @@ final class ServiceEvents {
         .mapConcat(tick -> List.of());
   }
 
-  /** A subscriber of a keyspace must not wait at a node that gets no more events. */
+  /** A subscriber must not wait at a node that gets no more events. */
   private static Source<Rendered, ?> silenceUntilCutOff(ServiceClient client) {
-    if (client.ofStreams().isEmpty()) return Source.never();
     return Source.tick(MAJORITY_CHECK, MAJORITY_CHECK, client)
         .mapAsync(1, ServiceClient::reachesMajority)
         .takeWhile(reaches -> reaches)
