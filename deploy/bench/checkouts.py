@@ -16,14 +16,14 @@ ROOT = Path(systems.HERE).parent.parent
 RELEASE = "16ad9c83"
 
 
-def release() -> Path:
-    """Takes the release from the git history, into the folder in which the tests of upgrades have it."""
-    root = ROOT / "deploy/target/releases" / RELEASE
+def release(commit: str = RELEASE) -> Path:
+    """Takes a release from the git history, into the folder in which the tests of upgrades have it."""
+    root = ROOT / "deploy/target/releases" / commit
     if not root.is_dir():
         archive, partial = root.with_suffix(".tar"), root.with_suffix(".partial")
         shutil.rmtree(partial, ignore_errors=True)
         partial.mkdir(parents=True)
-        jvm.run("git", "-C", str(ROOT), "archive", "-o", str(archive), RELEASE)
+        jvm.run("git", "-C", str(ROOT), "archive", "-o", str(archive), commit)
         jvm.run("tar", "-xf", str(archive), "-C", str(partial))
         archive.unlink()
         partial.rename(root)

@@ -198,7 +198,14 @@ class Cluster:
         process.kill()
         process.wait()
 
-    def start(self, node: Node, **more_settings: str) -> None:
+    def stop(self, node: Node) -> None:
+        process = self._processes.pop(node)
+        process.terminate()
+        process.wait(START_SECONDS)
+
+    def start(self, node: Node, distribution: Path | None = None, /, **more_settings: str) -> None:
+        """Starts a node of the cluster's own distribution, or of this one."""
+        launcher = (distribution.resolve() / "bin" if distribution else self._bin) / "folkmoot"
         data = self.home / node.name
         data.mkdir(exist_ok=True)
         scheme = "https" if self._tls else "http"
@@ -211,7 +218,7 @@ class Cluster:
         else:
             settings["INSECURE"] = "true"
         with (data / "node.log").open("ab") as log:
-            process = subprocess.Popen([*self._namespaces[node], str(self._bin / "folkmoot")], cwd=data,
+            process = subprocess.Popen([*self._namespaces[node], str(launcher)], cwd=data,
                                        env=os.environ | settings, stdout=log, stderr=log)
         self._processes[node] = process
         # As ProcessIdentity writes it.
@@ -312,7 +319,8 @@ class Cluster:
 
     def require_running(self) -> None:
         for node, process in self._processes.copy().items():
-            if process.poll() is not None:
+            # Another thread may have ended it on purpose meanwhile.
+            if process.poll() is not None and self._processes.get(node) is process:
                 last = self.log(node).strip().rpartition("\n")[2]
                 print(f"{node.name} has ended with exit code {process.returncode}: {last}", file=sys.stderr)
                 sys.exit(MISSED)

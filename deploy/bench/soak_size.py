@@ -19,6 +19,7 @@ SAMPLES_PER_QUARTER = 30
 LEAST_SAMPLE_SECONDS = 5
 # These explain the resident memory, of which only the sum is judged.
 PARTS = ("heap_mib", "compiled_code_mib", "mapped_files_mib", "other_mib")
+PARTS_OF_DISK = ("journal_mib",)
 
 
 def resident_parts(pid: int, jvm_info: str) -> dict[str, float]:
@@ -56,7 +57,8 @@ def sample(cluster: Cluster, node: Node, quarter: int) -> dict[str, float]:
             "threads": len(os.listdir(f"/proc/{pid}/task")),
             "open_files": len(files),
             "sockets": sum(file.startswith("socket:") for file in files),
-            "disk_mib": processes.folder_bytes(data) / 2**20}
+            "disk_mib": processes.folder_bytes(data) / 2**20,
+            "journal_mib": processes.folder_bytes(data / "journal") / 2**20}
 
 
 def watch(cluster: Cluster, began: float, quarter_seconds: float,
@@ -78,6 +80,9 @@ def has_kept_its_size(quarters: list[list[dict[str, float]]]) -> bool:
         means = [round(mean(each[figure] for each in quarter), 1) for quarter in quarters]
         if figure in PARTS:
             report(part_of_resident=figure, quarters=means)
+            continue
+        if figure in PARTS_OF_DISK:
+            report(part_of_disk=figure, quarters=means)
             continue
         second, last = means[1], means[3]
         met = last <= MOST_GROWTH * second

@@ -1,0 +1,57 @@
+"""Rolls the nodes of the soak back to the previous release under load, and upgrades them again.
+
+That comes first, because the archive and the events raise the format, which closes the way back.
+"""
+import collections
+import json
+import time
+from collections.abc import Callable
+from pathlib import Path
+
+from checks import report
+from namespaces import Cluster, Node
+from soak_builds import PreviousRelease
+from soak_requests import eventually
+
+# `moot check` prints its progress every five seconds, so an earlier count may be from before the restart.
+REPORT_SECONDS = 6
+
+Progress = Callable[[], collections.Counter[str]]
+
+
+class Rollback:
+    def __init__(self, previous: PreviousRelease, previous_plugins: Path) -> None:
+        self.previous, self.previous_plugins = previous, previous_plugins
+        # Each node starts with these settings.
+        self.pin = {"MAX_FORMAT": str(previous.format)}
+
+    def run(self, cluster: Cluster, progress: Progress) -> bool:
+        """Restarts one node at a time, and ends at the first step that fails."""
+        present_format = json.loads(cluster.insist(cluster.nodes[0], "GET", "/status"))["level"]
+        if not judge_step("pinned", cluster, cluster.nodes[0], present_format, progress):
+            return False
+        for node in cluster.nodes:
+            cluster.stop(node)
+            cluster.start(node, self.previous.distribution, PLUGINS_DIR=str(self.previous_plugins))
+            if not judge_step(f"back at {self.previous.commit}", cluster, node, self.previous.format, progress):
+                return False
+        self.pin = {}
+        for node in cluster.nodes:
+            cluster.stop(node)
+            cluster.start(node)
+            if not judge_step("upgraded", cluster, node, present_format, progress):
+                return False
+        return True
+
+
+def judge_step(step: str, cluster: Cluster, node: Node, release_format: int, progress: Progress) -> bool:
+    """The node must become ready with a release of this format, and all workloads must then go on."""
+    cluster.insist(node, "GET", "/health/ready")
+    time.sleep(REPORT_SECONDS)
+    before = progress()
+    all_go_on = eventually(lambda: len(progress() - before) == len(before))
+    status = json.loads(cluster.insist(node, "GET", "/status"))
+    met: bool = all_go_on and status["level"] == release_format
+    report(rollback=step, node=node.name, format_of_release=status["level"], format_in_use=status["format"]["inUse"],
+           operations=progress() - before, met=met)
+    return met
