@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import java.util.zip.ZipFile;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -109,6 +110,28 @@ class PackageIT {
   void theManualComesWithIt() {
     for (String page : List.of("README.md", "docs/tutorial.md"))
       assertThat(installed.resolve(page)).hasSameBinaryContentAs(Path.of("..", page));
+  }
+
+  @Test
+  void theJavadocHasOnlyPublishedTypes() {
+    Path pages = installed.resolve("docs/javadoc/folkmoot");
+    for (String type : List.of("client/FolkmootClient", "pekko/FolkmootSetup", "testkit/Moot"))
+      assertThat(pages.resolve(type + ".html")).isNotEmptyFile();
+    assertThat(pages.resolve("node/raft/WriteLoad.html")).doesNotExist();
+  }
+
+  @Test
+  void ourJarsHaveTheirLicense() throws IOException {
+    try (Stream<Path> files = Files.walk(installed)) {
+      assertThat(files.filter(file -> file.getFileName().toString().matches("folkmoot-.*\\.jar")))
+          .isNotEmpty()
+          .allSatisfy(
+              jar -> {
+                try (ZipFile zip = new ZipFile(jar.toFile())) {
+                  assertThat(zip.getEntry("META-INF/LICENSE")).isNotNull();
+                }
+              });
+    }
   }
 
   @Test
