@@ -13,6 +13,7 @@ import folkmoot.protocol.raft.Voter;
 import folkmoot.protocol.saga.Saga;
 import folkmoot.protocol.saga.SagaCodec;
 import folkmoot.protocol.saga.SagaStore;
+import folkmoot.protocol.split.Seal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -42,6 +43,9 @@ final class LostMajority implements Workload {
 
   /** The last entry of each group that any surviving copy had applied. */
   private final Map<String, AppliedPoint> applied = new TreeMap<>();
+
+  /** Is the same, but ends at a seal: children continue their parent's log from there. */
+  private final Map<String, AppliedPoint> inherited = new TreeMap<>();
 
   private SimulatedMachine survivor;
 
@@ -122,7 +126,7 @@ final class LostMajority implements Workload {
     for (String group : groups())
       for (StateStore copy : copies(group))
         if (copy.appliedIndex() > applied.getOrDefault(group, AppliedPoint.START).index())
-          applied.put(group, new AppliedPoint(copy.appliedIndex(), copy.appliedTerm()));
+          noteApplied(group, copy);
     SortedSet<String> lost = new TreeSet<>();
     for (SimulatedMachine machine : cluster.members())
       if (machine.isLost()) lost.add(machine.voter.nodeId());
@@ -141,6 +145,13 @@ final class LostMajority implements Workload {
       if (cluster.latestCatalog().find(name).isPresent()) return List.of(name + " is not dropped");
     }
     return cluster.memberDisks().stream().filter(cluster::isGone).map(Voter::toString).toList();
+  }
+
+  private void noteApplied(String group, StateStore copy) {
+    AppliedPoint last = new AppliedPoint(copy.appliedIndex(), copy.appliedTerm());
+    Seal seal = copy.split().seal();
+    applied.put(group, last);
+    inherited.put(group, seal.index() == 0 ? last : new AppliedPoint(seal.index(), seal.term()));
   }
 
   private List<String> addNodes() {
@@ -169,8 +180,10 @@ final class LostMajority implements Workload {
       if (run.log.none()) run.log.check(copiesAgree(group), "recovery: copies of %s differ", group);
     }
     applied.forEach(
-        (group, point) -> {
-          for (StateStore copy : copies(cluster.latestCatalog().heirOf(group).orElse(group)))
+        (group, last) -> {
+          Optional<String> heir = cluster.latestCatalog().heirOf(group);
+          AppliedPoint point = heir.isPresent() ? inherited.get(group) : last;
+          for (StateStore copy : copies(heir.orElse(group)))
             if (run.log.none())
               run.log.check(has(copy, point), "recovery: %s lacks %s", group, point);
         });
