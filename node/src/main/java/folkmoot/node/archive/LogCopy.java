@@ -5,6 +5,7 @@ import folkmoot.protocol.ByteWriter;
 import folkmoot.protocol.archive.LogRequest;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.token.Point;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -19,9 +20,13 @@ final class LogCopy {
   /** So long a silent copy is awaited, if the others have compacted their logs. */
   private static final int MOST_MISSED_ROUNDS = 3;
 
+  /** Followers learn of a commit, such as the end of a cut, within this time. */
+  private static final Duration COMMIT_DELAY = Duration.ofMillis(500);
+
   private final Archiver archiver;
   private final List<byte[]> pieces = new ArrayList<>();
   private int bytes;
+  private boolean hasWaited;
 
   LogCopy(Archiver archiver) {
     this.archiver = archiver;
@@ -87,6 +92,14 @@ final class LogCopy {
           answer.clientReply().orElse(null) instanceof ClientReply.EngineAnswer reply
               ? LogRequest.Page.decode(reply.json())
               : LogRequest.Page.of(LogRequest.Status.BEHIND);
+      boolean isBehind =
+          page.status() == LogRequest.Status.BEHIND && answer.clientReply().isPresent();
+      if (isBehind && compacted > 0 && !hasWaited) {
+        // The next round would ask just as early.
+        hasWaited = true;
+        archiver.after(Archiver.Task.LOG, COMMIT_DELAY, this::next);
+        return;
+      }
       if (page.status() == LogRequest.Status.BROKEN)
         archiver.restart(part.track, "it was recovered, or loaded beside its log");
       if (page.status() == LogRequest.Status.COMPACTED) compacted++;

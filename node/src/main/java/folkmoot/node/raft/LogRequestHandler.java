@@ -28,9 +28,12 @@ record LogRequestHandler(Replica replica, ClientRequest request) {
     long after = asked.after().index();
     if (verdicts.stream().anyMatch(replica.facts().archiveRule()::hasDiverged)
         || after > asked.through()) reply(Page.of(Status.BROKEN));
+    // The archiver must not wait for a copy that is behind, if that will never have the entries.
+    else if (after < Math.min(asked.through(), log.base().index()))
+      reply(Page.of(Status.COMPACTED));
     else if (verdicts.contains(SeenRule.Verdict.AHEAD)) reply(Page.of(Status.BEHIND));
     else if (after == asked.through()) reply(new Page(Status.READ, asked.after(), new byte[0]));
-    else if (after < log.base().index()) reply(Page.of(Status.COMPACTED));
+
     // A damaged log may end before its state.
     else if (log.termAt(asked.through()) != applied.at(asked.through()).term())
       reply(Page.of(Status.BEHIND));

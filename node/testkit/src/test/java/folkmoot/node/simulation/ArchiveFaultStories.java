@@ -116,11 +116,15 @@ final class ArchiveFaultStories {
     cluster.pass(2000);
 
     assertThat(entryAt(cluster, leader, Point.NONE)).isEqualTo(LogRequest.Status.COMPACTED);
+    assertThat(entryAt(cluster, leader, Point.NONE, new Point(1000, 1000)))
+        .as("the answer of a copy that is also behind")
+        .isEqualTo(LogRequest.Status.COMPACTED);
     requireNoBreak(archive);
   }
 
-  private static LogRequest.Status entryAt(SplitStoryCluster cluster, int node, Point after) {
-    Operation read = new LogRequest(after, after.index() + 1, List.of()).toCall();
+  private static LogRequest.Status entryAt(
+      SplitStoryCluster cluster, int node, Point after, Point... expected) {
+    Operation read = new LogRequest(after, after.index() + 1, List.of(expected)).toCall();
     Answer answer =
         cluster.await(
             then ->
