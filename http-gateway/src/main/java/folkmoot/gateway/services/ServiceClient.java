@@ -1,5 +1,6 @@
 package folkmoot.gateway.services;
 
+import folkmoot.gateway.Answer;
 import folkmoot.gateway.KeyspaceCache;
 import folkmoot.gateway.client.RequestOptions;
 import folkmoot.gateway.client.StoreClient;
@@ -36,12 +37,22 @@ public record ServiceClient(
         .orElseGet(() -> keyspaces().find(Keyspace.SERVICES).orElseThrow().groups().get(0));
   }
 
-  /** Tells whether a majority of its group answers this node. */
+  /**
+   * Tells whether a majority of its group answers this node. A refusal under load counts as yes.
+   */
   public CompletionStage<Boolean> reachesMajority() {
     CompletableFuture<Boolean> reaches = new CompletableFuture<>();
-    submit(
+    store.submit(
+        group().id(),
         new Operation.Read("-", ReadLevel.STRONG, 0),
-        reply -> reaches.complete(reply.filter(ClientReply.Absent.class::isInstance).isPresent()));
+        RequestOptions.of(TIMEOUT),
+        answer -> {
+          ClientReply reply = answer.clientReply().orElse(null);
+          reaches.complete(
+              reply instanceof ClientReply.Absent
+                  || reply instanceof ClientReply.Overloaded
+                  || answer instanceof Answer.TooMany);
+        });
     return reaches;
   }
 
