@@ -173,8 +173,13 @@ public final class Backup {
 
   static String lacksPin(String keyspace, String type, int version) {
     return Terminal.plain(
-        "a backup has no version pins: restore with --paused, and run `moot entity pin %s %s %s`"
-            .formatted(keyspace, type, version));
+        "a backup has no version pins: restore with --paused, and run `moot entity pin "
+            + keyspace
+            + " "
+            + type
+            + " "
+            + version
+            + "`");
   }
 
   /**
