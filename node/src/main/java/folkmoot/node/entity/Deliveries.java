@@ -33,6 +33,7 @@ final class Deliveries {
   private final Map<EntityId, List<Due>> waiting = new LinkedHashMap<>();
   private final Map<EntityId, Integer> atHost = new HashMap<>();
   private final Set<EntityId> held = new HashSet<>();
+  private final Set<EntityId> needNewerCode = new HashSet<>();
   private int bytes;
 
   /**
@@ -112,6 +113,17 @@ final class Deliveries {
 
   /** The next scan begins at the first command, so what was held may be tried again. */
   void restart() {
+    needNewerCode.retainAll(held);
     held.removeIf(entity -> !atHost.containsKey(entity));
+  }
+
+  void noteNeedOfNewerCode(EntityId entity, boolean needs) {
+    if (needs && isOrdered) needNewerCode.add(entity);
+    else needNewerCode.remove(entity);
+  }
+
+  /** The rest of this pass leaves out the entities that needed newer code at their last attempt. */
+  void skipThoseThatNeedNewerCode() {
+    held.addAll(needNewerCode);
   }
 }

@@ -255,6 +255,7 @@ final class EntityScheduler {
 
   private void onDone(Done done) {
     deliveries.done(done.due(), done.isHeld());
+    deliveries.noteNeedOfNewerCode(done.due().message().to(), done.needsNewerCode());
     if (isOfCalls()) sender.onDone(done);
     else if (done.needsNewerCode()) heldForCode++;
     else heldInARow = done.isHeld() ? heldInARow + 1 : 0;
@@ -309,6 +310,9 @@ final class EntityScheduler {
       if (calls.isShort()) cursor = Optional.empty();
       deliveries.restart();
     }
+    // A new message must not wait until a long backlog has been tried again in vain.
+    if (hasMore && heldForCode > 0 && earliestWakeMillis != Long.MAX_VALUE)
+      deliveries.skipThoseThatNeedNewerCode();
     if (subject.queue() == DueQueue.TIMERS && earliestWakeMillis != Long.MAX_VALUE)
       cursor =
           cursor.filter(
