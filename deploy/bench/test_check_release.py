@@ -24,7 +24,9 @@ echo "<testsuite><testcase>$inner</testcase></testsuite>" >"deploy/target/failsa
 [ -z "$NESTED" ] || echo "$NESTED" >"deploy/target/failsafe-reports/TEST-a.$name\\$Inner.xml"
 """,
     "deploy/moot": """#!/bin/sh
-one="{\\"seeds\\":$((${5#*..} - ${5%..*} + 1 - ${UNFINISHED:-0})),\\"failures\\":[]}"
+[ "$2" != --seeds ] || exit "${AGAIN:-0}"
+[ "$3" != "$BROKEN" ] || { failure='{"violation":"lost","again":"deploy/moot simulate --seeds 5 --trace"}' SIMULATE=7; }
+one="{\\"seeds\\":$((${5#*..} - ${5%..*} + 1 - ${UNFINISHED:-0})),\\"failures\\":[$failure]}"
 if [ "$3" = all ]; then echo "{\\"strategies\\":[$one,$one]}"; else echo "$one"; fi
 exit "${SIMULATE:-0}"
 """,
@@ -112,6 +114,24 @@ class CheckRelease(unittest.TestCase):
         self.assertEqual(self.check("seeds soak", 1, SIMULATE="7", SOAK="7").count(" FAILED: "), 2)
         self.assertNotIn("passed:", self.check("seeds", 1, UNFINISHED="1"))
 
+    def test_after_a_fix_only_the_failed_seed_runs_again(self):
+        self.assertRegex(self.check("seeds --seeds 1000", 1, BROKEN="combined"),
+                         "passed: 999 seeds.*FAILED: deploy/moot simulate --seeds 5")
+        (self.root / "fix").write_text("a")
+        self.commit()
+        self.check("seeds --seeds 1000 --since HEAD~", 1, AGAIN="7")
+        self.assertEqual(re.findall("== seeds: (.*)", self.check("seeds --seeds 1000 --since HEAD~", 0)),
+                         ["deploy/moot simulate --seeds 5"])
+        self.check("seeds --seeds 1000 --status", 1)
+
+    def test_a_later_failure_cancels_the_pass_of_an_earlier_commit(self):
+        self.check("soak", 0)
+        (self.root / "fix").write_text("a")
+        self.commit()
+        self.assertIn("which counts, too", self.check("soak --status --since HEAD~", 0))
+        self.check("soak", 1, SOAK="7")
+        self.check("soak --status --since HEAD~", 1)
+
     def test_an_interruption_ends_the_step_and_keeps_what_has_passed(self):
         with self.start("seeds soak --seeds 2", ENDLESS="yes") as process:
             pid = next(int(line.split()[1]) for line in process.stdout if line.startswith("pid "))
@@ -127,5 +147,5 @@ class CheckRelease(unittest.TestCase):
         self.check("soak", 0, HANG_UP="yes")
 
     def test_bad_input_gets_one_line(self):
-        for line in ("sock", "--seeds 0", "--seeds many", "--minutes 1", "--fast"):
+        for line in ("sock", "--seeds 0", "--seeds many", "--minutes 1", "--fast", "--since nowhere"):
             self.assertEqual(self.check(line, 2).count("\n"), 1, line)
