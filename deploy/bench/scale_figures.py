@@ -17,7 +17,15 @@ PUBLISHED = {
     "http-64": (RATE, "HTTP puts/s, 64 partitions"),
     "client-64-1024": (RATE, "client puts/s, 64 partitions, 1 024 open"),
     "commands-8": (RATE, "commands/s, 8 partitions"),
-    "commands-64": (RATE, "commands/s, 64 partitions")}
+    "commands-64": (RATE, "commands/s, 64 partitions"),
+    "elections": ("elections", "elections, 64 partitions, 1 024 calls open"),
+    "lone": ("ms", "a lone put, ms"),
+    "watch": ("ms", "a put until the watches at all nodes have it, ms"),
+    "timer": ("ms", "delay of a timer, ms"),
+    **{f"{fault}-{state}-{partitions}": ("ms", f"failover after {cause} {load}, {size}, ms")
+       for fault, cause in (("freeze", "a freeze"), ("kill", "SIGKILL"))
+       for partitions, size in ((1, "1 partition"), (64, "64 partitions"))
+       for state, load in (("busy", "under load"), ("rest", "at rest"))}}
 
 
 @dataclass(frozen=True)
@@ -44,13 +52,20 @@ def ratio(ours: float, theirs: float) -> float:
     return 1 if ours == theirs else ours / theirs if theirs else math.inf
 
 
+def ratios_of(figures: dict[str, list[float]]) -> list[float]:
+    return list(map(ratio, figures["this"], figures.get("other", [])))
+
+
+def median_and_range(ratios: list[float]) -> str:
+    return f"{median(ratios):.2f}× ({min(ratios):.2f}–{max(ratios):.2f})" if ratios else ""
+
+
 def line(figures: dict[str, list[float]], gate: Gate | None) -> str:
     """It has the median and the range of each side, and of the ratios of the pairs."""
     parts = [f"{side} {number(median(runs))} ({number(min(runs))}–{number(max(runs))})"
              for side, runs in figures.items()]
-    ratios = list(map(ratio, figures["this"], figures.get("other", [])))
-    if ratios:
-        parts.append(f"ratio {median(ratios):.2f}× ({min(ratios):.2f}–{max(ratios):.2f})")
+    if ratios := ratios_of(figures):
+        parts.append(f"ratio {median_and_range(ratios)}")
     if gate:
         parts.append(gate.verdict(figures["this"], ratios))
     return "  ".join(parts)
@@ -75,7 +90,8 @@ def page(text: str, kept: dict[str, Any]) -> str:
             is_cold = any(median(runs) >= QUIET_SHARE for runs in taken.get(COMPILERS, {}).values())
             lines.append([title + " (not warm)" * is_cold,
                           *(number(median(taken[unit][side])) if side in taken[unit] else ""
-                            for side in ("this", "other", "etcd"))])
+                            for side in ("this", "other", "etcd")), median_and_range(ratios_of(taken[unit]))])
             sources.append(source(kept[name]["where"]))
-    part = [*markdown(["measured", "Folkmoot", "the other checkout", "etcd"], lines), "", *dict.fromkeys(sources)]
+    headings = ["measured", "Folkmoot", "the other checkout", "etcd", "ratio of the pairs"]
+    part = [*markdown(headings, lines), "", *dict.fromkeys(sources)]
     return str(replaced(text, BEGIN, "\n".join(part if lines else ["No run of it is published."]) + "\n"))

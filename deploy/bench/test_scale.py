@@ -52,7 +52,7 @@ class Scale(unittest.TestCase):
                  "http-8": {scale_figures.RATE: {"this": [4], "other": [2]}, "compilers": {"other": [0.2]}}}
         page = scale_figures.page(results.read_page(),
                                   {name: {"verdict": each, "where": WHERE} for name, each in taken.items()})
-        self.assertIn("| 20 |  | 7 |\n| HTTP puts/s, 8 partitions (not warm) | 4 | 2 |  |", page)
+        self.assertIn("| 20 |  | 7 |  |\n| HTTP puts/s, 8 partitions (not warm) | 4 | 2 |  | 2.00× (2.00–2.00) |", page)
 
     def test_the_page_in_the_repository_is_up_to_date(self):
         page, kept = results.read_page(), results.kept(dimensions.KEPT)
