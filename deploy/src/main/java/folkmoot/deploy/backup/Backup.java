@@ -157,29 +157,24 @@ public final class Backup {
         throw Failure.usage("--keyspace " + name + ": its strategy has no export");
       entry.ifPresentOrElse(keyspaces::add, () -> leftOut.add(name));
     }
-    keyspaces.forEach(this::warnOfPins);
-    return gaps.manifest(began, keyspaces, leftOut, hasRanges);
+    return gaps.manifest(began, keyspaces, leftOut, pinsOf(keyspaces), hasRanges);
   }
 
-  private void warnOfPins(Manifest.Entry keyspace) {
-    if (keyspace.content() != KeyspaceContent.ENTITIES) return;
-    String name = keyspace.name();
-    HttpAnswer answer = cluster.get(name, ClusterAccess.path(name) + "/entity-types");
-    for (JsonNode type : answer.json().path("types"))
-      if (type.hasNonNull("pin"))
-        terminal.complain(
-            lacksPin(name, type.path("name").asText(), type.at("/pin/version").asInt()));
-  }
-
-  static String lacksPin(String keyspace, String type, int version) {
-    return Terminal.plain(
-        "a backup has no version pins: restore with --paused, and run `moot entity pin "
-            + keyspace
-            + " "
-            + type
-            + " "
-            + version
-            + "`");
+  private List<Manifest.Pin> pinsOf(List<Manifest.Entry> keyspaces) {
+    List<Manifest.Pin> pins = new ArrayList<>();
+    for (Manifest.Entry keyspace : keyspaces) {
+      if (keyspace.content() != KeyspaceContent.ENTITIES) continue;
+      String name = keyspace.name();
+      HttpAnswer answer = cluster.get(name, ClusterAccess.path(name) + "/entity-types");
+      for (JsonNode type : answer.json().path("types")) {
+        if (!type.hasNonNull("pin")) continue;
+        List<Integer> except = new ArrayList<>();
+        type.at("/pin/except").forEach(partition -> except.add(partition.asInt()));
+        int version = type.at("/pin/version").asInt();
+        pins.add(new Manifest.Pin(name, type.path("name").asText(), version, except));
+      }
+    }
+    return pins;
   }
 
   /**

@@ -16,6 +16,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.List;
 import java.util.zip.CRC32;
 import java.util.zip.CheckedInputStream;
 import java.util.zip.ZipEntry;
@@ -98,7 +99,8 @@ public final class BackupFile implements Closeable {
               + ", and this release reads formats up to "
               + Manifest.FORMAT_WITH_POSITIONS
               + ": use the release that made it, or a later one");
-    if (!json.has("gaps")) ((ObjectNode) json).putArray("gaps");
+    for (String list : List.of("gaps", "pins"))
+      if (!json.has(list)) ((ObjectNode) json).putArray(list);
     for (JsonNode each : json.path("keyspaces"))
       if (each instanceof ObjectNode entry && !entry.has("formerPartitions"))
         entry.putArray("formerPartitions");

@@ -10,6 +10,7 @@ import folkmoot.protocol.catalog.Ancestry;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceContent;
 import folkmoot.protocol.catalog.KeyspaceSettings;
+import folkmoot.protocol.catalog.VersionPin;
 import folkmoot.protocol.stream.StreamKeys;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /** Writes keyspaces of a catalog to a file, without a cluster. */
 final class CatalogBackup {
@@ -31,6 +33,7 @@ final class CatalogBackup {
 
   private final Gaps gaps = new Gaps();
   private final List<Manifest.Entry> entries = new ArrayList<>();
+  private final List<Manifest.Pin> pins = new ArrayList<>();
   private final Source source;
   private final boolean isConsistent;
   private final BackupWriter writer;
@@ -51,18 +54,18 @@ final class CatalogBackup {
   }
 
   void finish(Instant createdAt, List<String> leftOut) throws IOException {
-    writer.finish(gaps.manifest(createdAt.toString(), entries, leftOut, hasRanges));
+    writer.finish(gaps.manifest(createdAt.toString(), entries, leftOut, pins, hasRanges));
   }
 
   void add(Keyspace keyspace, ExportKind kind) throws IOException {
     List<Manifest.Part> parts = new ArrayList<>();
     for (Keyspace.Group group : keyspace.groups())
       parts.add(partition(keyspace, group, parts.size()));
-    keyspace
-        .pins()
-        .forEach(
-            (type, pin) ->
-                terminal.complain(Backup.lacksPin(keyspace.name(), type, pin.version())));
+    for (String type : keyspace.pins().keySet()) {
+      VersionPin pin = keyspace.pins().get(type);
+      List<Integer> except = IntStream.range(0, parts.size()).filter(pin::excepts).boxed().toList();
+      pins.add(new Manifest.Pin(keyspace.name(), type, pin.version(), except));
+    }
     List<Integer> former =
         hasPositions(keyspace) ? keyspace.splits().formerPartitions() : List.of();
     entries.add(

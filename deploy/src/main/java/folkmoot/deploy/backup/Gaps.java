@@ -30,10 +30,16 @@ final class Gaps {
   }
 
   Manifest manifest(
-      String began, List<Manifest.Entry> keyspaces, List<String> leftOut, boolean hasRanges) {
+      String began,
+      List<Manifest.Entry> keyspaces,
+      List<String> leftOut,
+      List<Manifest.Pin> pins,
+      boolean hasRanges) {
     int format = sentences.isEmpty() ? Manifest.FORMAT : Manifest.FORMAT_WITH_GAPS;
-    if (hasRanges || keyspaces.stream().anyMatch(each -> !each.formerPartitions().isEmpty()))
+    if (hasRanges
+        || !pins.isEmpty()
+        || keyspaces.stream().anyMatch(each -> !each.formerPartitions().isEmpty()))
       format = Manifest.FORMAT_WITH_POSITIONS;
-    return new Manifest(format, began, keyspaces, leftOut, List.copyOf(sentences));
+    return new Manifest(format, began, keyspaces, leftOut, List.copyOf(sentences), pins);
   }
 }

@@ -16,19 +16,21 @@ import java.util.TreeSet;
  * @param createdAt when the backup began, in ISO 8601
  * @param leftOut the keyspaces whose strategies have no export
  * @param gaps has a sentence for each part that was damaged
+ * @param pins the version pins of entity types, which a restore does not set
  */
 public record Manifest(
     int format,
     String createdAt,
     List<Entry> keyspaces,
     List<String> leftOut,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> gaps) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> gaps,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Pin> pins) {
   static final int FORMAT = 1;
 
   /** Earlier releases refuse it, since they would not name the gaps. */
   static final int FORMAT_WITH_GAPS = 2;
 
-  /** Earlier releases refuse it, since they know neither splits of streams nor skipped ranges. */
+  /** Earlier releases refuse it, since they know no splits of streams, skipped ranges or pins. */
   static final int FORMAT_WITH_POSITIONS = 3;
 
   static final String FILE = "manifest.json";
@@ -87,6 +89,16 @@ public record Manifest(
     }
   }
 
+  /** Names the version to which an entity type was pinned, and the partitions that were exempt. */
+  public record Pin(String keyspace, String type, int version, List<Integer> except) {
+    String warning() {
+      String command = "moot entity pin " + keyspace + " " + type + " " + version;
+      if (!except.isEmpty())
+        command += " --except " + String.join(",", except.stream().map(String::valueOf).toList());
+      return "a restore sets no version pins: restore with --paused, and run `" + command + "`";
+    }
+  }
+
   static String fileOf(String keyspace, int partition) {
     return keyspace + "/" + partition + ".jsonl";
   }
@@ -97,7 +109,7 @@ public record Manifest(
         keyspaces.stream()
             .map(each -> new Entry(each.name(), each.kind(), each.settings(), each.partitions()))
             .toList();
-    return new Manifest(format, createdAt, plain, leftOut, gaps);
+    return new Manifest(format, createdAt, plain, leftOut, gaps, pins);
   }
 
   /** Returns a sentence for each thing that the backup may lack. */
@@ -121,6 +133,7 @@ public record Manifest(
                 + String.join(", ", absent)
                 + ": writes that were only there are missing");
     }
+    pins.forEach(pin -> warnings.add(pin.warning()));
     return warnings;
   }
 }

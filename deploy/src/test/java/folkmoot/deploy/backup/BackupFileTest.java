@@ -47,7 +47,7 @@ class BackupFileTest {
             List.of(new Manifest.Part("shop.2.0", 9, listed, List.of())));
     try (BackupWriter writer = new BackupWriter(folder.resolve("whole"), compresses)) {
       writer.add("shop", 0, new ByteArrayInputStream(lines));
-      writer.finish(new Manifest(format, "today", List.of(entry), List.of(), List.of()));
+      writer.finish(new Manifest(format, "today", List.of(entry), List.of(), List.of(), List.of()));
     }
     return Files.readAllBytes(folder.resolve("whole"));
   }

@@ -204,19 +204,21 @@ class EntityIncidentsIT {
   }
 
   @Test
-  void aBackupNamesThePinsThatItLeavesOut(@TempDir Path data) {
+  void aBackupAndItsRestoreNameThePinsToSetAgain(@TempDir Path data) {
     String backup = "backup " + folder.resolve("pinned.zip");
-    String pin = "entity pin shop plan 3";
+    String pin = "entity pin shop plan 2 --except 1";
     try (EmbeddedNode own =
         EmbeddedNode.builder(data).timeout(Poll.PATIENCE).entities(Subscriptions.CENTS).start()) {
       own.ready().join();
-      moot(own.httpPort(), 0, "keyspace create shop --content entities");
+      moot(own.httpPort(), 0, "keyspace create shop --content entities --partitions 2");
       moot(own.httpPort(), 0, "entity ask shop plan ann Subscribe {'price':5}");
       assertThat(moot(own.httpPort(), 0, backup)).doesNotContain("version pins");
       moot(own.httpPort(), 0, pin);
       assertThat(moot(own.httpPort(), 0, backup)).containsOnlyOnce(pin);
     }
     assertThat(moot(0, backup + " --data-dir " + data)).containsOnlyOnce(pin);
+    assertThat(moot(0, "restore " + folder.resolve("pinned.zip") + " --check --json"))
+        .containsPattern("\"warnings\":.*" + pin);
   }
 
   @Test
