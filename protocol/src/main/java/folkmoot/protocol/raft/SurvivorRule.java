@@ -74,8 +74,12 @@ public final class SurvivorRule {
             .filter(copy -> !hasLeader && !copy.votes())
             .map(LogStatus::replica)
             .toList();
-    if (voters.isQuorum(voter -> !isGone.test(voter) && !mute.contains(voter)))
-      return new HasMajority(best.get());
+    Predicate<Voter> mayVote = voter -> !isGone.test(voter) && !mute.contains(voter);
+    // A learner does not stand, and the voters may lack its configuration.
+    boolean hasCandidate =
+        voters.isVoter(best.get().replica())
+            || copies.stream().anyMatch(copy -> canWin(copy, copies, mayVote));
+    if (voters.isQuorum(mayVote) && (hasLeader || hasCandidate)) return new HasMajority(best.get());
     if (hasLeader) return new Refuse("it has a leader");
     for (Voter voter : voters.voters()) {
       if (!isGone.test(voter) && copies.stream().noneMatch(copy -> copy.replica().equals(voter)))
@@ -83,5 +87,20 @@ public final class SurvivorRule {
     }
     return new TakeOver(
         best.get(), copies.stream().mapToLong(LogStatus::term).max().orElseThrow() + LEAP);
+  }
+
+  /** A voter refuses a candidate whose log is behind its own (Raft §5.4.1). */
+  private static boolean canWin(
+      LogStatus candidate, List<LogStatus> copies, Predicate<Voter> mayVote) {
+    List<Voter> ahead =
+        copies.stream()
+            .filter(copy -> copy.log().end().compareTo(candidate.log().end()) > 0)
+            .map(LogStatus::replica)
+            .toList();
+    return candidate.votes()
+        && candidate.configuration().isVoter(candidate.replica())
+        && candidate
+            .configuration()
+            .isQuorum(voter -> mayVote.test(voter) && !ahead.contains(voter));
   }
 }

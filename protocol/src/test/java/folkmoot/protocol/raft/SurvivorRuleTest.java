@@ -20,6 +20,11 @@ class SurvivorRuleTest {
     return new LogStatus(ALL.get(node), 7 + node, log, commitIndex, FIVE, false, true, true);
   }
 
+  private static LogStatus copy(int node, int entries, Configuration voters, boolean hearsLeader) {
+    return new LogStatus(
+        ALL.get(node), 1, LogTerms.EMPTY.append(1, entries), 1, voters, hearsLeader, true, true);
+  }
+
   private static SurvivorRule.Decision decide(LogStatus... copies) {
     return SurvivorRule.decide(List.of(copies), THREE_LOST);
   }
@@ -61,6 +66,39 @@ class SurvivorRuleTest {
   void aGroupWithAMajorityIsLeftAlone() {
     assertThat(SurvivorRule.decide(List.of(copy(0, 1, 1)), ALL.subList(3, 5)::contains))
         .isInstanceOf(SurvivorRule.HasMajority.class);
+  }
+
+  /** A move from a and c to a alone has reached the learner b. The leader c is lost. */
+  @Test
+  void aMajorityThatOnlyALearnerKnowsElectsNobody() {
+    Configuration alone = Configuration.of(new TreeSet<>(List.of(ALL.get(0))));
+    Configuration joint =
+        new Configuration(List.of(new TreeSet<>(List.of(ALL.get(0), ALL.get(2))), alone.voters()));
+    LogStatus learner = copy(1, 3, alone, false);
+    assertThat(decide(copy(0, 1, joint, false), learner))
+        .isEqualTo(new SurvivorRule.TakeOver(learner, 1 + SurvivorRule.LEAP));
+    assertThat(decide(copy(0, 2, alone, false), learner))
+        .isInstanceOf(SurvivorRule.HasMajority.class);
+    assertThat(decide(copy(0, 1, joint, true), learner))
+        .isInstanceOf(SurvivorRule.HasMajority.class);
+    assertThat(decide(learner)).isEqualTo(new SurvivorRule.Refuse("its copy on a does not answer"));
+  }
+
+  /** Only a could win by its configuration, but b has a longer log and refuses its vote. */
+  @Test
+  void aCandidateNeedsVotersWhoseLogsAreNotAhead() {
+    Configuration two = Configuration.of(new TreeSet<>(ALL.subList(0, 2)));
+    List<LogStatus> copies =
+        List.of(
+            copy(0, 1, two, false),
+            copy(
+                1,
+                2,
+                new Configuration(List.of(two.voters(), new TreeSet<>(ALL.subList(3, 5)))),
+                false),
+            copy(2, 3, two, false));
+    assertThat(SurvivorRule.decide(copies, ALL.subList(3, 5)::contains))
+        .isInstanceOf(SurvivorRule.TakeOver.class);
   }
 
   @Test
