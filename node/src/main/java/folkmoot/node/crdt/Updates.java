@@ -3,6 +3,7 @@ package folkmoot.node.crdt;
 import folkmoot.crdt.update.ReplicatedType;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.merge.Update;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -33,7 +34,8 @@ final class Updates {
   void make(Pending asked, Operation.Merge merge) {
     if (asked.copies().isLocal() && !buckets.hasDeletions(asked.group())) {
       buckets.whenKnown(asked.group(), merge.key(), () -> makeKnown(asked, merge, Runnable::run));
-    } else if (buckets.hasDeletions(asked.group())) {
+    } else if (buckets.hasDeletions(asked.group()) || merge.update() instanceof Update.Remove) {
+      // A removal affects only the additions that this node has seen.
       deletions.learn(
           asked,
           merge.key(),

@@ -102,6 +102,30 @@ class CrdtDeletionTest {
   }
 
   @Test
+  void aRemovalAtAMajorityRemovesWhatItsNodeHasMissed() throws IOException {
+    try (Peers peers = new Peers(folder, 3, SILENT)) {
+      Peer a = peers.start("a");
+      Peer b = peers.start("b");
+      Peer c = peers.start("c");
+      peers.form(a, b, c);
+      a.update("guests", "or_set", new Update.Add("eve"), ALL);
+      c.deafTo(a);
+      updateGuests(a, new Update.Add("dave"));
+
+      updateGuests(c, new Update.Remove("dave"));
+
+      assertThat(((ClientReply.Merged) b.read("guests", MAJORITY)).value())
+          .isEqualTo(new Shown.Values(List.of("eve")));
+    }
+  }
+
+  /** If one node is silent, the next one is asked after a part of the timeout. */
+  private static void updateGuests(Peer at, Update update) {
+    Operation merge = new Operation.Merge("guests", "or_set", update, MAJORITY);
+    assertThat(at.get(merge, Duration.ofSeconds(20))).isInstanceOf(ClientReply.Merged.class);
+  }
+
+  @Test
   void aDeletionWinsOverUnseenEditsAndFreesTheChunks() throws IOException {
     try (Peers peers = new Peers(folder, 2)) {
       Peer a = peers.start("a");
