@@ -173,8 +173,8 @@ final class SagaExecution {
     scheduler.tell(new SagaScheduler.Calling(id, false));
     SagaStep step = steps.get(saga.step());
     CallResult result = dependencies.rules().states().interpret(saga, step, attempts, told);
+    Saga next = dependencies.rules().states().after(saga, step, attempts, result);
     attempts = attempts.after(told);
-    Saga next = dependencies.rules().states().after(saga, step, result);
     if (result instanceof CallResult.Succeeded success
         && step.keepsResult()
         && saga.state() == Saga.State.RUNNING) {

@@ -10,13 +10,19 @@ import folkmoot.protocol.call.CallResult;
  *     it
  * @param lastFailure the error of the latest of them; empty text for none
  * @param mayStillRun true if a call for this step may have got no answer
+ * @param isInherited true until a new coordinator has made an attempt of its own
  */
-public record Attempts(int failures, String lastFailure, boolean mayStillRun) {
+public record Attempts(int failures, String lastFailure, boolean mayStillRun, boolean isInherited) {
   public static final Attempts NONE = new Attempts(0, "", false);
+
+  public Attempts(int failures, String lastFailure, boolean mayStillRun) {
+    this(failures, lastFailure, mayStillRun, false);
+  }
 
   /** Returns what must be assumed of a saga that another coordinator has begun. */
   public static Attempts inherited(Saga saga) {
-    return new Attempts(saga.failures(), saga.waitsFor().isEmpty() ? saga.lastError() : "", true);
+    return new Attempts(
+        saga.failures(), saga.waitsFor().isEmpty() ? saga.lastError() : "", true, true);
   }
 
   public Attempts after(CallResult result) {

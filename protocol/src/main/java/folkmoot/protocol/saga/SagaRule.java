@@ -60,6 +60,19 @@ public interface SagaRule {
     return before.failures() > (before.mayStillRun() ? 1 : 0);
   }
 
+  /**
+   * Returns an active saga after an attempt that may have come early. A new coordinator does not
+   * know when a retry is due, and makes it at once. That one is not counted for a compensation, or
+   * a few failovers would leave the saga stuck within seconds.
+   */
+  default Saga after(Saga saga, SagaStep step, Attempts before, CallResult result) {
+    boolean mayBeEarly =
+        before.isInherited() && saga.state() == State.COMPENSATING && saga.failures() > 0;
+    return mayBeEarly && result instanceof CallResult.Failed failed
+        ? saga.afterAttempt(saga.state(), saga.failures(), "", failed.detail())
+        : after(saga, step, result);
+  }
+
   /** Returns an active saga after an attempt at its present step. */
   default Saga after(Saga saga, SagaStep step, CallResult result) {
     boolean isRunning = saga.state() == State.RUNNING;

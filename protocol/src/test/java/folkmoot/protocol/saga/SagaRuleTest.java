@@ -61,6 +61,20 @@ class SagaRuleTest {
   }
 
   @Test
+  void failoversDoNotUseUpTheRetriesOfACompensation() {
+    CallResult failure = new CallResult.Failed(CallResult.Cause.ERROR, "500", Duration.ZERO);
+    Saga saga = RULE.abort(NEW, "cancelled");
+    for (int failovers = 0; failovers < 20; failovers++)
+      saga = RULE.after(saga, STEP, Attempts.inherited(saga), failure);
+    assertThat(saga).extracting(Saga::state, Saga::failures).containsExactly(State.COMPENSATING, 1);
+
+    Attempts inherited = Attempts.inherited(saga);
+    assertThat(RULE.after(saga, STEP, inherited.after(failure), failure).failures()).isEqualTo(2);
+    assertThat(RULE.after(saga, STEP, inherited, new CallResult.Rejected("403")).state())
+        .isEqualTo(State.STUCK);
+  }
+
+  @Test
   void markersAreDistrustedBeforeTheyExpire() {
     assertThat(StepMarkerRule.STANDARD.areKept(NEW, Duration.ofDays(5).toMillis())).isTrue();
     assertThat(StepMarkerRule.STANDARD.areKept(NEW, StepMarkerRule.KEPT.minusHours(1).toMillis()))
