@@ -80,6 +80,15 @@ final class EntityValues {
     }
   }
 
+  /** Reads a state. A failure names its entity, and the change unless that is empty. */
+  static <S> S state(EntityType<?, S, ?> type, Fields found, String id, String changeId) {
+    try {
+      return state(type, found);
+    } catch (FolkmootException unfit) {
+      throw unfit.at(id, changeId);
+    }
+  }
+
   /** Refuses the page of an index whose values are not of the states as this code reads them. */
   static Fields checkedPage(EntityType<?, ?, ?> type, Fields page) {
     if (page.has("typeVersion")
@@ -94,13 +103,10 @@ final class EntityValues {
     return page;
   }
 
-  /** Reads an entity of a list or of a watch. A failure names its id, and the change. */
+  /** Reads an entity of a list or of a watch. */
   static <S> Versioned<S> versioned(EntityType<?, S, ?> type, Fields item, String changeId) {
-    try {
-      return new Versioned<>(item.text("id"), state(type, item), item.number("version"));
-    } catch (FolkmootException unfit) {
-      throw unfit.at(item.text("id"), changeId);
-    }
+    String id = item.text("id");
+    return new Versioned<>(id, state(type, item, id, changeId), item.number("version"));
   }
 
   static <S> Change<S> change(EntityType<?, S, ?> type, EventFeed.Event event) {

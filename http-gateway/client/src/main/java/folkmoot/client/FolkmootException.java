@@ -104,7 +104,6 @@ public final class FolkmootException extends RuntimeException {
 
   /** Names the value that could not be read. The id is empty unless a watch has met it. */
   FolkmootException at(String itsKey, String itsId) {
-    if (itsKey.isEmpty() && itsId.isEmpty()) return this;
     String place = "Key \"" + itsKey + (itsId.isEmpty() ? "\": " : "\", change " + itsId + ": ");
     return new FolkmootException(
         status, code, place + super.getMessage(), outcome, getCause(), reason, itsKey, itsId);

@@ -83,15 +83,14 @@ record RemoteEntity<C, S, R>(Calls calls, String keyspace, EntityType<C, S, R> t
   @Override
   public CompletableFuture<Optional<S>> state(Consistency level) {
     return calls.find(
-        () -> level.addTo(call("GET", "", "")),
-        found -> EntityValues.versioned(type, found, "").value());
+        () -> level.addTo(call("GET", "", "")), found -> EntityValues.state(type, found, id, ""));
   }
 
   @Override
   public CompletableFuture<S> await(Predicate<? super S> condition, Duration timeout) {
     Optional<FolkmootException> refusal = calls.cluster().refusalOf(0);
     if (refusal.isPresent()) return CompletableFuture.failedFuture(refusal.get());
-    StateWait<S> wait = new StateWait<>(calls, type, () -> call("GET", "", ""), condition);
+    StateWait<S> wait = new StateWait<>(calls, type, id, () -> call("GET", "", ""), condition);
     calls.cluster().sharedWatch(watchPath(keyspace, type)).add(id, wait);
     return wait.within(timeout);
   }

@@ -22,6 +22,7 @@ final class StateWait<S> implements Cluster.Open {
   private final Executor caller;
   private final Callback madeIn = Callback.present();
   private final EntityType<?, S, ?> type;
+  private final String id;
   private final Supplier<Call> read;
   private final Predicate<? super S> condition;
   private final CompletableFuture<S> result = new CompletableFuture<>();
@@ -38,10 +39,15 @@ final class StateWait<S> implements Cluster.Open {
   private Optional<Versioned<S>> early = Optional.empty();
 
   StateWait(
-      Calls calls, EntityType<?, S, ?> type, Supplier<Call> read, Predicate<? super S> condition) {
+      Calls calls,
+      EntityType<?, S, ?> type,
+      String id,
+      Supplier<Call> read,
+      Predicate<? super S> condition) {
     this.calls = calls;
     this.caller = calls.cluster().tracing().presentContext();
     this.type = type;
+    this.id = id;
     this.read = read;
     this.condition = Objects.requireNonNull(condition, "condition");
   }
@@ -141,7 +147,7 @@ final class StateWait<S> implements Cluster.Open {
   }
 
   private Optional<Versioned<S>> matching(Fields found) {
-    S state = EntityValues.versioned(type, found, "").value();
+    S state = EntityValues.state(type, found, id, "");
     return condition.test(state)
         ? Optional.of(new Versioned<>("", state, found.number("version")))
         : Optional.empty();

@@ -2,14 +2,17 @@ package folkmoot.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import folkmoot.client.transport.Request;
 import folkmoot.client.transport.Response;
 import folkmoot.client.transport.Transport;
 import folkmoot.entity.Effect;
+import folkmoot.entity.EntityRef;
 import folkmoot.entity.EntityType;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
@@ -132,5 +135,26 @@ class AwaitTest {
     chunks.take().complete(Optional.empty());
     count.set(1);
     assertThat(wait.get()).isOne();
+  }
+
+  @Test
+  void anUnreadableStateNamesItsEntity() throws Exception {
+    EntityType<Add, Add, Integer> other =
+        EntityType.of(
+            "counter",
+            Add.class,
+            Add.class,
+            Integer.class,
+            new Add(),
+            (context, state, add) -> Effect.reply(0));
+    EntityRef<Add, Add, Integer> entity = client.keyspace("counters").entity(other, "ann");
+    CompletableFuture<Add> wait = entity.await(state -> true, PATIENCE);
+    tell("progress", "{}");
+    for (CompletableFuture<?> read : List.of(wait, entity.state()))
+      assertThatThrownBy(read::get)
+          .cause()
+          .hasMessageContaining("Key \"ann\": The state")
+          .isInstanceOfSatisfying(
+              FolkmootException.class, failure -> assertThat(failure.key()).isEqualTo("ann"));
   }
 }
