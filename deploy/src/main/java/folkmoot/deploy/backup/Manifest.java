@@ -7,6 +7,7 @@ import folkmoot.protocol.catalog.KeyspaceContent;
 import folkmoot.protocol.catalog.Partitioning;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -91,8 +92,8 @@ public record Manifest(
 
   /** Names the version to which an entity type was pinned, and the partitions that were exempt. */
   public record Pin(String keyspace, String type, int version, List<Integer> except) {
-    String warning() {
-      String command = "moot entity pin " + keyspace + " " + type + " " + version;
+    String warning(String restoredName) {
+      String command = "moot entity pin " + restoredName + " " + type + " " + version;
       if (!except.isEmpty())
         command += " --except " + String.join(",", except.stream().map(String::valueOf).toList());
       return "a restore sets no version pins: restore with --paused, and run `" + command + "`";
@@ -112,8 +113,12 @@ public record Manifest(
     return new Manifest(format, createdAt, plain, leftOut, gaps, pins);
   }
 
-  /** Returns a sentence for each thing that the backup may lack. */
-  public List<String> warnings() {
+  /**
+   * Returns a sentence for each thing that the backup may lack.
+   *
+   * @param restored the keyspaces whose pins matter, by their names after the restore
+   */
+  public List<String> warnings(Map<String, Entry> restored) {
     List<String> warnings = new ArrayList<>(gaps);
     leftOut.forEach(
         name ->
@@ -133,7 +138,11 @@ public record Manifest(
                 + String.join(", ", absent)
                 + ": writes that were only there are missing");
     }
-    pins.forEach(pin -> warnings.add(pin.warning()));
+    restored.forEach(
+        (name, original) -> {
+          for (Pin pin : pins)
+            if (original.name().equals(pin.keyspace())) warnings.add(pin.warning(name));
+        });
     return warnings;
   }
 }

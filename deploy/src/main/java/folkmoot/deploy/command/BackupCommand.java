@@ -177,7 +177,7 @@ final class BackupCommand extends BackupFileCommand {
   }
 
   private ExitCode finish(Manifest manifest, ObjectNode written, Terminal terminal) {
-    warnings.addAll(manifest.warnings());
+    warnings.addAll(manifest.warnings(byName(manifest)));
     warn(warnings, terminal);
     terminal.result(summary(manifest, byName(manifest), warnings, terminal).setAll(written));
     if (archive != null) terminal.say("as of " + Terminal.plain(manifest.createdAt()));

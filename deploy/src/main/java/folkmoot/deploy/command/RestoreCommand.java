@@ -112,7 +112,7 @@ final class RestoreCommand extends BackupFileCommand {
     SortedMap<String, Manifest.Entry> chosen = chosen(byName(manifest));
     if (aboveToken > 0 && !chosen.containsKey(Keyspace.SERVICES))
       throw Failure.usage("--above-token is allowed only if _services is restored");
-    List<String> warnings = new ArrayList<>(manifest.warnings());
+    List<String> warnings = new ArrayList<>(manifest.warnings(chosen));
     warn(warnings, terminal);
     List<String> paused = List.of();
     if (!checksOnly) {

@@ -211,14 +211,19 @@ class EntityIncidentsIT {
         EmbeddedNode.builder(data).timeout(Poll.PATIENCE).entities(Subscriptions.CENTS).start()) {
       own.ready().join();
       moot(own.httpPort(), 0, "keyspace create shop --content entities --partitions 2");
+      moot(own.httpPort(), 0, "keyspace create unpinned");
       moot(own.httpPort(), 0, "entity ask shop plan ann Subscribe {'price':5}");
       assertThat(moot(own.httpPort(), 0, backup)).doesNotContain("version pins");
       moot(own.httpPort(), 0, pin);
       assertThat(moot(own.httpPort(), 0, backup)).containsOnlyOnce(pin);
     }
     assertThat(moot(0, backup + " --data-dir " + data)).containsOnlyOnce(pin);
-    assertThat(moot(0, "restore " + folder.resolve("pinned.zip") + " --check --json"))
-        .containsPattern("\"warnings\":.*" + pin);
+    String restore = "restore " + folder.resolve("pinned.zip") + " --check";
+    assertThat(moot(0, restore + " --json")).containsPattern("\"warnings\":.*" + pin);
+    assertThat(moot(0, restore + " --keyspace shop=copy"))
+        .contains(pin.replace("shop", "copy"))
+        .doesNotContain(pin);
+    assertThat(moot(0, restore + " --keyspace unpinned=shop")).doesNotContain("version pins");
   }
 
   @Test
