@@ -59,7 +59,7 @@ public final class PathRule {
     String text =
         value instanceof JsonValue.Text string
             ? string.value()
-            : value instanceof JsonValue.Number ? value.text() : "";
+            : value instanceof JsonValue.Number ? value.plainText() : "";
     String escaped =
         URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20").replace("*", "%2A");
     return text.isEmpty() || objection("/" + escaped).isPresent()

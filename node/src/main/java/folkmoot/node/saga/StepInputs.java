@@ -84,7 +84,7 @@ record StepInputs(JsonValue.Fields results) {
                                 input.getKey(),
                                 input.getValue(),
                                 "cannot be a segment of a path")));
-      body.raw(input.getKey(), value.orElse(JsonValue.Null.NULL).text().getBytes(UTF_8));
+      body.raw(input.getKey(), value.orElse(JsonValue.Null.NULL).plainText().getBytes(UTF_8));
     }
     Optional<String> objection = PathRule.objection(path);
     if (objection.isPresent())

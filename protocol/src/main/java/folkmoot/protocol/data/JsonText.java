@@ -14,14 +14,29 @@ final class JsonText {
 
   private static final int MOST_ZEROS = 6;
 
+  /** This is enough for whole numbers of 256 bits. */
+  private static final int MOST_PLAIN_DIGITS = 80;
+
   private final StringBuilder text = new StringBuilder();
 
-  private JsonText() {}
+  private final int mostWholeDigits;
+
+  private JsonText(int mostWholeDigits) {
+    this.mostWholeDigits = mostWholeDigits;
+  }
 
   static String of(JsonValue value) {
-    JsonText writer = new JsonText();
+    return of(value, MOST_WHOLE);
+  }
+
+  private static String of(JsonValue value, int mostWholeDigits) {
+    JsonText writer = new JsonText(mostWholeDigits);
     writer.write(value);
     return writer.text.toString();
+  }
+
+  static String plain(JsonValue value) {
+    return of(value, MOST_PLAIN_DIGITS);
   }
 
   private void write(JsonValue value) {
@@ -63,7 +78,7 @@ final class JsonText {
     if (number.sign() < 0) text.append('-');
     String digits = number.digits();
     long exponent = number.exponent();
-    if (exponent > MOST_WHOLE || exponent <= -MOST_ZEROS) {
+    if (exponent > mostWholeDigits || exponent <= -MOST_ZEROS) {
       scientific(digits, exponent - 1);
     } else if (exponent <= 0) {
       text.append("0.").append("0".repeat((int) -exponent)).append(digits);

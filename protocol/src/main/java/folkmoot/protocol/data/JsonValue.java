@@ -81,6 +81,14 @@ public sealed interface JsonValue {
   }
 
   /**
+   * Returns the {@link #text} with long numbers written out, since other programs may round a
+   * number with an exponent.
+   */
+  default String plainText() {
+    return JsonText.plain(this);
+  }
+
+  /**
    * Returns the {@link #text} of what {@link #parse} returns. It builds no tree, which may take
    * fifty times the bytes of the text.
    */
