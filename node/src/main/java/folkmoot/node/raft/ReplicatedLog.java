@@ -54,7 +54,8 @@ final class ReplicatedLog {
   void append(long truncateFrom, List<LogEntry> entries) {
     Invariants.check(
         truncateFrom == 0 || truncateFrom > commitIndex,
-        "what is forgotten, from %s on, is not committed (up to %s)",
+        "the leader has all committed entries (it would replace those from %s on, and %s is"
+            + " committed here; another node may run on an old copy of its data folder)",
         truncateFrom,
         commitIndex);
     long now = replica.clock().nanos();
