@@ -3,10 +3,14 @@ package folkmoot.node.simulation;
 import static folkmoot.node.simulation.DiskSpaceStories.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import folkmoot.node.store.StateStore;
+import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceSettings;
 import folkmoot.protocol.client.CatalogReply;
 import folkmoot.protocol.client.CatalogRequest;
 import folkmoot.protocol.raft.Voter;
+import folkmoot.protocol.watch.HistoryBounds;
+import folkmoot.protocol.watch.Position;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -67,6 +71,23 @@ class CatalogStoriesTest {
       cluster.pass(5000);
       assertThat(cluster.running(spare).actors.keyspaces.find("default")).isPresent();
       assertThat(cluster.running(spare).actors.keyspaces.find("lost1")).isEmpty();
+    }
+  }
+
+  @Test
+  void aReturningNodeFetchesNoOldVersionsOfTheCatalog() {
+    try (DiskSpaceStories cluster = new DiskSpaceStories(3, 0)) {
+      cluster.ask(to -> new CatalogRequest.RaiseLevel(HistoryBounds.REFERENCES_LEVEL, TIMEOUT, to));
+      cluster.machines().crash(cluster.machine(3));
+      cluster.pass(3000);
+      for (int number = 1; number <= 30; number++) cluster.create("more" + number, "raft", 1, 2);
+      cluster.machines().start(cluster.machine(3));
+      cluster.pass(5000);
+
+      SimulatedNode returned = cluster.running(cluster.machine(3));
+      assertThat(returned.actors.keyspaces.find("more30")).isPresent();
+      StateStore catalog = returned.store(Keyspace.SYSTEM);
+      assertThat(catalog.changes(Position.START, 1 << 20).pages()).hasSize(1);
     }
   }
 }
