@@ -112,6 +112,8 @@ final class Flights {
     group.told(reply);
     if (pending.journey().isWrite())
       pending.askedNode().ifPresent(node -> group.answered(node, reply));
+    if (reply instanceof ClientReply.SessionLost)
+      pending.journey().place().ifPresent(group.session()::lost);
     if (reply instanceof ClientReply.Ran ran)
       pending.journey().place().ifPresent(place -> group.session().remembers(place, ran.results()));
     NextAction action =
@@ -273,7 +275,6 @@ final class Flights {
     GatewaySession session = client.group().session();
     boolean ends = action instanceof NextAction.Finish || action instanceof NextAction.NewSession;
     if (ends) before.place().ifPresent(session::left);
-    if (action instanceof NextAction.NewSession) before.place().ifPresent(session::lost);
     take(action, client, now);
   }
 

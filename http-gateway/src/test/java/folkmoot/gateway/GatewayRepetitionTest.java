@@ -143,7 +143,7 @@ class GatewayRepetitionTest extends GatewayFixture {
   }
 
   @Test
-  void aSecondAttemptWhoseSessionIsGoneIsUnknown() {
+  void aSecondAttemptWhoseSessionIsGoneIsUnknownAndTheNextWriteOpensAnother() {
     CompletableFuture<Answer> answer = submit(PUT);
     ClientRequest first = asked();
     reply(first, new Unknown(first.requestId(), "leader changed", served("node-1", "node-2")));
@@ -152,6 +152,10 @@ class GatewayRepetitionTest extends GatewayFixture {
     reply(second, lost);
     assertThat(answer.getNow(null)).isEqualTo(new Answer.Replied(lost));
     nothingMoreLeaves();
+
+    // Over a slow link every write has a second attempt, so none would ever replace the session.
+    submit(PUT);
+    assertThat(asked().operation()).isInstanceOf(Operation.OpenSession.class);
   }
 
   @Test
