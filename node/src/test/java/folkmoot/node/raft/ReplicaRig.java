@@ -28,6 +28,7 @@ import folkmoot.protocol.raft.RaftRules;
 import folkmoot.protocol.raft.SnapshotMessage;
 import folkmoot.protocol.raft.Voter;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -188,6 +189,16 @@ final class ReplicaRig implements AutoCloseable {
     settle();
     notices.expectMessageClass(RaftReplica.RoleChanged.class);
     return this;
+  }
+
+  /** Returns what a probe has got since it was last read. */
+  <T> List<T> drain(TestProbe<T> probe, T marker) {
+    settle();
+    probe.ref().tell(marker);
+    List<T> messages = new ArrayList<>();
+    for (T next = probe.receiveMessage(); !marker.equals(next); next = probe.receiveMessage())
+      messages.add(next);
+    return messages;
   }
 
   /** Elected in term 1; its first entry is not on its disk yet. */
