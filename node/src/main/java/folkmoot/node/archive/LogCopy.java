@@ -8,9 +8,11 @@ import folkmoot.protocol.token.Point;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Copies the new entries of a round into log files. A file is a series of pages, each after the id
@@ -25,6 +27,10 @@ final class LogCopy {
 
   private final Archiver archiver;
   private final List<byte[]> pieces = new ArrayList<>();
+
+  /** These nodes have not answered in this round, so they are asked last. */
+  private final Set<String> silent = new TreeSet<>();
+
   private int bytes;
   private boolean hasWaited;
 
@@ -46,7 +52,8 @@ final class LogCopy {
     part.isCopied = part.seen.stream().allMatch(last::equals);
     Set<String> nodeIds = new LinkedHashSet<>(List.of(part.nodeId));
     if (archiver.node.rule().asksOtherCopies()) nodeIds.addAll(part.group.nodes());
-    new Fetch(part, List.copyOf(nodeIds), then).next();
+    new Fetch(part, nodeIds.stream().sorted(Comparator.comparing(silent::contains)).toList(), then)
+        .next();
   }
 
   /**
@@ -71,7 +78,10 @@ final class LogCopy {
           && compacted > 0
           && (compacted == failed || ++part.track.missedRounds == MOST_MISSED_ROUNDS))
         archiver.restart(part.track, "no copy has the next entries");
-      if (part.isCopied || failed == nodeIds.size() || !archiver.isCurrent(part.track)) {
+      if (part.isCopied
+          || failed == nodeIds.size()
+          || !archiver.isCurrent(part.track)
+          || isDropped()) {
         then.run();
         return;
       }
@@ -87,7 +97,19 @@ final class LogCopy {
               archiver.inActor(this::onAnswer));
     }
 
+    /** After a drop or a split, each request for the group would wait in vain. */
+    private boolean isDropped() {
+      return archiver
+          .node
+          .store()
+          .keyspaces()
+          .catalog()
+          .filter(catalog -> catalog.isDropped(part.group.id()))
+          .isPresent();
+    }
+
     private void onAnswer(Answer answer) {
+      if (answer.clientReply().isEmpty()) silent.add(nodeIds.get(failed));
       LogRequest.Page page =
           answer.clientReply().orElse(null) instanceof ClientReply.EngineAnswer reply
               ? LogRequest.Page.decode(reply.json())

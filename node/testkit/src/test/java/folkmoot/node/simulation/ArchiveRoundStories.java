@@ -192,4 +192,37 @@ final class ArchiveRoundStories {
     archive.cluster.pass(27_000);
     assertThat(cuts.size()).as("the cuts after the longest rest").isEqualTo(2);
   }
+
+  /**
+   * A round waits 10 s for a silent node. It does not wait again for each partition that the node
+   * has led, or that is dropped meanwhile.
+   */
+  static void crashBeforeCopying(ArchivedCluster archive, boolean drops) throws IOException {
+    SplitStoryCluster cluster = archive.cluster;
+    cluster.found();
+    List<SimulatedMachine> others = new ArrayList<>(cluster.members());
+    others.remove(cluster.catalogLeader());
+    cluster.create(
+        12,
+        KeyspaceContent.KEYS,
+        others.stream().map(SimulatedMachine::toString).collect(Collectors.toSet()));
+    archive.restoreNext();
+    archive.target.health = SimulatedTarget.Health.HANGING;
+    cluster.pass(1000);
+    for (int partition = 0; partition < 12; partition++)
+      archive.put(keyIn(partition, 12, "key-"), "1");
+    SimulatedMachine leader =
+        cluster.members().get(cluster.leaderOf(cluster.put(0, "key", "1", MAJORITY)));
+    archive.target.health = SimulatedTarget.Health.SOUND;
+    archive.interruptRead(
+        archive.groupOf(Keyspace.DEFAULT), () -> cluster.machines().crash(leader));
+    if (drops) {
+      cluster.pass(2000);
+      cluster.ask(cluster.catalogLeader(), to -> new CatalogRequest.Drop(NAME, TIMEOUT, to));
+    }
+
+    long began = cluster.millis();
+    archive.awaitPoint();
+    assertThat(cluster.millis() - began).isBetween(5000L, 12_000L);
+  }
 }

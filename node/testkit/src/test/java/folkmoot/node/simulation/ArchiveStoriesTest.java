@@ -42,6 +42,8 @@ class ArchiveStoriesTest {
     RESTART(4, ArchiveRoundStories::restart),
     PROJECTION(ArchiveRoundStories::projection),
     SLOW_CUT(ArchiveRoundStories::slowCut),
+    DROP_WHILE_COPYING(4, archive -> ArchiveRoundStories.crashBeforeCopying(archive, true)),
+    CRASH_WHILE_COPYING(4, archive -> ArchiveRoundStories.crashBeforeCopying(archive, false)),
     LONG_OUTAGE(ArchiveFaultStories::longOutage),
     SHORT_OUTAGE(ArchiveFaultStories::shortOutage),
     REFUSED_LOG_FILE(ArchiveFaultStories::refusedLogFile),

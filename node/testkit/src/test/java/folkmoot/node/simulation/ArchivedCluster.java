@@ -102,13 +102,17 @@ final class ArchivedCluster {
   Map<String, String> beforeReadOf(String group, Runnable action) throws IOException {
     restoreNext();
     awaitPoint();
+    interruptRead(group, action);
+    return replay(awaitPoint());
+  }
+
+  void interruptRead(String group, Runnable action) {
     hold(submit -> submit.group().equals(group) && reads(submit, ExportRequest.Purpose.CROSSING));
     cluster.until("a round reads " + group, () -> !held.isEmpty());
     cluster.pass(100);
     action.run();
     isHeld = submit -> false;
     held.get(0).run();
-    return replay(awaitPoint());
   }
 
   PointName awaitPoint() {
