@@ -74,6 +74,9 @@ final class Replicator {
   private final ActorRef<Transport.Command> transport;
   private final ActorRef<RaftReplica.Command> replica;
 
+  /** The follower gets no entries before this index is committed. */
+  private final long leastCommitIndex;
+
   private Progress progress;
   private LogTerms log;
   private long round;
@@ -95,6 +98,7 @@ final class Replicator {
       Voter peer,
       long term,
       LogTerms log,
+      long leastCommitIndex,
       ActorRef<Transport.Command> transport,
       ActorRef<RaftReplica.Command> replica) {
     this.context = context;
@@ -102,6 +106,7 @@ final class Replicator {
     this.rule = rule;
     this.peer = peer;
     this.term = term;
+    this.leastCommitIndex = leastCommitIndex;
     this.log = log;
     this.transport = transport;
     this.replica = replica;
@@ -114,11 +119,13 @@ final class Replicator {
       Voter peer,
       long term,
       LogTerms log,
+      long leastCommitIndex,
       ActorRef<Transport.Command> transport,
       ActorRef<RaftReplica.Command> replica) {
     return Behaviors.setup(
         context ->
-            new Replicator(context, settings, rule, peer, term, log, transport, replica)
+            new Replicator(
+                    context, settings, rule, peer, term, log, leastCommitIndex, transport, replica)
                 .replicating());
   }
 
@@ -232,6 +239,7 @@ final class Replicator {
 
   private boolean windowHasRoom() {
     return beatsToWait == 0
+        && commitIndex >= leastCommitIndex
         && progress.maySend(
             settings.limits().inFlightMessages(), settings.limits().inFlightBytes());
   }

@@ -28,6 +28,7 @@ final class Replicators {
 
   private final Replica replica;
   private final long term;
+  private final long firstIndexOfTerm;
   private final FollowerTable followers;
 
   /** By node id: messages are sent to nodes, and a node has one copy at a time. */
@@ -54,6 +55,7 @@ final class Replicators {
   Replicators(Replica replica, long term, FollowerTable followers) {
     this.replica = replica;
     this.term = term;
+    this.firstIndexOfTerm = replica.log().lastIndex() + 1;
     this.followers = followers;
   }
 
@@ -86,10 +88,21 @@ final class Replicators {
             peer,
             term,
             replica.log().terms(),
+            leastCommitIndex(peer),
             replica.transport(),
             replica.context().getSelf());
     String name = String.format(Locale.ROOT, "replicator-%s-%d-%d", peer.nodeId(), term, started);
     return new FollowerFeed(replica, peer, replica.children().spawn(replicator, name));
+  }
+
+  /**
+   * A learner waits until a majority has an entry of this term. If it alone had one, it could
+   * neither stand, nor vote for a candidate whose uncommitted configuration needs it.
+   */
+  private long leastCommitIndex(Voter peer) {
+    boolean mayHaveEntries =
+        replica.configuration().isVoter(peer) || replica.commitIndex() >= firstIndexOfTerm;
+    return mayHaveEntries ? 0 : firstIndexOfTerm;
   }
 
   void setSlow(boolean slow) {

@@ -29,6 +29,7 @@ class ReplicatorTest {
               ReplicaRig.SECOND,
               1,
               TEN,
+              0,
               transport.getRef(),
               replica.getRef()));
   private long round;
