@@ -119,6 +119,11 @@ final class ChildStates {
       long bytes = 0;
       while (records.next()) {
         byte[] key = records.key();
+        // No child gets the watch history, and it may grow faster than this reads.
+        if (RecordLayout.isHistoryPage(key)) {
+          records.seek(RecordLayout.endOf(RecordLayout.HISTORY_PAGES));
+          continue;
+        }
         if (bytes >= rule.pageBytes()) {
           firstUncopiedKey = key;
           break;

@@ -116,6 +116,17 @@ class SplitOfStoresTest extends BothStores {
 
   @ParameterizedTest
   @EnumSource
+  void aFillEndsWhileTheWatchHistoryGrowsByMoreThanAPageAtATime(Ground ground) {
+    begin(ground);
+    for (int round = 0; round < 12; round++) {
+      for (int write = 0; write < 20; write++) apply(put("k0", LARGE));
+      store.fillChildren(true);
+    }
+    assertThat(store.split().fill()).isEqualTo(Fill.FILLED);
+  }
+
+  @ParameterizedTest
+  @EnumSource
   void aSealedStateStandsStillAndItsChildrenGoOn(Ground ground) {
     begin(ground);
     StoreCommand first = keyed(1, putFor("short", "1", 500));
