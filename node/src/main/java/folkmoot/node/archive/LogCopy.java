@@ -8,7 +8,6 @@ import folkmoot.protocol.token.Point;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -28,7 +27,7 @@ final class LogCopy {
   private final Archiver archiver;
   private final List<byte[]> pieces = new ArrayList<>();
 
-  /** These nodes have not answered in this round, so they are asked last. */
+  /** These nodes have not answered in this round, so it does not ask them again. */
   private final Set<String> silent = new TreeSet<>();
 
   private int bytes;
@@ -52,8 +51,7 @@ final class LogCopy {
     part.isCopied = part.seen.stream().allMatch(last::equals);
     Set<String> nodeIds = new LinkedHashSet<>(List.of(part.nodeId));
     if (archiver.node.rule().asksOtherCopies()) nodeIds.addAll(part.group.nodes());
-    new Fetch(part, nodeIds.stream().sorted(Comparator.comparing(silent::contains)).toList(), then)
-        .next();
+    new Fetch(part, List.copyOf(nodeIds), then).next();
   }
 
   /**
@@ -74,6 +72,8 @@ final class LogCopy {
     }
 
     void next() {
+      while (!part.isCopied && failed < nodeIds.size() && silent.contains(nodeIds.get(failed)))
+        failed++;
       if (failed == nodeIds.size()
           && compacted > 0
           && (compacted == failed || ++part.track.missedRounds == MOST_MISSED_ROUNDS))
@@ -109,7 +109,7 @@ final class LogCopy {
     }
 
     private void onAnswer(Answer answer) {
-      if (answer.clientReply().isEmpty()) silent.add(nodeIds.get(failed));
+      if (answer instanceof Answer.Timeout) silent.add(nodeIds.get(failed));
       LogRequest.Page page =
           answer.clientReply().orElse(null) instanceof ClientReply.EngineAnswer reply
               ? LogRequest.Page.decode(reply.json())
