@@ -381,9 +381,8 @@ final class Leader extends ReplicaRole {
     historyLevel =
         Math.max(replica.storageEvents().historyKept().level(), replica.facts().formatLevel());
     HistoryBounds wanted = replica.settings().memory().history().atLevel(historyLevel);
-    // Nobody watches the catalog, and its old versions would make up most of its snapshots. A
-    // history
-    // with references needs an entry anyway, so the logs of lower formats stay as they were.
+    // Nobody watches the catalog, and its old versions would make up most of its snapshots.
+    // References need a log entry anyway, so the logs of lower formats stay as they were.
     if (wanted.refers() && replica.settings().group().equals(Keyspace.SYSTEM))
       wanted = new HistoryBounds(1, 1).atLevel(historyLevel);
     if (!wanted.equals(replica.storageEvents().historyKept()))
