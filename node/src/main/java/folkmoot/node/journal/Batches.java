@@ -9,10 +9,14 @@ import java.util.List;
 final class Batches {
   private record Waiting(Write write, int bytes) {}
 
+  private record Deferred(long writes, Runnable step) {}
+
   private final int mostBytes;
   private final JournalMeters meters;
   private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
   private final List<Write> batch = new ArrayList<>();
+  private final ArrayDeque<Deferred> deferred = new ArrayDeque<>();
+  private long durableWrites;
   private long waitingBytes;
   private int batchBytes;
 
@@ -64,8 +68,18 @@ final class Batches {
     return batchBytes;
   }
 
+  /** Runs a step once all writes that were added so far are durable. */
+  void whenDurable(Runnable step) {
+    int open = batch.size() + waiting.size();
+    if (open == 0) step.run();
+    else deferred.add(new Deferred(durableWrites + open, step));
+  }
+
   /** The batch is durable. */
   void end() {
+    durableWrites += batch.size();
     batch.clear();
+    while (!deferred.isEmpty() && deferred.getFirst().writes() <= durableWrites)
+      deferred.removeFirst().step().run();
   }
 }

@@ -301,7 +301,7 @@ public final class Journal {
         .onMessage(Write.class, write -> attempt(() -> onWriteWhileCollecting(write)))
         .onMessage(Flush.class, flush -> attempt(this::onFlush))
         .onMessage(Tidy.class, tidy -> attempt(this::onTidy))
-        .onMessage(Whole.class, whole -> whenThereIsRoom(whole, () -> onWhole(whole)))
+        .onMessage(Whole.class, this::onWhole)
         .onMessage(CatalogRecovered.class, known -> whenThereIsRoom(known, () -> onSettled(known)))
         .onMessage(
             DeleteGroups.class,
@@ -324,7 +324,7 @@ public final class Journal {
         .onMessage(Flush.class, flush -> onFlushWhileSyncing())
         .onMessage(Tidy.class, tidy -> attempt(this::onTidy))
         .onMessage(Sync.class, sync -> attempt(this::onSync))
-        .onMessage(Whole.class, whole -> whenThereIsRoom(whole, () -> onWhole(whole)))
+        .onMessage(Whole.class, this::onWhole)
         .onMessage(CatalogRecovered.class, known -> whenThereIsRoom(known, () -> onSettled(known)))
         .onMessage(DeleteGroups.class, deleteGroups -> attempt(() -> onForget(deleteGroups)))
         .onMessage(LookForRoom.class, look -> attempt(this::onLook))
@@ -346,7 +346,7 @@ public final class Journal {
         .onMessage(Write.class, write -> attempt(() -> onWriteWhileSyncing(write)))
         .onMessage(Flush.class, flush -> onFlushWhileSyncing())
         .onMessage(Tidy.class, tidy -> attempt(this::onTidy))
-        .onMessage(Whole.class, whole -> whenThereIsRoom(whole, () -> onWhole(whole)))
+        .onMessage(Whole.class, this::onWhole)
         .onMessage(CatalogRecovered.class, known -> whenThereIsRoom(known, () -> onSettled(known)))
         .onMessage(DeleteGroups.class, deleteGroups -> attempt(() -> onForget(deleteGroups)))
         .onMessage(LookForRoom.class, look -> attempt(this::onLookWhileStuck))
@@ -388,7 +388,13 @@ public final class Journal {
     return Behaviors.same();
   }
 
-  private Behavior<Command> onWhole(Whole whole) throws IOException {
+  /** The writes that have repaired a log must be durable before its damage is forgotten. */
+  private Behavior<Command> onWhole(Whole whole) {
+    batches.whenDurable(() -> whenThereIsRoom(whole, () -> forgetDamage(whole)));
+    return Behaviors.same();
+  }
+
+  private Behavior<Command> forgetDamage(Whole whole) throws IOException {
     lost.madeGood(whole.group());
     whole.replyTo().tell(new MadeWhole(whole.group()));
     return Behaviors.same();

@@ -53,8 +53,6 @@ final class ReplicaLoader {
   private Optional<StateStore.Versioned> catalog = Optional.empty();
   private final List<StateMachine.Event> earlyReports = new ArrayList<>();
   private StateMachine.Opened state;
-  private int unsyncedWrites;
-  private boolean awaitsSync;
 
   private ReplicaLoader(
       ActorContext<Command> context,
@@ -113,7 +111,6 @@ final class ReplicaLoader {
   }
 
   private Behavior<Command> onJournal(FromJournal report) {
-    if (report.event() instanceof Journal.Persisted) return onPersisted(report);
     if (!(report.event() instanceof Journal.Opened opened)) return later(report);
     log = opened;
     Seal seal = dependencies.start().split().parentSeal();
@@ -121,12 +118,6 @@ final class ReplicaLoader {
         && dependencies.start().split().rule().beginsLogAfter(seal, log.log().lastIndex()))
       beginAfter(new LogPosition(seal.term(), seal.index()));
     return serveIfOpen();
-  }
-
-  private Behavior<Command> onPersisted(FromJournal report) {
-    unsyncedWrites--;
-    later(report);
-    return awaitsSync ? goOn() : Behaviors.same();
   }
 
   private Behavior<Command> onStateMachine(FromStateMachine report) {
@@ -196,9 +187,6 @@ final class ReplicaLoader {
     // All that the state has is committed, so a damaged log may begin after it.
     if (log.damage().isPresent() && state.appliedIndex() > log.log().lastIndex())
       beginAfter(state.applied());
-    // The replica takes its log for durable, so it could end its recovery before that is true.
-    awaitsSync = log.damage().isPresent() && unsyncedWrites > 0;
-    if (awaitsSync) return Behaviors.same();
     Invariants.check(
         state.appliedIndex() <= log.log().lastIndex(),
         "the state at %s is not ahead of the log, which ends at %s",
@@ -245,7 +233,6 @@ final class ReplicaLoader {
 
   /** Begins the log after a committed entry. The journal stores that before any vote. */
   private void beginAfter(LogPosition applied) {
-    unsyncedWrites++;
     Optional<HardState> atLeast =
         applied.term() > log.hardState().term()
             ? Optional.of(new HardState(applied.term(), Optional.empty()))

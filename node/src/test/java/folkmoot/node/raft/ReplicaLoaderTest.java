@@ -11,15 +11,12 @@ import folkmoot.node.store.BatchEnd;
 import folkmoot.node.store.StateStore;
 import folkmoot.node.store.StoreFailedException;
 import folkmoot.protocol.hold.HoldState;
-import folkmoot.protocol.raft.Damage;
 import folkmoot.protocol.raft.HardState;
 import folkmoot.protocol.raft.LogPosition;
 import folkmoot.protocol.raft.LogTerms;
-import folkmoot.protocol.raft.RaftMessage;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import org.apache.pekko.actor.testkit.typed.javadsl.FishingOutcomes;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -96,47 +93,6 @@ class ReplicaLoaderTest {
     LogTerms lineage = LogTerms.EMPTY.append(SNAPSHOT.term(), SNAPSHOT.index());
     return new StateMachine.Installed(
         SNAPSHOT, Optional.empty(), lineage, 0, BatchEnd.START, Optional.empty());
-  }
-
-  /** After a crash in between, the log would end before the state, and not count as damaged. */
-  @Test
-  void aDamagedLogIsNotRecoveredBeforeItsNewStartIsDurable() {
-    try (ReplicaRig rig = new ReplicaRig()) {
-      ActorRef<RaftReplica.Command> replica =
-          rig.kit.spawn(rig.replicaWith((parent, reportTo) -> rig.kit.system().ignoreRef()));
-      HardState hardState = new HardState(1, Optional.empty());
-      Damage damage = new Damage(hardState, false, OptionalLong.of(5));
-      replica.tell(
-          new RaftReplica.FromJournal(
-              new Journal.Opened(
-                  GROUP, hardState, LogTerms.EMPTY, Optional.of(damage), List.of())));
-      replica.tell(new RaftReplica.FromStateMachine(flushedThroughFive()));
-      replica.tell(
-          new RaftReplica.Incoming(
-              new RaftMessage.AppendEntries(GROUP, 1, ReplicaRig.SECOND, 5, 1, List.of(), 5, 1)));
-      Journal.Command marker = new Journal.Open("marker", rig.kit.system().ignoreRef());
-      assertThat(rig.drain(rig.journal, marker))
-          .hasAtLeastOneElementOfType(Journal.Write.class)
-          .doesNotHaveAnyElementsOfTypes(Journal.Whole.class);
-
-      replica.tell(new RaftReplica.FromJournal(new Journal.Persisted(GROUP, 0)));
-      assertThat(rig.drain(rig.journal, marker)).hasAtLeastOneElementOfType(Journal.Whole.class);
-    }
-  }
-
-  private static StateMachine.Event flushedThroughFive() {
-    return new StateMachine.Opened(
-        5,
-        1,
-        5,
-        Optional.empty(),
-        Optional.empty(),
-        false,
-        LogTerms.EMPTY.append(1, 5),
-        0,
-        BatchEnd.START,
-        Optional.empty(),
-        0);
   }
 
   /** The node rebuilds the state only if it sees this cause. Otherwise it ends. */

@@ -68,6 +68,26 @@ class FullDiskTest {
     assertThat(new JournalRig(disk, SETTINGS).readAll("a")).isEqualTo(entries(1, 1, 4));
   }
 
+  /** After a crash in between, a log without that write would count as intact. */
+  @Test
+  void aGroupStaysDamagedUntilItsEarlierWritesAreDurable() {
+    journal.write("a", term(1));
+    journal.write("a", entries(1, 1, 3));
+    disk.flip(Segment.nameOf(1), 0, 0);
+    JournalRig damaged = new JournalRig(disk, SETTINGS);
+    assertThat(damaged.open("a").damage()).isPresent();
+    owner.getAllReceived();
+
+    damaged.send("a", Optional.of(term(2)), 0, List.of());
+    damaged.kit().run(new Journal.Whole("a", owner.getRef()));
+    while (damaged.persisted().isEmpty()) {
+      assertThat(damaged.open("a").damage()).isPresent();
+      assertThat(damaged.step()).isTrue();
+    }
+    assertThat(owner.getAllReceived()).containsExactly(new Journal.MadeWhole("a"));
+    assertThat(new JournalRig(disk, SETTINGS).open("a").damage()).isEmpty();
+  }
+
   @Test
   void changesOfTheListOfDamagedGroupsWaitForRoom() {
     for (String group : List.of("a", "b", "c")) journal.write(group, term(1));
