@@ -116,7 +116,8 @@ public final class RaftReplica {
   record ElectionEnded(long term, long attempt, boolean preVote, boolean won) implements Command {}
 
   /** A {@link Replicator} wants entries from {@code from} on. */
-  record EntriesWanted(long term, Voter peer, long from, ActorRef<Replicator.Command> replyTo)
+  record EntriesWanted(
+      long term, Voter peer, long from, int maxBytes, ActorRef<Replicator.Command> replyTo)
       implements Command {}
 
   /** A {@link Replicator} cannot serve its follower: the log begins after what that needs. */

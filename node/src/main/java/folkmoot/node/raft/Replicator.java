@@ -66,6 +66,9 @@ final class Replicator {
   /** A probe that seems to be on its way may be lost, and a majority may need this follower. */
   private static final int LONGEST_PAUSE_OF_A_PROBE = 8;
 
+  /** A single entry may be as large, and so is a usual batch of the journal. */
+  private static final int MOST_READ_BYTES = 1 << 20;
+
   private final ActorContext<Command> context;
   private final RaftSettings settings;
   private final ProgressRule rule;
@@ -90,6 +93,8 @@ final class Replicator {
   private int beatsToWait;
 
   private int nextPauseBeats = 1;
+  private int readBytes;
+  private long lastIndexBeforeRead;
 
   private Replicator(
       ActorContext<Command> context,
@@ -103,6 +108,7 @@ final class Replicator {
       ActorRef<RaftReplica.Command> replica) {
     this.context = context;
     this.settings = settings;
+    this.readBytes = settings.limits().messageBytes();
     this.rule = rule;
     this.peer = peer;
     this.term = term;
@@ -154,8 +160,23 @@ final class Replicator {
     waitsForEntries = false;
     log = found.log();
     send(found.entries());
-    if (!found.entries().isEmpty()) want();
+    if (!found.entries().isEmpty()) {
+      adaptReadSize(found.entries());
+      want();
+    }
     return Behaviors.same();
+  }
+
+  /**
+   * A read waits for a sync of the journal. If the log grows by more than a message meanwhile, the
+   * follower catches up only with larger reads. They shrink if the window is full.
+   */
+  private void adaptReadSize(List<LogEntry> read) {
+    int bytes = read.stream().mapToInt(LogEntry::encodedBytes).sum();
+    if (progress.next() <= read.get(read.size() - 1).index())
+      readBytes = Math.max(readBytes / 2, settings.limits().messageBytes());
+    else if (log.lastIndex() - lastIndexBeforeRead >= read.size())
+      readBytes = Math.max(readBytes, Math.min(2 * bytes, MOST_READ_BYTES));
   }
 
   private Behavior<Command> onBeat(Beat beat, boolean isSilent) {
@@ -212,6 +233,7 @@ final class Replicator {
 
   private Behavior<Command> onRefused(Refused refused) {
     progress = progress.unsent(refused.firstIndex());
+    readBytes = settings.limits().messageBytes();
     boolean isFull = refused.refusal() == Delivery.Refusal.NO_ROOM;
     pause(isFull ? LONGEST_PAUSE_BEATS : LONGEST_PAUSE_OF_A_PROBE);
     return Behaviors.same();
@@ -234,7 +256,9 @@ final class Replicator {
     if (waitsForEntries || progress.next() > log.lastIndex() || !windowHasRoom()) return;
     if (isTooFarBehind()) return;
     waitsForEntries = true;
-    replica.tell(new RaftReplica.EntriesWanted(term, peer, progress.next(), context.getSelf()));
+    lastIndexBeforeRead = log.lastIndex();
+    replica.tell(
+        new RaftReplica.EntriesWanted(term, peer, progress.next(), readBytes, context.getSelf()));
   }
 
   private boolean windowHasRoom() {

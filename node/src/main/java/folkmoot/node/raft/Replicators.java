@@ -256,7 +256,7 @@ final class Replicators {
         .read(
             wanted.from(),
             replica.log().lastIndex(),
-            replica.settings().limits().messageBytes(),
+            wanted.maxBytes(),
             entries -> found(wanted, entries));
   }
 

@@ -84,6 +84,39 @@ class ReplicatorTest {
     assertThat(sent()).hasSizeGreaterThan(1);
   }
 
+  /** Each read waits for a sync of the journal, which adds two messages' worth of entries. */
+  @Test
+  void aFollowerCatchesUpWithALogThatGrowsDuringEachRead() {
+    LogTerms log = TEN;
+    beat(true);
+    answerAll(false);
+    long match = 5;
+    for (int reads = 0; reads < 30 && match < log.lastIndex(); reads++) {
+      RaftReplica.EntriesWanted wanted = wanted().orElseThrow();
+      log = log.append(1).append(1);
+      replicator.run(new Replicator.Found(read(wanted, log), log));
+      for (Transport.Command command : transport.getAllReceived())
+        match +=
+            ((RaftMessage.AppendEntries) ((Transport.Send) command).message()).entries().size();
+      replicator.run(
+          new Replicator.Replied(
+              new RaftMessage.AppendEntriesReply(
+                  ReplicaRig.GROUP, 1, ReplicaRig.SECOND, true, match, 0, 0, 0, round),
+              log));
+      replicator.run(new Replicator.Beat(++round, log, 0, true, false));
+    }
+    assertThat(match).isEqualTo(log.lastIndex());
+  }
+
+  private static List<LogEntry> read(RaftReplica.EntriesWanted wanted, LogTerms log) {
+    List<LogEntry> entries = new ArrayList<>();
+    for (long index = wanted.from(); index <= log.lastIndex(); index++) {
+      LogEntry entry = LogEntry.of(1, index, 0, LogEntry.Kind.COMMAND, "client", 1, new byte[900]);
+      if ((entries.size() + 1) * entry.encodedBytes() <= wanted.maxBytes()) entries.add(entry);
+    }
+    return entries;
+  }
+
   private void beat(boolean isHeartbeat) {
     replicator.run(new Replicator.Beat(++round, TEN, 0, isHeartbeat, false));
   }
