@@ -90,13 +90,19 @@ public interface DiskRepairRule {
             PlacementRule.isWorking(target, target.group(), heard)
                 && awaitsMove(
                     target.minus(target.group().members(), heard).isEmpty(),
-                    !target.minus(target.group().settled(), existing).isEmpty()));
+                    replacesLostDisk(target, existing)));
+  }
+
+  private static boolean replacesLostDisk(Target target, SortedSet<Voter> existing) {
+    SortedSet<Voter> before = target.group().settled();
+    return !target.minus(before, existing).isEmpty()
+        && !target.minus(target.group().members(), before).isEmpty();
   }
 
   /**
    * Tells whether a repair waits for a move whose new copies answer. A move that was redirected may
    * have taken the vote from an old copy that it now wants back. The catalog does not show that, so
-   * a move with a silent member counts only if it belongs to an earlier repair.
+   * a move with a silent member counts only if it makes a new copy for an earlier repair.
    */
   default boolean awaitsMove(boolean allMembersAnswer, boolean replacesLostDisk) {
     return allMembersAnswer || replacesLostDisk;
