@@ -142,6 +142,10 @@ final class SnapshotInstaller {
     return fetching.isEmpty() && !installing;
   }
 
+  boolean isInstalling() {
+    return installing;
+  }
+
   /** True if one was asked for and nothing of it has come. */
   boolean isUnanswered() {
     return fetching.filter(each -> each.index() == 0).isPresent();
@@ -184,7 +188,7 @@ final class SnapshotInstaller {
     fetching = Optional.of(new Fetching(order, fetch, 0));
   }
 
-  private void giveUp() {
+  void giveUp() {
     fetching.ifPresent(each -> replica.context().stop(each.fetch()));
     fetching = Optional.empty();
   }

@@ -13,6 +13,7 @@ import folkmoot.protocol.raft.LogStatus;
 import folkmoot.protocol.raft.RevealRule.Revealed;
 import folkmoot.protocol.store.StoreCommand;
 import folkmoot.protocol.store.StoreCommandCodec;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -24,6 +25,8 @@ import java.util.TreeSet;
  * SurvivorRule}.
  */
 final class TakeOverHandler {
+  private static final Duration PAUSE = Duration.ofMillis(50);
+
   private final Replica replica;
 
   TakeOverHandler(Replica replica) {
@@ -35,6 +38,13 @@ final class TakeOverHandler {
   }
 
   void answer(ClientRequest request, Operation.EngineCall call) {
+    // It knows no configuration until the snapshot is installed, and would count as damaged.
+    if (replica.snapshots().isInstalling()) {
+      replica
+          .context()
+          .scheduleOnce(PAUSE, replica.context().getSelf(), new RaftReplica.Client(request));
+      return;
+    }
     // A copy that has changed since it was chosen does nothing. So neither does a repeated call.
     if (call.verb().equals(LogStatus.TAKE_OVER) && LogStatus.decode(call.body()).equals(status()))
       takeOver(Long.parseLong(call.key()), call.parameters().keySet());
@@ -75,6 +85,8 @@ final class TakeOverHandler {
             "{}: a majority was declared lost; this copy goes on alone after {}",
             replica.settings().group(),
             replica.log().terms().end());
+    // A snapshot that is still on its way would replace the recovered log.
+    replica.snapshots().giveUp();
     replica.transitions().adopt(term);
     ConfigurationEntry alone =
         new ConfigurationEntry(

@@ -18,6 +18,7 @@ import folkmoot.protocol.once.Digest;
 import folkmoot.protocol.once.Turn;
 import folkmoot.protocol.raft.HardState;
 import folkmoot.protocol.raft.LogPosition;
+import folkmoot.protocol.raft.LogStatus;
 import folkmoot.protocol.raft.RaftMessage;
 import folkmoot.protocol.raft.RaftMessage.ReadVerdict;
 import folkmoot.protocol.raft.SnapshotMessage;
@@ -28,6 +29,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.zip.CRC32C;
 import org.apache.pekko.actor.testkit.typed.javadsl.FishingOutcomes;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -93,31 +95,66 @@ class RaftReplicaTest {
       FetchSnapshot asked = rig.fetched();
       assertThat(asked.leastIndex()).isEqualTo(4);
 
-      byte[] snapshot = snapshotThrough(5, 3);
-      CRC32C crc = new CRC32C();
-      crc.update(snapshot, 0, snapshot.length);
-      int checksum = (int) crc.getValue();
-      fetch.tell(
-          new Transport.Received(
-              "node-3",
-              "h:1",
-              new SnapshotChunk(
-                  "default",
-                  ReplicaRig.THIRD,
-                  asked.transfer(),
-                  3,
-                  5,
-                  0,
-                  snapshot,
-                  checksum,
-                  true,
-                  checksum,
-                  Optional.empty())));
+      sendSnapshot(fetch, asked);
       Journal.Write term = rig.journal.expectMessageClass(Journal.Write.class);
       assertThat(term.hardState()).contains(new HardState(3, Optional.empty()));
       Journal.Write base = rig.journal.expectMessageClass(Journal.Write.class);
       assertThat(base.base()).contains(new LogPosition(3, 5));
+
+      // A recovery must not take it for lost during the installation.
+      rig.ask(
+          1, new Operation.EngineCall(LogStatus.INSPECT, "", new TreeMap<>(), new byte[0], false));
+      rig.persist(base);
+      rig.pass(Duration.ofMillis(100));
+      byte[] status = rig.client.expectMessageClass(ClientReply.EngineAnswer.class).json();
+      assertThat(LogStatus.decode(status).isSound()).isTrue();
     }
+  }
+
+  @Test
+  void a_late_snapshot_does_not_undo_a_recovery() {
+    try (ReplicaRig rig = new ReplicaRig().opened()) {
+      rig.hear(
+          new RaftMessage.InstallSnapshot("default", 1, ReplicaRig.SECOND, ReplicaRig.THIRD, 4));
+      rig.persist(rig.journal.expectMessageClass(Journal.Write.class));
+      ActorRef<Transport.Received> fetch =
+          rig.registered(SnapshotMessage.channelOfReceiver("default"));
+      FetchSnapshot asked = rig.fetched();
+      rig.ask(
+          1, new Operation.EngineCall(LogStatus.INSPECT, "", new TreeMap<>(), new byte[0], false));
+      byte[] status = rig.client.expectMessageClass(ClientReply.EngineAnswer.class).json();
+      rig.ask(
+          2, new Operation.EngineCall(LogStatus.TAKE_OVER, "1000", new TreeMap<>(), status, false));
+
+      sendSnapshot(fetch, asked);
+      assertThat(rig.drain(rig.journal, new Journal.Open("marker", rig.kit.system().ignoreRef())))
+          .map(Journal.Write.class::cast)
+          .anyMatch(write -> !write.entries().isEmpty())
+          .noneMatch(write -> write.base().isPresent());
+    }
+  }
+
+  private static void sendSnapshot(ActorRef<Transport.Received> fetch, FetchSnapshot asked) {
+    byte[] snapshot = snapshotThrough(5, 3);
+    CRC32C crc = new CRC32C();
+    crc.update(snapshot, 0, snapshot.length);
+    int checksum = (int) crc.getValue();
+    fetch.tell(
+        new Transport.Received(
+            "node-3",
+            "h:1",
+            new SnapshotChunk(
+                "default",
+                ReplicaRig.THIRD,
+                asked.transfer(),
+                3,
+                5,
+                0,
+                snapshot,
+                checksum,
+                true,
+                checksum,
+                Optional.empty())));
   }
 
   private static byte[] snapshotThrough(long index, long term) {
