@@ -201,7 +201,8 @@ public final class FaultInjector {
   private void apply(Fault fault, SortedSet<String> ready, ActorRef<FaultReply> replyTo) {
     round(
         number -> new FaultMessage.Apply(number, fault.id()),
-        ready,
+        // If it was healed meanwhile, another node may have heard that first.
+        staged.containsKey(fault.id()) ? ready : new TreeSet<>(),
         APPLYING,
         told -> {
           beginSoon(fault.id());

@@ -32,6 +32,8 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Labs of three nodes whose links obey them, on a clock that stands still. */
 class FaultLabTest {
@@ -60,6 +62,7 @@ class FaultLabTest {
 
   private volatile Duration passed = Duration.ZERO;
   private volatile Duration thirdIsSlowUntil = Duration.ZERO;
+  private volatile boolean losesFirstStage;
 
   @AfterEach
   void stop() {
@@ -116,6 +119,8 @@ class FaultLabTest {
       if (send.message() instanceof FaultMessage.Apply
           && to.nodeId.equals("node-3")
           && passed.compareTo(thirdIsSlowUntil) < 0) return;
+      if (send.message() instanceof FaultMessage.Stage && losesFirstStage && passed.isZero())
+        return;
       to.told++;
       to.recipient.tell(new Transport.Received(nodeId, address, send.message()));
     }
@@ -338,8 +343,10 @@ class FaultLabTest {
     assertThat(place(2).byzantine).isEmpty();
   }
 
-  @Test
-  void aFaultThatIsHealedBeforeItBeginsNeverDoes() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aFaultThatIsHealedBeforeItBeginsNeverDoes(boolean healingComesFirst) {
+    losesFirstStage = healingComesFirst;
     start();
     ask(1, partition(false, "n1", "n2"));
     settle();
@@ -347,7 +354,9 @@ class FaultLabTest {
     place(1)
         .faults
         .tell(new FaultInjector.Execute(new FaultRequest.Heal(Optional.empty(), other.getRef())));
+    other.receiveMessage();
     answer();
+    assertThat(active(2)).isEmpty();
     nothingIsWrong();
     pass(Duration.ofSeconds(11));
     settle();
