@@ -244,7 +244,8 @@ class LoadTest {
 
   private Answer applied(Asked asked, CountDownLatch counted) {
     Answer answer = apply(asked);
-    counted.countDown();
+    // The last line may overtake one of the first three.
+    if (!asked.path().endsWith("/e")) counted.countDown();
     return answer;
   }
 
