@@ -2,7 +2,7 @@
 import math
 from dataclasses import dataclass
 from statistics import median
-from typing import Any
+from typing import Any, Literal
 
 from results import markdown, number, replaced
 from warmth import QUIET_SHARE
@@ -33,9 +33,10 @@ class Gate:
     bound: float
     is_least: bool = False
     is_ratio: bool = True
+    kind: Literal["gate", "goal"] = "gate"
 
     def verdict(self, ours: list[float], ratios: list[float]) -> str:
-        named = f"gate {'≥' if self.is_least else '≤'} {self.bound:g}{'×' * self.is_ratio}"
+        named = f"{self.kind} {'≥' if self.is_least else '≤'} {self.bound:g}{'×' * self.is_ratio}"
         judged = ratios if self.is_ratio else ours
         if not judged:
             return named

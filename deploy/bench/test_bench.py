@@ -50,7 +50,7 @@ class Judging(unittest.TestCase):
         verdict = row("put").judge(records)
         self.assertEqual(verdict["ratio"], 4)
         self.assertEqual((verdict["ours"], verdict["theirs"], verdict["runs"]), (300, 100, 3))
-        self.assertTrue(verdict["gate_met"] and verdict["goal_met"])
+        self.assertEqual((verdict["gate_met"], verdict["goal_met"]), (None, True))
 
     def test_a_verdict_tells_how_far_the_pairs_differ_and_how_cold_a_side_was(self):
         records = [{"side": side, "rps": rps, "compiler_pct": share} for side, rps, share in
@@ -97,13 +97,13 @@ class Judging(unittest.TestCase):
     def test_without_the_other_side_there_is_no_ratio_and_no_verdict(self):
         verdict = row("put").judge([{"side": "folkmoot", "rps": 5.0}])
         self.assertIsNone(verdict["ratio"])
-        self.assertIsNone(verdict["gate_met"])
+        self.assertIsNone(verdict["goal_met"])
         self.assertIsNone(row("put").judge([]))
 
     def test_every_row_has_its_work_and_every_bound_its_direction(self):
         for each in ROWS:
             self.assertTrue(each.work in WORKS or each.work in TRIALS, each.name)
-            if each.goal is not None:
+            if None not in (each.gate, each.goal):
                 self.assertEqual(each.goal > each.gate, each.more, each.name)
             if each.work in WORKS and each.over:
                 self.assertLessEqual({each.side, each.over}, set(WORKS[each.work].sides))
@@ -390,7 +390,8 @@ class Telling(unittest.TestCase):
 
     def test_a_kept_figure_is_held_to_the_bounds_of_today(self):
         verdict = {"ours": 26, "theirs": 10, "ratio": 2.6, "judged": 2.6, "gate_met": True, "goal_met": True}
-        self.assertEqual(results.cells(row("put"), verdict)[-2:], ["no", "no"])
+        self.assertEqual(results.cells(row("put"), verdict)[-2:], ["–", "no"])
+        self.assertEqual(results.cells(row("put-p99"), verdict)[-2:], ["no", "no"])
 
     def test_runs_show_what_differs_between_them(self):
         other = dict(self.WHERE, command="deploy/bench/run one", restate="1.7")

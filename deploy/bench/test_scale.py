@@ -33,6 +33,9 @@ class Scale(unittest.TestCase):
         self.assertEqual([line({"this": [5]}, Gate(5, is_ratio=is_ratio)) for is_ratio in (False, True)],
                          ["this 5 (5–5)  gate ≤ 5 met", "this 5 (5–5)  gate ≤ 5×"])
 
+    def test_a_goal_is_not_called_a_gate(self):
+        self.assertEqual(Gate(2, is_least=True, kind="goal").verdict([], [1.4]), "goal ≥ 2× MISSED in 1 of 1")
+
     def test_a_run_without_an_answer_counts(self):
         self.assertIn("1.00× (0.00–inf)", line({"this": [0, 0, 9], "other": [9, 0, 0]}, None))
 
