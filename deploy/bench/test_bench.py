@@ -422,7 +422,7 @@ class Telling(unittest.TestCase):
                    "goal_met": False}
         lines = results.text_table(ROWS, {"memory": verdict}).splitlines()
         self.assertEqual(len(lines), 2)
-        self.assertEqual(lines[0].index("gate met"), lines[1].index("yes"))
+        self.assertEqual(lines[0].index("goal met"), lines[1].index("yes"))
 
     def test_the_page_in_the_repository_is_up_to_date(self):
         page = results.read_page()
