@@ -98,6 +98,7 @@ class Judging(unittest.TestCase):
         verdict = row("put").judge([{"side": "folkmoot", "rps": 5.0}])
         self.assertIsNone(verdict["ratio"])
         self.assertIsNone(verdict["goal_met"])
+        self.assertIsNone(row("large").judge([{"side": "folkmoot", "rps": 5.0}])["gate_met"])
         self.assertIsNone(row("put").judge([]))
 
     def test_every_row_has_its_work_and_every_bound_its_direction(self):
@@ -105,6 +106,8 @@ class Judging(unittest.TestCase):
             self.assertTrue(each.work in WORKS or each.work in TRIALS, each.name)
             if None not in (each.gate, each.goal):
                 self.assertEqual(each.goal > each.gate, each.more, each.name)
+            elif each.goal is not None:
+                self.assertEqual("/s" in each.title, each.more, each.name)
             if each.work in WORKS and each.over:
                 self.assertLessEqual({each.side, each.over}, set(WORKS[each.work].sides))
 
