@@ -1,5 +1,6 @@
 package folkmoot.node.store;
 
+import folkmoot.node.store.IdempotencyQueue.Kept;
 import folkmoot.node.store.StateStore.Versioned;
 import folkmoot.protocol.VarInt;
 import folkmoot.protocol.heap.HeapShares;
@@ -11,11 +12,9 @@ import folkmoot.protocol.once.Outcome;
 import folkmoot.protocol.once.OutcomeCodec;
 import folkmoot.protocol.once.Stamps;
 import java.nio.ByteBuffer;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,9 +33,6 @@ import java.util.function.Supplier;
  * more only beyond about 8 million keys.
  */
 final class IdempotencyKeys {
-  /** A key, and the entry that came with it first. */
-  private record Kept(long index, long untilMillis, long stamp, Digest name) {}
-
   /**
    * A request and its answer.
    *
@@ -50,7 +46,7 @@ final class IdempotencyKeys {
   private final HoldRule holdRule;
   private final RecordStateStore store;
   private final LargeAnswers largeAnswers;
-  private Deque<Kept> oldestFirst;
+  private IdempotencyQueue oldestFirst;
 
   /** The number of keys that are newer than all of {@link #oldestFirst}. */
   private int onDiskOnly;
@@ -93,7 +89,8 @@ final class IdempotencyKeys {
             found.add(kept(key.array(), RecordLayout.versioned(value.get())));
         });
     found.sort(Comparator.comparingLong(Kept::index));
-    oldestFirst = new ArrayDeque<>(found);
+    oldestFirst = new IdempotencyQueue();
+    found.forEach(oldestFirst::add);
     onDiskOnly = 0;
   }
 
@@ -120,7 +117,7 @@ final class IdempotencyKeys {
     int most = Math.max(store.idempotencyKeysInHeap(), HeapShares.leastKeysInHeap(size()));
     if (oldestFirst.size() <= most) return;
     onDiskOnly += oldestFirst.size() - most;
-    oldestFirst = new ArrayDeque<>(oldestFirst.stream().limit(most).toList());
+    oldestFirst.truncate(most);
   }
 
   int size() {
@@ -132,8 +129,8 @@ final class IdempotencyKeys {
   }
 
   private Kept oldest(StateBatch records) {
-    if (oldestFirst.isEmpty()) load(records.changed());
-    return oldestFirst.element();
+    if (oldestFirst.size() == 0) load(records.changed());
+    return oldestFirst.oldest();
   }
 
   /** Applies a change if its key is new, and says what it or the first one came to. */
@@ -183,7 +180,7 @@ final class IdempotencyKeys {
     if (!holdRule.answersRequest(outcome.kind())) return outcome;
     if (known.isPresent()) {
       if (onDiskOnly > 0) load(records.changed());
-      oldestFirst.removeIf(kept -> kept.name().equals(keyed.name()));
+      oldestFirst.remove(keyed.name());
     }
     while (size() >= keyed.keeping().most()) forgetOldest(records);
     long until = logTime + keyed.keeping().millis();
@@ -228,7 +225,7 @@ final class IdempotencyKeys {
 
   private void forgetOldest(StateBatch records) {
     byte[] key = RecordLayout.idempotencyKey(oldest(records).name());
-    Kept dropped = oldestFirst.remove();
+    Kept dropped = oldestFirst.removeOldest();
     if (dropped.index() <= restampedIndex)
       dropped = kept(key, RecordLayout.versioned(records.value(key).orElseThrow()));
     records.remove(key);
