@@ -574,7 +574,8 @@ paths:
         in: query
         description: >-
           What the client has seen - the id of an event, or, of a keyspace of one partition, the `index` of a scan or the `version`
-          of a write; 0 for all that is remembered. Without it the watch begins with what this node applies next.
+          of a write. 0 is before the first change, so it gets 410 `compacted` once that is no longer stored; the answer names the
+          `oldest` position. Without `from`, the watch begins with what this node applies next.
         schema: { type: string }
       - name: Last-Event-ID
         in: header
