@@ -70,6 +70,9 @@ public final class Gateway {
    * One read of what this very node has: nobody else is asked, however long it is silent. The read
    * is sent again while there is no answer, so the node may get it more than once.
    *
+   * <p>If the node is this one, the operation may also be a write. It is then sent without a
+   * session, and is not repeated if its outcome is unknown.
+   *
    * @param answer as of {@link Submit}
    */
   public record SubmitAt(

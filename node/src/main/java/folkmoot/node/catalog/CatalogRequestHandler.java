@@ -20,8 +20,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -55,13 +57,23 @@ final class CatalogRequestHandler {
 
   private record ReadAgain() implements Command {}
 
+  private record ReadElsewhere() implements Command {}
+
   private record Deadline() implements Command {}
+
+  /**
+   * Names the leader of {@code system} that takes a step on its own behalf, and the other voters.
+   */
+  record Leading(String self, List<String> followers) {}
 
   /** So many new groups are asked at a time, since they start a few at a time. */
   private static final int PROBES = 16;
 
   /** Before a group that does not serve yet is asked once more. */
   private static final Duration PAUSE = Duration.ofMillis(100);
+
+  /** After this time without an answer, the leader also reads at its followers. */
+  private static final Duration OWN_READ_PATIENCE = Duration.ofMillis(250);
 
   /** So often this looks for news. Nodes that run have said their release and their key by then. */
   private static final int MOST_LOOKS = 40;
@@ -71,6 +83,9 @@ final class CatalogRequestHandler {
   private final CatalogRequest request;
   private final StoreClient store;
   private final ActorRef<Keyspaces.Command> keyspaces;
+
+  /** Is present for a step of a split or a repair, which no other node can take instead. */
+  private final Optional<Leading> leading;
 
   /** A write that raises the format is under way at this node. */
   private final AtomicBoolean isRaising;
@@ -91,6 +106,7 @@ final class CatalogRequestHandler {
       CatalogPlanner planner,
       StoreClient store,
       ActorRef<Keyspaces.Command> keyspaces,
+      Optional<Leading> leading,
       AtomicBoolean isRaising) {
     this.context = context;
     this.timers = timers;
@@ -98,6 +114,7 @@ final class CatalogRequestHandler {
     this.planner = planner;
     this.store = store;
     this.keyspaces = keyspaces;
+    this.leading = leading;
     this.isRaising = isRaising;
   }
 
@@ -106,13 +123,14 @@ final class CatalogRequestHandler {
       CatalogPlanner planner,
       StoreClient store,
       ActorRef<Keyspaces.Command> keyspaces,
+      Optional<Leading> leading,
       AtomicBoolean isRaising) {
     return Behaviors.setup(
         context ->
             Behaviors.withTimers(
                 timers ->
                     new CatalogRequestHandler(
-                            context, timers, request, planner, store, keyspaces, isRaising)
+                            context, timers, request, planner, store, keyspaces, leading, isRaising)
                         .start()));
   }
 
@@ -124,16 +142,44 @@ final class CatalogRequestHandler {
   // ---- as it is
 
   private Behavior<Command> read() {
-    ask(Keyspace.SYSTEM, new Operation.Read(Catalog.KEY, ReadLevel.STRONG, 0), Read::new);
+    Operation read = new Operation.Read(Catalog.KEY, ReadLevel.STRONG, 0);
+    ActorRef<Command> self = context.getSelf();
+    // A later answer must not be taken for that of the next read.
+    AtomicBoolean isAnswered = new AtomicBoolean();
+    Consumer<Answer> takeFirst =
+        answer -> {
+          if (isAnswered.compareAndSet(false, true)) self.tell(new Read(answer));
+        };
+    store.submit(Keyspace.SYSTEM, read, RequestOptions.of(request.timeLeft()), takeFirst);
+    if (leading.isPresent()) timers.startSingleTimer(new ReadElsewhere(), OWN_READ_PATIENCE);
     return Behaviors.receive(Command.class)
         .onMessage(Read.class, this::onRead)
+        .onMessage(ReadElsewhere.class, due -> readElsewhere(read, takeFirst))
         .onMessage(
             Deadline.class,
             over -> end(new CatalogReply.Unavailable("The catalog is not available")))
         .build();
   }
 
+  /**
+   * A leader with a slow disk applies entries seconds after its followers. What it reads itself is
+   * then so old that its compare-and-set loses to each change that another node makes.
+   */
+  private Behavior<Command> readElsewhere(Operation read, Consumer<Answer> takeFirst) {
+    for (String nodeId : leading.orElseThrow().followers())
+      store.submitAt(
+          Keyspace.SYSTEM,
+          nodeId,
+          read,
+          request.timeLeft(),
+          answer -> {
+            if (reply(answer) instanceof ClientReply.Found) takeFirst.accept(answer);
+          });
+    return Behaviors.same();
+  }
+
   private Behavior<Command> onRead(Read read) {
+    timers.cancel(new ReadElsewhere());
     if (reply(read.answer()) instanceof ClientReply.Found found) {
       before = found.value();
       return decide(CatalogCodec.decode(before), found.version());
@@ -234,13 +280,18 @@ final class CatalogRequestHandler {
     Operation.Put put =
         new Operation.Put(
             Catalog.KEY, CatalogCodec.encode(next, before), new WriteConcern.Majority());
-    ask(
-        Keyspace.SYSTEM,
-        new Operation.Conditional(unchanged, put),
+    Operation change = new Operation.Conditional(unchanged, put);
+    ActorRef<Command> self = context.getSelf();
+    Consumer<Answer> onAnswer =
         answer -> {
           if (raises) isRaising.set(false);
-          return new Written(answer);
-        });
+          self.tell(new Written(answer));
+        };
+    // A write to this node's own log is sent once, so it needs no session. A slow leader would
+    // learn too late that its session has expired, and would use it again in each attempt.
+    if (leading.isPresent())
+      store.submitAt(Keyspace.SYSTEM, leading.get().self(), change, request.timeLeft(), onAnswer);
+    else store.submit(Keyspace.SYSTEM, change, RequestOptions.of(request.timeLeft()), onAnswer);
     return Behaviors.receive(Command.class)
         .onMessage(Written.class, this::onWritten)
         .onMessage(

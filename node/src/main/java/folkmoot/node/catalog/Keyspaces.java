@@ -381,7 +381,25 @@ public final class Keyspaces {
   private void inquire(CatalogRequest request) {
     context.spawnAnonymous(
         CatalogRequestHandler.create(
-            request, planner(), dependencies.store(), context.getSelf(), isRaising));
+            request,
+            planner(),
+            dependencies.store(),
+            context.getSelf(),
+            leading(request),
+            isRaising));
+  }
+
+  /** The steps of moves are not among these requests, since any node may report one. */
+  private Optional<CatalogRequestHandler.Leading> leading(CatalogRequest request) {
+    if (!(request instanceof CatalogRequest.AdvanceSplit
+        || request instanceof CatalogRequest.Repair)) return Optional.empty();
+    String self = dependencies.self().nodeId();
+    List<String> followers =
+        nodes().topology(catalog).system().members().stream()
+            .map(Voter::nodeId)
+            .filter(nodeId -> !nodeId.equals(self))
+            .toList();
+    return Optional.of(new CatalogRequestHandler.Leading(self, followers));
   }
 
   private Behavior<Command> onPlannerNow(PlannerNow ask) {

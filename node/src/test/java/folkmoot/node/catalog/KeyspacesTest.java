@@ -18,6 +18,7 @@ import folkmoot.node.watch.Watches;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.CatalogRule;
 import folkmoot.protocol.catalog.CopyLimit;
+import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceSettings;
 import folkmoot.protocol.catalog.NodeKey;
 import folkmoot.protocol.catalog.PlacementSettings;
@@ -38,6 +39,7 @@ import folkmoot.protocol.placement.DiskRepairRule;
 import folkmoot.protocol.placement.RemovalRule;
 import folkmoot.protocol.raft.Voter;
 import folkmoot.protocol.split.SplitRules;
+import folkmoot.protocol.split.Splits;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,6 +69,10 @@ class KeyspacesTest {
   }
 
   private ActorRef<Keyspaces.Command> start() {
+    return start(ALONE);
+  }
+
+  private ActorRef<Keyspaces.Command> start(SortedSet<Voter> founders) {
     List<EngineType> types = new ArrayList<>(new MemoryEngine().types());
     types.add(RaftStrategy.RAFT);
     KeyspaceCache cache = new KeyspaceCache(new EngineTypes(types));
@@ -74,7 +80,7 @@ class KeyspacesTest {
         Keyspaces.create(
             new Keyspaces.Dependencies(
                 SELF,
-                ALONE,
+                founders,
                 new StoreClient(
                     SELF.nodeId(),
                     gateway.getRef(),
@@ -143,15 +149,54 @@ class KeyspacesTest {
     assertThat(written().keys()).containsEntry("node-1", new NodeKey("disk-1", "aa"));
   }
 
+  /** The leader's own read is never answered here, and one of the other voters fails. */
+  @Test
+  void aSplitGoesOnWithTheCatalogOfAFollowerIfTheLeaderLags() {
+    SortedSet<Voter> founders =
+        new TreeSet<>(List.of(SELF, new Voter("node-2", "disk-2"), new Voter("node-3", "disk-3")));
+    Splits.Running filling = new Splits.Running(2, 3, false);
+    Splits.Running switching = new Splits.Running(2, 3, true);
+    Catalog catalog = with(Catalog.EMPTY, "stock", "raft");
+    Keyspace stock = catalog.find("stock").orElseThrow();
+    byte[] value = CatalogCodec.encode(catalog.with(stock.with(stock.splits().with(filling))));
+    start(founders)
+        .tell(
+            new Keyspaces.Asked(
+                new CatalogRequest.AdvanceSplit(
+                    "stock",
+                    now -> now.with(now.splits().with(switching)),
+                    Duration.ofMinutes(1),
+                    kit.<CatalogReply>createTestProbe().getRef())));
+
+    gateway.expectMessageClass(Gateway.Submit.class);
+    Gateway.SubmitAt second = gateway.expectMessageClass(Gateway.SubmitAt.class);
+    Gateway.SubmitAt third = gateway.expectMessageClass(Gateway.SubmitAt.class);
+    assertThat(List.of(second.nodeId(), third.nodeId())).containsExactly("node-2", "node-3");
+    assertThat(third.read()).isEqualTo(new Operation.Read(Catalog.KEY, ReadLevel.STRONG, 0));
+    second.answer().accept(new Answer.NoLeader(SERVED));
+    third.answer().accept(found(value));
+
+    // Unlike a `Submit`, this message takes no place in a session, which may have expired.
+    Gateway.SubmitAt write = gateway.expectMessageClass(Gateway.SubmitAt.class);
+    assertThat(write.nodeId()).isEqualTo(SELF.nodeId());
+    assertThat(catalogOf(write.read()).find("stock").orElseThrow().splits().running())
+        .contains(switching);
+  }
+
+  private static Answer found(byte[] value) {
+    return new Answer.Replied(new ClientReply.Found(1, value, 7, ReadLevel.STRONG, SERVED));
+  }
+
   private void answerRead(byte[] value) {
-    Gateway.Submit read = gateway.expectMessageClass(Gateway.Submit.class);
-    read.answer()
-        .accept(new Answer.Replied(new ClientReply.Found(1, value, 7, ReadLevel.STRONG, SERVED)));
+    gateway.expectMessageClass(Gateway.Submit.class).answer().accept(found(value));
   }
 
   private Catalog written() {
-    Gateway.Submit write = gateway.expectMessageClass(Gateway.Submit.class);
-    Operation.Conditional change = (Operation.Conditional) write.operation();
+    return catalogOf(gateway.expectMessageClass(Gateway.Submit.class).operation());
+  }
+
+  private static Catalog catalogOf(Operation write) {
+    Operation.Conditional change = (Operation.Conditional) write;
     assertThat(change.condition()).isEqualTo(Precondition.at(7));
     return CatalogCodec.decode(((Operation.Put) change.write()).value());
   }
