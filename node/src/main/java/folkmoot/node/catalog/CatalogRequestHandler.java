@@ -162,8 +162,8 @@ final class CatalogRequestHandler {
   }
 
   /**
-   * A leader with a slow disk applies entries seconds after its followers. What it reads itself is
-   * then so old that its compare-and-set loses to each change that another node makes.
+   * A leader with a slow disk applies entries seconds after its followers. Its own read is then so
+   * old that its compare-and-set loses to each change that another node makes.
    */
   private Behavior<Command> readElsewhere(Operation read, Consumer<Answer> takeFirst) {
     for (String nodeId : leading.orElseThrow().followers())
