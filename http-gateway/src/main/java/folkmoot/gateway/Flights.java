@@ -92,7 +92,7 @@ final class Flights {
     take(policy.beginAt(state, first, now), client, now);
   }
 
-  /** Sets out with a read of the copy of one node. */
+  /** Begins an operation that only the replica of one node may serve. */
   void beginOnlyAt(RequestState state, PendingRequest.Client client, String node, long now) {
     Optional<String> other = Optional.of(node).filter(id -> !id.equals(self));
     ask(policy.sentOnlyTo(state, node, now), client, other, now);

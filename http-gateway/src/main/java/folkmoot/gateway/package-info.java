@@ -27,7 +27,7 @@
  * <tr><td>Gateway.Submit → Answer</td><td>HTTP routes</td><td>Gateway</td>
  *     <td>one operation of a client</td></tr>
  * <tr><td>Gateway.SubmitAt → Answer</td><td>HTTP routes</td><td>Gateway</td>
- *     <td>a read of the data of one node</td></tr>
+ *     <td>one operation at the replica of one node</td></tr>
  * <tr><td>ClientRequest → ClientReply</td><td>Gateway</td><td>engine of this node</td>
  *     <td>one attempt</td></tr>
  * <tr><td>Forward → ClientReply</td><td>Gateway</td><td>Forwarder of this node</td>

@@ -166,6 +166,23 @@ class RestoredStreamsTest {
   }
 
   @Test
+  void everyNodeRecordsAFormerSplit(@TempDir Path data) {
+    try (LocalNodes nodes = new LocalNodes(2, data, Map.of())) {
+      for (int index = 0; index < 2; index++) {
+        int at = nodes.node(index).port();
+        String name = "copy" + index;
+        String keyspace = "/v1/keyspaces/" + name;
+        run(at, "keyspace", "create", name, "--content=streams", "--partitions=2");
+        var answer =
+            Http.send(
+                at, "POST", keyspace + "/import?partition=0&formerPartitions=1&timeout=30000", "");
+        assertThat(answer.ok()).as(answer.toString()).isTrue();
+        assertThat(Http.get(at, keyspace).json().get("formerPartitions")).hasToString("[1]");
+      }
+    }
+  }
+
+  @Test
   void aBackupReadsStreamsLastAndTakesNoKeyOfAUserForARange() throws IOException {
     create(port, "before");
     Http.put(port, "/key/skipped%2F1", "1");

@@ -55,6 +55,10 @@ final class BackgroundRequests {
     leads = self;
   }
 
+  boolean isLeader() {
+    return leads;
+  }
+
   void onStep(Engine.StepDone done) {
     steps.put(done.group(), new CatalogRequest.Step(done.group(), done.revision(), done.isLast()));
   }

@@ -84,7 +84,7 @@ final class CatalogRequestHandler {
   private final StoreClient store;
   private final ActorRef<Keyspaces.Command> keyspaces;
 
-  /** Is present for a step of a split or a repair, which no other node can take instead. */
+  /** Is present for a step of a split or a repair if this node leads {@code system}. */
   private final Optional<Leading> leading;
 
   /** A write that raises the format is under way at this node. */
@@ -321,6 +321,7 @@ final class CatalogRequestHandler {
     if (reply instanceof ClientReply.Undone) return read();
     boolean nothing =
         written.answer() instanceof Answer.NoLeader
+            || written.answer() instanceof Answer.NotTheLeader
             || written.answer() instanceof Answer.CannotServe
             || written.answer() instanceof Answer.TooMany
             || (reply != null && reply.nothingApplied());

@@ -389,10 +389,14 @@ public final class Keyspaces {
             isRaising));
   }
 
-  /** The steps of moves are not among these requests, since any node may report one. */
+  /**
+   * The steps of moves are not among these requests, since any node may report one. A follower gets
+   * the step of a split only from a restore, and forwards it like any other change.
+   */
   private Optional<CatalogRequestHandler.Leading> leading(CatalogRequest request) {
-    if (!(request instanceof CatalogRequest.AdvanceSplit
-        || request instanceof CatalogRequest.Repair)) return Optional.empty();
+    boolean isStep =
+        request instanceof CatalogRequest.AdvanceSplit || request instanceof CatalogRequest.Repair;
+    if (!isStep || !background.isLeader()) return Optional.empty();
     String self = dependencies.self().nodeId();
     List<String> followers =
         nodes().topology(catalog).system().members().stream()

@@ -59,6 +59,7 @@ class KeyspacesTest {
   private static final SortedSet<Voter> ALONE = new TreeSet<>(List.of(SELF));
   private static final ClientReply.Served SERVED =
       new ClientReply.Served("node-1", Role.LEADER, Optional.of("node-1"));
+  private static final Splits.Running SWITCHING = new Splits.Running(2, 3, true);
 
   private final ActorTestKit kit = ActorTestKit.create();
   private final TestProbe<Gateway.Command> gateway = kit.createTestProbe();
@@ -154,33 +155,63 @@ class KeyspacesTest {
   void aSplitGoesOnWithTheCatalogOfAFollowerIfTheLeaderLags() {
     SortedSet<Voter> founders =
         new TreeSet<>(List.of(SELF, new Voter("node-2", "disk-2"), new Voter("node-3", "disk-3")));
-    Splits.Running filling = new Splits.Running(2, 3, false);
-    Splits.Running switching = new Splits.Running(2, 3, true);
-    Catalog catalog = with(Catalog.EMPTY, "stock", "raft");
-    Keyspace stock = catalog.find("stock").orElseThrow();
-    byte[] value = CatalogCodec.encode(catalog.with(stock.with(stock.splits().with(filling))));
-    start(founders)
-        .tell(
-            new Keyspaces.Asked(
-                new CatalogRequest.AdvanceSplit(
-                    "stock",
-                    now -> now.with(now.splits().with(switching)),
-                    Duration.ofMinutes(1),
-                    kit.<CatalogReply>createTestProbe().getRef())));
+    ActorRef<Keyspaces.Command> keyspaces = start(founders);
+    keyspaces.tell(new Keyspaces.LeaderIs(true));
+    TestProbe<CatalogReply> splitter = askToSwitch(keyspaces);
 
-    gateway.expectMessageClass(Gateway.Submit.class);
-    Gateway.SubmitAt second = gateway.expectMessageClass(Gateway.SubmitAt.class);
-    Gateway.SubmitAt third = gateway.expectMessageClass(Gateway.SubmitAt.class);
+    Gateway.SubmitAt second = nextSubmitAt();
+    Gateway.SubmitAt third = nextSubmitAt();
     assertThat(List.of(second.nodeId(), third.nodeId())).containsExactly("node-2", "node-3");
     assertThat(third.read()).isEqualTo(new Operation.Read(Catalog.KEY, ReadLevel.STRONG, 0));
     second.answer().accept(new Answer.NoLeader(SERVED));
-    third.answer().accept(found(value));
+    third.answer().accept(found(catalogWithSplit()));
 
     // Unlike a `Submit`, this message takes no place in a session, which may have expired.
-    Gateway.SubmitAt write = gateway.expectMessageClass(Gateway.SubmitAt.class);
+    Gateway.SubmitAt write = nextSubmitAt();
     assertThat(write.nodeId()).isEqualTo(SELF.nodeId());
     assertThat(catalogOf(write.read()).find("stock").orElseThrow().splits().running())
-        .contains(switching);
+        .contains(SWITCHING);
+
+    // If the node has lost the lead meanwhile, it is certain that nothing was changed.
+    write.answer().accept(new Answer.NotTheLeader(SERVED));
+    splitter.expectMessageClass(CatalogReply.Unavailable.class);
+  }
+
+  /** A restore records the former splits of a keyspace through any node. */
+  @Test
+  void aFollowerForwardsTheStepOfASplit() {
+    askToSwitch(start());
+
+    answerRead(catalogWithSplit());
+    assertThat(written().find("stock").orElseThrow().splits().running()).contains(SWITCHING);
+  }
+
+  private static byte[] catalogWithSplit() {
+    Catalog catalog = with(Catalog.EMPTY, "stock", "raft");
+    Keyspace stock = catalog.find("stock").orElseThrow();
+    Splits.Running filling = new Splits.Running(2, 3, false);
+    return CatalogCodec.encode(catalog.with(stock.with(stock.splits().with(filling))));
+  }
+
+  private TestProbe<CatalogReply> askToSwitch(ActorRef<Keyspaces.Command> keyspaces) {
+    TestProbe<CatalogReply> asker = kit.createTestProbe();
+    keyspaces.tell(
+        new Keyspaces.Asked(
+            new CatalogRequest.AdvanceSplit(
+                "stock",
+                now -> now.with(now.splits().with(SWITCHING)),
+                Duration.ofMinutes(1),
+                asker.getRef())));
+    return asker;
+  }
+
+  /** Passes over the leader's own reads, which include those for the default keyspace. */
+  private Gateway.SubmitAt nextSubmitAt() {
+    Gateway.Command next = gateway.receiveMessage();
+    while (next instanceof Gateway.Submit own && own.operation() instanceof Operation.Read)
+      next = gateway.receiveMessage();
+    assertThat(next).isInstanceOf(Gateway.SubmitAt.class);
+    return (Gateway.SubmitAt) next;
   }
 
   private static Answer found(byte[] value) {
