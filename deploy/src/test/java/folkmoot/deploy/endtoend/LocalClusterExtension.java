@@ -29,6 +29,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.AfterAllCallback;
@@ -241,6 +242,18 @@ final class LocalClusterExtension implements BeforeAllCallback, AfterAllCallback
   /** Returns the value of {@code MOOT_NODE_OPTS} that gives the nodes one more option. */
   String nodeOptionsWith(String option) {
     return String.join(" ", nodeOptions()) + " " + option;
+  }
+
+  /** Returns the id of the node that leads {@code default}, after any election under way. */
+  String awaitLeader() {
+    AtomicReference<String> leader = new AtomicReference<>();
+    Poll.until(
+        "moot status names a leader",
+        () -> {
+          leader.set(moot("status", "--json").json().path("leader").textValue());
+          return leader.get() != null;
+        });
+    return leader.get();
   }
 
   /** Drops the keyspaces that tests have created, because even idle ones cost processor time. */

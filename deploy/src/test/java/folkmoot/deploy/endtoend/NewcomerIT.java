@@ -145,10 +145,17 @@ class NewcomerIT {
         assertThat(node.path(field).asText()).as(field).isNotEmpty();
       }
       assertThat(node.path("state").asText()).isEqualTo("running");
-      assertThat(node.path("leaderId")).isEqualTo(status.path("leader"));
     }
     assertThat(status.path("answering").asInt()).isEqualTo(NODES);
-    assertThat(status.path("canLoseMoreNodes").asInt()).isEqualTo(1);
+    // The nodes do not answer at the same instant, and the leader may change in between.
+    Poll.untilAsserted(
+        () -> {
+          JsonNode settled = ground.moot("status", "--json").json();
+          assertThat(settled.path("leader").isTextual()).as("%s", settled).isTrue();
+          for (JsonNode node : settled.path("nodes"))
+            assertThat(node.path("leaderId")).isEqualTo(settled.path("leader"));
+          assertThat(settled.path("canLoseMoreNodes").asInt()).isEqualTo(1);
+        });
     assertThat(ground.moot("status").lines()).hasSize(2 + NODES);
   }
 

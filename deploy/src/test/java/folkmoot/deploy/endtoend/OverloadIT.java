@@ -75,8 +75,7 @@ class OverloadIT {
 
   @Test
   void idleConnectionsLeaveFilesToTheRestOfTheNodeAndGiveWayToOthers() throws IOException {
-    String leader = ground.moot("status", "--json").json().path("leader").asText();
-    int port = ground.cluster().node(leader).port();
+    int port = ground.cluster().node(ground.awaitLeader()).port();
     List<Socket> idle = new ArrayList<>();
     try {
       for (int i = 0; i < IDLE; i++) idle.add(new Socket(InetAddress.getLoopbackAddress(), port));

@@ -30,8 +30,7 @@ final class TutorialReader {
                 .map(word -> word.replace("LEADER", leader))
                 .toArray(String[]::new));
     assertThat(said.code()).as("%s", said).isZero();
-    if (command.equals("status"))
-      leader = cluster.moot("status", "--json").json().path("leader").asText();
+    if (command.equals("status")) leader = cluster.awaitLeader();
     // A reader is slower than this test: the nodes have caught up before the next step.
     if (command.equals("restart") || command.equals("heal"))
       for (int node = 1; node <= 3; node++) {
