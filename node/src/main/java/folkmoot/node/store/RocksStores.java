@@ -31,12 +31,10 @@ import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
-import org.rocksdb.Env;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
 import org.rocksdb.Options;
-import org.rocksdb.Priority;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.SstPartitionerFixedPrefixFactory;
@@ -157,8 +155,6 @@ public final class RocksStores implements AutoCloseable {
       RocksDB database =
           RocksDB.open(options, folder.toString(), families(folder, familyOptions), handles);
       owned.push(database);
-      // Compactions can wait; with the priority of the others, they delay requests on few cores.
-      Env.getDefault().lowerThreadPoolCPUPriority(Priority.LOW);
       WriteOptions writing = own(owned, new WriteOptions().setDisableWAL(true));
       FlushOptions waiting = own(owned, new FlushOptions().setWaitForFlush(true));
       RocksFamilies families =

@@ -16,19 +16,20 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 
 /**
- * The threads of RocksDB that compact are those of the process, whichever database is compacted.
+ * A compaction takes the lock of the database and writes its manifest. If it had a low priority,
+ * flushes and the starts of groups would wait for seconds while the cores are busy. All databases
+ * of a process share the threads that compact.
  */
 class CompactionPriorityTest {
-  private static final int LOWEST = 19;
-
   @TempDir Path folder;
 
   @Test
   @EnabledOnOs(OS.LINUX)
-  void compactionsHaveTheLowestPriority() throws Exception {
+  void compactionsHaveThePriorityOfOtherThreads() throws Exception {
     RocksStores.open(folder.resolve("state"), RocksSettings.DEFAULT, new Random(1)).close();
     compact();
-    assertThat(niceValuesOfCompactingThreads()).contains(LOWEST);
+    assertThat(niceValuesOfCompactingThreads())
+        .containsOnly(nice(stat(Path.of("/proc/thread-self"))));
   }
 
   /** A thread takes the priority on with its next compaction. */
@@ -44,10 +45,14 @@ class CompactionPriorityTest {
       return threads
           .map(CompactionPriorityTest::stat)
           .filter(stat -> stat.contains("(rocksdb:low)"))
-          // proc(5): after the name, which is field 2, nice is field 19.
-          .map(stat -> Integer.valueOf(stat.substring(stat.lastIndexOf(')') + 2).split(" ")[16]))
+          .map(CompactionPriorityTest::nice)
           .toList();
     }
+  }
+
+  /** In proc(5), the name is field 2, and the nice value is field 19. */
+  private static int nice(String stat) {
+    return Integer.parseInt(stat.substring(stat.lastIndexOf(')') + 2).split(" ")[16]);
   }
 
   private static String stat(Path thread) {
