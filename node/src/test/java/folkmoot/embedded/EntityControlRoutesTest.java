@@ -495,7 +495,7 @@ class EntityControlRoutesTest {
     api.await("GET /entity-types", "'pin':{'version':1,'except':[1,3]}");
 
     // The catalog names the new partitions before they have elected their leaders.
-    Poll.until("all have leaders", () -> !api.send("GET /entity-pause").contains("no_leader"));
+    api.await("GET /entity-pause", "200 ");
     assertThat(api.send("GET /entity-pause")).contains("[0,1,2,3]");
     api.refuses(store(feed, unstored), 412, "precondition_failed");
     assertThat(Stream.of(0, 1, 2, 3).flatMap(partition -> api.consume(feed, partition).stream()))

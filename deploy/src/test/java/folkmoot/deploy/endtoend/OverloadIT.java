@@ -75,7 +75,8 @@ class OverloadIT {
 
   @Test
   void idleConnectionsLeaveFilesToTheRestOfTheNodeAndGiveWayToOthers() throws IOException {
-    int port = ground.cluster().node(ground.awaitLeader()).port();
+    String leader = ground.awaitLeader();
+    int port = ground.cluster().node(leader).port();
     List<Socket> idle = new ArrayList<>();
     try {
       for (int i = 0; i < IDLE; i++) idle.add(new Socket(InetAddress.getLoopbackAddress(), port));

@@ -32,7 +32,7 @@ class CompactionPriorityTest {
         .containsOnly(nice(stat(Path.of("/proc/thread-self"))));
   }
 
-  /** A thread takes the priority on with its next compaction. */
+  /** A thread would lower its priority only at its next compaction. */
   private void compact() throws RocksDBException {
     try (RocksDB database = RocksDB.open(folder.resolve("other").toString())) {
       database.put(new byte[] {1}, new byte[] {1});
