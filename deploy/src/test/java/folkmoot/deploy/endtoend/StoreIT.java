@@ -287,9 +287,10 @@ class StoreIT {
     moot("keyspace alter default --members n1,n2,n3 --replicas 3 --timeout 100");
     moot("restart n5");
 
+    Poll.until("node-5 is ready", () -> Http.ready(cluster.port(5)));
     assertThat(Http.status(cluster.port(5)).orElseThrow().path("keepsDefault").asBoolean(true))
         .isFalse();
     assertThat(Http.put(cluster.port(5), "/key/a?timeout=30000", "1").ok()).isTrue();
-    moot("status");
+    Poll.untilAsserted(() -> moot("status"));
   }
 }
