@@ -181,9 +181,15 @@ class EntityControlRoutesTest {
         IntStream.range(0, NODES)
             .mapToObj(peer -> "127.0.0.1:" + ports[peer] + "/" + ports[NODES + peer])
             .toArray(String[]::new);
+    String settings =
+        """
+        folkmoot.gateway.leader-wait = 30s
+        folkmoot.placement.balance-after = off
+        folkmoot.raft.slow-disk-timeout = 10m
+        """;
     for (int node = 0; node < NODES; node++) {
       EmbeddedNode.Builder builder =
-          Nodes.builder(folder.resolve("n" + node), "folkmoot.placement.balance-after = off")
+          Nodes.builder(folder.resolve("n" + node), settings)
               .settings(ConfigFactory.parseMap(Unhurried.SETTINGS))
               .nodeId("n" + node)
               .ports(ports[node], ports[NODES + node])

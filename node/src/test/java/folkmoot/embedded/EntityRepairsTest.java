@@ -167,6 +167,7 @@ class EntityRepairsTest {
     String settings =
         """
         folkmoot.gateway.access.file = "%s"
+        folkmoot.gateway.leader-wait = 30s
         folkmoot.placement.balance-after = off
         folkmoot.raft.slow-disk-timeout = 10m
         folkmoot.participants { %s.url = "%s", model.url = "%3$s" }

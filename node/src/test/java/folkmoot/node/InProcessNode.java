@@ -21,6 +21,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -250,6 +251,19 @@ public final class InProcessNode {
 
   public String role() {
     return field("/status", "role", "offline");
+  }
+
+  /** Waits until exactly one of the nodes says that it leads {@code default}, and returns it. */
+  public static InProcessNode awaitLeader(List<InProcessNode> nodes) {
+    List<InProcessNode> leaders = new ArrayList<>();
+    Poll.until(
+        () -> "one leader among " + nodes,
+        () -> {
+          leaders.clear();
+          nodes.stream().filter(node -> node.role().equals("leader")).forEach(leaders::add);
+          return leaders.size() == 1;
+        });
+    return leaders.get(0);
   }
 
   private String field(String path, String name, String ifSilent) {

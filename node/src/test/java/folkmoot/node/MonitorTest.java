@@ -186,7 +186,7 @@ class MonitorTest {
     int node = leader.get() % 3;
     succeed(
         "POST",
-        BRIDGE,
+        node,
         "/v1/faults",
         "{'kind':'partition','durationSeconds':300,'groups':[['%s'],['%s','%s']]}"
             .formatted(

@@ -57,12 +57,13 @@ class ServiceRoutesTest {
     send(200, "POST " + TXN, "{'then':[{'increment':{'key':'first'}}]}");
     send(404, "GET /v1/keyspaces/_services", "");
     send(200, "PUT /v1/consumers/first", "{'position':0}");
-    String leaderId = get("/v1/keyspaces/_services").at("/groups/0/leader").asText();
-    leader =
-        IntStream.range(0, 3)
-            .filter(node -> LocalNodes.id(node).equals(leaderId))
-            .findFirst()
-            .orElseThrow();
+    List<String> ids = IntStream.range(0, 3).mapToObj(LocalNodes::id).toList();
+    Poll.until(
+        "a leader of the services",
+        () -> {
+          leader = ids.indexOf(get("/v1/keyspaces/_services").at("/groups/0/leader").asText());
+          return leader >= 0;
+        });
     follower = leader == 1 ? 2 : 1;
   }
 

@@ -75,8 +75,10 @@ class BootstrapIT {
     waits(reason(one, missing), reason(two, missing));
     nodes.get(2).start();
     Poll.until(nodes::toString, () -> nodes.stream().allMatch(InProcessNode::isReady));
-    assertThat(nodes.stream().map(InProcessNode::role))
-        .containsExactlyInAnyOrder("leader", "follower", "follower");
+    Poll.untilAsserted(
+        () ->
+            assertThat(nodes.stream().map(InProcessNode::role))
+                .containsExactlyInAnyOrder("leader", "follower", "follower"));
     assertThat(Http.put(one.port(), "/key/kept", "\"since the founding\"").status()).isEqualTo(200);
     // Only with every vote there is one to spare.
     Poll.until(nodes::toString, () -> canLoseMore(leader()) == 1);

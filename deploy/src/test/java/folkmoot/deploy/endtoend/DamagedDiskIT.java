@@ -117,7 +117,8 @@ class DamagedDiskIT {
 
   private static void haveTheSame(List<InProcessNode> all) {
     for (InProcessNode node : all) node.awaitReady();
-    long committed = number(all.get(0), "commitIndex");
+    long committed =
+        all.stream().mapToLong(node -> number(node, "commitIndex")).max().orElseThrow();
     for (InProcessNode node : all) {
       Poll.until(node::toString, () -> number(node, "appliedIndex") >= committed);
     }

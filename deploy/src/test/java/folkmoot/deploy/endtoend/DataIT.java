@@ -94,8 +94,7 @@ class DataIT {
     }
     clients.forEach(Thread::start);
     Poll.until("half of it", () -> told.get() > 300);
-    InProcessNode leader =
-        nodes.stream().filter(node -> node.role().equals("leader")).findFirst().orElseThrow();
+    InProcessNode leader = InProcessNode.awaitLeader(nodes);
     leader.crash();
     Poll.until(
         "a peer logs the end",

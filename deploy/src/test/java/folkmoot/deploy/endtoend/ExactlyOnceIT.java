@@ -17,7 +17,6 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeAll;
@@ -79,10 +78,8 @@ class ExactlyOnceIT {
   @Test
   void aLeaderThatIsKilledIsNotSeenByClientsOfTheOthers() throws Exception {
 
-    Poll.until(
-        "all are ready",
-        () -> nodes.stream().allMatch(InProcessNode::isReady) && leader().isPresent());
-    InProcessNode leader = leader().orElseThrow();
+    Poll.until("all are ready", () -> nodes.stream().allMatch(InProcessNode::isReady));
+    InProcessNode leader = InProcessNode.awaitLeader(nodes);
     HttpResponse<String> first = send(1, "PUT", "/key/k", "1", "kill");
     Writers writers = new Writers(leader);
     try {
@@ -158,10 +155,6 @@ class ExactlyOnceIT {
   }
 
   // ---- nodes
-
-  private static Optional<InProcessNode> leader() {
-    return nodes.stream().filter(node -> node.role().equals("leader")).findFirst();
-  }
 
   private static int number(InProcessNode node) {
     return Integer.parseInt(node.id().substring(node.id().indexOf('-') + 1));

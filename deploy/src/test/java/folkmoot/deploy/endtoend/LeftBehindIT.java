@@ -30,6 +30,7 @@ class LeftBehindIT {
     awake.forEach(RawNode::kill);
     awake.forEach(RawNode::start);
     awake.forEach(node -> awaitEpoch(node, 2));
+    awake.forEach(node -> Poll.until(node::toString, node::isReady));
     HttpAnswer put = Http.put(awake.get(0).port(), "/key/meanwhile", "\"formed anew\"");
     assertThat(put.status()).as(put.text()).isEqualTo(200);
 

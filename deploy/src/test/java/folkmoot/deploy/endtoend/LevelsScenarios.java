@@ -19,6 +19,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -185,9 +186,15 @@ abstract class LevelsScenarios {
         .as("what needs an answer of the log waits for it")
         .isEqualTo(200);
 
-    JsonNode told = json(send("GET", port(2), keyspace, "", Optional.empty()));
-    assertThat(told.path("writesSurviveNodes").asInt(-1)).isZero();
-    ClusterNode primary = ground.cluster().node(told.at("/groups/0/leader").asText());
+    AtomicReference<JsonNode> told = new AtomicReference<>();
+    Poll.until(
+        "node-3 knows the primary",
+        () -> {
+          told.set(json(send("GET", port(2), keyspace, "", Optional.empty())));
+          return told.get().at("/groups/0/leader").isTextual();
+        });
+    assertThat(told.get().path("writesSurviveNodes").asInt(-1)).isZero();
+    ClusterNode primary = ground.cluster().node(told.get().at("/groups/0/leader").asText());
     cut(primary);
     HttpResponse<String> lost =
         send("PUT", primary.port(), keyspace + "/keys/k", "2", Optional.empty());

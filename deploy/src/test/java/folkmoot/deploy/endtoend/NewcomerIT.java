@@ -130,6 +130,7 @@ class NewcomerIT {
             .map(word -> word.replace("FILE.jsonl", file.toString()))
             .toArray(String[]::new);
     assertThat(ground.moot(typed)).as(line).returns(0, LocalClusterExtension.Said::code);
+    if (typed[0].equals("restart") || typed[0].equals("resume")) awaitAllReady();
   }
 
   @Test
@@ -146,17 +147,17 @@ class NewcomerIT {
       }
       assertThat(node.path("state").asText()).isEqualTo("running");
     }
-    assertThat(status.path("answering").asInt()).isEqualTo(NODES);
     // The nodes do not answer at the same instant, and the leader may change in between.
     Poll.untilAsserted(
         () -> {
           JsonNode settled = ground.moot("status", "--json").json();
+          assertThat(settled.path("answering").asInt()).isEqualTo(NODES);
           assertThat(settled.path("leader").isTextual()).as("%s", settled).isTrue();
           for (JsonNode node : settled.path("nodes"))
             assertThat(node.path("leaderId")).isEqualTo(settled.path("leader"));
           assertThat(settled.path("canLoseMoreNodes").asInt()).isEqualTo(1);
+          assertThat(ground.moot("status").lines()).hasSize(2 + NODES);
         });
-    assertThat(ground.moot("status").lines()).hasSize(2 + NODES);
   }
 
   @Test
@@ -210,7 +211,7 @@ class NewcomerIT {
         ground.start(
             Map.of(), "load", file.toString(), "--connections", "1", "--batch", "2", "--json");
     Path loads = ground.home().resolve("loads");
-    Poll.until("the load has got somewhere", () -> somethingIn(loads));
+    Poll.until("the load has got somewhere", () -> hasProgressFile(loads));
     assertThat(slow.process().isAlive()).as("still loading").isTrue();
     slow.process().destroyForcibly();
     assertThat(LocalClusterExtension.await(slow).code()).isNotZero();
@@ -341,10 +342,10 @@ class NewcomerIT {
     return "/key/" + key + "?consistency=strong";
   }
 
-  private static boolean somethingIn(Path folder) throws IOException {
+  private static boolean hasProgressFile(Path folder) throws IOException {
     if (!Files.isDirectory(folder)) return false;
     try (Stream<Path> files = Files.list(folder)) {
-      return files.findAny().isPresent();
+      return files.anyMatch(file -> file.toString().endsWith(".json"));
     }
   }
 
@@ -362,6 +363,10 @@ class NewcomerIT {
   private static void everyoneBack(String... words) {
     LocalClusterExtension.Said said = ground.launch(words);
     assertThat(said.code()).as(said.toString()).isZero();
+    awaitAllReady();
+  }
+
+  private static void awaitAllReady() {
     for (int number = 1; number <= NODES; number++) {
       int port = ground.port(number);
       Poll.until(() -> Http.get(port, "/health/ready").text(), () -> Http.ready(port));

@@ -201,8 +201,18 @@ class NodeExitIT {
   private static Socket halfAPut(int port) throws IOException {
     Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
     socket.setSoTimeout((int) PATIENCE.toMillis());
-    String half = "PUT /key/under-way HTTP/1.1\r\nHost: x\r\nContent-Length: 5\r\n\r\n\"10";
-    socket.getOutputStream().write(half.getBytes(StandardCharsets.US_ASCII));
+    String head =
+        "PUT /key/under-way HTTP/1.1\r\nHost: x\r\nContent-Length: 5\r\nExpect: 100-continue\r\n\r\n";
+    socket.getOutputStream().write(head.getBytes(StandardCharsets.US_ASCII));
+    // The interim answer proves that the node has read the head.
+    StringBuilder interim = new StringBuilder();
+    while (interim.indexOf("\r\n\r\n") < 0) {
+      int next = socket.getInputStream().read();
+      assertThat(next).as("the byte after '%s'", interim).isNotNegative();
+      interim.append((char) next);
+    }
+    assertThat(interim).startsWith("HTTP/1.1 100");
+    socket.getOutputStream().write("\"10".getBytes(StandardCharsets.US_ASCII));
     return socket;
   }
 

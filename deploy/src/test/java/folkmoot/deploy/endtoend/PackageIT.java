@@ -146,6 +146,7 @@ class PackageIT {
     moot("up", "-n", "1");
     moot("put", "greeting", "\"hello\"");
     moot("restart", "n1");
+    Poll.until("node-1 is ready", () -> Http.ready(ground.port(1)));
     assertThat(moot("get", "greeting").out()).isEqualTo("\"hello\"\n");
     runTheEntityOfTheTutorial();
     moot("simulate", "--seeds", "1..1", "--seconds", "20");

@@ -39,7 +39,19 @@ final class TutorialReader {
             "node " + node + " serves",
             () -> Http.ready(port) && Http.get(port, "/key/city?consistency=strong").ok());
       }
+    if (String.join(" ", words).matches("\\S+ keyspace create .*--strategy crdt.*"))
+      awaitAllCopies(words.get(3));
     return said.out();
+  }
+
+  /** A node without CRDT keyspaces is ready before it has joined the Pekko Cluster again. */
+  private void awaitAllCopies(String keyspace) {
+    String absentKey = "/v1/keyspaces/" + keyspace + "/keys/absent?r=all&timeout=2000";
+    for (int node = 1; node <= 3; node++) {
+      int port = cluster.port(node);
+      Poll.untilAsserted(
+          () -> assertThat(Http.get(port, absentKey).text()).contains("key_not_found"));
+    }
   }
 
   /** Waits before {@code entity get} until a message has given that entity its first state. */

@@ -11,7 +11,6 @@ import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -53,7 +52,7 @@ class WatchIT {
             new Watcher(List.of(ports.get(2), ports.get(0), ports.get(1)), "?prefix=q")) {
       Poll.until("both watch", () -> all.connections() > 0 && quiet.connections() > 0);
       writeThrough(nodes, 40);
-      InProcessNode leader = leader(nodes);
+      InProcessNode leader = InProcessNode.awaitLeader(nodes);
       leader.crash();
       writeThrough(nodes, 40);
       leader.start().awaitReady();
@@ -209,18 +208,6 @@ class WatchIT {
 
   private static List<Long> versions(Watcher watcher) {
     return watcher.changes().stream().map(Watcher.Change::version).toList();
-  }
-
-  private InProcessNode leader(List<InProcessNode> nodes) {
-    List<InProcessNode> leaders = new ArrayList<>();
-    Poll.until(
-        "somebody leads",
-        () -> {
-          leaders.clear();
-          nodes.stream().filter(node -> node.role().equals("leader")).forEach(leaders::add);
-          return leaders.size() == 1;
-        });
-    return leaders.get(0);
   }
 
   private void writeThrough(List<InProcessNode> nodes, int many) {
