@@ -10,6 +10,7 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.lang.conditions.ArchConditions;
 import folkmoot.protocol.raft.Damage;
 import folkmoot.protocol.raft.HardState;
 import folkmoot.protocol.raft.LogEntry;
@@ -97,6 +98,7 @@ final class ArchitectureRules {
     rules.put("heap", onlyResourcesAsksForTheHeap());
     rules.put("sleep", noSleep());
     rules.put("printing", noPrinting());
+    rules.put("names of loggers", actorsWithTimersNameTheirLoggers());
     rules.put("text files", oneDecoderOfText());
     rules.put("host names", noHostWithoutUnderscores());
     rules.put("locale", noDefaultLocale());
@@ -457,6 +459,34 @@ final class ArchitectureRules {
         .dependOnClassesThat()
         .resideInAPackage("java.util.logging..")
         .as("only the command and main print; all others log by SLF4J");
+  }
+
+  /**
+   * Pekko names the logger of an actor after the class that first asks for it. If a timer fires
+   * before the first line, that is a class of Pekko, whose INFO lines are dropped. The exceptions
+   * are parts of replicas, which name their loggers elsewhere.
+   */
+  private static ArchRule actorsWithTimersNameTheirLoggers() {
+    return noClasses()
+        .that()
+        .haveNameNotMatching(".*\\.(ReplicaLoader|Leader|ActiveReplica)")
+        .should(
+            ArchConditions.be(
+                describe(
+                    "without a call of setLoggerName", ArchitectureRules::logsWithTimersAndNoName)))
+        .as("an actor with timers names its logger");
+  }
+
+  private static boolean logsWithTimersAndNoName(JavaClass type) {
+    List<String> calls =
+        type.getMethodCallsFromSelf().stream()
+            .map(call -> call.getTargetOwner().getSimpleName() + "." + call.getName())
+            .toList();
+    return calls.contains("ActorContext.getLog")
+        && !calls.contains("ActorContext.setLoggerName")
+        && calls.stream()
+            .anyMatch(
+                call -> call.equals("Behaviors.withTimers") || call.startsWith("TimerScheduler."));
   }
 
   private static ArchRule noDefaultLocale() {

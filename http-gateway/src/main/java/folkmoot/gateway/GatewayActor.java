@@ -61,6 +61,7 @@ final class GatewayActor implements Flights.Owner {
       LongSupplier numbers,
       Meters meters) {
     this.context = context;
+    context.setLoggerName(GatewayActor.class);
     this.timers = timers;
     this.settings = settings;
     this.ages = dependencies.ages();

@@ -64,6 +64,7 @@ final class ParticipantCaller {
       Target participant,
       Dependencies dependencies) {
     this.context = context;
+    context.setLoggerName(ParticipantCaller.class);
     this.timers = timers;
     this.participant = participant;
     this.dependencies = dependencies;

@@ -109,6 +109,7 @@ final class CatalogRequestHandler {
       Optional<Leading> leading,
       AtomicBoolean isRaising) {
     this.context = context;
+    context.setLoggerName(CatalogRequestHandler.class);
     this.timers = timers;
     this.request = request;
     this.planner = planner;

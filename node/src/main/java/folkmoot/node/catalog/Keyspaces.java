@@ -195,6 +195,7 @@ public final class Keyspaces {
   private Keyspaces(
       ActorContext<Command> context, TimerScheduler<Command> timers, Dependencies dependencies) {
     this.context = context;
+    context.setLoggerName(Keyspaces.class);
     this.timers = timers;
     this.dependencies = dependencies;
     this.groups = new LocalGroups(dependencies);

@@ -74,6 +74,7 @@ final class RecoveryHandler {
       StoreClient store,
       ActorRef<Keyspaces.Command> keyspaces) {
     this.context = context;
+    context.setLoggerName(RecoveryHandler.class);
     this.request = request;
     this.planner = planner;
     this.store = store;

@@ -84,6 +84,7 @@ final class Splitter {
       StoreClient store,
       ActorRef<Keyspaces.Command> catalog) {
     this.context = context;
+    context.setLoggerName(Splitter.class);
     this.keyspace = keyspace;
     this.split = keyspace.splits().running().orElseThrow();
     this.store = store;

@@ -172,6 +172,7 @@ public final class CrdtStore {
       Dependencies dependencies,
       CrdtSettings settings) {
     this.context = context;
+    context.setLoggerName(CrdtStore.class);
     this.timers = timers;
     this.dependencies = dependencies;
     this.settings = settings;

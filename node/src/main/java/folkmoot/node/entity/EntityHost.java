@@ -96,6 +96,7 @@ final class EntityHost {
       HostParts host,
       int maxCommands) {
     this.context = context;
+    context.setLoggerName(EntityHost.class);
     this.timers = timers;
     this.host = host;
     this.mailboxes = new Mailboxes(host.node(), host.code(), maxCommands);

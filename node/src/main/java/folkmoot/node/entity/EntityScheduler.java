@@ -125,6 +125,7 @@ final class EntityScheduler {
       Runnable announceWork) {
     this.announceWork = announceWork;
     this.context = context;
+    context.setLoggerName(EntityScheduler.class);
     this.timers = timers;
     this.node = node;
     this.subject = subject;

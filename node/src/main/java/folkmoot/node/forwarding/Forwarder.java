@@ -104,6 +104,7 @@ public final class Forwarder {
       Dependencies dependencies,
       Meters meters) {
     this.context = context;
+    context.setLoggerName(Forwarder.class);
     this.timers = timers;
     this.settings = settings;
     this.transport = transport;

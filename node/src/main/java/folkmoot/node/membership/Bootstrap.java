@@ -140,6 +140,7 @@ public final class Bootstrap {
       ActorRef<? super Outcome> parent) {
     this.turns = turns;
     this.context = context;
+    context.setLoggerName(Bootstrap.class);
     this.timers = timers;
     this.settings = settings;
     this.book = new AddressBook(settings, identity);

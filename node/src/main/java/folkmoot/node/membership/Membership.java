@@ -147,6 +147,7 @@ public final class Membership extends AbstractBehavior<Membership.Command> {
       ActorRef<Transport.Command> transport,
       ActorRef<? super Request> parent) {
     super(context);
+    context.setLoggerName(Membership.class);
     this.timers = timers;
     this.settings = settings;
     this.rules = rules;

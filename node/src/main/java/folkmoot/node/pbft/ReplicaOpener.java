@@ -45,6 +45,7 @@ final class ReplicaOpener {
       StashBuffer<Command> stash,
       PbftReplica.Dependencies dependencies) {
     this.context = context;
+    context.setLoggerName(PbftReplica.class);
     this.timers = timers;
     this.stash = stash;
     this.dependencies = dependencies;

@@ -145,6 +145,7 @@ final class QuorumReplica {
       TimerScheduler<Command> timers,
       ReplicaDependencies dependencies) {
     this.context = context;
+    context.setLoggerName(QuorumReplica.class);
     this.timers = timers;
     this.dependencies = dependencies;
     // An answer to an earlier start or an earlier store of this node is none to this one.

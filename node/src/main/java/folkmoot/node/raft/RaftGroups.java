@@ -131,6 +131,7 @@ public final class RaftGroups {
       EngineContext engine,
       Dependencies dependencies) {
     this.context = context;
+    context.setLoggerName(RaftGroups.class);
     this.timers = timers;
     this.engine = engine;
     this.dependencies = dependencies;

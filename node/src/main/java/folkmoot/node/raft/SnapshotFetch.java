@@ -85,6 +85,7 @@ final class SnapshotFetch {
       GroupAccount unstaged,
       SnapshotMeters meters) {
     this.context = context;
+    context.setLoggerName(SnapshotFetch.class);
     this.timers = timers;
     this.settings = settings;
     this.order = order;

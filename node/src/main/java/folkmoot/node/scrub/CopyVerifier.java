@@ -61,6 +61,7 @@ public final class CopyVerifier {
 
   private CopyVerifier(ActorContext<Command> context, Dependencies node) {
     this.context = context;
+    context.setLoggerName(CopyVerifier.class);
     this.node = node;
     this.equal = counter("equal");
     this.different = counter("different");

@@ -130,6 +130,7 @@ final class PeerConnection {
       Shared shared,
       Subscriptions subscriptions) {
     this.context = context;
+    context.setLoggerName(PeerConnection.class);
     this.timers = timers;
     this.peer = peer;
     this.shared = shared;

@@ -2,6 +2,10 @@ package folkmoot.node.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import folkmoot.node.time.SettledTime;
 import folkmoot.node.transport.Transport;
 import folkmoot.protocol.membership.DowningRule;
@@ -41,6 +45,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 import scala.collection.immutable.Set;
 
 /**
@@ -141,6 +146,24 @@ class MembershipTest {
     membership.tell(new Membership.Applied(new FormCluster(1, "a", 3)));
     assertThat(manager.receiveMessage()).isEqualTo(Join.create(address("a", 14001)));
     expectNothing(Duration.ofMinutes(1));
+  }
+
+  @Test
+  void itLogsUnderItsOwnNameAfterASlowStart() {
+    Logger logger = (Logger) LoggerFactory.getLogger(Membership.class);
+    ListAppender<ILoggingEvent> lines = new ListAppender<>();
+    lines.start();
+    logger.addAppender(lines);
+    logger.setLevel(Level.INFO);
+    try {
+      expectNothing(PRESENCE_TIMEOUT);
+      membership.tell(new Membership.Applied(new FormCluster(913, "b", 4)));
+    } finally {
+      logger.setLevel(null);
+      logger.detachAppender(lines);
+    }
+    assertThat(List.copyOf(lines.list))
+        .anyMatch(line -> line.getFormattedMessage().matches("the log says: .*913.*"));
   }
 
   @Test
