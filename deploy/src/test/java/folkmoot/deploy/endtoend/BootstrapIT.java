@@ -204,14 +204,7 @@ class BootstrapIT {
   }
 
   private static InProcessNode leader() {
-    InProcessNode[] found = new InProcessNode[1];
-    Poll.until(
-        nodes::toString,
-        () -> {
-          nodes.stream().filter(node -> node.role().equals("leader")).forEach(n -> found[0] = n);
-          return found[0] != null;
-        });
-    return found[0];
+    return InProcessNode.awaitLeader(nodes);
   }
 
   private static long canLoseMore(InProcessNode node) {

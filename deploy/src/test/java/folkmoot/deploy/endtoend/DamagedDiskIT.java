@@ -238,9 +238,7 @@ class DamagedDiskIT {
     InProcessNode.stopAll(others);
     others.forEach(InProcessNode::start);
     haveTheSame(others);
-    Poll.until(
-        nodes::toString, () -> damaged.role().equals("leader") || second.role().equals("leader"));
-    InProcessNode leader = damaged.role().equals("leader") ? damaged : second;
+    InProcessNode leader = InProcessNode.awaitLeader(others);
     for (Path segment : files(leader, "journal", "journal-\\d+\\.log")) {
       int position = Files.readString(segment, StandardCharsets.ISO_8859_1).indexOf(value);
       if (position >= 0) flip(segment, position);
