@@ -431,7 +431,6 @@
             <showWarnings>true</showWarnings>
             <compilerArgs>
               <arg>-Xlint:all</arg>
-              <arg>-Werror</arg>
               <!-- Else each concatenation is linked at its first use, such as in the first election. -->
               <arg>-XDstringConcat=inline</arg>
             </compilerArgs>
@@ -692,6 +691,10 @@
     <!-- -Plint leaves what .ci/lint needs: the class paths, and Error Prone, which lints new Java files. -->
     <profile>
       <id>lint</id>
+      <properties>
+        <!-- Only here, so that a new warning of a later JDK cannot stop the build of a user. -->
+        <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
+      </properties>
       <build>
         <plugins>
           <plugin>

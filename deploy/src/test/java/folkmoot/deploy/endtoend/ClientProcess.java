@@ -70,7 +70,8 @@ final class ClientProcess implements AutoCloseable {
   private static synchronized String compiled() {
     String[] arguments = {
       "-Xlint:all,-path",
-      "-Werror",
+      // Only CI fails for a warning, since each new JDK may add some.
+      System.getenv("REQUIRE_TOOLS") == null ? "-nowarn" : "-Werror",
       "-cp",
       CLASSES,
       "-d",

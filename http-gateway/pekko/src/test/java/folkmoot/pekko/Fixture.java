@@ -107,7 +107,6 @@ final class Fixture {
     return DurableStateStoreRegistry.get(of).getDurableStateStoreFor(FolkmootStateStore.class, id);
   }
 
-  /** Returns a port that Linux gives to no other socket. Each fork of Surefire has a hundred. */
   /** Repeats an assertion until it holds. */
   static void eventually(ActorSystem system, Runnable assertion) {
     new TestKit(system)

@@ -208,9 +208,6 @@ class RemotingTransportTest {
     assertReachedAfterHello(one, start("node-2", port, 2));
   }
 
-  /**
-   * A node's remoting listens before its links are there; what comes in between is lost, no more.
-   */
   /** A sender that keeps such a table over a restart of its peer is not understood any more. */
   @Test
   void noPeerIsGivenATableThatShortensManifests() throws ClassNotFoundException {
@@ -234,6 +231,9 @@ class RemotingTransportTest {
         });
   }
 
+  /**
+   * A node's remoting listens before its links are there; what comes in between is lost, no more.
+   */
   @Test
   void whatCameBeforeTheLinksWereThereDoesNotMakeThemDeaf() throws IOException {
     Peer one = start("node-1", 0, 1);

@@ -114,7 +114,6 @@ final class LivenessInvariant {
     return time.nowNanos() - last.nanos() < SILENCE.toNanos();
   }
 
-  /** From now on there should be no election any more, and nobody needs what is committed. */
   /** Returns how many committed entries the slowest replica does not know of. */
   long backlog() {
     long committed = invariants.committed().size();
@@ -125,6 +124,7 @@ final class LivenessInvariant {
         .orElse(0);
   }
 
+  /** From now on there should be no election any more, and nobody needs what is committed. */
   void beginQuiet() {
     termsBeforeQuiet = invariants.termsLed();
     committedBeforeQuiet = invariants.committed().size();
