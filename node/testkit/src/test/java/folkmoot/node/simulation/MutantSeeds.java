@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 final class MutantSeeds {
   private static final Path FILE = Path.of("src", "test", "resources", "mutant-seeds.txt");
 
-  /** Gets the lines that a build has missed. {@code .ci/reports} prints how to add them. */
+  /** Gets the lines that a build has missed. {@code .ci/reports.py} prints how to add them. */
   private static final Path PROPOSED = Path.of("target", "new-mutant-seeds.txt");
 
   private MutantSeeds() {}
