@@ -2,7 +2,6 @@ package folkmoot.deploy.check;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import folkmoot.deploy.cluster.Cluster;
-import folkmoot.deploy.cluster.ClusterNode;
 import folkmoot.deploy.cluster.NodeProcess;
 import folkmoot.deploy.terminal.Failure;
 import folkmoot.deploy.terminal.Terminal;
@@ -74,24 +73,27 @@ public final class Check {
    * @throws Failure if a trouble cannot be made or put right, or the cluster does not come back
    */
   public History run() {
-    List<ClusterNode> members = keyspace.members();
-    return run(
-        new Clients() {
-          @Override
-          public Runnable client(int number, BooleanSupplier isOver) {
-            return new Client(number, workload, cluster.nodes(), recorder, Check.this::now, isOver);
-          }
+    FinalReads finalReads = new FinalReads(keyspace, workload, recorder, this::now);
+    History history =
+        run(
+            new Clients() {
+              @Override
+              public Runnable client(int number, BooleanSupplier isOver) {
+                return new Client(
+                    number, workload, cluster.nodes(), recorder, Check.this::now, isOver);
+              }
 
-          @Override
-          public long operations() {
-            return recorder.size();
-          }
+              @Override
+              public long operations() {
+                return recorder.size();
+              }
 
-          @Override
-          public void end() {
-            new FinalReads(cluster, members, workload, recorder, Check.this::now).say(terminal);
-          }
-        });
+              @Override
+              public void end() {
+                finalReads.say(terminal);
+              }
+            });
+    return finalReads.placement().applyTo(history, workload);
   }
 
   /** Runs other clients than those of keys. The history has only the faults then. */

@@ -9,7 +9,6 @@ import folkmoot.protocol.checker.Operation;
 import folkmoot.protocol.checker.Target;
 import folkmoot.protocol.checker.Verdict;
 import folkmoot.protocol.checker.check.BoundedStaleness;
-import folkmoot.protocol.checker.check.Causality;
 import folkmoot.protocol.checker.check.Convergence;
 import folkmoot.protocol.checker.check.Linearizability;
 import folkmoot.protocol.checker.check.Model;
@@ -28,6 +27,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
 /**
@@ -63,7 +63,7 @@ public record CheckReport(History history, List<Verdict> verdicts, int overlappe
       lastWords.ifPresent(
           last -> {
             checkers.add(new NothingLost(last.from()));
-            checkers.add(Convergence.ofAnswers(last.nodes(), last.from()));
+            checkers.add(convergence(last, Convergence::ofAnswers));
           });
       return of(history, checkers.stream().map(each -> verdict(each, history, patience)).toList());
     }
@@ -81,19 +81,27 @@ public record CheckReport(History history, List<Verdict> verdicts, int overlappe
     if (isStrong || SESSION.stream().anyMatch(level -> isAsked(history, level)))
       checkers.addAll(List.of(SessionGuarantee.values()));
     checkers.add(SomethingWritten.checker());
-    lastWords.ifPresent(last -> checkers.add(Convergence.of(last.nodes(), last.from())));
+    lastWords.ifPresent(last -> checkers.add(convergence(last, Convergence::of)));
     List<Verdict> verdicts = new ArrayList<>();
     for (Checker checker : checkers) verdicts.add(verdict(checker, history, patience));
     History kept = neverDeleted(history);
     if (isAsked(history, "sequential"))
-      verdicts.add(1, verdict(SequentialConsistency.of(Model.store()), kept, patience));
-    if (isAsked(history, "causal")) verdicts.add(1, verdict(Causality.checker(), kept, patience));
+      verdicts.add(
+          1, verdict(EachPartition.of(SequentialConsistency.of(Model.store())), kept, patience));
+    if (isAsked(history, "causal")) verdicts.add(1, verdict(new CausalReads(), kept, patience));
     return of(history, verdicts);
   }
 
   private static CheckReport of(History history, List<Verdict> verdicts) {
     int overlapped = (int) history.operations().stream().filter(o -> overlaps(o, history)).count();
     return new CheckReport(history, verdicts, overlapped);
+  }
+
+  /** Each partition has members of its own. */
+  private static Checker convergence(
+      LastWords all, BiFunction<SortedSet<String>, Long, Checker> ofNodes) {
+    return new EachPartition(
+        "convergence", part -> ofNodes.apply(LastWords.of(part).orElse(all).nodes(), all.from()));
   }
 
   private static Verdict verdict(Checker checker, History history, Duration patience) {

@@ -13,6 +13,7 @@ import folkmoot.deploy.terminal.FileProblem;
 import folkmoot.deploy.terminal.Terminal;
 import folkmoot.protocol.checker.History;
 import folkmoot.protocol.checker.Operation;
+import folkmoot.protocol.checker.Outcome;
 import folkmoot.protocol.checker.text.Edn;
 import folkmoot.protocol.checker.text.JsonLines;
 import java.io.IOException;
@@ -82,7 +83,21 @@ public final class CheckRun {
       throws IOException {
     Check check = prepare(home, cluster, installation, workload, troubles, Optional.empty());
     Files.createDirectories(folder);
-    return keep(check.run(), cluster, workload, troubles);
+    History history = check.run();
+    requireValidWrites(history);
+    return keep(history, cluster, workload, troubles);
+  }
+
+  /** Without a write every promise would hold, as with a level of more copies than there are. */
+  static void requireValidWrites(History history) {
+    List<String> refusals =
+        history.operations().stream()
+            .filter(each -> each.action().mayWrite())
+            .map(each -> each.outcome() instanceof Outcome.Failed failed ? failed.reason() : "")
+            .toList();
+    if (!refusals.isEmpty() && refusals.stream().allMatch(reason -> reason.startsWith("400 ")))
+      throw Failure.usage(
+          "every write was refused, so there is nothing to judge: " + refusals.get(0));
   }
 
   /** Drives the cluster with clients that judge by themselves. Returns the number of faults. */

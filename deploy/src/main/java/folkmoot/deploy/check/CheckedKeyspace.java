@@ -10,14 +10,18 @@ import folkmoot.deploy.cluster.ClusterNode;
 import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Failure;
 import folkmoot.protocol.catalog.KeyspaceContent;
-import java.util.ArrayList;
+import folkmoot.protocol.catalog.Partitioning;
+import folkmoot.protocol.engine.raft.RaftStrategy;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The keyspace that is checked, as the nodes describe it. */
 public record CheckedKeyspace(Cluster cluster, String name) {
   /** The keyspace that every cluster has. */
   public static final String DEFAULT = "default";
+
+  private static final List<String> MAJORITIES = List.of("majority", "strong", "all");
 
   /**
    * Returns what clients can ask for.
@@ -25,14 +29,30 @@ public record CheckedKeyspace(Cluster cluster, String name) {
    * @throws Failure if there is no such keyspace, or no node answers
    */
   public Offer offer() {
-    JsonNode description = description();
-    return new Offer(texts(description.path("readLevels")), texts(description.path("features")));
+    return Offer.of(description());
   }
 
-  private static List<String> texts(JsonNode array) {
-    List<String> texts = new ArrayList<>();
-    array.forEach(each -> texts.add(each.asText()));
-    return texts;
+  /**
+   * Refuses a workload that cannot judge it.
+   *
+   * @throws Failure with the workloads that can
+   */
+  public void requireSuitableFor(String workload) {
+    WorkloadNeeds.require(workload, description());
+  }
+
+  /**
+   * Returns the write concern that writes must name, if that of a Raft keyspace may be below a
+   * majority. A strong read may miss such a write, and a failover may lose it.
+   */
+  public Optional<String> concern() {
+    JsonNode description = description();
+    boolean hasRaftLog =
+        Stream.of(RaftStrategy.values())
+            .anyMatch(each -> each.strategy().equals(description.path("strategy").asText()));
+    return hasRaftLog && !MAJORITIES.contains(description.path("w").asText())
+        ? Optional.of("majority")
+        : Optional.empty();
   }
 
   public boolean hasEntities() {
@@ -64,23 +84,20 @@ public record CheckedKeyspace(Cluster cluster, String name) {
   }
 
   /**
-   * The nodes that have a copy of every key.
+   * Returns where its keys are now.
    *
    * @throws Failure if there is no such keyspace, or no node answers
    */
-  List<ClusterNode> members() {
-    if (name.equals(DEFAULT)) return cluster.nodes();
-    JsonNode groups = description().path("groups");
-    return cluster.nodes().stream().filter(node -> isInAll(groups, node.id())).toList();
+  Placement placement() {
+    JsonNode description = description();
+    return new Placement(
+        Partitioning.of(description.path(Partitioning.OPTION).asText()),
+        description.path("groups").valueStream().map(this::members).toList());
   }
 
-  private static boolean isInAll(JsonNode groups, String node) {
-    for (JsonNode group : groups) {
-      boolean isMember = false;
-      for (JsonNode member : group.path("members")) isMember |= member.asText().equals(node);
-      if (!isMember) return false;
-    }
-    return true;
+  private List<ClusterNode> members(JsonNode group) {
+    List<String> ids = group.path("members").valueStream().map(JsonNode::asText).toList();
+    return cluster.nodes().stream().filter(node -> ids.contains(node.id())).toList();
   }
 
   private JsonNode description() {

@@ -1,11 +1,11 @@
 package folkmoot.deploy.check;
 
-import folkmoot.deploy.client.ClusterClient;
 import folkmoot.deploy.client.ClusterSnapshot;
 import folkmoot.deploy.client.HttpAnswer;
-import folkmoot.deploy.cluster.Cluster;
+import folkmoot.deploy.client.HttpConnection;
 import folkmoot.deploy.cluster.ClusterNode;
 import folkmoot.deploy.cluster.NodeProcess;
+import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Failure;
 import folkmoot.deploy.terminal.Terminal;
 import folkmoot.protocol.checker.Action;
@@ -14,18 +14,18 @@ import folkmoot.protocol.checker.Outcome;
 import folkmoot.protocol.checker.Served;
 import folkmoot.protocol.checker.Target;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.LongSupplier;
 
 /**
  * Reads every key when all faults are repaired. It reads at the strictest level first, which shows
- * lost writes, and then at each member by itself, until they say the same or their time is up.
+ * lost writes, and then at each member of its partition, until they say the same or their time is
+ * up.
  */
 final class FinalReads {
   private static final Duration COME_BACK = Duration.ofSeconds(60);
@@ -33,23 +33,15 @@ final class FinalReads {
   private static final Duration STEP = Duration.ofMillis(200);
   private static final Duration ANSWER = Duration.ofSeconds(6);
 
-  private final Cluster cluster;
-  private final List<ClusterNode> members;
+  private final CheckedKeyspace keyspace;
   private final Workload workload;
   private final HistoryRecorder recorder;
   private final LongSupplier clock;
+  private Placement placement;
 
-  /**
-   * @param members the nodes that have a copy of every key
-   */
   FinalReads(
-      Cluster cluster,
-      List<ClusterNode> members,
-      Workload workload,
-      HistoryRecorder recorder,
-      LongSupplier clock) {
-    this.cluster = cluster;
-    this.members = members;
+      CheckedKeyspace keyspace, Workload workload, HistoryRecorder recorder, LongSupplier clock) {
+    this.keyspace = keyspace;
     this.workload = workload;
     this.recorder = recorder;
     this.clock = clock;
@@ -63,7 +55,7 @@ final class FinalReads {
   void say(Terminal terminal) {
     terminal.progress("waiting until all nodes agree on a leader", "");
     long begun = System.nanoTime();
-    while (!ClusterSnapshot.of(cluster).agreed()) {
+    while (!ClusterSnapshot.of(keyspace.cluster()).agreed()) {
       if (System.nanoTime() - begun > COME_BACK.toNanos()) {
         throw Failure.unavailable(
             String.format(
@@ -74,10 +66,35 @@ final class FinalReads {
       NodeProcess.rest(STEP);
     }
     terminal.progress("reading all keys at all nodes", "");
-    ClusterNode first = (members.isEmpty() ? cluster.nodes() : members).get(0);
-    wishes(workload.strictestLevel())
-        .forEach(plannedOperation -> record("last", readStrongly(first, plannedOperation)));
+    placement = awaitPlacement();
+    List<PlannedOperation> strictReads = wishes(workload.strictestLevel());
+    if (workload.hasTransactions())
+      workload.allPairs().forEach(pair -> strictReads.add(PlannedOperation.transaction(pair)));
+    for (PlannedOperation read : strictReads) {
+      List<ClusterNode> members = placement.membersOf(read.mainKey());
+      ClusterNode first = (members.isEmpty() ? keyspace.cluster().nodes() : members).get(0);
+      record("last", readStrongly(first, read));
+    }
     converge();
+  }
+
+  /** Returns where the keys were at the last reads. */
+  Placement placement() {
+    return placement;
+  }
+
+  /** The catalog may still be electing its leader. */
+  private Placement awaitPlacement() {
+    long begun = System.nanoTime();
+    while (true) {
+      try {
+        return keyspace.placement();
+      } catch (Failure failure) {
+        if (failure.exitCode() != ExitCode.UNAVAILABLE
+            || System.nanoTime() - begun > COME_BACK.toNanos()) throw failure;
+        NodeProcess.rest(STEP);
+      }
+    }
   }
 
   /** A leader that has just been elected may not be able to serve at once. */
@@ -91,31 +108,33 @@ final class FinalReads {
     return reading;
   }
 
+  /** Copies may be moving, as after a split, so each round asks anew where they are. */
   private void converge() {
     long begun = System.nanoTime();
     while (true) {
-      SortedMap<String, SortedMap<String, Reading>> round = new TreeMap<>();
-      for (ClusterNode node : members) {
-        SortedMap<String, Reading> ofNode = new TreeMap<>();
-        wishes(workload.weakestLevel())
-            .forEach(
-                plannedOperation ->
-                    ofNode.put(plannedOperation.name(), read(node, plannedOperation)));
-        round.put(node.id(), ofNode);
-      }
-      long different = round.values().stream().map(FinalReads::outcomes).distinct().count();
-      if (different <= 1 || System.nanoTime() - begun > CONVERGE.toNanos()) {
-        round.forEach((node, all) -> all.values().forEach(each -> record("last-" + node, each)));
+      List<List<Reading>> round = new ArrayList<>();
+      for (PlannedOperation wish : wishes(workload.weakestLevel()))
+        round.add(
+            placement.membersOf(wish.mainKey()).stream().map(node -> read(node, wish)).toList());
+      if (round.stream().allMatch(FinalReads::agree)
+          || System.nanoTime() - begun > CONVERGE.toNanos()) {
+        for (List<Reading> ofKey : round)
+          ofKey.forEach(each -> record("last-" + each.asked().node().orElseThrow(), each));
         return;
       }
       NodeProcess.rest(STEP);
+      placement = awaitPlacement();
     }
   }
 
-  private static SortedMap<String, Outcome> outcomes(SortedMap<String, Reading> readings) {
-    SortedMap<String, Outcome> outcomes = new TreeMap<>();
-    readings.forEach((key, reading) -> outcomes.put(key, reading.told().outcome()));
-    return outcomes;
+  /** Tells whether each member has answered from its own copy, and all have said the same. */
+  private static boolean agree(List<Reading> ofKey) {
+    return ofKey.stream()
+        .allMatch(
+            each ->
+                each.told().outcome().isOk()
+                    && each.told().served().node().equals(each.asked().node())
+                    && each.told().outcome().equals(ofKey.get(0).told().outcome()));
   }
 
   /** A read that is done and may be written down. */
@@ -124,8 +143,13 @@ final class FinalReads {
   private Reading read(ClusterNode node, PlannedOperation plannedOperation) {
     Served asked = Served.by(node.id(), plannedOperation.level().orElseThrow());
     long from = clock.getAsLong();
-    try {
-      HttpAnswer answer = ClusterClient.ask(node, plannedOperation.path(workload), ANSWER);
+    try (HttpConnection connection = HttpConnection.open(node.endpoint(), ANSWER)) {
+      HttpAnswer answer =
+          connection.exchange(
+              plannedOperation.method(),
+              plannedOperation.path(workload),
+              plannedOperation.body().getBytes(StandardCharsets.UTF_8),
+              ANSWER);
       return new Reading(
           plannedOperation.name(),
           asked,
@@ -141,10 +165,8 @@ final class FinalReads {
   /** Reads of every key and of every pair. */
   private List<PlannedOperation> wishes(String level) {
     List<PlannedOperation> wishes = new ArrayList<>();
-    workload.allKeys().forEach(key -> wishes.add(PlannedOperation.read(key, false, level)));
-    for (int number = 0; number < workload.pairs(); number++) {
-      wishes.add(PlannedOperation.read(workload.pair(number), true, level));
-    }
+    workload.allKeys().forEach(key -> wishes.add(PlannedOperation.read(key, level)));
+    workload.allPairs().forEach(pair -> wishes.add(PlannedOperation.scan(pair, level)));
     return wishes;
   }
 

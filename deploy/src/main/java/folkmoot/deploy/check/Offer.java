@@ -1,5 +1,6 @@
 package folkmoot.deploy.check;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import folkmoot.protocol.engine.Feature;
 import java.util.List;
 
@@ -11,6 +12,15 @@ import java.util.List;
  *     offered
  */
 public record Offer(List<String> levels, List<String> features) {
+  /** Returns the offer in the description of a keyspace. */
+  static Offer of(JsonNode description) {
+    return new Offer(texts(description.path("readLevels")), texts(description.path("features")));
+  }
+
+  private static List<String> texts(JsonNode array) {
+    return array.valueStream().map(JsonNode::asText).toList();
+  }
+
   /** Tells whether the keyspace takes this kind of request. */
   public boolean has(Feature feature) {
     return features.isEmpty() || features.contains(feature.label());

@@ -23,12 +23,24 @@ final class OrderedOperations implements OperationSource {
   public PlannedOperation next() {
     boolean isPair = role.chance().nextInt(6) == 0 && workload.pairs() > 0;
     int key = role.chance().nextInt(isPair ? workload.pairs() : workload.keys());
-    String name = isPair ? workload.pair(key) : workload.key(key);
     int kind = role.onlyReads() ? WRITES : role.chance().nextInt(20);
-    if (kind >= WRITES) return PlannedOperation.read(name, isPair, role.level());
-    if (kind < DELETES && !isPair && workload.mayDelete(key))
-      return PlannedOperation.write(name, false, Action.DELETE);
-    return PlannedOperation.write(name, isPair, new Action.Write(role.value(++writes)));
+    if (isPair) return onPair(workload.pair(key), kind < WRITES);
+    String name = workload.key(key);
+    if (kind >= WRITES) return PlannedOperation.read(name, role.level());
+    boolean deletes = kind < DELETES && workload.mayDelete(key);
+    return PlannedOperation.write(name, deletes ? Action.DELETE : nextWrite());
+  }
+
+  /** A transaction goes through the log, so it would hold up a client that only reads. */
+  private PlannedOperation onPair(Pair pair, boolean isWrite) {
+    if (isWrite) return PlannedOperation.batch(pair, nextWrite());
+    return workload.hasTransactions() && !role.onlyReads() && role.chance().nextBoolean()
+        ? PlannedOperation.transaction(pair)
+        : PlannedOperation.scan(pair, role.level());
+  }
+
+  private Action nextWrite() {
+    return new Action.Write(role.value(++writes));
   }
 
   @Override

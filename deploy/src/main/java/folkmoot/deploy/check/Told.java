@@ -1,10 +1,13 @@
 package folkmoot.deploy.check;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import folkmoot.deploy.client.HttpAnswer;
 import folkmoot.protocol.checker.Action;
 import folkmoot.protocol.checker.Outcome;
 import folkmoot.protocol.checker.Served;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -33,16 +36,23 @@ record Told(Outcome outcome, Served served) {
   /**
    * Of two keys that are written together: what both of them are, or a mixture that nobody wrote.
    */
-  static Told ofPair(HttpAnswer answer, Action action, Served asked) {
-    if (action.mayWrite() || !answer.ok()) return by(answer, action, asked);
-    JsonNode items = answer.json().path("items");
-    SortedSet<String> values = new TreeSet<>();
-    items.forEach(item -> values.add(item.path("value").toString()));
-    long version = items.path(0).path("version").asLong(0);
-    Served served = new Served(asked.level(), version, served(answer, asked).node());
-    if (items.isEmpty()) return new Told(Outcome.ABSENT, served);
-    boolean isWhole = items.size() == 2 && values.size() == 1;
-    return new Told(Outcome.saw(isWhole ? values.first() : "mixed: " + items), served);
+  static Told ofPair(
+      HttpAnswer answer, Action action, Served asked, Pair pair, boolean isTransaction) {
+    if (!answer.ok()) return by(answer, action, asked);
+    Served served = served(answer, asked);
+    JsonNode json = answer.json();
+    if (action.mayWrite()) {
+      long version = json.path("versions").path(pair.mainKey()).asLong(served.version());
+      return new Told(Outcome.DONE, served.version(version));
+    }
+    ArrayNode items = JsonNodeFactory.instance.arrayNode();
+    json.path("items").forEach(items::add);
+    for (JsonNode result : json.path("results"))
+      if (result.at("/get/found").asBoolean()) items.add(result.get("get"));
+    long version = 0;
+    for (JsonNode item : items)
+      if (item.path("key").asText().equals(pair.mainKey())) version = item.path("version").asLong();
+    return new Told(pair.seen(items, isTransaction), served.version(version));
   }
 
   /** Of a key that may have several values: a list of them, smallest first. */
@@ -80,7 +90,10 @@ record Told(Outcome outcome, Served served) {
 
   private static Served served(HttpAnswer answer, Served asked) {
     long version = answer.json().path("version").asLong(0);
-    Optional<String> node = Optional.ofNullable(answer.headers().get("X-Served-By"));
+    // A scan of several partitions names all that have served it.
+    Optional<String> node =
+        Optional.ofNullable(answer.headers().get("X-Served-By"))
+            .map(all -> asked.node().filter(List.of(all.split(", "))::contains).orElse(all));
     return new Served(asked.level(), version, node.or(asked::node));
   }
 }

@@ -2,7 +2,6 @@ package folkmoot.deploy.check;
 
 import folkmoot.deploy.client.HttpAnswer;
 import folkmoot.protocol.checker.Action;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -37,9 +36,9 @@ final class VersionedOperations implements OperationSource {
     String level = role.level();
     boolean isRead = contexts.containsKey(name);
     boolean writes = isRead || role.chance().nextInt(READS_PER_BLIND_WRITE) == 0;
-    if (role.onlyReads() || !writes) return PlannedOperation.read(name, false, level);
+    if (role.onlyReads() || !writes) return PlannedOperation.read(name, level);
     String context = isRead ? contexts.remove(name) : "";
-    return new PlannedOperation(name, false, action(key), Optional.of(level), Optional.of(context));
+    return PlannedOperation.replace(name, action(key), level, context);
   }
 
   private Action action(int key) {

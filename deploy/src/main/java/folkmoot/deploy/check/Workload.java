@@ -3,8 +3,10 @@ package folkmoot.deploy.check;
 import folkmoot.protocol.engine.Feature;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 
 /**
  * What the clients do.
@@ -12,6 +14,7 @@ import java.util.TreeSet;
  * @param keyspace where their keys are
  * @param writes how the keyspace treats writes
  * @param offer what else the keyspace lets clients do
+ * @param concern the write concern of ordered writes; nothing for that of the keyspace
  * @param clients how many ask at once, one thing after the other each
  * @param keys how many keys they share
  * @param time how long they go on
@@ -27,6 +30,7 @@ public record Workload(
     String keyspace,
     Writes writes,
     Offer offer,
+    Optional<String> concern,
     int clients,
     int keys,
     Duration time,
@@ -73,6 +77,11 @@ public record Workload(
     return areOffered ? Math.max(1, keys / KEYS_PER_PAIR) : 0;
   }
 
+  /** Tells whether a transaction can read a pair, which shows a batch whole in any partitions. */
+  boolean hasTransactions() {
+    return offer.has(Feature.TRANSACTION) && offer.levels().contains("strong");
+  }
+
   /** The level of a read that shows all that was answered. */
   public String strictestLevel() {
     return writes == Writes.ORDERED ? offeredOrFirst("strong") : "quorum";
@@ -87,9 +96,12 @@ public record Workload(
     return offer.levels().contains(level) ? level : offer.levels().get(0);
   }
 
-  /** The name of one pair: what its two keys begin with. */
-  public String pair(int number) {
-    return prefix + "pair-" + number + "-";
+  Pair pair(int number) {
+    return Pair.of(prefix, number);
+  }
+
+  List<Pair> allPairs() {
+    return IntStream.range(0, pairs()).mapToObj(this::pair).toList();
   }
 
   /** The names of all keys, without pairs. */

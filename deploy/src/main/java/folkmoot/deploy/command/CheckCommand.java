@@ -15,7 +15,6 @@ import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Failure;
 import folkmoot.deploy.terminal.Interruption;
 import folkmoot.deploy.terminal.Terminal;
-import folkmoot.protocol.engine.Feature;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -34,7 +33,8 @@ import picocli.CommandLine.Option;
     footer = {
       "",
       "Each level of a read is judged by what it promises, two keys that are written at once must "
-          + "be seen at once, and all nodes must say the same at the end. Exit code 7: a promise was "
+          + "be seen at once by a transaction and by a scan of one partition, and all copies must "
+          + "say the same at the end. Exit code 7: a promise was "
           + "broken; 6: one could not be judged in time.",
       "",
       "One trouble at a time, put right before the next; the leader is struck most. A check goes on "
@@ -180,6 +180,7 @@ final class CheckCommand extends MootCommand {
             kinds(), Duration.ofMillis(calmMillis), Duration.ofMillis(troubleMillis));
     Cluster cluster = surroundings.home().existing();
     CheckedKeyspace checked = new CheckedKeyspace(cluster, keyspace);
+    checked.requireSuitableFor(workloadName);
     Workload workload = workload(checked);
     Interruption interruption =
         new Interruption(run::stop, WINDING_UP.plusSeconds((long) MOST_PROMISES * patienceSeconds));
@@ -235,8 +236,6 @@ final class CheckCommand extends MootCommand {
   private List<String> levels(List<String> offered, Workload.Writes writes) {
     if (levels.isEmpty() && writes != Workload.Writes.ORDERED) return List.of("one", "quorum");
 
-    if (offered.isEmpty())
-      throw Failure.usage("the keyspace " + keyspace + " has no read levels to be checked");
     for (String level : levels) requireOneOf("--levels", level, offered);
     return levels.isEmpty() ? offered : levels;
   }
@@ -247,13 +246,12 @@ final class CheckCommand extends MootCommand {
         keyspace.equals(CheckedKeyspace.DEFAULT) ? new Offer(LEVELS, List.of()) : checked.offer();
     boolean readsKeys = workloadName.equals(KEYS);
     List<String> chosen = readsKeys ? levels(offer.levels(), writes) : List.of();
-    if (readsKeys && (!offer.has(Feature.READ) || !offer.has(Feature.PUT)))
-      throw Failure.usage("the keyspace " + keyspace + " does not offer both reads and puts");
     long drawn = seed == null ? new SecureRandom().nextInt(Integer.MAX_VALUE) : seed;
     return new Workload(
         keyspace,
         writes,
         offer,
+        checked.concern(),
         clients,
         keys,
         Duration.ofSeconds(seconds),

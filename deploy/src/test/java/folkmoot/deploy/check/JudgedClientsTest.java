@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
@@ -30,6 +31,7 @@ class JudgedClientsTest {
             "any",
             Workload.Writes.ORDERED,
             new Offer(List.of(), List.of()),
+            Optional.empty(),
             1,
             1,
             Duration.ZERO,

@@ -2,6 +2,7 @@ package folkmoot.deploy.check;
 
 import static folkmoot.node.Poll.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import folkmoot.protocol.checker.Action;
 import folkmoot.protocol.checker.HistoryRecorder;
@@ -33,7 +34,7 @@ class JudgementTest {
     add(client, key, Action.READ, outcome, Optional.of(level), version);
   }
 
-  /** Each a second after the one before. */
+  /** Each a second after the one before. A key may name its partition, as in {@code x in 1}. */
   private void add(
       String client,
       String key,
@@ -42,7 +43,9 @@ class JudgementTest {
       Optional<String> level,
       long version) {
     Served served = new Served(level, version, Optional.of("node-1"));
-    recorder.invoke(client, Target.of(key), action, now, served).end(now + 1000, outcome, served);
+    String[] parts = key.split(" in ", 2);
+    Target target = parts.length == 1 ? Target.of(key) : new Target(parts[1], parts[0]);
+    recorder.invoke(client, target, action, now, served).end(now + 1000, outcome, served);
     now += SECOND;
   }
 
@@ -103,11 +106,74 @@ class JudgementTest {
     assertThat(broken()).containsExactly("causal");
   }
 
+  /** Only causal reads carry the question to another partition. */
+  @ParameterizedTest
+  @CsvSource({
+    "1, strong, causal",
+    "1, causal, causal",
+    "2, strong, ''",
+    "2, causal, causal",
+  })
+  void aReplyInAnotherPartitionNeedsCausalReads(int partition, String level, String promises) {
+    write("a", "question in 1", "1", 1);
+    read("b", "question in 1", "causal", "1", 1);
+    write("b", "reply in " + partition, "2", 2);
+    read("c", "reply in " + partition, level, "2", 2);
+    read("c", "question in 1", "causal", "", 0);
+    assertThat(String.join(" ", broken())).isEqualTo(promises);
+  }
+
+  /** The writer never reads at a level that needs a token, so it may have sent none. */
+  @ParameterizedTest
+  @CsvSource({
+    "1, sequential, sequential",
+    "1, causal, causal",
+    "2, sequential, ''",
+    "2, causal, ''"
+  })
+  void onlyOneLogOrdersWritesWithoutAToken(int partition, String level, String promises) {
+    write("a", "x in 1", "1", 1);
+    write("a", "y in " + partition, "2", 2);
+    read("b", "y in " + partition, level, "2", 2);
+    read("b", "x in 1", level, "", 0);
+    assertThat(String.join(" ", broken())).isEqualTo(promises);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, ''", "3, convergence"})
+  void theMembersOfEachPartitionMustAgree(String value, String promises) {
+    write("a", "x in 1", "1", 1);
+    write("a", "y in 2", "3", 1);
+    write("a", "y in 2", "2", 2);
+    readLast("node-1", new Target("1", "x"), "1");
+    readLast("node-2", new Target("1", "x"), "1");
+    readLast("node-2", new Target("2", "y"), "2");
+    readLast("node-3", new Target("2", "y"), value);
+    assertThat(String.join(" ", broken())).isEqualTo(promises);
+  }
+
+  private void readLast(String node, Target target, String value) {
+    Served served = Served.by(node, "eventual");
+    recorder
+        .invoke("last-" + node, target, Action.READ, now++, served)
+        .end(now++, Outcome.saw(value), served);
+  }
+
   @Test
   void halfOfWhatWasWrittenAtOnceIsWhatNobodyWrote() {
     write("a", "pair", "1", 1);
     read("b", "pair", "consistent_prefix", "mixed: 1 and 2", 1);
     assertThat(broken()).contains("written");
+  }
+
+  @Test
+  void aCheckWhoseWritesAreAllInvalidDoesNotPass() {
+    add("a", "x", Action.DELETE, new Outcome.Failed("400 Too many copies"), Optional.empty(), 0);
+    read("b", "x", "strong", "", 0);
+    assertThatThrownBy(() -> CheckRun.requireValidWrites(recorder.history()))
+        .hasMessage("every write was refused, so there is nothing to judge: 400 Too many copies");
+    write("a", "x", "1", 1);
+    CheckRun.requireValidWrites(recorder.history());
   }
 
   @Test

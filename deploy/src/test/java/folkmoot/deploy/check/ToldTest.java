@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ToldTest {
   private static final Action WRITE = new Action.Write("7");
   private static final Served ASKED = Served.by("node-1", "strong");
+  private static final Pair PAIR = new Pair("", "a");
 
   private static HttpAnswer answer(int status, String body) {
     TreeMap<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
@@ -76,14 +77,14 @@ class ToldTest {
       })
   void aPairIsReadAsOne(String items, String value, long version) {
     HttpAnswer page = answer(200, "{\"items\":%s,\"cursor\":null}".formatted(items));
-    Told told = Told.ofPair(page, Action.READ, ASKED);
+    Told told = Told.ofPair(page, Action.READ, ASKED, PAIR, false);
     String seen = ((Outcome.Saw) told.outcome()).value().orElse("nothing");
     assertThat(seen).startsWith(value);
     assertThat(told.served())
         .isEqualTo(new Served(Optional.of("strong"), version, Optional.of("node-2")));
     HttpAnswer made = answer(200, "{\"success\":true,\"count\":2,\"version\":9}");
-    assertThat(Told.ofPair(made, WRITE, ASKED).outcome()).isEqualTo(Outcome.DONE);
-    assertThat(Told.ofPair(made, WRITE, ASKED).served().version()).isEqualTo(9);
+    assertThat(Told.ofPair(made, WRITE, ASKED, PAIR, false).outcome()).isEqualTo(Outcome.DONE);
+    assertThat(Told.ofPair(made, WRITE, ASKED, PAIR, false).served().version()).isEqualTo(9);
   }
 
   @Test

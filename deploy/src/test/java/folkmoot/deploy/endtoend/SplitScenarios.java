@@ -11,6 +11,7 @@ import folkmoot.deploy.endtoend.LocalClusterExtension.Said;
 import folkmoot.node.Poll;
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -81,6 +82,27 @@ abstract class SplitScenarios {
 
   @Test
   @Order(2)
+  void aCheckOfSeveralPartitionsPassesThroughASplit() {
+    moot("keyspace create orders --partitions 4");
+    CompletableFuture<JsonNode> check =
+        CompletableFuture.supplyAsync(
+            () ->
+                CheckRuns.passedWithMoreThan(
+                    100,
+                    3,
+                    seconds -> moot("check --keyspace orders --json --seconds " + seconds)));
+    Poll.until(
+        "the check has written a key",
+        () ->
+            check.isDone()
+                || Http.get(ground.port(1), "/v1/keyspaces/orders/keys").text().contains("check-"));
+    moot("keyspace alter orders --partitions 8" + TIMEOUT);
+    assertThat(check.join().get("verdicts").findValuesAsText("promise"))
+        .contains("linearizable", "written", "convergence");
+  }
+
+  @Test
+  @Order(3)
   void aBankKeepsEachBalanceWhileNodesAreKilled() throws Exception {
     new BankUnderSplits(ground).assertEachBalanceIsKept(Release.previous());
   }
