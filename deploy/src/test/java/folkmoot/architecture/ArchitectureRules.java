@@ -100,6 +100,7 @@ final class ArchitectureRules {
     rules.put("printing", noPrinting());
     rules.put("names of loggers", actorsWithTimersNameTheirLoggers());
     rules.put("text files", oneDecoderOfText());
+    rules.put("syncs of folders", onePlaceSyncsFolders());
     rules.put("host names", noHostWithoutUnderscores());
     rules.put("locale", noDefaultLocale());
     return rules;
@@ -529,6 +530,15 @@ final class ArchitectureRules {
                 "ConfigFactory.parseFile",
                 "ConfigFactory.parseFileAnySyntax"))
         .as("TextEncoding decodes the text files that users write");
+  }
+
+  /** Only a channel can sync a folder. The other classes here sync files that they have written. */
+  private static ArchRule onePlaceSyncsFolders() {
+    return noClasses()
+        .that()
+        .haveNameNotMatching(".*\\.(DurableFiles|ChannelFile|NodeKeyFile|RocksLogFiles|Archives)")
+        .should(uses("FileChannel.force", "AsynchronousFileChannel.force"))
+        .as("DurableFiles syncs all folders, since it knows Windows and tells a refusal");
   }
 
   private static ArchRule noHostWithoutUnderscores() {

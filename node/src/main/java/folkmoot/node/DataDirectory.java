@@ -5,6 +5,7 @@ import folkmoot.node.crdt.CrdtDisk;
 import folkmoot.node.crypto.NodeKeyFile;
 import folkmoot.node.crypto.Signatures;
 import folkmoot.node.engine.EngineData;
+import folkmoot.node.journal.DurableFiles;
 import folkmoot.node.journal.FileDisk;
 import folkmoot.node.membership.Identity;
 import folkmoot.node.plugin.PluginData;
@@ -17,11 +18,9 @@ import folkmoot.protocol.metrics.Counter;
 import folkmoot.protocol.metrics.Meters;
 import folkmoot.protocol.metrics.Metric;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
@@ -109,6 +108,7 @@ record DataDirectory(
       throws IOException {
     FileDisk journal = FileDisk.open(folder.resolve(JOURNAL));
     RocksStores stores = null;
+    CrdtDisk crdt = null;
     try {
       requireSpace(journal, folder);
       SecureRandom random = new SecureRandom();
@@ -116,7 +116,9 @@ record DataDirectory(
       Signatures signatures = NodeKeyFile.open(folder, random);
       stores = openState(folder, identity.incarnation() > 1, store, random, meters);
       requireKeyspaces(stores, folder);
-      CrdtDisk crdt = CrdtDisk.open(folder.resolve(CRDT), identity.voter(), identity.incarnation());
+      crdt = CrdtDisk.open(folder.resolve(CRDT), identity.voter(), identity.incarnation());
+      // RocksDB syncs the files of a database, but not the name of its folder.
+      DurableFiles.syncFolder(folder);
       return new DataDirectory(
           journal,
           identity,
@@ -127,6 +129,7 @@ record DataDirectory(
           new PluginData(folder));
     } catch (IOException | RuntimeException failed) {
       if (stores != null) stores.close();
+      if (crdt != null) crdt.close();
       journal.close();
       throw failed;
     }
@@ -219,9 +222,8 @@ record DataDirectory(
         Files.move(folder.resolve(part), aside.resolve(part), StandardCopyOption.ATOMIC_MOVE);
       }
     }
-    try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
-      channel.force(true);
-    }
+    DurableFiles.syncFolder(aside);
+    DurableFiles.syncFolder(folder);
     return aside;
   }
 }

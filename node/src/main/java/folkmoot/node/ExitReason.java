@@ -3,6 +3,7 @@ package folkmoot.node;
 import folkmoot.node.catalog.ReleaseTooOldException;
 import folkmoot.node.engine.LostDataException;
 import folkmoot.node.journal.CorruptJournalException;
+import folkmoot.node.journal.SyncRefusedException;
 import folkmoot.node.journal.VoteLostException;
 import folkmoot.node.store.StoreFailedException;
 import java.util.Optional;
@@ -50,6 +51,9 @@ public sealed interface ExitReason {
    * while an actor starts, so this looks at the causes as well.
    */
   static ExitReason of(ChildFailed failed) {
+    String part = failed.getRef().path().name();
+    Optional<SyncRefusedException> refused = SyncRefusedException.within(failed.cause());
+    if (refused.isPresent()) return new Failed(part, Optional.of(refused.get()));
     Optional<ReleaseTooOldException> tooOld = find(ReleaseTooOldException.class, failed.cause());
     if (tooOld.isPresent()) return new WrongDisk(tooOld.get().getMessage());
     Optional<VoteLostException> voteLost = find(VoteLostException.class, failed.cause());
@@ -64,7 +68,7 @@ public sealed interface ExitReason {
       return new StateDamaged(
           state.get().getMessage(),
           () -> StoreFailedException.damagedStorage(state.get()).map(Set::of).orElse(Set.of()));
-    return new Failed(failed.getRef().path().name(), Optional.of(failed.cause()));
+    return new Failed(part, Optional.of(failed.cause()));
   }
 
   private static <T> Optional<T> find(Class<T> kind, Throwable failure) {

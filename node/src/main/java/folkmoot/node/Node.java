@@ -6,6 +6,7 @@ import folkmoot.node.engine.Engine;
 import folkmoot.node.engine.UnavailableEngine;
 import folkmoot.node.entity.Entities;
 import folkmoot.node.faults.FaultInjector;
+import folkmoot.node.journal.SyncRefusedException;
 import folkmoot.node.membership.Admission;
 import folkmoot.node.membership.Bootstrap;
 import folkmoot.node.membership.Membership;
@@ -22,6 +23,7 @@ import folkmoot.protocol.client.FaultRequest;
 import folkmoot.protocol.client.WatchRequest;
 import folkmoot.protocol.membership.InitialMembers;
 import folkmoot.protocol.membership.NodeRoster;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -120,8 +122,21 @@ final class Node {
                   // Otherwise Pekko names the logger after a class of its own, and INFO is dropped.
                   context.setLoggerName(Node.class);
                   timers.startTimerWithFixedDelay(new Look(), PeerDirectory.LOOK);
-                  return new Node(context, environment, handles).running();
+                  return start(context, environment, handles);
                 }));
+  }
+
+  private static Behavior<Command> start(
+      ActorContext<Command> context, ServerEnvironment environment, StartupHandles handles) {
+    try {
+      return new Node(context, environment, handles).running();
+    } catch (RuntimeException failed) {
+      // The end of the actor system does not tell why its guardian has failed.
+      SyncRefusedException.within(failed)
+          .map(refused -> new ExitReason.Failed("the start", Optional.of(refused)))
+          .ifPresent(handles.ending()::complete);
+      throw failed;
+    }
   }
 
   private Backends backends() {

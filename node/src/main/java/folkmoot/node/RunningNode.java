@@ -16,6 +16,7 @@ import folkmoot.node.archive.ArchiveTargets;
 import folkmoot.node.engine.Engine;
 import folkmoot.node.entity.Entities;
 import folkmoot.node.journal.MeteredDisk;
+import folkmoot.node.journal.SyncRefusedException;
 import folkmoot.node.logs.StandardStreams;
 import folkmoot.node.pbft.FaultyMember;
 import folkmoot.node.plugin.Plugins;
@@ -215,6 +216,8 @@ public final class RunningNode {
       loop.close();
       if (data != null) data.close();
       meters.close();
+      Optional<SyncRefusedException> unsynced = SyncRefusedException.within(failed);
+      if (unsynced.isPresent()) throw unsynced.get();
       // The journal opens while the HTTP server does: if it cannot, the server fails as well.
       if (ended != null) throw new EndedAtStart(ended, failed);
       Optional<DataFolderRefused> refused = DataFolderRefused.within(failed, settings.dataDir());

@@ -151,7 +151,7 @@ record ServerEnvironment(
 
   @Override
   public Optional<Path> pluginFolder(String engine) {
-    return Optional.of(data.plugins().folder(engine).resolve("own.files"));
+    return Optional.of(data.plugins().ownFiles(engine));
   }
 
   @Override

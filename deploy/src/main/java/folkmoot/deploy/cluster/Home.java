@@ -10,6 +10,7 @@ import folkmoot.deploy.cluster.NodeChanges.Stage;
 import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Failure;
 import folkmoot.deploy.terminal.FileProblem;
+import folkmoot.node.journal.DurableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -148,7 +149,7 @@ public final class Home {
 
   private FileChannel lockFile() {
     try {
-      Files.createDirectories(folder);
+      DurableFiles.createFolder(folder);
       return FileChannel.open(folder.resolve("lock"), CREATE, WRITE);
     } catch (IOException e) {
       throw Failure.unavailable(

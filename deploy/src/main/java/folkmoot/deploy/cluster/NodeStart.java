@@ -6,6 +6,7 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import folkmoot.deploy.terminal.Failure;
 import folkmoot.deploy.terminal.FileProblem;
 import folkmoot.deploy.terminal.Interruption;
+import folkmoot.node.journal.DurableFiles;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -89,7 +90,7 @@ public final class NodeStart {
 
   private static void prepare(ClusterNode node) {
     try {
-      Files.createDirectories(node.data());
+      DurableFiles.createFolder(node.data());
       Files.newOutputStream(node.log(), CREATE, APPEND).close();
     } catch (IOException e) {
       throw Failure.unavailable(

@@ -12,8 +12,8 @@ import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Failure;
 import folkmoot.deploy.terminal.FileProblem;
 import folkmoot.deploy.terminal.Terminal;
+import folkmoot.node.journal.DurableFiles;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -219,9 +219,7 @@ final class BackupCommand extends BackupFileCommand {
     for (int number = 1; hasGaps && Files.exists(target); number++)
       target = Path.of(destination() + ".gaps-" + number);
     Files.move(part, target, StandardCopyOption.ATOMIC_MOVE);
-    try (FileChannel folder = FileChannel.open(part.getParent())) {
-      folder.force(true);
-    }
+    DurableFiles.syncFolder(part.getParent());
     return target.toString();
   }
 }

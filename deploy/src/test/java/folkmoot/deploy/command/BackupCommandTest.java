@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.deploy.StubNode;
 import folkmoot.deploy.StubNode.Answer;
+import folkmoot.node.journal.FolderSyncs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,10 +16,12 @@ import java.util.zip.ZipFile;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs backup and restore against a node that answers by a script. */
 class BackupCommandTest {
+  @RegisterExtension final FolderSyncs syncs = new FolderSyncs();
   @TempDir Path home;
   @TempDir Path folder;
   private final Deque<Answer> pages = new ConcurrentLinkedDeque<>();
@@ -98,6 +101,16 @@ class BackupCommandTest {
 
     assertThat(folder.toFile().list()).containsExactly("backup.zip");
     assertThat(Path.of(file)).hasContent("old");
+  }
+
+  @Test
+  void aRefusedSyncFailsTheBackup() {
+    pages.add(page("a", "null"));
+    syncs.refuse(folder);
+
+    assertThat(shell.run("backup", file)).isEqualTo(5);
+
+    assertThat(shell.err()).containsPattern("cannot write .*: " + FolderSyncs.refusalOf(folder));
   }
 
   @Test

@@ -2,11 +2,11 @@ package folkmoot.node.archive;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
+import folkmoot.node.journal.DurableFiles;
 import java.io.ByteArrayInputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
@@ -68,7 +68,7 @@ record FolderTarget(Path root, long reserveBytes) implements ArchiveTarget {
           out.getFD().sync();
         }
         create(file.getParent());
-        sync(Files.move(part, file, StandardCopyOption.ATOMIC_MOVE).getParent());
+        DurableFiles.syncFolder(Files.move(part, file, StandardCopyOption.ATOMIC_MOVE).getParent());
       } finally {
         Files.deleteIfExists(part);
       }
@@ -98,14 +98,8 @@ record FolderTarget(Path root, long reserveBytes) implements ArchiveTarget {
     } catch (FileAlreadyExistsException raced) {
       if (!Files.isDirectory(folder)) throw new IOException(folder + " is no folder", raced);
     }
-    sync(folder.getParent());
+    DurableFiles.syncFolder(folder.getParent());
     return folder;
-  }
-
-  private static void sync(Path folder) throws IOException {
-    try (FileChannel channel = FileChannel.open(folder)) {
-      channel.force(true);
-    }
   }
 
   @Override

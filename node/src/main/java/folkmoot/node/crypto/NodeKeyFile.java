@@ -1,5 +1,6 @@
 package folkmoot.node.crypto;
 
+import folkmoot.node.journal.DurableFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -100,9 +101,7 @@ public final class NodeKeyFile {
       channel.force(true);
     }
     Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
-    try (FileChannel folder = FileChannel.open(file.getParent(), StandardOpenOption.READ)) {
-      folder.force(true);
-    }
+    DurableFiles.syncFolder(file.getParent());
   }
 
   /** The permissions of a secret, where the file system has any. */

@@ -1,5 +1,6 @@
 package folkmoot.node.engine;
 
+import folkmoot.node.journal.DurableFiles;
 import folkmoot.node.store.RocksRowStore;
 import folkmoot.node.store.RowStore;
 import folkmoot.node.store.StoreFailedException;
@@ -71,13 +72,21 @@ public final class EngineData implements AutoCloseable {
       throw new LostDataException(
           "the data of " + engine + " keyspaces in " + folder + " are gone");
     try {
-      Files.createDirectories(folder);
-      RocksRowStore store = new RocksRowStore(folder, found -> damage = Optional.of(found));
-      if (!exist()) Files.createFile(mark);
-      return store;
+      if (!exist()) begin();
     } catch (IOException failed) {
       throw new UncheckedIOException("cannot create " + folder, failed);
     }
+    return new RocksRowStore(folder, found -> damage = Optional.of(found));
+  }
+
+  /** The folder is durable before the mark, since a mark without it means that data are lost. */
+  private void begin() throws IOException {
+    Path parent = folder.getParent();
+    DurableFiles.createFolder(parent);
+    Files.createDirectories(folder);
+    DurableFiles.syncFolder(parent);
+    Files.createFile(mark);
+    DurableFiles.syncFolder(parent);
   }
 
   @Override

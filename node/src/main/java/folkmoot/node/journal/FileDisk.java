@@ -40,18 +40,9 @@ public final class FileDisk implements Disk, Closeable {
    */
   public static FileDisk open(Path folder) throws IOException {
     Path absolute = folder.toAbsolutePath();
-    makeDurably(absolute);
+    DurableFiles.createFolder(absolute);
     FolderLock lock = FolderLock.take(absolute).orElseThrow(() -> new FolderInUse(absolute));
     return new FileDisk(absolute, lock);
-  }
-
-  private static void makeDurably(Path folder) throws IOException {
-    if (Files.isDirectory(folder)) return;
-    Path parent = folder.getParent();
-    if (parent != null) makeDurably(parent);
-    // Another node may be making the same parent just now.
-    Files.createDirectories(folder);
-    if (parent != null) sync(parent);
   }
 
   @Override
@@ -106,7 +97,7 @@ public final class FileDisk implements Disk, Closeable {
 
   @Override
   public void syncFolder() throws IOException {
-    sync(folder);
+    DurableFiles.syncFolder(folder);
   }
 
   /** Returns the folder in which each copy of a journal has a numbered folder. */
@@ -119,13 +110,13 @@ public final class FileDisk implements Disk, Closeable {
     int number = 1;
     while (Files.exists(copiesOf(folder).resolve(Integer.toString(number)))) number++;
     Path copy = copiesOf(folder).resolve(Integer.toString(number));
-    makeDurably(copy);
+    DurableFiles.createFolder(copy);
     for (String name : list()) {
       if (!Segment.isName(name)) continue;
       if (toBeChanged.contains(name) || !link(folder.resolve(name), copy.resolve(name)))
-        sync(Files.copy(folder.resolve(name), copy.resolve(name)));
+        DurableFiles.syncFile(Files.copy(folder.resolve(name), copy.resolve(name)));
     }
-    sync(copy);
+    DurableFiles.syncFolder(copy);
   }
 
   private static boolean link(Path file, Path link) {
@@ -142,12 +133,6 @@ public final class FileDisk implements Disk, Closeable {
     if (!Files.exists(copiesOf(folder))) return;
     try (Stream<Path> paths = Files.walk(copiesOf(folder))) {
       for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) Files.delete(path);
-    }
-  }
-
-  private static void sync(Path folder) throws IOException {
-    try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
-      channel.force(true);
     }
   }
 

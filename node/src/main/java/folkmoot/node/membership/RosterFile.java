@@ -1,6 +1,7 @@
 package folkmoot.node.membership;
 
 import folkmoot.node.journal.Disk;
+import folkmoot.node.journal.SyncRefusedException;
 import folkmoot.protocol.membership.DiskAssignments;
 import folkmoot.protocol.membership.NodeRoster;
 import folkmoot.protocol.raft.Voter;
@@ -9,6 +10,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.SortedMap;
@@ -24,7 +26,8 @@ import org.slf4j.LoggerFactory;
  * and address of each; number of decisions 8, number of assignments 4, node id and disk id of each;
  * CRC32C of everything before it 4. Texts are as in {@link IdentityCodec}.
  *
- * <p>Other nodes know all of this, too. So a node goes on if it cannot read or write the file.
+ * <p>Other nodes know all of this, too. So a node goes on if it cannot read or write the file,
+ * unless the sync of its folder is refused.
  */
 record RosterFile(NodeRoster roster, DiskAssignments disks) {
   static final String NAME = "roster";
@@ -47,6 +50,8 @@ record RosterFile(NodeRoster roster, DiskAssignments disks) {
     try {
       SmallFile.replace(disk, NAME, encode());
       return true;
+    } catch (SyncRefusedException refused) {
+      throw new UncheckedIOException(refused);
     } catch (IOException failed) {
       LOG.debug("the file {} was not written", NAME, failed);
       return false;

@@ -2,9 +2,12 @@ package folkmoot.node.plugin;
 
 import folkmoot.node.engine.EngineData;
 import folkmoot.node.engine.LostDataException;
+import folkmoot.node.journal.DurableFiles;
 import folkmoot.node.store.RowStore;
 import folkmoot.node.store.StoreFailedException;
 import folkmoot.node.store.TableFiles;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -24,8 +27,17 @@ public final class PluginData implements AutoCloseable {
     this.dataDir = dataDir;
   }
 
-  /** Returns the folder of a plug-in, which may not exist yet. */
-  public Path folder(String engine) {
+  /** Returns a folder that a plug-in may create for its own files. Its parent exists durably. */
+  public Path ownFiles(String engine) {
+    try {
+      DurableFiles.createFolder(folder(engine));
+    } catch (IOException failed) {
+      throw new UncheckedIOException("cannot create " + folder(engine), failed);
+    }
+    return folder(engine).resolve("own.files");
+  }
+
+  private Path folder(String engine) {
     return dataDir.resolve(FOLDER).resolve(engine);
   }
 

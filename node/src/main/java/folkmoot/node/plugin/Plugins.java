@@ -7,6 +7,7 @@ import folkmoot.entity.EntityProvider;
 import folkmoot.node.engine.Engine;
 import folkmoot.node.engine.EngineHost;
 import folkmoot.node.entity.EntityCode;
+import folkmoot.node.journal.SyncRefusedException;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -267,6 +268,7 @@ public final class Plugins {
       step.run();
       return true;
     } catch (RuntimeException | LinkageError | ServiceConfigurationError failed) {
+      if (SyncRefusedException.within(failed).isPresent()) throw failed;
       LOG.debug("the plug-in {} has failed", source, failed);
       refuse(source, reason(failed));
       return false;

@@ -1,9 +1,9 @@
 package folkmoot.node.store;
 
+import folkmoot.node.journal.DurableFiles;
 import folkmoot.protocol.load.LoadRule;
 import folkmoot.protocol.load.StagedContent;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -175,9 +175,7 @@ final class StagedFiles extends StagedRecords {
     try {
       Files.write(folder.resolve(name), new byte[0]);
       for (Path each : List.of(folder, folder.getParent(), folder.getParent().getParent()))
-        try (FileChannel entries = FileChannel.open(each)) {
-          entries.force(true);
-        }
+        DurableFiles.syncFolder(each);
     } catch (IOException failed) {
       throw new StoreFailedException("cannot seal " + folder, failed);
     }

@@ -1,5 +1,6 @@
 package folkmoot.node.store;
 
+import folkmoot.node.journal.SyncRefusedException;
 import folkmoot.protocol.client.LoadCall;
 import folkmoot.protocol.load.LoadAnswer;
 import folkmoot.protocol.load.LoadAnswer.Status;
@@ -94,6 +95,7 @@ abstract class StagedRecords {
       drop();
       return LoadAnswer.of(Status.MALFORMED, 0);
     } catch (StoreFailedException failed) {
+      if (SyncRefusedException.within(failed).isPresent()) throw failed;
       LOG.warn("the load {} has failed here: {}", call.load(), failed.getMessage());
       if (!isSealed || failed.isForDamage()) drop();
       return LoadAnswer.of(failed.isForWantOfRoom() ? Status.NO_ROOM : Status.LOST, 0);

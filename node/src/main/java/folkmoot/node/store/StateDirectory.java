@@ -1,12 +1,11 @@
 package folkmoot.node.store;
 
+import folkmoot.node.journal.DurableFiles;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -102,7 +101,7 @@ public final class StateDirectory {
     }
     Files.delete(list);
     DamagedStates.unmark(folder);
-    sync(folder);
+    DurableFiles.syncFolder(folder);
     damage.accept("the copy of " + String.join(", ", storages) + " was put aside");
   }
 
@@ -113,14 +112,14 @@ public final class StateDirectory {
   public void putAside(Set<String> storages) throws IOException {
     DamagedStates.mark(folder);
     if (storages.isEmpty()) return;
-    Path copy = Files.createDirectory(freePlaceAside());
+    Path copy = freePlaceAside();
+    DurableFiles.createFolder(copy);
     try (Stream<Path> files = Files.list(folder)) {
       for (Path file : files.toList()) keep(file, copy.resolve(file.getFileName()));
     }
-    sync(copy);
-    syncParent();
+    DurableFiles.syncFolder(copy);
     Path list = Files.write(folder.resolve(TO_REBUILD + ".new"), storages);
-    sync(list);
+    DurableFiles.syncFile(list);
     Files.move(list, folder.resolve(TO_REBUILD), StandardCopyOption.ATOMIC_MOVE);
   }
 
@@ -128,6 +127,7 @@ public final class StateDirectory {
   public void putAside() throws IOException {
     if (!Files.exists(folder)) Files.createDirectories(aside);
     else Files.move(folder, freePlaceAside(), StandardCopyOption.ATOMIC_MOVE);
+    DurableFiles.syncFolder(aside);
     syncParent();
   }
 
@@ -145,9 +145,9 @@ public final class StateDirectory {
     try {
       if (file.toString().endsWith(".sst") || file.toString().endsWith(".blob"))
         Files.createLink(copy, file);
-      else sync(Files.copy(file, copy));
+      else DurableFiles.syncFile(Files.copy(file, copy));
     } catch (FileSystemException | UnsupportedOperationException noLinks) {
-      sync(Files.copy(file, copy));
+      DurableFiles.syncFile(Files.copy(file, copy));
     }
   }
 
@@ -181,12 +181,6 @@ public final class StateDirectory {
   }
 
   private void syncParent() throws IOException {
-    sync(folder.getParent());
-  }
-
-  private static void sync(Path path) throws IOException {
-    try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
-      channel.force(true);
-    }
+    DurableFiles.syncFolder(folder.getParent());
   }
 }

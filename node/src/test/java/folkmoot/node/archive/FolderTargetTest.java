@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import folkmoot.node.journal.FolderSyncs;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -17,6 +18,7 @@ import java.util.List;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -24,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FolderTargetTest {
   private static final byte[] CONTENT = {1, 2, 3};
 
+  @RegisterExtension final FolderSyncs syncs = new FolderSyncs();
   @TempDir Path root;
   @TempDir Path outside;
   private ArchiveTarget target;
@@ -60,6 +63,16 @@ class FolderTargetTest {
 
     assertThat(names("")).containsExactly("ab/log/1");
     assertThatThrownBy(() -> target.open("a/log/1")).isInstanceOf(NoSuchFileException.class);
+  }
+
+  @Test
+  void aRefusedSyncFailsOnlyThatWrite() throws IOException {
+    syncs.refuse(root.resolve("a/log"));
+    assertThatIOException()
+        .isThrownBy(() -> target.put("a/log/1", CONTENT))
+        .withMessageMatching(FolderSyncs.refusalOf(root.resolve("a/log")));
+    target.put("a/points/1", CONTENT);
+    assertThat(syncs.durable()).contains(root.resolve("a/points"), root.resolve("a/points/1"));
   }
 
   @Test

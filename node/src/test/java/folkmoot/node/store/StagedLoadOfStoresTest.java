@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import folkmoot.node.journal.FolderSyncs;
+import folkmoot.node.journal.SyncRefusedException;
 import folkmoot.protocol.client.LoadCall;
 import folkmoot.protocol.load.LoadAnswer;
 import folkmoot.protocol.load.LoadAnswer.Status;
@@ -16,6 +18,7 @@ import folkmoot.protocol.store.StateRules;
 import folkmoot.protocol.store.StoreCommand;
 import folkmoot.protocol.watch.Position;
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -25,6 +28,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -32,6 +36,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Both stores adopt staged records whole, or not at all. */
 class StagedLoadOfStoresTest extends BothStores {
   private static final byte[] VALUE = "1".getBytes(UTF_8);
+
+  @RegisterExtension final FolderSyncs syncs = new FolderSyncs();
 
   private Outcome step(LoadStep step) {
     return apply(new StoreCommand.Loading(step));
@@ -211,5 +217,19 @@ class StagedLoadOfStoresTest extends BothStores {
         .containsExactly(Status.DONE, Status.DONE, Status.DONE, Status.DONE, Status.TOO_MANY);
     assertThat(folder.resolve("staged")).isEmptyDirectory();
     assertThat(page(openLoad(), 0, "a").status()).isEqualTo(Status.DONE);
+  }
+
+  @Test
+  void aLackOfDescriptorsLosesTheLoadButARefusedSyncFailsTheStore() {
+    open(Ground.DISK);
+    long load = openLoad();
+    page(load, 0, "a");
+    syncs.fail(folder, new FileSystemException(folder.toString(), null, "Too many open files"));
+    assertThat(seal(content(load, "a"))).isEqualTo(Status.LOST);
+
+    page(load, 0, "a");
+    syncs.refuse(folder);
+    assertThatThrownBy(() -> seal(content(load, "a")))
+        .hasCauseInstanceOf(SyncRefusedException.class);
   }
 }
