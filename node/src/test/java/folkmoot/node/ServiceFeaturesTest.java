@@ -11,6 +11,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -215,8 +216,11 @@ class ServiceFeaturesTest {
     Poll.until(
         "this copy", () -> http.get(events + "?consistency=eventual").get("events").size() == 1);
     try (Socket subscription = http.open("GET /v1/streams/cart/subscribe?from=1", "")) {
-      Iterator<String> told = JsonCalls.events(subscription);
-      assertThat(told.next()).isEqualTo("progress {'caughtUp':false}");
+      Iterator<String> all = JsonCalls.events(subscription);
+      String behind = "progress {'caughtUp':false}";
+      assertThat(all.next()).isEqualTo(behind);
+      // Heartbeats repeat that until the first events are read.
+      Iterator<String> told = Stream.generate(all::next).dropWhile(behind::equals).iterator();
       assertThat(told.next()).isEqualTo("progress {'caughtUp':false,'oldest':3}");
       assertThat(told.next()).startsWith("event ");
       assertThat(told.next()).isEqualTo("progress {'caughtUp':true}");
@@ -225,16 +229,22 @@ class ServiceFeaturesTest {
 
   @Test
   void aNodeWithoutAMajoritySendsItsSubscribersAway(@TempDir Path folder) throws IOException {
-    try (LocalNodes pair = new LocalNodes(2, folder, Map.of())) {
+    try (LocalNodes pair =
+        new LocalNodes(2, folder, Map.of("folkmoot.gateway.leader-wait", "10s"))) {
       JsonCalls survivor = new JsonCalls(pair, 0);
       survivor.send(200, "PUT /v1/locks/chief", wish("ann", 0));
+      long begun = System.nanoTime();
       try (Socket stream = survivor.open("GET /v1/streams/subscribe", "");
           Socket lock = survivor.open("GET /v1/locks/chief/watch", "")) {
         List<Iterator<String>> feeds = List.of(JsonCalls.events(stream), JsonCalls.events(lock));
         for (Iterator<String> feed : feeds) assertThat(feed.next()).doesNotStartWith("end");
         pair.node(1).crash();
-        for (Iterator<String> feed : feeds)
+        for (Iterator<String> feed : feeds) {
           Poll.until("the end", () -> feed.next().equals("end {'reason':'unavailable'}"));
+          assertThat(Duration.ofNanos(System.nanoTime() - begun))
+              .as("it waits for a leader as long as a request does")
+              .isGreaterThan(Duration.ofSeconds(10));
+        }
       }
     }
   }

@@ -64,7 +64,7 @@ public final class ChangeSignal {
                       new TreeMap<>(Map.of(group.id(), group.nodes())),
                       prefix,
                       after.map(seen -> WatchId.NOTHING.with(group.id(), seen)),
-                      ServiceClient.TIMEOUT,
+                      client.patience(),
                       context.getSelf()));
           return new ChangeSignal(context, client.watches(), group.id(), parent).waiting();
         });

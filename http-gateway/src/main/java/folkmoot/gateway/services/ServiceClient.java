@@ -22,13 +22,27 @@ import java.util.function.Consumer;
  * Answers come on the thread of the gateway.
  *
  * @param ofStreams a partition of a keyspace of streams, which it uses instead
+ * @param leaderWait is the time that this node gives an election
  */
 public record ServiceClient(
-    StoreClient store, Consumer<WatchRequest> watches, Optional<Keyspace.Group> ofStreams) {
-  static final Duration TIMEOUT = Duration.ofSeconds(2);
+    StoreClient store,
+    Consumer<WatchRequest> watches,
+    Optional<Keyspace.Group> ofStreams,
+    Duration leaderWait) {
+  private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
   public ServiceClient(StoreClient store, Consumer<WatchRequest> watches) {
     this(store, watches, Optional.empty());
+  }
+
+  public ServiceClient(
+      StoreClient store, Consumer<WatchRequest> watches, Optional<Keyspace.Group> ofStreams) {
+    this(store, watches, ofStreams, TIMEOUT);
+  }
+
+  /** Returns the time for a step whose failure a subscriber notices. An election fits into it. */
+  Duration patience() {
+    return leaderWait.compareTo(TIMEOUT) > 0 ? leaderWait : TIMEOUT;
   }
 
   Keyspace.Group group() {
@@ -45,7 +59,7 @@ public record ServiceClient(
     store.submit(
         group().id(),
         new Operation.Read("-", ReadLevel.STRONG, 0),
-        RequestOptions.of(TIMEOUT),
+        RequestOptions.of(patience()),
         answer -> {
           ClientReply reply = answer.clientReply().orElse(null);
           reaches.complete(

@@ -97,7 +97,11 @@ final class ServiceEvents {
     // Requests that arrive together may all have seen the last free place.
     if (!places.tryAcquire()) return end("busy");
     ServiceClient client =
-        new ServiceClient(shared.behind().store(), shared.behind().watches()::tell, ofStreams);
+        new ServiceClient(
+            shared.behind().store(),
+            shared.behind().watches()::tell,
+            ofStreams,
+            shared.settings().waits().leaderWait());
     ActorRef<C> actor =
         shared
             .system()
