@@ -133,13 +133,17 @@ public final class RunningNode {
   /** Starts a node with these plug-ins, and looks for no others. */
   public static RunningNode start(Config config, RaftRules rules, Plugins plugins)
       throws IOException {
+    return start(config, NodeRules.STANDARD.with(rules), plugins);
+  }
+
+  static RunningNode start(Config config, NodeRules rules, Plugins plugins) throws IOException {
     try (Progress progress = progress("checks its settings")) {
       return start(config, rules, plugins, progress);
     }
   }
 
   private static RunningNode start(
-      Config config, RaftRules rules, Plugins plugins, Progress progress) throws IOException {
+      Config config, NodeRules rules, Plugins plugins, Progress progress) throws IOException {
     NodeSettings settings = NodeSettings.read(config);
     Resources resources = Resources.read(config);
     Config complete = ActorSystemConfig.of(config, settings);
@@ -182,7 +186,7 @@ public final class RunningNode {
               gateway,
               data,
               new MeteredDisk(data.journal(), Clock.system(), meters),
-              NodeRules.STANDARD.with(rules),
+              rules,
               meters,
               new CountedHeap(resources.heap()),
               plugins,

@@ -14,6 +14,7 @@ import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.WriteConcern;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.hold.Branch;
+import folkmoot.protocol.hold.CutRule;
 import folkmoot.protocol.hold.HoldCommand;
 import folkmoot.protocol.hold.HoldId;
 import folkmoot.protocol.hold.HoldRef;
@@ -52,29 +53,29 @@ class CrossPartitionTest {
   private static LocalNodes nodes;
   private static JsonCalls http;
 
+  /** A cut may be refused if one of its steps outlasts the limit, which is usually a second. */
+  private static final class PatientCuts implements CutRule {
+    @Override
+    public int firstLimitMillis() {
+      return 30_000;
+    }
+  }
+
   @BeforeAll
   static void start(@TempDir Path folder) throws IOException {
+    // A reader whose outcome is uncertain keeps its place, so nothing is sent twice and leaders
+    // stay.
+    Map<String, String> settings =
+        Map.of(
+            "folkmoot.raft.batch-delay", "1ms",
+            "folkmoot.gateway.write-retry-after", "30s",
+            "folkmoot.raft.election-timeout-min", "10s",
+            "folkmoot.raft.election-timeout-max", "11s",
+            "folkmoot.raft.check-quorum-window", "1m",
+            "folkmoot.placement.balance-after", "off");
     nodes =
         new LocalNodes(
-            3,
-            folder,
-            Unhurried.with(
-                Map.of(
-                    "folkmoot.raft.batch-delay",
-                    "1ms",
-                    // A reader whose outcome is uncertain keeps its place, so nothing is sent twice
-                    // and
-                    // leaders stay.
-                    "folkmoot.gateway.write-retry-after",
-                    "30s",
-                    "folkmoot.raft.election-timeout-min",
-                    "1s",
-                    "folkmoot.raft.election-timeout-max",
-                    "2s",
-                    "folkmoot.raft.check-quorum-window",
-                    "1m",
-                    "folkmoot.placement.balance-after",
-                    "off")));
+            3, folder, Unhurried.with(settings), NodeRules.STANDARD.with(new PatientCuts()));
     http = new JsonCalls(nodes, 0);
   }
 
@@ -108,6 +109,11 @@ class CrossPartitionTest {
             + ",'else':"
             + steps("{'get':{'key':'%s'}}")
             + "}";
+    // A watch begins at the state of its node, and the leader may have answered those reads.
+    Poll.until(
+        "this copy has the batch",
+        () ->
+            http.exchange("GET " + path + "/keys/h?consistency=eventual", "").statusCode() == 200);
     JsonNode first;
     try (Socket watch = http.open("GET " + path + "/watch?prefix=h", "")) {
       Iterator<String> events = JsonCalls.events(watch);
@@ -175,11 +181,17 @@ class CrossPartitionTest {
     List<Socket> blocked = new ArrayList<>();
     for (int reader = 0; reader < 40; reader++)
       blocked.add(http.open("POST " + path + "/txn", "{'then':[{'get':{'key':'a'}}]}"));
+    // They leave the leader's queue and come back in turns, so it may never have all at once.
+    Poll.until(
+        "32 of them have taken all the room for results",
+        () ->
+            nodes.metrics(0).sum("folkmoot_heap_share_used_bytes", "share", "transaction_results")
+                >= 8 << 20);
     Poll.until(
         "they wait at the leader",
         () ->
             IntStream.range(0, 3)
-                .anyMatch(node -> nodes.metrics(node, group).sum("folkmoot_raft_proposals") >= 32));
+                .anyMatch(node -> nodes.metrics(node, group).sum("folkmoot_raft_proposals") > 0));
     http.send(200, "POST " + path + "/txn?timeout=20000", "{'then':[{'get':{'key':'b'}}]}");
     for (Socket socket : blocked) socket.close();
     assertThat(http.get(path + "/keys?prefix=b").get("items")).hasSize(1);

@@ -10,7 +10,6 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigResolveOptions;
 import folkmoot.node.plugin.EnginePlugin;
 import folkmoot.node.plugin.Plugins;
-import folkmoot.protocol.raft.RaftRules;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -56,7 +55,7 @@ public final class InProcessNode {
 
   private final Config settings;
   private final List<EnginePlugin> engines;
-  private final RaftRules rules;
+  private final NodeRules rules;
   private final NodeLog log;
 
   private NodeSupervisor supervisor;
@@ -70,10 +69,10 @@ public final class InProcessNode {
    * Describes a node. The settings must have {@code NODE_ID}, {@code PORT} and {@code DATA_DIR}.
    */
   public InProcessNode(Map<String, ?> settings) {
-    this(settings, List.of(), RaftRules.paper());
+    this(settings, List.of(), NodeRules.STANDARD);
   }
 
-  InProcessNode(Map<String, ?> settings, List<EnginePlugin> engines, RaftRules rules) {
+  InProcessNode(Map<String, ?> settings, List<EnginePlugin> engines, NodeRules rules) {
     Config given = ConfigFactory.parseMap(settings);
     boolean isOdd = given.getString("NODE_ID").matches(".*[13579]");
     this.settings =

@@ -2,7 +2,6 @@ package folkmoot.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import folkmoot.node.plugin.EnginePlugin;
-import folkmoot.protocol.raft.RaftRules;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -37,18 +36,18 @@ public final class LocalNodes implements AutoCloseable {
 
   /** The same with more engines than nodes have: the objects serve one node only. */
   LocalNodes(int count, Path folder, List<EnginePlugin> engines) {
-    this(unstarted(count, folder, engines, RaftRules.paper(), Map.of()));
+    this(unstarted(count, folder, engines, NodeRules.STANDARD, Map.of()));
     startAll();
   }
 
   /** Starts nodes that decide by other rules. */
-  LocalNodes(int count, Path folder, Map<String, ?> moreSettings, RaftRules rules) {
+  LocalNodes(int count, Path folder, Map<String, ?> moreSettings, NodeRules rules) {
     this(unstarted(count, folder, List.of(), rules, moreSettings));
     startAll();
   }
 
   public LocalNodes(int count, Path folder, Map<String, ?> moreSettings) {
-    this(count, folder, moreSettings, RaftRules.paper());
+    this(count, folder, moreSettings, NodeRules.STANDARD);
   }
 
   private LocalNodes(List<InProcessNode> nodes) {
@@ -57,14 +56,14 @@ public final class LocalNodes implements AutoCloseable {
 
   /** Returns a cluster of which no node runs yet. */
   public static LocalNodes unstarted(int count, Path folder, Map<String, ?> moreSettings) {
-    return new LocalNodes(unstarted(count, folder, List.of(), RaftRules.paper(), moreSettings));
+    return new LocalNodes(unstarted(count, folder, List.of(), NodeRules.STANDARD, moreSettings));
   }
 
   private static List<InProcessNode> unstarted(
       int count,
       Path folder,
       List<EnginePlugin> engines,
-      RaftRules rules,
+      NodeRules rules,
       Map<String, ?> moreSettings) {
     int firstPort = FreePorts.row(count);
     List<InProcessNode> nodes = new ArrayList<>();

@@ -84,7 +84,8 @@ class MonitorTest {
                     "folkmoot.raft.election-timeout-max", "4s",
                     "folkmoot.raft.check-quorum-window", "4s",
                     "folkmoot.placement.balance-after", "off")),
-            RaftRules.paper().with(always).with(never).with(new ReadsAlone()));
+            NodeRules.STANDARD.with(
+                RaftRules.paper().with(always).with(never).with(new ReadsAlone())));
     succeed(
         "POST",
         0,

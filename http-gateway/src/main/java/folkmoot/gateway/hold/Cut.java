@@ -30,7 +30,6 @@ import java.util.function.Consumer;
  * freezes them all, and then thaws each with the shares that were decided by then.
  */
 public final class Cut {
-  private static final int FIRST_LIMIT_MILLIS = 1000;
   private static final int LAST_LIMIT_MILLIS = 4000;
   private static final Answer NO_SNAPSHOT =
       new Answer.Replied(new ClientReply.Overloaded(0, "exports", 1000));
@@ -55,7 +54,7 @@ public final class Cut {
   private final Duration timeout;
   private final Consumer<Result> caller;
   private final long beganNanos;
-  private int limitMillis = FIRST_LIMIT_MILLIS;
+  private int limitMillis;
   private Optional<Consumer<Thaws>> archiver = Optional.empty();
 
   public Cut(StoreClient store, Keyspace keyspace, Duration timeout, Consumer<Result> caller) {
@@ -64,6 +63,7 @@ public final class Cut {
     this.timeout = timeout;
     this.caller = caller;
     this.beganNanos = store.coordinator().nanos();
+    this.limitMillis = store.coordinator().rules().cut().firstLimitMillis();
   }
 
   /**
@@ -118,7 +118,7 @@ public final class Cut {
       for (Keyspace.Group group : groups)
         store.submit(
             group.id(),
-            new HoldCommand.Probe(limitMillis == FIRST_LIMIT_MILLIS && archiver.isEmpty()),
+            new HoldCommand.Probe(limitMillis == rule.firstLimitMillis() && archiver.isEmpty()),
             RequestOptions.of(left()),
             answer -> all.count(written(answer).isPresent()));
     }

@@ -9,6 +9,11 @@ public interface CutRule {
     return command instanceof HoldCommand.Thaw || command instanceof HoldCommand.Probe;
   }
 
+  /** Returns for how long the first attempt at a cut may stop writes. Safety does not need it. */
+  default int firstLimitMillis() {
+    return 1000;
+  }
+
   /** There must be an instant at which all partitions are frozen. */
   default boolean mayThaw(int frozen, int partitions) {
     return frozen == partitions;
