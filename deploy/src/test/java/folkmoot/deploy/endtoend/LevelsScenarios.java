@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import folkmoot.deploy.client.HttpAnswer;
 import folkmoot.deploy.cluster.ClusterNode;
 import folkmoot.node.Poll;
 import java.io.IOException;
@@ -18,11 +19,13 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -40,11 +43,29 @@ abstract class LevelsScenarios {
   private final List<Integer> ports =
       IntStream.rangeClosed(1, NODES).mapToObj(ground::port).toList();
 
+  /**
+   * A leader that is cut off goes on leading for as long as a test needs it, and a pause replaces
+   * none. The nodes lose these options when {@link MergedApartScenarios} starts them again.
+   */
+  @BeforeAll
+  static void restartWithLastingLeaders() {
+    ground.restartWith(
+        LocalClusterExtension.PATIENT,
+        "-Dfolkmoot.gateway.leader-wait=30s",
+        "-Dfolkmoot.raft.election-timeout-min=5s",
+        "-Dfolkmoot.raft.election-timeout-max=6s",
+        "-Dfolkmoot.raft.check-quorum-window=10m",
+        "-Dfolkmoot.raft.slow-disk-timeout=10m");
+  }
+
   @AfterEach
   void heal() {
     LocalClusterExtension.Said heal = ground.moot("heal", "--json");
     assertThat(heal.code()).as(heal.toString()).isZero();
     for (int port : ports) Poll.until("ready at " + port, () -> Http.ready(port));
+    // A node that has stored this has just heard the leader, so it is not about to replace it.
+    HttpAnswer everywhere = Http.put(port(0), "/key/healed?w=all", "true");
+    assertThat(everywhere.status()).as(everywhere.text()).isEqualTo(200);
   }
 
   @AfterAll
@@ -75,8 +96,7 @@ abstract class LevelsScenarios {
   void whatIsNoTokenOfThisClusterIsRefusedEverywhere() {
     HttpResponse<String> put = send("PUT", port(0), "/key/token", "1", Optional.empty());
     String token = token(put).orElseThrow();
-    char last = token.charAt(token.length() - 1);
-    String forged = token.substring(0, token.length() - 2) + (last == 'A' ? "BA" : "AA");
+    String forged = token.substring(0, token.length() - 2) + (token.endsWith("AA") ? "BA" : "AA");
     for (int port : ports) {
       for (String wrong : new String[] {forged, "x", token + token}) {
         HttpResponse<String> write = send("PUT", port, "/key/token", "2", Optional.of(wrong));
@@ -98,12 +118,13 @@ abstract class LevelsScenarios {
             .findFirst()
             .orElseThrow();
     send("PUT", leader.port(), "/key/past", "1", Optional.empty());
-    // It is there, and knows how fresh it is.
-    Poll.until(
-        "the old value is everywhere",
-        () ->
-            json(get(behind.port(), "past", "strong", Optional.empty())).path("value").asInt()
-                == 1);
+    // It is there, and knows how fresh it is. A node that lags passes the read on to the leader.
+    Poll.untilAsserted(
+        () -> {
+          HttpResponse<String> read = get(behind.port(), "past", "strong", Optional.empty());
+          assertThat(json(read).path("value").asInt()).as(read.body()).isEqualTo(1);
+          assertThat(header(read, "X-Served-By")).contains(behind.id());
+        });
     cut(behind);
     HttpResponse<String> put = send("PUT", leader.port(), "/key/past", "2", Optional.empty());
     assertThat(put.statusCode()).as(put.body()).isEqualTo(200);
@@ -170,6 +191,9 @@ abstract class LevelsScenarios {
   @Test
   void aPrimaryAnswersAloneAndAFailoverLosesWhatItAnswered() {
     String keyspace = "/v1/keyspaces/fast";
+    // This request outlasts an election in the catalog, for which the command has too little time.
+    HttpAnswer catalog = Http.get(port(0), "/v1/keyspaces");
+    assertThat(catalog.status()).as(catalog.text()).isEqualTo(200);
     LocalClusterExtension.Said made =
         ground.moot("keyspace", "create", "fast", "--strategy", "primary_replica");
     assertThat(made.code()).as(made.toString()).isZero();
@@ -225,7 +249,7 @@ abstract class LevelsScenarios {
         .isEqualTo(200);
     cut(gone);
     HttpResponse<String> put =
-        send("PUT", leader.port(), "/key/all?w=all&timeout=1500", "1", Optional.empty());
+        send("PUT", leader.port(), "/key/all?w=all&timeout=6000", "1", Optional.empty());
     assertThat(put.statusCode()).as(put.body()).isEqualTo(504);
     assertThat(json(put).path("outcome").asText()).isEqualTo("unknown");
     List<String> copies = new ArrayList<>();
@@ -237,19 +261,27 @@ abstract class LevelsScenarios {
 
   // ---- what it stands on
 
+  /**
+   * The node itself gets the order, and then drops messages in both directions. So it does not
+   * matter whether the others confirm within the second that they have.
+   */
   private void cut(ClusterNode node) {
-    String others =
-        String.join(
-            ",",
-            ground.cluster().nodes().stream()
-                .map(ClusterNode::id)
-                .filter(id -> !id.equals(node.id()))
-                .toList());
-    List<String> words = new ArrayList<>(List.of("partition"));
-    words.addAll(List.of((node.id() + " / " + others).split(" ")));
-    words.addAll(List.of("--for", "10m", "--json"));
-    LocalClusterExtension.Said cut = ground.moot(words.toArray(String[]::new));
-    assertThat(cut.code()).as(cut.toString()).isZero();
+    List<String> others =
+        ground.cluster().nodes().stream()
+            .map(ClusterNode::id)
+            .filter(id -> !id.equals(node.id()))
+            .toList();
+    Map<String, Object> order =
+        Map.of(
+            "kind",
+            "partition",
+            "groups",
+            List.of(List.of(node.id()), others),
+            "durationSeconds",
+            600);
+    HttpAnswer cut =
+        Http.send(node.port(), "POST", "/v1/faults", JSON.valueToTree(order).toString());
+    assertThat(cut.status()).as(cut.text()).isEqualTo(201);
   }
 
   private ClusterNode leader(List<Integer> asked) {

@@ -244,6 +244,15 @@ final class LocalClusterExtension implements BeforeAllCallback, AfterAllCallback
     return String.join(" ", nodeOptions()) + " " + option;
   }
 
+  /** Stops the cluster, and starts it with further options that hold until a node starts again. */
+  void restartWith(String... options) {
+    String all = surroundings().get("MOOT_NODE_OPTS") + " " + String.join(" ", options);
+    Said down = moot("down");
+    assertThat(down.code()).as("%s", down).isZero();
+    Said up = moot(Map.of("MOOT_NODE_OPTS", all), "up");
+    assertThat(up.code()).as("%s", up).isZero();
+  }
+
   /** Returns the id of the node that leads {@code default}, after any election under way. */
   String awaitLeader() {
     AtomicReference<String> leader = new AtomicReference<>();
