@@ -35,7 +35,12 @@ class BootstrapIT {
   @RegisterExtension
   static final LocalClusterExtension ground =
       LocalClusterExtension.forNodes(
-          3, "-Dfolkmoot.event-loop=false", "-Dfolkmoot.resources.threads=" + THREADS);
+          3,
+          LocalClusterExtension.PATIENT,
+          "-Dfolkmoot.gateway.leader-wait=10s",
+          "-Dfolkmoot.gateway.ready-timeout=1m",
+          "-Dfolkmoot.event-loop=false",
+          "-Dfolkmoot.resources.threads=" + THREADS);
 
   private static List<InProcessNode> nodes;
 
@@ -98,7 +103,8 @@ class BootstrapIT {
     Poll.until(nodes::toString, () -> canLoseMore(leader()) == 0);
     servesWithoutAVote(wiped);
     Poll.during(A_WHILE, () -> assertThat(wiped.role()).isEqualTo("learner"));
-    assertThat(canLoseMore(leader())).isZero();
+    // So does each new leader.
+    Poll.untilAsserted(() -> assertThat(canLoseMore(leader())).isZero());
   }
 
   private static void servesWithoutAVote(InProcessNode wiped) {
@@ -106,9 +112,15 @@ class BootstrapIT {
         () ->
             assertThat(Http.get(wiped.port(), "/key/kept").json().path("servedBy").asText())
                 .isEqualTo(wiped.id()));
+    List<InProcessNode> voters = nodes.stream().filter(node -> node != wiped).toList();
+    long term = number(voters.get(0), "term");
     HttpAnswer put = Http.put(wiped.port(), "/key/by-observer", "1");
     assertThat(put.status()).as(put.text()).isEqualTo(200);
-    assertThat(put.json().path("leaderId").asText()).isEqualTo(leader().id());
+    InProcessNode leader = leader();
+    // An election needs both voters, so the term of either shows whether there was one.
+    List<InProcessNode> haveLed = number(voters.get(0), "term") == term ? List.of(leader) : voters;
+    assertThat(put.json().path("leaderId").asText())
+        .isIn(haveLed.stream().map(InProcessNode::id).toList());
     HttpAnswer strong = Http.get(wiped.port(), "/key/by-observer?consistency=strong");
     assertThat(strong.status()).as(strong.text()).isEqualTo(200);
     assertThat(strong.json().path("value").asInt()).isEqualTo(1);

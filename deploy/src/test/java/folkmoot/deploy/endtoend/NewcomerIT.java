@@ -36,7 +36,10 @@ class NewcomerIT {
   @RegisterExtension
   static final LocalClusterExtension ground =
       LocalClusterExtension.forNodes(
-          NODES, LocalClusterExtension.PATIENT, "-Dfolkmoot.gateway.leader-wait=30s");
+          NODES,
+          LocalClusterExtension.PATIENT,
+          "-Dfolkmoot.gateway.leader-wait=30s",
+          "-Dfolkmoot.gateway.ready-timeout=30s");
 
   private static LocalClusterExtension.Said up;
 
@@ -60,10 +63,16 @@ class NewcomerIT {
       assertThat(cells[1]).isEqualTo("http://127.0.0.1:" + ground.port(number));
       assertThat(ProcessHandle.of(Long.parseLong(cells[3]))).isPresent();
       assertThat(Path.of(cells[4])).isDirectory();
-      assertThat(Http.ready(ground.port(number))).as(cells[0] + " is ready").isTrue();
+      // The table shows that they had a leader, but a pause may have begun an election since.
+      HttpAnswer ready = Http.get(ground.port(number), "/health/ready");
+      if (!ready.ok())
+        assertThat(ready.json().path("reason").asText())
+            .as("why %s is not ready", cells[0])
+            .isEqualTo("no leader is known");
       roles.add(cells[2]);
     }
     assertThat(roles).containsExactlyInAnyOrder("leader", "follower", "follower");
+    awaitAllReady();
   }
 
   @Test
