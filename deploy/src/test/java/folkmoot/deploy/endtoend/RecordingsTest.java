@@ -277,7 +277,8 @@ class RecordingsTest {
       nodes.add(
           EmbeddedNode.builder(folder.resolve("node-" + number))
               .settings(ConfigFactory.parseMap(settings))
-              .entities(Tallies.TYPE, Tickets.TYPE)
+              .entities(Tallies.TYPE, Tickets.TYPE, Chores.TYPE)
+              .activities(Chores.WORKER)
               .start());
     }
     for (EmbeddedNode node : nodes) {

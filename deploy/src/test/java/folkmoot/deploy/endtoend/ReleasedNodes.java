@@ -50,6 +50,7 @@ final class ReleasedNodes {
       Files.copy(distribution.resolve("share/plugins").resolve(jar), plugins.resolve(jar));
     if (format >= Format.ENTITIES.level()) PluginJar.install(Tallies.class, plugins);
     if (format >= Format.ASK_AND_INDEX.level()) PluginJar.install(Tickets.class, plugins);
+    if (format >= Format.ACTIVITIES.level()) PluginJar.install(Chores.class, plugins);
   }
 
   /** A fourth node joins if the release can add one. PBFT needs it. */

@@ -45,6 +45,8 @@ final class Replay {
               + " x-session-token x-causal-context access-control-expose-headers",
           "/export",
           "cursor",
+          "details=true",
+          "attempts waitsFor",
           "/chain/",
           "confirmations rivalShare undoChance",
           "/v1/keyspaces/\\w+(/verify)?(\\?|$)",
@@ -56,6 +58,7 @@ final class Replay {
           "/", "etag at expiresAt versions copies",
           "^(?!.*/streams/.*/events)", "version",
           "/locks/", "fencingToken remainingMs",
+          "/later[^/]*details=true", "id since deadline time",
           "/watch|/sagas", "id location createdAt deadlineAt");
 
   /** All values in these answers describe the moment. */

@@ -54,6 +54,7 @@ final class RequestScript {
   /** Returns the lines of a section, for one round. */
   static List<Line> lines(String section, String round) throws IOException {
     List<String> all = Files.readAllLines(FILE, ISO_8859_1);
+    String stamp = (System.currentTimeMillis() - 1000) + "000";
     List<Line> lines = new ArrayList<>();
     for (String line : all.subList(all.indexOf("[" + section + "]") + 1, all.size())) {
       if (line.startsWith("[")) break;
@@ -61,7 +62,7 @@ final class RequestScript {
       Matcher start = match(START, line);
       String text =
           LETTERS
-              .matcher(start.group(3).replace("$", round))
+              .matcher(start.group(3).replace("$", round).replace("<stamp>", stamp))
               .replaceAll(letters -> "x".repeat(Integer.parseInt(letters.group(1))));
       int count = Integer.parseInt(Objects.requireNonNullElse(start.group(2), "1"));
       for (int number = 1; number <= count; number++)
