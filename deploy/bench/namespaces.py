@@ -193,6 +193,11 @@ class Cluster:
     def pid(self, node: Node) -> int:
         return self._processes[node].pid
 
+    def runs(self, node: Node, distribution: Path) -> bool:
+        """Tells it by the command line, since two releases may have the same format and version."""
+        words = Path(f"/proc/{self.pid(node)}/cmdline").read_text().split("\0")
+        return f"-Djava.library.path={distribution.resolve()}/lib/native" in words
+
     def kill(self, node: Node) -> None:
         process = self._processes.pop(node)
         process.kill()

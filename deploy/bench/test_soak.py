@@ -119,7 +119,7 @@ class ArchiveTest(WithoutCluster):
 
 
 class RollbackTest(WithoutCluster):
-    def passes(self, old_format=18, old_release_serves=True):
+    def passes(self, old_format=18, old_release_serves=True, previous_format=18, goes_back=True):
         def start(_node, distribution=None, **_):
             self.starts.append((distribution, rollback.pin))
             status["level"] = old_format if distribution else 19
@@ -131,7 +131,8 @@ class RollbackTest(WithoutCluster):
         status, done, self.starts = {"level": 19, "format": {"inUse": 18}}, collections.Counter(), []
         self.answer_gets(lambda _: status)
         self.cluster.start = start
-        rollback = Rollback(PreviousRelease("abc", Path("old"), 18), Path("plugins"))
+        self.cluster.runs = lambda _, old: goes_back and bool(self.starts) and self.starts[-1][0] == old
+        rollback = Rollback(PreviousRelease("abc", Path("old"), previous_format), Path("plugins"))
         return rollback.run(self.cluster, progress)
 
     def test_all_nodes_go_back_with_the_pin_and_are_upgraded_without_it(self):
@@ -140,6 +141,10 @@ class RollbackTest(WithoutCluster):
 
     def test_a_node_must_run_the_previous_release(self):
         self.assertFalse(self.passes(old_format=19))
+
+    def test_releases_of_the_same_format_are_told_apart(self):
+        self.assertTrue(self.passes(old_format=19, previous_format=19))
+        self.assertFalse(self.passes(old_format=19, previous_format=19, goes_back=False))
 
     def test_each_workload_must_go_on(self):
         self.assertFalse(self.passes(old_release_serves=False))
