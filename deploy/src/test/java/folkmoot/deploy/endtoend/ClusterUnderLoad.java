@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import folkmoot.client.FolkmootClient;
 import folkmoot.client.FolkmootException;
 import folkmoot.client.KeyspaceClient;
+import folkmoot.deploy.client.HttpAnswer;
 import folkmoot.deploy.endtoend.LocalClusterExtension.Said;
 import folkmoot.node.Poll;
 import java.io.IOException;
@@ -28,6 +29,14 @@ import org.junit.jupiter.api.TestMethodOrder;
 abstract class ClusterUnderLoad {
   /** PBFT needs so many. */
   static final int NODES = 4;
+
+  /** Its keys are in both partitions of {@code parts}. */
+  static final String SAGA_ACROSS_PARTITIONS =
+      """
+      {"name":"across","steps":[{"name":"put","action":{"txn":{"keyspace":"parts","then":[
+        {"put":{"key":"a","value":7}},{"put":{"key":"b","value":7}},{"put":{"key":"c","value":7}},
+        {"put":{"key":"d","value":7}},{"put":{"key":"e","value":7}},{"put":{"key":"f","value":7}}]}}}]}
+      """;
 
   final List<KeyWriter> writers = new ArrayList<>();
   final List<GrowingData> data = new ArrayList<>();
@@ -68,6 +77,13 @@ abstract class ClusterUnderLoad {
     create(entities, "content", "entities");
     data.add(new GrowingData.Events("/v1/keyspaces/" + streams + "/streams/cart"));
     data.add(new GrowingData.Orders(ground, entities));
+  }
+
+  void addAKeyspaceUnderAUsedName() {
+    create("reused", "content", "streams");
+    awaitAnswer("DELETE", "/v1/keyspaces/reused", "", "keyspace_not_found");
+    create("reused", "content", "streams");
+    data.add(new GrowingData.Events("/v1/keyspaces/reused/streams/cart"));
   }
 
   void create(String keyspace, String setting, String value) {
@@ -150,6 +166,23 @@ abstract class ClusterUnderLoad {
         () -> Http.get(ground.port(NODES), restored).text().contains(value));
     for (String keyspace : List.of("large", "loaded"))
       awaitAnswer("DELETE", "/v1/keyspaces/" + keyspace, "", "keyspace_not_found");
+  }
+
+  /** The node is of this version, and others prevent format 19. It needs {@link TallyRounds}. */
+  void assertControlsOfEntitiesAreRefused(int node) {
+    int port = ground.port(node);
+    for (HttpAnswer answer :
+        List.of(
+            Http.send(port, "POST", TallyRounds.KEYSPACE + "/entity-pause", ""),
+            Http.put(port, TallyRounds.KEYSPACE + "/entity-types/tally/pin", "{\"version\":1}"),
+            Http.put(port, TallyRounds.KEYSPACE + "/feeds/tally/report", ""))) {
+      assertThat(answer.status()).as(answer.text()).isEqualTo(409);
+      assertThat(answer.code()).isEqualTo("not_all_updated");
+    }
+    String url = "--url=" + GrowingData.url(port);
+    Said erased =
+        ground.moot("entity", "erase", "tallies", "tally", "z", "--if-version=0", url, "--json");
+    assertThat(erased.out()).contains("\"status\":409", "not_all_updated");
   }
 
   void awaitFormat(String part) {

@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
-/** Runs many groups on four nodes, of which only the last has the previous release. */
+/** Runs many groups on four nodes, of which only the last has a release of format 18. */
 record MixedHeartbeats(LocalClusterExtension ground) {
   private static final String KEYSPACE = "/v1/keyspaces/many";
   private static final int PARTITIONS = 24;
@@ -24,7 +24,7 @@ record MixedHeartbeats(LocalClusterExtension ground) {
     cluster.awaitAnswer("POST", "/v1/keyspaces", settings, "keyspace_exists");
     long before =
         sumOfTerms(awaitLeaders(leaders -> leaders.containsAll(Set.of("node-3", "node-4"))));
-    // The other groups rest for longer than the previous release trusts a silent leader.
+    // The other groups rest for longer than that release trusts a silent leader.
     cluster.awaitAnswer("PUT", KEYSPACE + "/keys/brief?ttl=16000", "1", "\"success\":true");
     Poll.until(
         "the key expires",

@@ -95,6 +95,19 @@ class PinnedFormatIT extends ClusterUnderLoad {
     awaitFormat("{\"inUse\":17," + heldAt(17, "\"node-4\""));
   }
 
+  @Test
+  @Order(4)
+  void format18ServesTimersMessagesAndUsedNamesButNoControlsOfEntities() {
+    pinAt("18");
+    new TallyRounds(this).assertTimersAndMessagesCountOnce();
+    assertControlsOfEntitiesAreRefused(1);
+    awaitAnswer("POST", "/v1/sagas", SAGA_ACROSS_PARTITIONS, "not_all_updated");
+    addAKeyspaceUnderAUsedName();
+    growAll();
+    assertNothingLost();
+    awaitFormat("{\"inUse\":18," + heldAt(18, "\"node-4\""));
+  }
+
   private void assertNoRestorePauses() {
     String file = ground.file("bank.zip").toString();
     requireSuccess(ground.moot("backup", file, "--keyspace=bank"));
@@ -133,7 +146,7 @@ class PinnedFormatIT extends ClusterUnderLoad {
         .ports(ground.port(number), ground.remotePort(number))
         .peers(ports.stream().map(port -> "127.0.0.1:" + port).toArray(String[]::new))
         .settings(ConfigFactory.parseMap(settings))
-        .entities(Tickets.TYPE)
+        .entities(Tickets.TYPE, Tallies.TYPE)
         .start();
   }
 }

@@ -21,6 +21,7 @@ final class Release {
   static final String OF_FORMAT_6 = "bfd700bb";
   static final String OF_FORMAT_12 = "16ad9c83";
   static final String OF_FORMAT_17 = "42b165bb";
+  static final String OF_FORMAT_18 = "1618047e";
 
   /** Maven sets this property for all tests, except in the profile {@code older-releases}. */
   private static final String ONLY_PREVIOUS = "moot.only-previous-release";
