@@ -59,6 +59,7 @@ class RecordingsTest {
           "file journal/journal-N.log.new", Format.FOUNDING,
           "record quorum default d", Format.QUORUM,
           "record quorum default w", Format.QUORUM,
+          "record state group 2 d", Format.STAMPS,
           "record state group 6 d", Format.ACROSS_PARTITIONS,
           "record state group 6 h", Format.ACROSS_PARTITIONS);
 
