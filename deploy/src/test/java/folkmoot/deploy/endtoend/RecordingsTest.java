@@ -59,6 +59,7 @@ class RecordingsTest {
           "file journal/journal-N.log.new", Format.FOUNDING,
           "record quorum default d", Format.QUORUM,
           "record quorum default w", Format.QUORUM,
+          "record state group 2 d", Format.STAMPS,
           "record state group 6 d", Format.ACROSS_PARTITIONS,
           "record state group 6 h", Format.ACROSS_PARTITIONS);
 
@@ -277,7 +278,8 @@ class RecordingsTest {
       nodes.add(
           EmbeddedNode.builder(folder.resolve("node-" + number))
               .settings(ConfigFactory.parseMap(settings))
-              .entities(Tallies.TYPE, Tickets.TYPE)
+              .entities(Tallies.TYPE, Tickets.TYPE, Chores.TYPE)
+              .activities(Chores.WORKER)
               .start());
     }
     for (EmbeddedNode node : nodes) {
