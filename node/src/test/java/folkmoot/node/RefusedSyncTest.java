@@ -53,9 +53,9 @@ class RefusedSyncTest {
   }
 
   /** The node may end before it answers. */
-  private void sendLast(String path, String body) {
+  private void sendLast(String method, String path, String body) {
     try {
-      node.send("PUT", path, body);
+      node.send(method, path, body);
     } catch (UncheckedIOException cut) {
       node.awaitEnd();
     }
@@ -92,7 +92,8 @@ class RefusedSyncTest {
                 "folkmoot.journal.batch-bytes", "64 KiB"))
         .awaitReady();
     syncs.refuse(data.resolve("journal"));
-    for (String key : List.of("a", "b")) sendLast("/key/" + key, '"' + "x".repeat(40_000) + '"');
+    for (String key : List.of("a", "b"))
+      sendLast("PUT", "/key/" + key, '"' + "x".repeat(40_000) + '"');
     assertStopsFor(data.resolve("journal"));
   }
 
@@ -100,7 +101,7 @@ class RefusedSyncTest {
   void theFirstQuorumKeyspaceStopsTheNode() {
     node.start().awaitReady();
     syncs.refuse(data);
-    sendLast("/v1/keyspaces/carts", "{\"strategy\":\"quorum\"}");
+    sendLast("POST", "/v1/keyspaces", "{\"name\":\"carts\",\"strategy\":\"quorum\"}");
     assertStopsFor(data);
   }
 
