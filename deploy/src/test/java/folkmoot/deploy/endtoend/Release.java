@@ -63,6 +63,7 @@ final class Release {
     Path archive = folder.resolve("sources.tar");
     // The archive goes last: while it is there, the sources may be incomplete.
     if (!Files.exists(launcher) || Files.exists(archive)) unpack(commit, root, folder, archive);
+    if (!Files.exists(folder.resolve("deploy/target/folkmoot/built"))) allowWarnings(folder);
     // The launcher builds what is not built yet, whatever the command.
     if (!succeeds(BUILD_SECONDS, folder, launcher.toString(), "help"))
       throw new AssertionError("commit " + commit + " is not built by " + launcher);
@@ -102,6 +103,12 @@ final class Release {
     assumeTrue(isUnpacked || System.getenv("REQUIRE_TOOLS") != null, needed);
     if (!isUnpacked) throw new AssertionError(needed);
     Files.delete(archive);
+  }
+
+  /** The releases up to 1.0.0 end their build at a warning, and later JDKs have new ones. */
+  private static void allowWarnings(Path folder) throws IOException {
+    Path pom = folder.resolve("pom.xml");
+    Files.writeString(pom, Files.readString(pom).replace("<arg>-Werror</arg>", ""));
   }
 
   /** False also if there is no such command. */
