@@ -108,7 +108,8 @@ final class Release {
   /** The releases up to 1.0.0 end their build at a warning, and later JDKs have new ones. */
   private static void allowWarnings(Path folder) throws IOException {
     Path pom = folder.resolve("pom.xml");
-    Files.writeString(pom, Files.readString(pom).replace("<arg>-Werror</arg>", ""));
+    String text = Files.readString(pom);
+    if (text.contains("-Werror")) Files.writeString(pom, text.replace("<arg>-Werror</arg>", ""));
   }
 
   /** False also if there is no such command. */
