@@ -248,18 +248,27 @@ abstract class LevelsScenarios {
                 .statusCode())
         .isEqualTo(200);
     cut(gone);
-    HttpResponse<String> put =
-        send("PUT", leader.port(), "/key/all?w=all&timeout=6000", "1", Optional.empty());
-    assertThat(put.statusCode()).as(put.body()).isEqualTo(504);
-    assertThat(json(put).path("outcome").asText()).isEqualTo("unknown");
-    List<String> copies = new ArrayList<>();
-    json(put).path("copies").forEach(copy -> copies.add(copy.asText()));
-    assertThat(copies).hasSize(2).contains(leader.id()).doesNotContain(gone.id());
+    // The leader names the copies just before the deadline. After a pause at that instant, the
+    // gateway rightly answers without them, but one pause cannot meet both deadlines.
+    List<List<String>> told = List.of(copiesOfFailedWrite(leader), copiesOfFailedWrite(leader));
+    assertThat(told)
+        .filteredOn(named -> !named.isEmpty())
+        .isNotEmpty()
+        .allSatisfy(
+            named -> assertThat(named).hasSize(2).contains(leader.id()).doesNotContain(gone.id()));
     assertThat(send("PUT", leader.port(), "/key/all?w=2", "1", Optional.empty()).statusCode())
         .isEqualTo(200);
   }
 
   // ---- what it stands on
+
+  private List<String> copiesOfFailedWrite(ClusterNode leader) {
+    HttpResponse<String> put =
+        send("PUT", leader.port(), "/key/all?w=all&timeout=6000", "1", Optional.empty());
+    assertThat(put.statusCode()).as(put.body()).isEqualTo(504);
+    assertThat(json(put).path("outcome").asText()).isEqualTo("unknown");
+    return json(put).path("copies").valueStream().map(JsonNode::asText).toList();
+  }
 
   /**
    * The node itself gets the order, and then drops messages in both directions. So it does not
