@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import folkmoot.node.journal.FolderSyncs;
 import folkmoot.node.memory.MemoryEngine;
-import folkmoot.protocol.raft.RaftRules;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
@@ -44,7 +43,7 @@ class RefusedSyncTest {
                 "folkmoot.gateway.default-timeout",
                 "30s"),
             List.of(new MemoryEngine()),
-            RaftRules.paper());
+            NodeRules.STANDARD);
   }
 
   @AfterEach
