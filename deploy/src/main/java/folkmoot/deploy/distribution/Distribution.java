@@ -31,6 +31,8 @@ public final class Distribution {
           "folkmoot-checker",
           "folkmoot-http-gateway",
           "folkmoot-client",
+          // Only for DurableFiles: most other classes of this jar need further libraries.
+          "folkmoot-runtime",
           "picocli",
           "jna",
           "jackson-databind",
