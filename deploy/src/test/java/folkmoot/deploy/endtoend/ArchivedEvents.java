@@ -29,8 +29,12 @@ record ArchivedEvents(LocalClusterExtension ground, Path target, PinnedEvents ev
     return awaitPointAfter(Instant.now());
   }
 
-  /** Takes the folder away, and waits until the archiver is stuck, so that it takes no cuts. */
+  /**
+   * Takes the folder away, and waits until the archiver is stuck, so that it takes no cuts. All
+   * images must be stored first: one that fails gives the same message, but the cuts go on.
+   */
   void interrupt() throws IOException {
+    awaitPoint();
     Files.move(target, absentTarget());
     Poll.untilAsserted(() -> assertThat(status().text()).contains("there is no folder"));
   }
