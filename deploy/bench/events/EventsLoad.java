@@ -1,9 +1,9 @@
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import folkmoot.node.statemachine.StateMachineSettings;
-import folkmoot.node.store.RocksSettings;
-import folkmoot.node.store.RocksStores;
 import folkmoot.node.store.StateStore;
+import folkmoot.node.store.rocks.RocksSettings;
+import folkmoot.node.store.rocks.RocksStores;
 import folkmoot.protocol.Release;
 import folkmoot.protocol.store.StateRules;
 import folkmoot.protocol.store.StoreCommand;

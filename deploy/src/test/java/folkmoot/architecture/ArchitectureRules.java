@@ -82,6 +82,7 @@ final class ArchitectureRules {
           EngineBoundary.usesOnlyWhatIsOffered("folkmoot.node." + engine));
     rules.put("the example plug-in", EngineBoundary.usesOnlyWhatIsOffered("folkmoot.pow"));
     rules.put("privileges of engines", EngineBoundary.passesNothingElse("folkmoot.node.Engines"));
+    rules.put("RocksDB in the store", noRocksDbInTheStore());
     rules.put("gateway knows engines", noEngineInGateway());
     rules.put("gateway's actor knows HTTP", noHttpInTheActorOfTheGateway());
     rules.put("one client", onlyTheClientSubmits());
@@ -212,6 +213,16 @@ final class ArchitectureRules {
             shared ->
                 type.getName().equals(shared.getName())
                     || type.getName().startsWith(shared.getName() + "$"));
+  }
+
+  private static ArchRule noRocksDbInTheStore() {
+    return noClasses()
+        .that()
+        .resideInAPackage("folkmoot.node.store")
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage("folkmoot.node.store.rocks..", "org.rocksdb..")
+        .as("store.rocks imports store, which knows no RocksDB");
   }
 
   private static ArchRule noEngineInGateway() {

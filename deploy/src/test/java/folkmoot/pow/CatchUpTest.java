@@ -3,7 +3,7 @@ package folkmoot.pow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.node.engine.EngineContext;
-import folkmoot.node.store.RocksRowStore;
+import folkmoot.node.store.rocks.RocksRowStore;
 import folkmoot.node.time.Clock;
 import folkmoot.node.transport.Transport;
 import folkmoot.pow.chain.Chain;

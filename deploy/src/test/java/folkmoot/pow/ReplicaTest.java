@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.node.engine.EngineContext;
 import folkmoot.node.engine.EngineHost;
-import folkmoot.node.store.RocksRowStore;
+import folkmoot.node.store.rocks.RocksRowStore;
 import folkmoot.node.time.Clock;
 import folkmoot.node.transport.Transport;
 import folkmoot.pow.chain.Chain;

@@ -2,10 +2,10 @@ package folkmoot.node;
 
 import folkmoot.node.journal.SalvagedLogs;
 import folkmoot.node.store.MissingLoadException;
-import folkmoot.node.store.RocksSettings;
-import folkmoot.node.store.RocksStores;
 import folkmoot.node.store.StateStore;
 import folkmoot.node.store.StoreFailedException;
+import folkmoot.node.store.rocks.RocksSettings;
+import folkmoot.node.store.rocks.RocksStores;
 import folkmoot.protocol.backup.BackupRecord;
 import folkmoot.protocol.backup.ExportPage;
 import folkmoot.protocol.backup.ExportRequest;

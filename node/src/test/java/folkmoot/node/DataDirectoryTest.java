@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import folkmoot.node.journal.FolderSyncs;
-import folkmoot.node.store.RocksSettings;
+import folkmoot.node.store.rocks.RocksSettings;
 import folkmoot.protocol.metrics.Meters;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;

@@ -2,10 +2,10 @@ package folkmoot.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import folkmoot.node.store.RocksSettings;
-import folkmoot.node.store.RocksStores;
 import folkmoot.node.store.StateStore;
-import folkmoot.node.store.TableFiles;
+import folkmoot.node.store.rocks.RocksSettings;
+import folkmoot.node.store.rocks.RocksStores;
+import folkmoot.node.store.rocks.TableFiles;
 import folkmoot.protocol.catalog.Ancestry;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;

@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import folkmoot.node.store.RocksRowStore;
 import folkmoot.node.store.RowStore;
 import folkmoot.node.store.StoreFailedException;
+import folkmoot.node.store.rocks.RocksRowStore;
 import folkmoot.pow.rules.Block;
 import folkmoot.pow.rules.DifficultyRule;
 import folkmoot.pow.rules.Header;

@@ -5,7 +5,7 @@ import folkmoot.crdt.bucket.Bucket;
 import folkmoot.crdt.bucket.BucketName;
 import folkmoot.crdt.text.TextDocument;
 import folkmoot.crdt.update.ReplicatedType;
-import folkmoot.node.store.SalvagedRows;
+import folkmoot.node.store.rocks.SalvagedRows;
 import folkmoot.protocol.backup.BackupRecord;
 import folkmoot.protocol.merge.Shown;
 import java.util.ArrayList;

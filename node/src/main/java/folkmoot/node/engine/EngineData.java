@@ -1,10 +1,10 @@
 package folkmoot.node.engine;
 
 import folkmoot.node.journal.DurableFiles;
-import folkmoot.node.store.RocksRowStore;
 import folkmoot.node.store.RowStore;
 import folkmoot.node.store.StoreFailedException;
-import folkmoot.node.store.TableFiles;
+import folkmoot.node.store.rocks.RocksRowStore;
+import folkmoot.node.store.rocks.TableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -5,7 +5,7 @@ import folkmoot.node.engine.LostDataException;
 import folkmoot.node.journal.DurableFiles;
 import folkmoot.node.store.RowStore;
 import folkmoot.node.store.StoreFailedException;
-import folkmoot.node.store.TableFiles;
+import folkmoot.node.store.rocks.TableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package folkmoot.node.quorum;
 
 import folkmoot.node.store.RowStore;
-import folkmoot.node.store.SalvagedRows;
+import folkmoot.node.store.rocks.SalvagedRows;
 import folkmoot.protocol.backup.BackupRecord;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.quorum.KeyStateCodec;

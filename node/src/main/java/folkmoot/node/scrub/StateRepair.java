@@ -6,7 +6,7 @@ import folkmoot.gateway.client.StoreClient;
 import folkmoot.gateway.verify.IntactCopies;
 import folkmoot.node.journal.Journal;
 import folkmoot.node.journal.JournalScrub;
-import folkmoot.node.store.RocksStores;
+import folkmoot.node.store.rocks.RocksStores;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;

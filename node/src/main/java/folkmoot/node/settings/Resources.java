@@ -2,7 +2,7 @@ package folkmoot.node.settings;
 
 import com.sun.management.OperatingSystemMXBean;
 import com.typesafe.config.Config;
-import folkmoot.node.store.RocksSettings;
+import folkmoot.node.store.rocks.RocksSettings;
 import folkmoot.protocol.heap.HeapShares;
 import java.lang.management.ManagementFactory;
 import java.util.Locale;

@@ -7,7 +7,7 @@ import java.util.List;
  * leaves those alone that are finished already. A method that fails throws {@link
  * StoreFailedException}.
  */
-interface ChildStaging {
+public interface ChildStaging {
 
   /** Tells whether all children were finished before, so that nothing is written. */
   boolean isFinished();

@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiConsumer;
 
 /** Reads what a backup keeps of a state: the keys of users, then the markers of saga steps. */
-final class ExportReader {
+public final class ExportReader {
   private static final byte[] MARKERS = RecordLayout.marker("");
 
   /** Each gap takes a search, so a page has only a few. */
@@ -26,7 +26,7 @@ final class ExportReader {
    *
    * @param logTime records that have expired by then are left out
    */
-  record Bounds(long logTime, int bytes) {
+  public record Bounds(long logTime, int bytes) {
     int records() {
       return bytes / ExportRequest.PAGE_BYTES * ExportRequest.PAGE_RECORDS;
     }
@@ -35,7 +35,7 @@ final class ExportReader {
   private ExportReader() {}
 
   /** See {@link StateSnapshot#export}. */
-  static ExportPage page(RecordCursor records, long index, String from, Bounds bounds) {
+  public static ExportPage page(RecordCursor records, long index, String from, Bounds bounds) {
     List<BackupRecord> page = new ArrayList<>();
     String next = walk(records, from, bounds, (key, stored) -> page.add(record(key, stored)));
     return new ExportPage(ExportPage.Status.READ, index, next, page);

@@ -4,7 +4,7 @@ package folkmoot.node.store;
  * Goes over records in ascending or descending order of their keys' bytes, over a state that does
  * not change meanwhile. Begins before the first one; closed by whoever has it.
  */
-interface RecordCursor extends AutoCloseable {
+public interface RecordCursor extends AutoCloseable {
   /**
    * Goes on to the next record; false past the last.
    *

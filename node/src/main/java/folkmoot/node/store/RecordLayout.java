@@ -32,7 +32,7 @@ import java.util.Optional;
  *
  * <p>Other first bytes are free for later use.
  */
-final class RecordLayout {
+public final class RecordLayout {
   private static final byte FORMAT = 1;
   private static final byte OWN = 0;
   private static final byte USER = 1;
@@ -44,7 +44,7 @@ final class RecordLayout {
   static final int VERSION_BYTES = Long.BYTES;
 
   /** As much of a user's value as says when it expires. */
-  static final int HEAD_BYTES = 2 * Long.BYTES;
+  public static final int HEAD_BYTES = 2 * Long.BYTES;
 
   /** What no key reaches. */
   static final long NEVER = Long.MAX_VALUE;
@@ -52,7 +52,7 @@ final class RecordLayout {
   private static final long EXPIRES = Long.MIN_VALUE;
 
   /** Where {@link Progress} is kept: the one record that is no part of the content. */
-  static final byte[] PROGRESS_KEY = {OWN, 'p'};
+  public static final byte[] PROGRESS_KEY = {OWN, 'p'};
 
   /** Where the standing formation is kept, as the bytes of its command. */
   static final byte[] FORMATION_KEY = {OWN, 'f'};
@@ -88,7 +88,7 @@ final class RecordLayout {
   static final byte[] SPLIT = {OWN, 's'};
 
   /** The first place where a user's key may be. */
-  static final byte[] FIRST_USER_KEY = {USER};
+  public static final byte[] FIRST_USER_KEY = {USER};
 
   /** The time in the replicated state. */
   static final byte[] TIME = {COMMANDS, 't'};
@@ -97,7 +97,7 @@ final class RecordLayout {
   static final byte[] SESSIONS = {COMMANDS, 's'};
 
   /** In front of the name of an idempotency key. */
-  static final byte[] IDEMPOTENCY_KEYS = {COMMANDS, 'k'};
+  public static final byte[] IDEMPOTENCY_KEYS = {COMMANDS, 'k'};
 
   /** The highest stamp of all idempotency keys that were dropped; none if no such key had one. */
   static final byte[] HIGHEST_DROPPED_STAMP = {COMMANDS, 'd'};
@@ -109,7 +109,7 @@ final class RecordLayout {
   static final byte[] POSTPONED_STAMP_LIMIT = {OWN, 'e'};
 
   /** In front of the number of one of the {@link LargeAnswers}. */
-  static final byte[] LARGE_ANSWERS = {COMMANDS, 'a'};
+  public static final byte[] LARGE_ANSWERS = {COMMANDS, 'a'};
 
   static final byte[] LARGE_ANSWERS_HEAD = {COMMANDS, 'b'};
 
@@ -143,16 +143,16 @@ final class RecordLayout {
   }
 
   /** Tells whether it is the key of a hold, a decision or a freeze. */
-  static boolean isOfHolding(byte[] key) {
+  public static boolean isOfHolding(byte[] key) {
     return key.length > 0 && key[0] == HOLDING;
   }
 
   /** How far the data is, written in the same batch as the data. */
-  record Progress(AppliedPoint applied, long keys) {
+  public record Progress(AppliedPoint applied, long keys) {
     static final int BYTES = 1 + 3 * Long.BYTES;
-    static final Progress START = new Progress(AppliedPoint.START, 0);
+    public static final Progress START = new Progress(AppliedPoint.START, 0);
 
-    byte[] encoded() {
+    public byte[] encoded() {
       return ByteBuffer.allocate(BYTES)
           .put(FORMAT)
           .putLong(applied.index())
@@ -161,7 +161,7 @@ final class RecordLayout {
           .array();
     }
 
-    static Progress decode(byte[] bytes) {
+    public static Progress decode(byte[] bytes) {
       Invariants.check(
           bytes.length == BYTES && bytes[0] == FORMAT,
           "a store's progress is %s bytes of format %s",
@@ -173,11 +173,11 @@ final class RecordLayout {
   }
 
   /** True of every record that the log has made; how far the log is applied is told beside it. */
-  static boolean isContent(byte[] key) {
+  public static boolean isContent(byte[] key) {
     return !Arrays.equals(key, PROGRESS_KEY);
   }
 
-  static byte[] userKey(String key) {
+  public static byte[] userKey(String key) {
     return userKey(key.getBytes(StandardCharsets.UTF_8));
   }
 
@@ -188,7 +188,7 @@ final class RecordLayout {
     return stored;
   }
 
-  static byte[] firstAfterUserKeys() {
+  public static byte[] firstAfterUserKeys() {
     return new byte[] {USER + 1};
   }
 
@@ -197,7 +197,7 @@ final class RecordLayout {
     return behind(MARKERS, text.length).put(text).array();
   }
 
-  static boolean isUserKey(byte[] stored) {
+  public static boolean isUserKey(byte[] stored) {
     return stored.length > 0 && stored[0] == USER;
   }
 
@@ -258,7 +258,7 @@ final class RecordLayout {
         .array();
   }
 
-  static boolean isHistoryPage(byte[] stored) {
+  public static boolean isHistoryPage(byte[] stored) {
     return startsWith(stored, HISTORY_PAGES);
   }
 
@@ -278,7 +278,7 @@ final class RecordLayout {
     return end;
   }
 
-  static boolean startsWith(byte[] stored, byte[] prefix) {
+  public static boolean startsWith(byte[] stored, byte[] prefix) {
     return stored.length >= prefix.length
         && Arrays.equals(stored, 0, prefix.length, prefix, 0, prefix.length);
   }
@@ -336,7 +336,7 @@ final class RecordLayout {
   /**
    * Stands for the unreadable records from its key up to, but without, another. It is never stored.
    */
-  static byte[] gap(byte[] end) {
+  public static byte[] gap(byte[] end) {
     return value(Long.MAX_VALUE, end);
   }
 

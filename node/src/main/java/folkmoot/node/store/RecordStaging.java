@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.Locale;
 
 /** Reads the bytes of a {@link RecordSnapshot} back, in whatever pieces they come. */
-abstract class RecordStaging implements Staging {
+public abstract class RecordStaging implements Staging {
   private static final int HEAD = 1 + Progress.BYTES;
 
   /** More than any record has: a value is at most 1 MiB. */
@@ -19,12 +19,12 @@ abstract class RecordStaging implements Staging {
   private boolean ended;
 
   /** A record; those of one piece may be kept back until {@link #pieceEnds}. */
-  abstract void put(byte[] key, byte[] value);
+  protected abstract void put(byte[] key, byte[] value);
 
-  abstract void pieceEnds();
+  protected abstract void pieceEnds();
 
   /** Makes all durable, the progress last. */
-  abstract void complete(Progress all);
+  protected abstract void complete(Progress all);
 
   @Override
   public final void write(byte[] bytes) {

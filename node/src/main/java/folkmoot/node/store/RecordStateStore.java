@@ -30,7 +30,7 @@ import java.util.function.BiConsumer;
  * What all stores do alike: commands become records, and records answer. A store only keeps the
  * records; whatever is in them is in every store and in every snapshot.
  */
-abstract class RecordStateStore implements StateStore, StateBatch.Before {
+public abstract class RecordStateStore implements StateStore, StateBatch.Before {
   /** A page ends when it has read so many bytes, also if it returns none of them. */
   private static final int MAX_SCANNED_BYTES = 16 << 20;
 
@@ -60,31 +60,32 @@ abstract class RecordStateStore implements StateStore, StateBatch.Before {
   /**
    * @param rules by which it applies commands
    */
-  RecordStateStore(StateRules rules) {
+  @SuppressWarnings("this-escape") // The constructor of ChildStates only keeps the reference.
+  protected RecordStateStore(StateRules rules) {
     this.rules = rules;
     this.children = new ChildStates(rules.splits().stages(), this);
   }
 
   /** Writes a batch, all of it or, if this throws, nothing. */
-  abstract void write(Progress next, StateBatch batch);
+  protected abstract void write(Progress next, StateBatch batch);
 
   /** Returns the records that {@link #write} adds if its batch has an adoption. */
-  abstract StagedRecords stagedRecords();
+  protected abstract StagedRecords stagedRecords();
 
   /** Begins to fill these children, which no replica has opened. */
-  abstract ChildStaging stageChildren(List<String> groups, SplitRule rule);
+  protected abstract ChildStaging stageChildren(List<String> groups, SplitRule rule);
 
   /** Deletes the children of a cancelled split. */
-  abstract void deleteChildren(List<String> groups);
+  protected abstract void deleteChildren(List<String> groups);
 
   /** The next batch has many new keys, and more such batches will probably follow. */
-  void expectLoad() {}
+  protected void expectLoad() {}
 
   /** The content from a key on. */
-  abstract RecordCursor from(byte[] key);
+  protected abstract RecordCursor from(byte[] key);
 
   /** Returns the records from a key on. It may leave out those from {@code upper} on. */
-  RecordCursor between(byte[] lower, byte[] upper) {
+  protected RecordCursor between(byte[] lower, byte[] upper) {
     return from(lower);
   }
 
@@ -101,16 +102,16 @@ abstract class RecordStateStore implements StateStore, StateBatch.Before {
   /**
    * Returns the records of a range in descending order, perhaps with {@code upper} and lower ones.
    */
-  abstract RecordCursor descending(byte[] lower, byte[] upper);
+  protected abstract RecordCursor descending(byte[] lower, byte[] upper);
 
   /** Returns the share of this group in the {@link IdempotencyKeys} that the heap may hold. */
-  abstract int idempotencyKeysInHeap();
+  protected abstract int idempotencyKeysInHeap();
 
   /** Lets go of what the store holds; called once. */
-  abstract void release();
+  protected abstract void release();
 
   /** Takes the records to be those of another state. */
-  final void become(Progress found) {
+  protected final void become(Progress found) {
     progress = found;
     lastCrossing = rules.holds().cut().crossingAfterStart(found.applied().index());
     formation = StateBatch.formation(Optional.ofNullable(value(RecordLayout.FORMATION_KEY)));
@@ -144,10 +145,10 @@ abstract class RecordStateStore implements StateStore, StateBatch.Before {
   }
 
   /** Puts what is staged in the place of the state, durably. */
-  abstract Progress replaceByStaged();
+  protected abstract Progress replaceByStaged();
 
   /** Called when a snapshot is closed; by whatever thread. */
-  abstract Runnable whenReleased();
+  protected abstract Runnable whenReleased();
 
   @Override
   public final StateSnapshot snapshot() {
@@ -155,7 +156,7 @@ abstract class RecordStateStore implements StateStore, StateBatch.Before {
     return snapshotOf(from(new byte[0]));
   }
 
-  final StateSnapshot snapshotOf(RecordCursor records) {
+  protected final StateSnapshot snapshotOf(RecordCursor records) {
     Runnable released = whenReleased();
     RecordSnapshot snapshot =
         new RecordSnapshot(
@@ -183,7 +184,7 @@ abstract class RecordStateStore implements StateStore, StateBatch.Before {
     dropEndedLoad();
   }
 
-  final void dropEndedLoad() {
+  protected final void dropEndedLoad() {
     stagedRecords().dropUnlessNeeded(loads.open(), appliedIndex());
   }
 
@@ -247,7 +248,7 @@ abstract class RecordStateStore implements StateStore, StateBatch.Before {
     return !closed;
   }
 
-  final void checkOpen() {
+  protected final void checkOpen() {
     Invariants.check(!closed, "a store that is used is open");
   }
 

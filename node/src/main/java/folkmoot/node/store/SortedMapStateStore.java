@@ -43,7 +43,7 @@ public final class SortedMapStateStore extends RecordStateStore {
   }
 
   @Override
-  StagedRecords stagedRecords() {
+  protected StagedRecords stagedRecords() {
     return load;
   }
 
@@ -253,7 +253,7 @@ public final class SortedMapStateStore extends RecordStateStore {
   }
 
   @Override
-  void write(Progress next, StateBatch batch) {
+  protected void write(Progress next, StateBatch batch) {
     boolean adopts = batch.adoption().isPresent();
     if (adopts || medium.applied.size() >= UNFLUSHED_WHEN_FULL) requireRoom("apply");
     PersistentTree records = adopts ? load.addTo(state.records()) : state.records();
@@ -291,12 +291,12 @@ public final class SortedMapStateStore extends RecordStateStore {
   }
 
   @Override
-  RecordCursor from(byte[] key) {
+  protected RecordCursor from(byte[] key) {
     return sound(state.records().from(key));
   }
 
   @Override
-  RecordCursor descending(byte[] lower, byte[] upper) {
+  protected RecordCursor descending(byte[] lower, byte[] upper) {
     return sound(state.records().downFrom(upper));
   }
 
@@ -404,7 +404,7 @@ public final class SortedMapStateStore extends RecordStateStore {
   }
 
   @Override
-  Runnable whenReleased() {
+  protected Runnable whenReleased() {
     return () -> {};
   }
 
@@ -422,7 +422,7 @@ public final class SortedMapStateStore extends RecordStateStore {
 
   /** What is staged is on the medium already: it takes no room. */
   @Override
-  Progress replaceByStaged() {
+  protected Progress replaceByStaged() {
     requireRoom("install a snapshot");
     state = medium.staged.orElseThrow();
     unstage();
@@ -437,7 +437,7 @@ public final class SortedMapStateStore extends RecordStateStore {
   }
 
   @Override
-  ChildStaging stageChildren(List<String> groups, SplitRule rule) {
+  protected ChildStaging stageChildren(List<String> groups, SplitRule rule) {
     return new TreeChildStaging(
         groups,
         rule,
@@ -446,7 +446,7 @@ public final class SortedMapStateStore extends RecordStateStore {
   }
 
   @Override
-  void deleteChildren(List<String> groups) {
+  protected void deleteChildren(List<String> groups) {
     if (medium.writer == this) medium.deleteOthers.accept(groups);
   }
 
@@ -454,15 +454,15 @@ public final class SortedMapStateStore extends RecordStateStore {
     private PersistentTree records = PersistentTree.EMPTY;
 
     @Override
-    void put(byte[] key, byte[] value) {
+    protected void put(byte[] key, byte[] value) {
       records = records.put(key, value);
     }
 
     @Override
-    void pieceEnds() {}
+    protected void pieceEnds() {}
 
     @Override
-    void complete(Progress all) {
+    protected void complete(Progress all) {
       requireRoom("take in a snapshot");
       if (medium.writer == SortedMapStateStore.this) {
         medium.staged = Optional.of(new State(records, all));
@@ -481,12 +481,12 @@ public final class SortedMapStateStore extends RecordStateStore {
   }
 
   @Override
-  int idempotencyKeysInHeap() {
+  protected int idempotencyKeysInHeap() {
     return medium.idempotencyKeysInHeap;
   }
 
   @Override
-  void release() {
+  protected void release() {
     if (medium.writer == this) medium.release();
   }
 }

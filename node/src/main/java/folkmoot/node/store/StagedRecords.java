@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
  * Takes the pages of one load beside a state, on the thread of its store. Records that are not
  * sealed may be dropped at any time. Sealed ones survive a crash, since an entry may count on them.
  */
-abstract class StagedRecords {
+public abstract class StagedRecords {
   private static final Logger LOG = LoggerFactory.getLogger(StagedRecords.class);
 
   private final LoadRule rule;
@@ -34,30 +34,30 @@ abstract class StagedRecords {
   /** This process has read all files back since the last page came. */
   private boolean isChecked;
 
-  StagedRecords(LoadRule rule) {
+  protected StagedRecords(LoadRule rule) {
     this.rule = rule;
   }
 
   /** Prepares for a load, or returns false if the node has too many. */
-  abstract boolean begin();
+  protected abstract boolean begin();
 
-  abstract void put(byte[] key, byte[] record);
+  protected abstract void put(byte[] key, byte[] record);
 
   /**
    * Makes the records durable, and reads the next part of them back. Returns true after the last.
    *
    * @throws StoreFailedException for damage, if they are not as they were written
    */
-  abstract boolean checkMore(long count);
+  protected abstract boolean checkMore(long count);
 
   /** Notes durably that these records are whole. */
-  abstract void writeSeal(StagedContent content);
+  protected abstract void writeSeal(StagedContent content);
 
   /** Deletes all records and the seal. It does not fail. */
-  abstract void delete();
+  protected abstract void delete();
 
   /** The disk has this seal from an earlier start. */
-  final void found(StagedContent content) {
+  protected final void found(StagedContent content) {
     load = content.load();
     records = content.records();
     hash = content.hash();
@@ -156,7 +156,7 @@ abstract class StagedRecords {
   }
 
   /** Does the same after a sign of damage, with a new check of all files. */
-  final void requireAgain(StagedContent wanted) {
+  public final void requireAgain(StagedContent wanted) {
     isChecked = false;
     require(wanted);
   }

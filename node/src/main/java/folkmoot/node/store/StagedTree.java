@@ -56,32 +56,32 @@ final class StagedTree extends StagedRecords {
   }
 
   @Override
-  boolean begin() {
+  protected boolean begin() {
     return true;
   }
 
   @Override
-  void put(byte[] key, byte[] record) {
+  protected void put(byte[] key, byte[] record) {
     requireRoom.run();
     records = records.put(key, record);
   }
 
   @Override
-  boolean checkMore(long count) {
+  protected boolean checkMore(long count) {
     if (sealed.filter(files -> files.isDamaged).isPresent())
       throw StoreFailedException.forDamage("a staged record is rotten", null);
     return true;
   }
 
   @Override
-  void writeSeal(StagedContent content) {
+  protected void writeSeal(StagedContent content) {
     requireRoom.run();
     sealed = Optional.of(new Sealed(content, records));
     medium.accept(sealed);
   }
 
   @Override
-  void delete() {
+  protected void delete() {
     records = PersistentTree.EMPTY;
     sealed = Optional.empty();
     medium.accept(sealed);

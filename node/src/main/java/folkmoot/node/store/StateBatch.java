@@ -32,7 +32,7 @@ import java.util.SortedMap;
  * place that says what a change of keys means, for every store. What the batch did to a record is
  * remembered here, since the store does not show it yet.
  */
-final class StateBatch {
+public final class StateBatch {
   /** The records as they were before the batch. */
   interface Before {
     /** The value of a record, null if there is none. */
@@ -140,19 +140,19 @@ final class StateBatch {
    * Returns the new records by their keys, with an empty value for a removed one. A record that
    * borrows its value is complete only after {@link #complete}.
    */
-  Map<ByteBuffer, Optional<byte[]>> changed() {
+  public Map<ByteBuffer, Optional<byte[]>> changed() {
     return changed;
   }
 
   /**
    * Returns the keys of the records that borrow their values. Together they may exceed the heap.
    */
-  Set<ByteBuffer> borrowers() {
+  public Set<ByteBuffer> borrowers() {
     return borrowed.keySet();
   }
 
   /** Adds its borrowed value to a changed record. The store must not have the batch yet. */
-  byte[] complete(byte[] key, byte[] record) {
+  public byte[] complete(byte[] key, byte[] record) {
     byte[] source = borrowed.isEmpty() ? null : borrowed.get(ByteBuffer.wrap(key));
     return source == null ? record : RecordLayout.withValueOf(record, before.value(source));
   }
@@ -177,7 +177,7 @@ final class StateBatch {
   }
 
   /** Returns true if the batch appends to a stream. */
-  boolean hasEvents() {
+  public boolean hasEvents() {
     return hasEvents;
   }
 
@@ -236,7 +236,7 @@ final class StateBatch {
     adoption = Optional.of(content);
   }
 
-  Optional<StagedContent> adoption() {
+  public Optional<StagedContent> adoption() {
     return adoption;
   }
 

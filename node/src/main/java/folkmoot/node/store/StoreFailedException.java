@@ -46,7 +46,9 @@ public final class StoreFailedException extends RuntimeException {
     return kind == Kind.NO_ROOM;
   }
 
-  StoreFailedException in(String damagedStorage) {
+  /** Notes the storage name of the state that is damaged. */
+  @Internal
+  public StoreFailedException in(String damagedStorage) {
     storage = damagedStorage;
     return this;
   }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import folkmoot.crdt.MalformedValueException;
 import folkmoot.crdt.OrSet;
 import folkmoot.crdt.ReplicaId;
-import folkmoot.node.store.SyncedRocks;
+import folkmoot.node.store.rocks.SyncedRocks;
 import folkmoot.protocol.raft.Voter;
 import java.nio.file.Path;
 import java.util.List;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import folkmoot.node.settings.Resources.Hardware;
-import folkmoot.node.store.RocksSettings;
+import folkmoot.node.store.rocks.RocksSettings;
 import org.junit.jupiter.api.Test;
 
 class ResourcesTest {

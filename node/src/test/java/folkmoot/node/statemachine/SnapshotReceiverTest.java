@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.node.store.DiskBudget;
 import folkmoot.node.store.GuardedStates;
-import folkmoot.node.store.RocksSettings;
-import folkmoot.node.store.RocksStores;
 import folkmoot.node.store.StateSnapshot;
 import folkmoot.node.store.StateStore;
 import folkmoot.node.store.StateStores;
+import folkmoot.node.store.rocks.RocksSettings;
+import folkmoot.node.store.rocks.RocksStores;
 import folkmoot.protocol.store.StateRules;
 import folkmoot.protocol.store.StoreCommand;
 import java.nio.file.Path;

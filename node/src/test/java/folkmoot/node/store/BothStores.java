@@ -1,6 +1,8 @@
 package folkmoot.node.store;
 
 import folkmoot.node.store.StateStore.Change;
+import folkmoot.node.store.rocks.RocksSettings;
+import folkmoot.node.store.rocks.RocksStores;
 import folkmoot.protocol.data.Precondition;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.data.Told;

@@ -27,7 +27,7 @@ abstract class SnapshotContract extends OnceContract {
     }
   }
 
-  protected static byte[] bytesOf(StateStore store) {
+  public static byte[] bytesOf(StateStore store) {
     try (StateSnapshot snapshot = store.snapshot()) {
       ByteArrayOutputStream all = new ByteArrayOutputStream();
       for (int length = -1; all.size() > length; ) {

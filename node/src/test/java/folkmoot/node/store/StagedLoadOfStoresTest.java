@@ -17,6 +17,7 @@ import folkmoot.protocol.store.ContentHash;
 import folkmoot.protocol.store.StateRules;
 import folkmoot.protocol.store.StoreCommand;
 import folkmoot.protocol.watch.Position;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -74,7 +75,8 @@ class StagedLoadOfStoresTest extends BothStores {
   }
 
   private List<Path> stagedFiles() {
-    return StagedFiles.list(folder.resolve("staged/default"));
+    File[] files = folder.resolve("staged/default").toFile().listFiles();
+    return files == null ? List.of() : Stream.of(files).map(File::toPath).sorted().toList();
   }
 
   private void crash() {

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
  * What every {@link StateStore} does, beside what {@link OnceContract} and {@link SnapshotContract}
  * ask of it: keys and values, batches, crashes. Each kind of store brings its own ground.
  */
-abstract class StateStoreContract extends SnapshotContract {
+public abstract class StateStoreContract extends SnapshotContract {
   @Test
   void is_empty_at_the_beginning() {
     assertThat(store.size()).isZero();

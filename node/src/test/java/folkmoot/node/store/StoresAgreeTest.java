@@ -3,6 +3,8 @@ package folkmoot.node.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.node.store.StateStore.Change;
+import folkmoot.node.store.rocks.RocksSettings;
+import folkmoot.node.store.rocks.RocksStores;
 import folkmoot.protocol.once.Outcome;
 import folkmoot.protocol.store.StateRules;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package folkmoot.node;
 
-import folkmoot.node.store.RocksSettings;
-import folkmoot.node.store.RocksStores;
+import folkmoot.node.store.rocks.RocksSettings;
+import folkmoot.node.store.rocks.RocksStores;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
