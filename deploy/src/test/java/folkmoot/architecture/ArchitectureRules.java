@@ -83,6 +83,7 @@ final class ArchitectureRules {
     rules.put("the example plug-in", EngineBoundary.usesOnlyWhatIsOffered("folkmoot.pow"));
     rules.put("privileges of engines", EngineBoundary.passesNothingElse("folkmoot.node.Engines"));
     rules.put("RocksDB in the store", noRocksDbInTheStore());
+    rules.put("machines know the simulation", noSimulationInMachines());
     rules.put("gateway knows engines", noEngineInGateway());
     rules.put("gateway's actor knows HTTP", noHttpInTheActorOfTheGateway());
     rules.put("one client", onlyTheClientSubmits());
@@ -223,6 +224,16 @@ final class ArchitectureRules {
         .dependOnClassesThat()
         .resideInAnyPackage("folkmoot.node.store.rocks..", "org.rocksdb..")
         .as("store.rocks imports store, which knows no RocksDB");
+  }
+
+  private static ArchRule noSimulationInMachines() {
+    return noClasses()
+        .that()
+        .resideInAPackage("folkmoot.node.simulation.machine..")
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage("folkmoot.node.simulation")
+        .as("simulation imports simulation.machine, which knows no client or judge");
   }
 
   private static ArchRule noEngineInGateway() {

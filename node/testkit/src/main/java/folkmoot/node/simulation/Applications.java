@@ -1,5 +1,6 @@
 package folkmoot.node.simulation;
 
+import folkmoot.node.simulation.machine.ViolationLog;
 import folkmoot.node.statemachine.StateMachine;
 import folkmoot.protocol.once.Digest;
 import folkmoot.protocol.once.Keeping;

@@ -6,6 +6,8 @@ import folkmoot.gateway.client.RequestOptions;
 import folkmoot.gateway.outgoing.AnswerRule;
 import folkmoot.gateway.services.ServiceClient;
 import folkmoot.node.entity.EntityCode;
+import folkmoot.node.simulation.machine.SimulatedMachine;
+import folkmoot.node.simulation.machine.ViolationLog;
 import folkmoot.protocol.Format;
 import folkmoot.protocol.Rules;
 import folkmoot.protocol.call.CallResult;

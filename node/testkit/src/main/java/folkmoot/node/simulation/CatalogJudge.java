@@ -1,6 +1,7 @@
 package folkmoot.node.simulation;
 
 import folkmoot.node.catalog.CatalogCodec;
+import folkmoot.node.simulation.machine.ViolationLog;
 import folkmoot.node.store.StateStore.Versioned;
 import folkmoot.protocol.catalog.Ancestry;
 import folkmoot.protocol.catalog.Catalog;

@@ -3,6 +3,7 @@ package folkmoot.node.simulation;
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.client.RequestOptions;
 import folkmoot.node.NodeActors;
+import folkmoot.node.simulation.machine.ViolationLog;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.Mark;

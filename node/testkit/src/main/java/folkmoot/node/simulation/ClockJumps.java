@@ -1,6 +1,8 @@
 package folkmoot.node.simulation;
 
 import folkmoot.node.quorum.QuorumObserver;
+import folkmoot.node.simulation.machine.Machines;
+import folkmoot.node.simulation.machine.SimulatedMachine;
 import folkmoot.protocol.quorum.Dot;
 import java.time.Duration;
 import java.util.Random;

@@ -2,6 +2,8 @@ package folkmoot.node.simulation;
 
 import folkmoot.node.journal.JournalSettings;
 import folkmoot.node.raft.RaftSettings;
+import folkmoot.node.simulation.machine.SeededRandom;
+import folkmoot.node.simulation.machine.SimulatedConnections;
 import folkmoot.protocol.once.Keeping;
 import folkmoot.protocol.store.StateRules;
 import folkmoot.protocol.watch.HistoryBounds;

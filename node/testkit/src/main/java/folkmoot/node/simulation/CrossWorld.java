@@ -3,6 +3,7 @@ package folkmoot.node.simulation;
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.client.RequestOptions;
 import folkmoot.gateway.client.StoreClient;
+import folkmoot.node.simulation.machine.Machines;
 import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.Partitioning;

@@ -1,5 +1,7 @@
 package folkmoot.node.simulation;
 
+import folkmoot.node.simulation.machine.SimulatedMachine;
+import folkmoot.node.simulation.machine.SimulatedNetwork;
 import folkmoot.node.transport.IncarnationFilter;
 import folkmoot.node.transport.Transport;
 import folkmoot.protocol.raft.Voter;

@@ -1,6 +1,7 @@
 package folkmoot.node.simulation;
 
 import folkmoot.node.journal.Journal;
+import folkmoot.node.simulation.machine.ViolationLog;
 import folkmoot.protocol.raft.Configuration;
 import folkmoot.protocol.raft.HardState;
 import folkmoot.protocol.raft.LogEntry;

@@ -7,6 +7,7 @@ import folkmoot.gateway.client.CommandSplit;
 import folkmoot.gateway.client.Origins;
 import folkmoot.gateway.client.RequestOptions;
 import folkmoot.node.NodeActors;
+import folkmoot.node.simulation.machine.SimulatedMachine;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.IdempotencyKey;

@@ -2,6 +2,8 @@ package folkmoot.node.simulation;
 
 import folkmoot.node.entity.EntityCode;
 import folkmoot.node.entity.EntityObserver;
+import folkmoot.node.simulation.machine.SimulatedMachine;
+import folkmoot.node.simulation.machine.ViolationLog;
 import folkmoot.protocol.ByteWriter;
 import folkmoot.protocol.backup.BackupRecord;
 import folkmoot.protocol.call.CallResult;

@@ -10,6 +10,7 @@ import folkmoot.gateway.client.FeedRule;
 import folkmoot.gateway.client.StoreClient;
 import folkmoot.gateway.routes.entities.StateAnswer;
 import folkmoot.node.NodeActors;
+import folkmoot.node.simulation.machine.SimulatedMachine;
 import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.VersionPin;

@@ -1,5 +1,6 @@
 package folkmoot.node.simulation;
 
+import folkmoot.node.simulation.machine.ViolationLog;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.entity.Attachment;
 import folkmoot.protocol.entity.Call;

@@ -1,6 +1,7 @@
 package folkmoot.node.simulation;
 
 import folkmoot.node.NodeRules;
+import folkmoot.node.simulation.machine.Machines;
 import folkmoot.protocol.entity.EntityRules;
 import java.time.Duration;
 import java.util.List;

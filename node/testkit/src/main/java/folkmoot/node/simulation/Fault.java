@@ -1,6 +1,10 @@
 package folkmoot.node.simulation;
 
-import folkmoot.node.simulation.SimulatedNetwork.Weather;
+import folkmoot.node.simulation.machine.Machines;
+import folkmoot.node.simulation.machine.NarrowLink;
+import folkmoot.node.simulation.machine.SimulatedMachine;
+import folkmoot.node.simulation.machine.SimulatedNetwork;
+import folkmoot.node.simulation.machine.SimulatedNetwork.Weather;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.OptionalLong;

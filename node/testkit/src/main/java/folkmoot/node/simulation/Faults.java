@@ -1,6 +1,11 @@
 package folkmoot.node.simulation;
 
-import folkmoot.node.simulation.SimulatedNetwork.Weather;
+import folkmoot.node.simulation.machine.Machines;
+import folkmoot.node.simulation.machine.SeededRandom;
+import folkmoot.node.simulation.machine.SimulatedNetwork;
+import folkmoot.node.simulation.machine.SimulatedNetwork.Weather;
+import folkmoot.node.simulation.machine.ViolationLog;
+import folkmoot.node.simulation.machine.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

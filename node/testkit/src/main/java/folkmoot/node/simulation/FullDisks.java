@@ -1,5 +1,7 @@
 package folkmoot.node.simulation;
 
+import folkmoot.node.simulation.machine.MachineDisk;
+import folkmoot.node.simulation.machine.SimulatedMachine;
 import folkmoot.node.store.StateStore;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.raft.Voter;

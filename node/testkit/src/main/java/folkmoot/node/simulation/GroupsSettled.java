@@ -1,6 +1,9 @@
 package folkmoot.node.simulation;
 
 import folkmoot.node.journal.Journal;
+import folkmoot.node.simulation.machine.SimulatedMachine;
+import folkmoot.node.simulation.machine.SimulatedSystem;
+import folkmoot.node.simulation.machine.ViolationLog;
 import folkmoot.node.store.StateStore;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;

@@ -23,6 +23,7 @@ import static folkmoot.node.simulation.WorkloadKind.TRANSACTIONS;
 
 import folkmoot.node.NodeRules;
 import folkmoot.node.raft.RaftSettings;
+import folkmoot.node.simulation.machine.Machines;
 import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.PlacementSettings;

@@ -1,6 +1,7 @@
 package folkmoot.node.simulation;
 
 import folkmoot.gateway.client.EntityQuery;
+import folkmoot.node.simulation.machine.ViolationLog;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.entity.IndexKeys;

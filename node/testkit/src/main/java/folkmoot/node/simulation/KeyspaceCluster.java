@@ -4,6 +4,8 @@ import folkmoot.node.Engines;
 import folkmoot.node.catalog.CatalogCodec;
 import folkmoot.node.catalog.Keyspaces;
 import folkmoot.node.engine.Engine;
+import folkmoot.node.simulation.machine.Machines;
+import folkmoot.node.simulation.machine.SimulatedMachine;
 import folkmoot.node.store.StateStore;
 import folkmoot.protocol.Release;
 import folkmoot.protocol.catalog.Catalog;

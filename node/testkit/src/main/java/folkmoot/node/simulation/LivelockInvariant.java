@@ -1,5 +1,8 @@
 package folkmoot.node.simulation;
 
+import folkmoot.node.simulation.machine.ViolationLog;
+import folkmoot.node.simulation.machine.VirtualTime;
+
 /**
  * Notices when the actors never come to rest: each message is answered by more than one, and what
  * is to be done grows without end. Time would then all but stand still, and no other judge be

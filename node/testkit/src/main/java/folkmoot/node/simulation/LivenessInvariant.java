@@ -1,5 +1,10 @@
 package folkmoot.node.simulation;
 
+import folkmoot.node.simulation.machine.Machines;
+import folkmoot.node.simulation.machine.SimulatedMachine;
+import folkmoot.node.simulation.machine.SimulatedNetwork;
+import folkmoot.node.simulation.machine.ViolationLog;
+import folkmoot.node.simulation.machine.VirtualTime;
 import folkmoot.node.store.StateStore;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.Role;

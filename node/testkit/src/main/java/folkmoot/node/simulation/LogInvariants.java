@@ -1,5 +1,6 @@
 package folkmoot.node.simulation;
 
+import folkmoot.node.simulation.machine.ViolationLog;
 import folkmoot.protocol.raft.LogEntry;
 import folkmoot.protocol.raft.LogPosition;
 import folkmoot.protocol.raft.LogTerms;

@@ -1,5 +1,7 @@
 package folkmoot.node.simulation;
 
+import folkmoot.node.simulation.machine.SimulatedMachine;
+import folkmoot.node.simulation.machine.ViolationLog;
 import folkmoot.node.store.AppliedPoint;
 import folkmoot.node.store.StateStore;
 import folkmoot.protocol.catalog.Keyspace;

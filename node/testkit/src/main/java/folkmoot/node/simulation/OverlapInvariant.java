@@ -1,5 +1,7 @@
 package folkmoot.node.simulation;
 
+import folkmoot.node.simulation.machine.SimulatedMachine;
+import folkmoot.node.simulation.machine.ViolationLog;
 import folkmoot.protocol.quorum.Dot;
 import folkmoot.protocol.quorum.Level;
 import folkmoot.protocol.quorum.SeenWrites;

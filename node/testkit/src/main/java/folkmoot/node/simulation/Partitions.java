@@ -1,5 +1,8 @@
 package folkmoot.node.simulation;
 
+import folkmoot.node.simulation.machine.Machines;
+import folkmoot.node.simulation.machine.SimulatedMachine;
+import folkmoot.node.simulation.machine.SimulatedNetwork;
 import folkmoot.protocol.raft.Configuration;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,5 +1,6 @@
 package folkmoot.node.simulation;
 
+import folkmoot.node.simulation.machine.ViolationLog;
 import folkmoot.node.store.StateStore;
 import folkmoot.protocol.pbft.Epoch;
 import folkmoot.protocol.pbft.Exchange;

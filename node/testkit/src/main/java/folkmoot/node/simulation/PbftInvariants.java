@@ -1,6 +1,7 @@
 package folkmoot.node.simulation;
 
 import folkmoot.node.pbft.PbftObserver;
+import folkmoot.node.simulation.machine.ViolationLog;
 import folkmoot.protocol.pbft.Batch;
 import folkmoot.protocol.pbft.Certificate;
 import folkmoot.protocol.pbft.Epoch;

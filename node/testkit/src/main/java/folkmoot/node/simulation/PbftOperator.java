@@ -1,6 +1,7 @@
 package folkmoot.node.simulation;
 
 import folkmoot.node.engine.Engine;
+import folkmoot.node.simulation.machine.Machines;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.engine.pbft.PbftStrategy;
 import folkmoot.protocol.pbft.Epoch;

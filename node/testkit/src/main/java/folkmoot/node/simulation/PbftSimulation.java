@@ -2,7 +2,10 @@ package folkmoot.node.simulation;
 
 import folkmoot.node.pbft.PbftEngine;
 import folkmoot.node.simulation.SeededAdversary.Mood;
-import folkmoot.node.simulation.SimulatedNetwork.Weather;
+import folkmoot.node.simulation.machine.Machines;
+import folkmoot.node.simulation.machine.SeededRandom;
+import folkmoot.node.simulation.machine.SimulatedMachine;
+import folkmoot.node.simulation.machine.SimulatedNetwork.Weather;
 import folkmoot.node.statemachine.StateMachineSettings;
 import folkmoot.node.store.StateStore;
 import folkmoot.node.store.StateStore.Versioned;

@@ -1,5 +1,6 @@
 package folkmoot.node.simulation;
 
+import folkmoot.node.simulation.machine.SimulatedMachine;
 import folkmoot.protocol.Format;
 import folkmoot.protocol.Release;
 import folkmoot.protocol.client.CatalogReply;

@@ -5,6 +5,8 @@ import folkmoot.node.NodeRules;
 import folkmoot.node.engine.Engine;
 import folkmoot.node.quorum.PartitionContent;
 import folkmoot.node.quorum.QuorumObserver;
+import folkmoot.node.simulation.machine.Machines;
+import folkmoot.node.simulation.machine.SimulatedMachine;
 import folkmoot.node.time.Clock;
 import folkmoot.node.time.SteadyClock;
 import folkmoot.protocol.catalog.Keyspace;

@@ -1,6 +1,7 @@
 package folkmoot.node.simulation;
 
 import folkmoot.node.quorum.QuorumObserver;
+import folkmoot.node.simulation.machine.ViolationLog;
 import folkmoot.protocol.quorum.Change;
 import folkmoot.protocol.quorum.Dot;
 import folkmoot.protocol.quorum.KeyState;

@@ -1,5 +1,8 @@
 package folkmoot.node.simulation;
 
+import folkmoot.node.simulation.machine.Machines;
+import folkmoot.node.simulation.machine.SimulatedMachine;
+import folkmoot.node.simulation.machine.VirtualTime;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.raft.Voter;
 import java.time.Duration;

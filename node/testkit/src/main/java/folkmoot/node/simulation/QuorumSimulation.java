@@ -1,6 +1,7 @@
 package folkmoot.node.simulation;
 
 import folkmoot.node.quorum.QuorumObserver;
+import folkmoot.node.simulation.machine.Machines;
 import folkmoot.protocol.data.JsonValue;
 import folkmoot.protocol.quorum.ConflictPolicy;
 import folkmoot.protocol.quorum.Dot;

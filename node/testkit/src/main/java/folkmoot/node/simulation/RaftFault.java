@@ -1,5 +1,6 @@
 package folkmoot.node.simulation;
 
+import folkmoot.node.simulation.machine.SimulatedMachine;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;

@@ -3,6 +3,7 @@ package folkmoot.node.simulation;
 import folkmoot.node.journal.Journal;
 import folkmoot.node.raft.ReplicaObserver;
 import folkmoot.node.raft.ReplicaView;
+import folkmoot.node.simulation.machine.ViolationLog;
 import folkmoot.node.statemachine.StateMachine;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientReply;

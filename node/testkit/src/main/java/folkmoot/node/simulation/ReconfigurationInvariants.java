@@ -1,5 +1,6 @@
 package folkmoot.node.simulation;
 
+import folkmoot.node.simulation.machine.ViolationLog;
 import folkmoot.protocol.raft.Configuration;
 import folkmoot.protocol.raft.ConfigurationEntry;
 import folkmoot.protocol.raft.LogEntry;

@@ -2,7 +2,12 @@ package folkmoot.node.simulation;
 
 import folkmoot.node.NodeRules;
 import folkmoot.node.raft.ReplicaView;
-import folkmoot.node.simulation.SimulatedNetwork.Weather;
+import folkmoot.node.simulation.machine.Machines;
+import folkmoot.node.simulation.machine.SimulatedMachine;
+import folkmoot.node.simulation.machine.SimulatedNetwork;
+import folkmoot.node.simulation.machine.SimulatedNetwork.Weather;
+import folkmoot.node.simulation.machine.ViolationLog;
+import folkmoot.node.simulation.machine.VirtualTime;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.Mark;

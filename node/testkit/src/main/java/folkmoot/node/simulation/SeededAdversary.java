@@ -1,6 +1,7 @@
 package folkmoot.node.simulation;
 
 import folkmoot.node.pbft.Adversary;
+import folkmoot.node.simulation.machine.SimulatedSignatures;
 import folkmoot.protocol.hold.HoldCommand;
 import folkmoot.protocol.pbft.Batch;
 import folkmoot.protocol.pbft.Certificate;

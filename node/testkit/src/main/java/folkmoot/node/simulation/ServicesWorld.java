@@ -2,6 +2,9 @@ package folkmoot.node.simulation;
 
 import folkmoot.gateway.services.ServiceClient;
 import folkmoot.node.catalog.Keyspaces;
+import folkmoot.node.simulation.machine.Machines;
+import folkmoot.node.simulation.machine.SimulatedSystem;
+import folkmoot.node.simulation.machine.ViolationLog;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.CatalogRequest;
 import folkmoot.protocol.client.ClientReply;

@@ -5,6 +5,8 @@ import folkmoot.node.NodeActors;
 import folkmoot.node.engine.Engine;
 import folkmoot.node.engine.UnavailableEngine;
 import folkmoot.node.raft.RaftReplica;
+import folkmoot.node.simulation.machine.MachineDisk;
+import folkmoot.node.simulation.machine.SimulatedMachine;
 import folkmoot.node.store.StateStore;
 import folkmoot.node.transport.Transport;
 import folkmoot.node.watch.Watches;

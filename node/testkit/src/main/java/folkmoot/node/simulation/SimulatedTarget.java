@@ -2,6 +2,7 @@ package folkmoot.node.simulation;
 
 import folkmoot.node.archive.ArchiveFiles;
 import folkmoot.node.archive.ArchiveTarget;
+import folkmoot.node.simulation.machine.Machines;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,5 +1,7 @@
 package folkmoot.node.simulation;
 
+import folkmoot.node.simulation.machine.SeededRandom;
+import folkmoot.node.simulation.machine.ViolationLog;
 import folkmoot.node.watch.Watches;
 import folkmoot.protocol.client.WatchReply;
 import folkmoot.protocol.client.WatchRequest;

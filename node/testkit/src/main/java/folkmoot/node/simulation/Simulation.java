@@ -2,6 +2,7 @@ package folkmoot.node.simulation;
 
 import folkmoot.node.NodeRules;
 import folkmoot.node.journal.JournalRule;
+import folkmoot.node.simulation.machine.ViolationLog;
 import folkmoot.protocol.raft.RaftRules;
 import java.time.Duration;
 import java.util.List;

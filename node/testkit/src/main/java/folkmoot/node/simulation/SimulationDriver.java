@@ -1,5 +1,9 @@
 package folkmoot.node.simulation;
 
+import folkmoot.node.simulation.machine.Machines;
+import folkmoot.node.simulation.machine.SeededRandom;
+import folkmoot.node.simulation.machine.SmallLinks;
+import folkmoot.node.simulation.machine.ViolationLog;
 import folkmoot.node.store.StateStore;
 import folkmoot.protocol.checker.Verdict;
 import java.time.Duration;

@@ -1,6 +1,7 @@
 package folkmoot.node.simulation;
 
 import folkmoot.node.journal.Journal;
+import folkmoot.node.simulation.machine.ViolationLog;
 import folkmoot.protocol.client.Role;
 import folkmoot.protocol.raft.RaftMessage;
 import folkmoot.protocol.raft.Voter;

@@ -1,5 +1,8 @@
 package folkmoot.node.simulation;
 
+import folkmoot.node.simulation.machine.Machines;
+import folkmoot.node.simulation.machine.SeededRandom;
+import folkmoot.node.simulation.machine.SimulatedMachine;
 import folkmoot.protocol.catalog.Ancestry;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.Operation;

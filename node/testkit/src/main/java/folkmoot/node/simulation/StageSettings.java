@@ -2,6 +2,7 @@ package folkmoot.node.simulation;
 
 import folkmoot.node.journal.JournalSettings;
 import folkmoot.node.raft.RaftSettings;
+import folkmoot.node.simulation.machine.SimulatedConnections;
 import folkmoot.protocol.raft.BackOffRule;
 import folkmoot.protocol.raft.FailoverRule;
 import folkmoot.protocol.raft.RaftRules;

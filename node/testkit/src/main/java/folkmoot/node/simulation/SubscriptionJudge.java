@@ -7,6 +7,7 @@ import folkmoot.entity.EntityEvent;
 import folkmoot.entity.EntityType;
 import folkmoot.node.entity.EntityCode;
 import folkmoot.node.entity.EntityObserver;
+import folkmoot.node.simulation.machine.ViolationLog;
 import folkmoot.protocol.entity.Call;
 import folkmoot.protocol.entity.Due;
 import folkmoot.protocol.entity.Effects;

@@ -7,6 +7,8 @@ import folkmoot.entity.json.EntityJson;
 import folkmoot.node.entity.EntityCode;
 import folkmoot.node.simulation.Subscriptions.Act;
 import folkmoot.node.simulation.Subscriptions.Order;
+import folkmoot.node.simulation.machine.Machines;
+import folkmoot.node.simulation.machine.SimulatedMachine;
 import folkmoot.protocol.catalog.VersionPin;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.entity.Attachment;

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.client.RequestOptions;
+import folkmoot.node.simulation.machine.SimulatedMachine;
 import folkmoot.node.store.SortedMapStateStore;
 import folkmoot.node.store.StateStore;
 import folkmoot.protocol.Format;

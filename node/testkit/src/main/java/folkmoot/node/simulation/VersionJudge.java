@@ -2,6 +2,7 @@ package folkmoot.node.simulation;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import folkmoot.node.simulation.machine.ViolationLog;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;

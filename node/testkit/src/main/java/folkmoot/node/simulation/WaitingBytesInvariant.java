@@ -1,5 +1,8 @@
 package folkmoot.node.simulation;
 
+import folkmoot.node.simulation.machine.Machines;
+import folkmoot.node.simulation.machine.NarrowLink;
+import folkmoot.node.simulation.machine.SmallLinks;
 import folkmoot.node.transport.Frame;
 import folkmoot.node.transport.IncarnationFilter;
 import folkmoot.node.transport.Payload;

@@ -1,5 +1,6 @@
 package folkmoot.node.simulation;
 
+import folkmoot.node.simulation.machine.ViolationLog;
 import folkmoot.protocol.watch.ChangeEvent;
 import folkmoot.protocol.watch.Position;
 import java.util.ArrayList;

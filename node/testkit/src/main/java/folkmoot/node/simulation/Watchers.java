@@ -1,5 +1,8 @@
 package folkmoot.node.simulation;
 
+import folkmoot.node.simulation.machine.SeededRandom;
+import folkmoot.node.simulation.machine.SimulatedSystem;
+import folkmoot.node.simulation.machine.ViolationLog;
 import folkmoot.protocol.raft.LogEntry;
 import folkmoot.protocol.watch.ChangeEvent;
 import folkmoot.protocol.watch.HistoryBounds;

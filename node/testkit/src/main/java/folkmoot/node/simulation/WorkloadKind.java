@@ -1,5 +1,6 @@
 package folkmoot.node.simulation;
 
+import folkmoot.node.simulation.machine.SeededRandom;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;

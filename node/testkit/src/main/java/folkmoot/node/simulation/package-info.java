@@ -3,14 +3,13 @@
  * follow from one seed, and checks the guarantees of Raft after each step (Ongaro and Ousterhout
  * 2014, Figure 3).
  *
- * <p><b>Environment.</b> {@link folkmoot.node.simulation.VirtualTime} with its scheduler and
- * executor, {@link folkmoot.node.simulation.SimulatedDisk} and SimulatedNetwork replace time,
+ * <p><b>Environment.</b> The package {@link folkmoot.node.simulation.machine} replaces time,
  * threads, disks and network.
  *
  * <p><b>Events.</b> OperationMix and the clients send operations, Faults injects faults, and
  * Conditions chooses the quality of network and disks. {@link
- * folkmoot.node.simulation.SeededRandom} draws each fault and operation independently, so that
- * {@link folkmoot.node.simulation.Selection} can leave out any of them.
+ * folkmoot.node.simulation.machine.SeededRandom} draws each fault and operation independently, so
+ * that {@link folkmoot.node.simulation.Selection} can leave out any of them.
  *
  * <p><b>Checks.</b> Each check uses a source of its own:
  *

@@ -2,7 +2,7 @@ package folkmoot.node.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import folkmoot.node.simulation.SimulatedDisk;
+import folkmoot.node.simulation.machine.SimulatedDisk;
 import folkmoot.protocol.raft.HardState;
 import folkmoot.protocol.raft.LogEntry;
 import folkmoot.protocol.raft.LogPosition;

@@ -5,7 +5,7 @@ import static folkmoot.node.journal.JournalRig.term;
 import static folkmoot.node.journal.JournalRig.vote;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import folkmoot.node.simulation.SimulatedDisk;
+import folkmoot.node.simulation.machine.SimulatedDisk;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

@@ -8,7 +8,7 @@ import static folkmoot.node.journal.JournalRig.vote;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import folkmoot.node.simulation.SimulatedDisk;
+import folkmoot.node.simulation.machine.SimulatedDisk;
 import folkmoot.protocol.Invariants.InvariantBroken;
 import folkmoot.protocol.metrics.Meters;
 import folkmoot.protocol.raft.HardState;

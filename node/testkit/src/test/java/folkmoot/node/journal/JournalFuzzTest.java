@@ -3,7 +3,7 @@ package folkmoot.node.journal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import folkmoot.node.simulation.SimulatedDisk;
+import folkmoot.node.simulation.machine.SimulatedDisk;
 import folkmoot.protocol.raft.LogTerms;
 import folkmoot.protocol.raft.TermStart;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package folkmoot.node.journal;
 
-import folkmoot.node.simulation.SimulatedDisk;
+import folkmoot.node.simulation.machine.SimulatedDisk;
 import org.junit.jupiter.api.Tag;
 
 @Tag("slow")

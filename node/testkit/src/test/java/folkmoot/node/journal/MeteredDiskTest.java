@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.gateway.metrics.PrometheusMeters;
-import folkmoot.node.simulation.SimulatedDisk;
+import folkmoot.node.simulation.machine.SimulatedDisk;
 import folkmoot.node.time.Clock;
 import folkmoot.protocol.metrics.Meters;
 import java.io.IOException;

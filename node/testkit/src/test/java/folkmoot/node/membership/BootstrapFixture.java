@@ -2,7 +2,7 @@ package folkmoot.node.membership;
 
 import static folkmoot.node.Poll.PATIENCE;
 
-import folkmoot.node.simulation.SimulatedDisk;
+import folkmoot.node.simulation.machine.SimulatedDisk;
 import folkmoot.node.transport.Transport;
 import folkmoot.protocol.membership.BootstrapRule;
 import folkmoot.protocol.membership.DiskAssignments;

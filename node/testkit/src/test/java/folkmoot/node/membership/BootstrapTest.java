@@ -3,7 +3,7 @@ package folkmoot.node.membership;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.node.membership.BootstrapFixture.House;
-import folkmoot.node.simulation.SimulatedDisk;
+import folkmoot.node.simulation.machine.SimulatedDisk;
 import folkmoot.node.time.SettledTime;
 import folkmoot.protocol.membership.DiskAssignments;
 import folkmoot.protocol.membership.FoundingRule;

@@ -2,7 +2,7 @@ package folkmoot.node.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import folkmoot.node.simulation.SimulatedDisk;
+import folkmoot.node.simulation.machine.SimulatedDisk;
 import folkmoot.node.time.SettledTime;
 import folkmoot.node.transport.Transport;
 import folkmoot.protocol.membership.BootstrapRule;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import folkmoot.node.journal.DiskFile;
 import folkmoot.node.journal.FileDisk;
-import folkmoot.node.simulation.SimulatedDisk;
+import folkmoot.node.simulation.machine.SimulatedDisk;
 import folkmoot.protocol.Invariants.InvariantBroken;
 import folkmoot.protocol.membership.FoundingRule;
 import folkmoot.protocol.membership.InitialMembers;

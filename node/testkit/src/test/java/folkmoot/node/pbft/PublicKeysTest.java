@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.gateway.KeyspaceCache;
 import folkmoot.node.crypto.Signatures;
-import folkmoot.node.simulation.SimulatedSignatures;
+import folkmoot.node.simulation.machine.SimulatedSignatures;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.engine.EngineTypes;
 import folkmoot.protocol.engine.pbft.PbftStrategy;

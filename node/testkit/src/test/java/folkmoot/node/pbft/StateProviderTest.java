@@ -3,7 +3,7 @@ package folkmoot.node.pbft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.gateway.CountedHeap;
-import folkmoot.node.simulation.SimulatedSignatures;
+import folkmoot.node.simulation.machine.SimulatedSignatures;
 import folkmoot.node.statemachine.StateMachine;
 import folkmoot.node.store.AppliedPoint;
 import folkmoot.node.store.CatchUpPlaces;

@@ -6,7 +6,7 @@ import folkmoot.gateway.KeyspaceCache;
 import folkmoot.node.engine.Engine;
 import folkmoot.node.engine.EngineContext;
 import folkmoot.node.journal.Journal;
-import folkmoot.node.simulation.SimulatedSignatures;
+import folkmoot.node.simulation.machine.SimulatedSignatures;
 import folkmoot.node.time.Clock;
 import folkmoot.node.transport.Transport;
 import folkmoot.node.watch.Watches;

@@ -12,6 +12,7 @@ import folkmoot.node.archive.ArchivePoint;
 import folkmoot.node.archive.PointName;
 import folkmoot.node.raft.RaftSettings;
 import folkmoot.node.simulation.SimulatedTarget.Health;
+import folkmoot.node.simulation.machine.SimulatedMachine;
 import folkmoot.protocol.archive.ArchiveNotice;
 import folkmoot.protocol.archive.LogRequest;
 import folkmoot.protocol.backup.ExportRequest;

@@ -15,6 +15,7 @@ import folkmoot.gateway.services.ServiceClient;
 import folkmoot.node.entity.EntityCode;
 import folkmoot.node.simulation.SplitEntityStories.Order;
 import folkmoot.node.simulation.SplitEntityStories.Verb;
+import folkmoot.node.simulation.machine.SimulatedMachine;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceContent;
 import folkmoot.protocol.client.CatalogRequest;

@@ -3,6 +3,7 @@ package folkmoot.node.simulation;
 import static folkmoot.node.simulation.DiskSpaceStories.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import folkmoot.node.simulation.machine.SimulatedMachine;
 import folkmoot.node.store.StateStore;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceSettings;

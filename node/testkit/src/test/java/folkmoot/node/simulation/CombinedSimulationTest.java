@@ -8,6 +8,7 @@ import static folkmoot.node.simulation.WorkloadKind.SPLITS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.node.simulation.GroupsSimulation.Plan;
+import folkmoot.node.simulation.machine.SimulatedMachine;
 import folkmoot.node.store.DiskBudget;
 import folkmoot.protocol.Rules;
 import folkmoot.protocol.archive.ArchiveRule;

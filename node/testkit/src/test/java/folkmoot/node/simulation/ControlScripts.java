@@ -12,6 +12,7 @@ import folkmoot.gateway.services.ServiceClient;
 import folkmoot.node.entity.EntityCode;
 import folkmoot.node.simulation.Subscriptions.Act;
 import folkmoot.node.simulation.Subscriptions.Order;
+import folkmoot.node.simulation.machine.ViolationLog;
 import folkmoot.protocol.Rules;
 import folkmoot.protocol.client.CatalogReply;
 import folkmoot.protocol.data.ScanRange;

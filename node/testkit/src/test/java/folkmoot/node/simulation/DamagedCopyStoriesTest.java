@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.node.NodeRules;
 import folkmoot.node.raft.RaftSettings;
+import folkmoot.node.simulation.machine.SimulatedMachine;
 import folkmoot.protocol.Format;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;

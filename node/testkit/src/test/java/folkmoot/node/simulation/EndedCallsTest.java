@@ -10,6 +10,8 @@ import folkmoot.gateway.client.RequestOptions;
 import folkmoot.gateway.services.ServiceClient;
 import folkmoot.node.entity.ActivityThreads;
 import folkmoot.node.entity.EntityCode;
+import folkmoot.node.simulation.machine.Machines;
+import folkmoot.node.simulation.machine.SimulatedConnections;
 import folkmoot.protocol.call.CallRequest;
 import folkmoot.protocol.call.CallResult;
 import folkmoot.protocol.data.ScanRange;

@@ -7,6 +7,8 @@ import folkmoot.entity.Effect;
 import folkmoot.entity.EntityContext;
 import folkmoot.entity.EntityType;
 import folkmoot.node.entity.EntityCode;
+import folkmoot.node.simulation.machine.Machines;
+import folkmoot.node.simulation.machine.SimulatedConnections;
 import folkmoot.protocol.call.CallResult;
 import folkmoot.protocol.client.CatalogRequest;
 import folkmoot.protocol.client.ClientReply;

@@ -6,6 +6,11 @@ import static org.junit.jupiter.api.Named.named;
 
 import folkmoot.gateway.client.RequestOptions;
 import folkmoot.node.quorum.QuorumObserver;
+import folkmoot.node.simulation.machine.Machines;
+import folkmoot.node.simulation.machine.NarrowLink;
+import folkmoot.node.simulation.machine.SimulatedConnections;
+import folkmoot.node.simulation.machine.SimulatedMachine;
+import folkmoot.node.simulation.machine.SmallLinks;
 import folkmoot.node.transport.FlowRule;
 import folkmoot.protocol.Format;
 import folkmoot.protocol.Release;

@@ -7,6 +7,7 @@ import folkmoot.node.raft.ReplicaFailures;
 import folkmoot.node.raft.ReplicaObserver;
 import folkmoot.node.raft.ReplicaView;
 import folkmoot.node.raft.WriteLoad;
+import folkmoot.node.simulation.machine.SimulatedMachine;
 import folkmoot.node.transport.Transport;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceContent;

@@ -3,7 +3,7 @@ package folkmoot.node.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.node.simulation.PbftMutants.PbftMutant;
-import folkmoot.node.simulation.SimulatedNetwork.Weather;
+import folkmoot.node.simulation.machine.SimulatedNetwork.Weather;
 import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;

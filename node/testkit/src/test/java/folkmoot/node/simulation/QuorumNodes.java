@@ -4,6 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.node.engine.Engine;
 import folkmoot.node.quorum.QuorumObserver;
+import folkmoot.node.simulation.machine.Machines;
+import folkmoot.node.simulation.machine.SeededRandom;
+import folkmoot.node.simulation.machine.SimulatedConnections;
+import folkmoot.node.simulation.machine.SimulatedMachine;
+import folkmoot.node.simulation.machine.SimulatedNetwork;
+import folkmoot.node.simulation.machine.SimulatedSystem;
+import folkmoot.node.simulation.machine.ViolationLog;
+import folkmoot.node.simulation.machine.VirtualTime;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.Operation;

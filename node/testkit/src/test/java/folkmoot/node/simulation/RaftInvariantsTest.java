@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.node.journal.Journal;
 import folkmoot.node.raft.ReplicaView;
+import folkmoot.node.simulation.machine.ViolationLog;
 import folkmoot.node.statemachine.StateMachine;
 import folkmoot.protocol.client.Role;
 import folkmoot.protocol.once.Outcome;

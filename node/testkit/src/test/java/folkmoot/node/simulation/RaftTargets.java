@@ -1,6 +1,8 @@
 package folkmoot.node.simulation;
 
 import folkmoot.node.simulation.Conditions.Mood;
+import folkmoot.node.simulation.machine.SeededRandom;
+import folkmoot.node.simulation.machine.SimulatedMachine;
 import java.time.Duration;
 import java.util.OptionalInt;
 import java.util.function.Consumer;

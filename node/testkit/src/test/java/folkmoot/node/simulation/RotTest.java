@@ -3,6 +3,7 @@ package folkmoot.node.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.node.journal.DiskFile;
+import folkmoot.node.simulation.machine.SimulatedDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Random;

@@ -11,6 +11,8 @@ import folkmoot.gateway.client.RequestOptions;
 import folkmoot.gateway.services.ServiceClient;
 import folkmoot.node.entity.EntityCode;
 import folkmoot.node.entity.Workers;
+import folkmoot.node.simulation.machine.Machines;
+import folkmoot.node.simulation.machine.SimulatedConnections;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.data.Transaction.Step;

@@ -3,6 +3,8 @@ package folkmoot.node.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.node.NodeRules;
+import folkmoot.node.simulation.machine.Machines;
+import folkmoot.node.simulation.machine.SimulatedMachine;
 import folkmoot.node.store.StateStore;
 import folkmoot.protocol.raft.Voter;
 import folkmoot.protocol.store.StoreCommand;

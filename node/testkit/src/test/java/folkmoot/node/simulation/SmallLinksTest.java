@@ -2,6 +2,7 @@ package folkmoot.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import folkmoot.node.simulation.machine.SmallLinks;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

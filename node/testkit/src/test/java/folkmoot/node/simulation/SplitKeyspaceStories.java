@@ -8,6 +8,8 @@ import static folkmoot.node.simulation.SplitStoryCluster.reply;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.gateway.Answer;
+import folkmoot.node.simulation.machine.MachineDisk;
+import folkmoot.node.simulation.machine.SimulatedMachine;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceContent;
 import folkmoot.protocol.client.CatalogReply;

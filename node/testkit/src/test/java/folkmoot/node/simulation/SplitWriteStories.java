@@ -13,6 +13,7 @@ import folkmoot.gateway.client.BundleSplit;
 import folkmoot.gateway.client.Origins;
 import folkmoot.gateway.client.RangeDeletion;
 import folkmoot.gateway.client.RequestOptions;
+import folkmoot.node.simulation.machine.SimulatedNetwork;
 import folkmoot.protocol.catalog.KeyspaceContent;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.IdempotencyKey;

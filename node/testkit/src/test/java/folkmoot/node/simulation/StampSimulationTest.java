@@ -3,6 +3,7 @@ package folkmoot.node.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.node.simulation.LateCommands.Story;
+import folkmoot.node.simulation.machine.Machines;
 import folkmoot.protocol.data.TimeWindow;
 import folkmoot.protocol.data.Transaction.Step;
 import folkmoot.protocol.entity.Asked;

@@ -1,6 +1,11 @@
 package folkmoot.node.simulation;
 
 import folkmoot.gateway.CountedHeap;
+import folkmoot.node.simulation.machine.Machines;
+import folkmoot.node.simulation.machine.NarrowLink;
+import folkmoot.node.simulation.machine.SimulatedMachine;
+import folkmoot.node.simulation.machine.SimulatedNetwork;
+import folkmoot.node.simulation.machine.SimulatedSystem;
 import folkmoot.node.transport.FlowRule;
 import folkmoot.node.transport.Frame;
 import folkmoot.node.transport.SendBudget;

@@ -1,4 +1,4 @@
-package folkmoot.node.simulation;
+package folkmoot.node.simulation.machine;
 
 import java.io.EOFException;
 import java.nio.ByteBuffer;

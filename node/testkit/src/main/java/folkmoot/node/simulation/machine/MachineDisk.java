@@ -1,4 +1,4 @@
-package folkmoot.node.simulation;
+package folkmoot.node.simulation.machine;
 
 import folkmoot.node.store.SortedMapStateStore;
 import java.time.Duration;
@@ -13,7 +13,7 @@ import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
 
 /** What one machine keeps over all its crashes: the files of its journal, and its states. */
-final class MachineDisk {
+public final class MachineDisk {
   /** The damage mark of a journal: what it has lost and its groups have not made good yet. */
   private static final String LACKS = "journal.recovering";
 
@@ -35,7 +35,7 @@ final class MachineDisk {
   private boolean late;
 
   /** The node has written down that the members of the cluster have changed. */
-  boolean hasGrown;
+  public boolean hasGrown;
 
   private long fullUntilNanos;
   private OptionalLong usable = OptionalLong.empty();
@@ -54,17 +54,17 @@ final class MachineDisk {
     this.chance = world.lots().ofMoments("disk of " + owner, time::nowNanos);
   }
 
-  SimulatedDisk files() {
+  public SimulatedDisk files() {
     return files;
   }
 
   /** Its states take their time to be flushed. */
-  void flushesLate() {
+  public void flushesLate() {
     late = true;
   }
 
   /** Where the state of this group is; of one that was never here an empty one. */
-  SortedMapStateStore.Medium medium(String group) {
+  public SortedMapStateStore.Medium medium(String group) {
     SortedMapStateStore.Medium known = media.get(group);
     if (known != null) return known;
     SortedMapStateStore.Medium medium = new SortedMapStateStore.Medium();
@@ -75,50 +75,50 @@ final class MachineDisk {
     return medium;
   }
 
-  boolean hasRows() {
+  public boolean hasRows() {
     return rows != null;
   }
 
-  SimulatedRowStore rows() {
+  public SimulatedRowStore rows() {
     if (rows == null) rows = new SimulatedRowStore(() -> fullUntilNanos > time.nowNanos());
     return rows;
   }
 
   /** Up to where the state of this group would be here after a crash; 0 for none. */
-  long flushed(String group) {
+  public long flushed(String group) {
     return media.containsKey(group) ? media.get(group).flushedIndex() : 0;
   }
 
   /** Returns where the staged state of a group ends, or 0 if it has none. */
-  long staged(String group) {
+  public long staged(String group) {
     return media.containsKey(group) ? media.get(group).stagedIndex() : 0;
   }
 
   /** The groups of which a state is here. */
-  SortedSet<String> states() {
+  public SortedSet<String> states() {
     return new TreeSet<>(media.keySet());
   }
 
   /** Removes the states of the groups of which this is true, durably. */
-  void forget(Predicate<String> dropped) {
+  public void forget(Predicate<String> dropped) {
     media.keySet().removeIf(dropped);
     if (lacking.removeIf(dropped)) lookWhetherSound();
   }
 
   /** Throws all states away: they are one database. */
-  void putStatesAside() {
+  public void putStatesAside() {
     media.values().forEach(SortedMapStateStore.Medium::putAside);
     lacking.addAll(media.keySet());
   }
 
   /** Throws one state away. The other groups may be running on theirs. */
-  void putStateAside(String group) {
+  public void putStateAside(String group) {
     media.get(group).putAside();
     lacking.add(group);
   }
 
   /** True if the database cannot even be opened. */
-  boolean statesAreUnreadable() {
+  public boolean statesAreUnreadable() {
     return media.values().stream().anyMatch(SortedMapStateStore.Medium::isUnreadable);
   }
 
@@ -150,13 +150,13 @@ final class MachineDisk {
   }
 
   /** Each operation takes so much longer, until the disk is healed. */
-  void staySlow(int micros) {
+  public void staySlow(int micros) {
     log.note("the disk of %s stays slow by %s µs", owner, micros);
     lastingDelayMicros = micros;
   }
 
   /** A disk that was made slow keeps a delay of at least a millisecond. */
-  void halveLastingDelay() {
+  public void halveLastingDelay() {
     if (lastingDelayMicros >= 2000) staySlow(lastingDelayMicros / 2);
   }
 
@@ -182,13 +182,13 @@ final class MachineDisk {
     files = files.killProcess();
   }
 
-  void slow(int forMillis) {
+  public void slow(int forMillis) {
     log.note("the disk of %s is slow for %s ms", owner, forMillis);
     slowUntilNanos = time.nowNanos() + Duration.ofMillis(forMillis).toNanos();
   }
 
   /** Nothing that is asked of it from now on is done before that time is over. */
-  void hang(int forMillis) {
+  public void hang(int forMillis) {
     log.note("the disk of %s hangs for %s ms", owner, forMillis);
     hangsUntilNanos = time.nowNanos() + Duration.ofMillis(forMillis).toNanos();
   }
@@ -211,7 +211,7 @@ final class MachineDisk {
         });
   }
 
-  void showAtMost(long freeBytes) {
+  public void showAtMost(long freeBytes) {
     shownAtMost = freeBytes;
     files.showAtMost(freeBytes);
   }
@@ -245,7 +245,7 @@ final class MachineDisk {
    *
    * @return false if there is nothing that may rot
    */
-  boolean rot(Random lot) {
+  public boolean rot(Random lot) {
     if (!files.rot(lot)) return false;
     log.note("a bit on the disk of %s turns around", owner);
     rotten = true;
@@ -254,7 +254,7 @@ final class MachineDisk {
   }
 
   /** True until all groups that lost something by it have all again. */
-  boolean isRotten() {
+  public boolean isRotten() {
     if (rotten && found && !files.has(LACKS)) rotten = false;
     return rotten;
   }
@@ -265,7 +265,7 @@ final class MachineDisk {
    * @param chooser given how many choices there are, makes one; the last is all of it
    * @return false if there is nothing to damage
    */
-  boolean rotState(IntUnaryOperator chooser) {
+  public boolean rotState(IntUnaryOperator chooser) {
     List<SortedMapStateStore.Medium> all = List.copyOf(media.values());
     if (all.isEmpty()) return false;
     int which = all.size() == 1 ? 0 : chooser.applyAsInt(all.size());
@@ -275,39 +275,39 @@ final class MachineDisk {
     return true;
   }
 
-  boolean stateIsRotten() {
+  public boolean stateIsRotten() {
     return stateRotten;
   }
 
   /** True if its journal or its state lacks what was durable, found or not. */
-  boolean isDamaged() {
+  public boolean isDamaged() {
     return isRotten() || stateRotten;
   }
 
   /** The machine stops when the disk has been asked so many things more. */
-  void stopAfter(long requests) {
+  public void stopAfter(long requests) {
     fails = true;
     files.stopAfter(requests);
   }
 
   /** Whoever runs on it has made good what its journal lost. */
-  void repaired() {
+  public void repaired() {
     rotten = false;
   }
 
   /** One group has made good what the journal lost of it: what rotted has been found. */
-  void repairedInPart() {
+  public void repairedInPart() {
     found = true;
   }
 
   /** A group that runs on it has made good what its state lost. */
-  void rebuilt(String group) {
+  public void rebuilt(String group) {
     lacking.remove(group);
     lookWhetherSound();
   }
 
   /** What was damaged while it was rebuilt is damaged still. */
-  boolean stateHasRottedAgain() {
+  public boolean stateHasRottedAgain() {
     return media.values().stream().anyMatch(SortedMapStateStore.Medium::isRotten);
   }
 

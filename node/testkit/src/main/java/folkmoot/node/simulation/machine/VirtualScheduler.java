@@ -1,4 +1,4 @@
-package folkmoot.node.simulation;
+package folkmoot.node.simulation.machine;
 
 import com.typesafe.config.Config;
 import java.util.concurrent.ThreadFactory;

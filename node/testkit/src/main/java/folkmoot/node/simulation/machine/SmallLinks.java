@@ -1,4 +1,4 @@
-package folkmoot.node.simulation;
+package folkmoot.node.simulation.machine;
 
 import folkmoot.node.transport.FlowRule;
 
@@ -15,17 +15,17 @@ import folkmoot.node.transport.FlowRule;
  * that a catch-up costs at most twice its size. {@code SmallLinksTest} shows that the narrow links
  * among the random faults reach flow control.
  */
-class SmallLinks implements FlowRule {
+public class SmallLinks implements FlowRule {
   /**
    * Every seed that is a multiple of this number has small links. It is prime, so they occur with
    * all other traits that a remainder of the seed decides.
    */
-  static final int EVERY = 11;
+  public static final int EVERY = 11;
 
-  static final int WINDOW_BYTES = 2 << 10;
+  public static final int WINDOW_BYTES = 2 << 10;
 
   /** The limit of all links of a node together. */
-  static final int BUDGET_BYTES = 8 * WINDOW_BYTES;
+  public static final int BUDGET_BYTES = 8 * WINDOW_BYTES;
 
   @Override
   public final long leastWindowBytes() {

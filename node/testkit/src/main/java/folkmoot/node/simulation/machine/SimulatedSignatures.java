@@ -1,4 +1,4 @@
-package folkmoot.node.simulation;
+package folkmoot.node.simulation.machine;
 
 import folkmoot.node.crypto.Signatures;
 import java.nio.ByteBuffer;

@@ -1,4 +1,4 @@
-package folkmoot.node.simulation;
+package folkmoot.node.simulation.machine;
 
 import java.util.Random;
 import java.util.function.LongSupplier;

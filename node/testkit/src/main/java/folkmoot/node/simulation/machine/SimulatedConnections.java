@@ -1,4 +1,4 @@
-package folkmoot.node.simulation;
+package folkmoot.node.simulation.machine;
 
 import java.util.List;
 import java.util.Random;
@@ -7,9 +7,9 @@ import java.util.Random;
  * The idle connections between nodes, of which only the end matters: it tells a node that the
  * process of a peer has ended ({@code folkmoot.node.transport.ProcessMonitor}).
  */
-final class SimulatedConnections {
+public final class SimulatedConnections {
   /** How a seed treats them. */
-  enum Kind {
+  public enum Kind {
     /** No end is ever noticed: machines stop, and processes only with them. */
     SILENT,
     PROMPT,

@@ -1,4 +1,4 @@
-package folkmoot.node.simulation;
+package folkmoot.node.simulation.machine;
 
 import folkmoot.node.journal.CorruptJournalException;
 import folkmoot.node.journal.DiskFullException;
@@ -11,11 +11,11 @@ import folkmoot.protocol.raft.Voter;
 import java.util.Random;
 
 /** One node of a cluster over all its lives: its disk, its clock, and who it is just now. */
-final class SimulatedMachine implements Clock {
+public final class SimulatedMachine implements Clock {
   private record FormerDisk(Voter voter, MachineDisk disk, long startsBefore) {}
 
   /** Its node id and its present disk. */
-  Voter voter;
+  public Voter voter;
 
   private final String address;
   private final Machines.World world;
@@ -44,7 +44,7 @@ final class SimulatedMachine implements Clock {
    * @param pace of its clocks; 1 is right
    * @param wallAheadMillis by how much its wall clock is ahead of the time since the beginning
    */
-  SimulatedMachine(
+  public SimulatedMachine(
       Voter voter, double pace, long wallAheadMillis, Machines.World world, Machines machines) {
     this.voter = voter;
     this.address = addressOf(voter.nodeId());
@@ -58,47 +58,47 @@ final class SimulatedMachine implements Clock {
     this.world = world;
   }
 
-  static String addressOf(String nodeId) {
+  public static String addressOf(String nodeId) {
     return nodeId + ":7000";
   }
 
   /** Its life, of the present or the latest start. */
-  VirtualTime.Life life() {
+  public VirtualTime.Life life() {
     return life;
   }
 
-  long incarnation() {
+  public long incarnation() {
     return incarnation - startsOnLostDisks;
   }
 
   /** A new disk has a new key. */
-  SimulatedSignatures signatures() {
+  public SimulatedSignatures signatures() {
     return new SimulatedSignatures(startsOnLostDisks == 0 ? voter.nodeId() : voter.toString());
   }
 
-  String address() {
+  public String address() {
     return address;
   }
 
-  MachineDisk disk() {
+  public MachineDisk disk() {
     return disk;
   }
 
-  boolean isAlive() {
+  public boolean isAlive() {
     return alive;
   }
 
-  boolean isClosing() {
+  public boolean isClosing() {
     return closing;
   }
 
   /** True if it has found that its disk has not what it had, and stays down for good. */
-  boolean isLost() {
+  public boolean isLost() {
     return lost;
   }
 
   /** A source of chance of its own for something that befalls it in this life. */
-  Random lot(String what) {
+  public Random lot(String what) {
     return seededRandom.of(what + " of " + voter.nodeId(), incarnation);
   }
 
@@ -129,12 +129,12 @@ final class SimulatedMachine implements Clock {
   }
 
   /** Returns when its last life has ended, in the time of the simulation. */
-  long endedNanos() {
+  public long endedNanos() {
     return endedNanos;
   }
 
   /** It gets an empty disk while it is down. */
-  void wipe() {
+  public void wipe() {
     former = new FormerDisk(voter, disk, startsOnLostDisks);
     voter = new Voter(voter.nodeId(), "disk-after-" + incarnation);
     disk = new MachineDisk(voter.nodeId(), world);
@@ -143,7 +143,7 @@ final class SimulatedMachine implements Clock {
   }
 
   /** It gets its former disk back while it is down, and the present one becomes the former. */
-  void mountFormerDisk() {
+  public void mountFormerDisk() {
     FormerDisk mounted = former;
     former = new FormerDisk(voter, disk, startsOnLostDisks);
     voter = mounted.voter();
@@ -152,12 +152,12 @@ final class SimulatedMachine implements Clock {
     if (machines.isHealed()) disk.heal();
   }
 
-  void staysDown() {
+  public void staysDown() {
     lost = true;
   }
 
   /** Its wall clock jumps ahead, or back. Its timers do not. */
-  void skip(long millis) {
+  public void skip(long millis) {
     wallAheadMillis += millis;
   }
 
@@ -171,7 +171,7 @@ final class SimulatedMachine implements Clock {
   }
 
   /** The journal must fail if the disk does, the state machine if the state is damaged. */
-  void failed(String actor, Throwable cause) {
+  public void failed(String actor, Throwable cause) {
     if (disk.stateIsRotten() && isForDamage(cause)) {
       log.note("%s of %s finds its state damaged", actor, voter);
       VirtualTime.Life failedLife = life;
@@ -215,7 +215,7 @@ final class SimulatedMachine implements Clock {
     return false;
   }
 
-  void closed() {
+  public void closed() {
     VirtualTime.Life closedLife = life;
     time.laterForNobody(0, () -> machines.closed(this, closedLife));
   }

@@ -1,4 +1,4 @@
-package folkmoot.node.simulation;
+package folkmoot.node.simulation.machine;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -13,7 +13,7 @@ import java.util.TreeMap;
  * to it in an earlier term comes in the one in which it does most harm. Sometimes it comes twice,
  * at its time and then.
  */
-final class LateFrames {
+public final class LateFrames {
   /** One in so many frames; on some seeds none. */
   private static final int[] SHARES = {3, 10, 40, Integer.MAX_VALUE};
 
@@ -30,23 +30,23 @@ final class LateFrames {
   }
 
   /** How many were let in late. */
-  int came() {
+  public int came() {
     return came;
   }
 
-  void begin() {
+  public void begin() {
     oneIn = SHARES[chance.nextInt(SHARES.length)];
   }
 
   /** From now on nothing is kept back, and the kept frames come only by {@link #releaseLast}. */
-  void end() {
+  public void end() {
     oneIn = Integer.MAX_VALUE;
     kept.values().forEach(last::addAll);
     kept.clear();
   }
 
   /** Delivers the frames that were still kept when all was healed. */
-  void releaseLast() {
+  public void releaseLast() {
     last.forEach(Runnable::run);
     last.clear();
   }
@@ -66,7 +66,7 @@ final class LateFrames {
   }
 
   /** The receiver stands or leads: half of what was kept back comes now. */
-  void release(String receiver) {
+  public void release(String receiver) {
     Deque<Runnable> frames = kept.getOrDefault(receiver, new ArrayDeque<>());
     for (int left = frames.size(); left > 0; left--) {
       Runnable arrival = frames.removeFirst();

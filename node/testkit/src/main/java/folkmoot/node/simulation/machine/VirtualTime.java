@@ -1,4 +1,4 @@
-package folkmoot.node.simulation;
+package folkmoot.node.simulation.machine;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -14,12 +14,12 @@ import java.util.function.LongSupplier;
  * next; time passes only when nobody has work. Everything belongs to an owner, one life of one
  * node, so that a life can be ended or held without asking it.
  */
-final class VirtualTime {
+public final class VirtualTime {
   /** Owner of what belongs to no node: clients, faults, the network. */
   static final String NOBODY = "";
 
   /** One life of a node, from a start to its end: what it does, and when. */
-  final class Life {
+  public final class Life {
     private final String name;
     private boolean ended;
     private long heldUntil = Long.MIN_VALUE / 2;
@@ -30,12 +30,12 @@ final class VirtualTime {
       this.name = name;
     }
 
-    String name() {
+    public String name() {
       return name;
     }
 
     /** This life is over: nothing of it runs any more, not even what ends it gracefully. */
-    void end() {
+    public void end() {
       ended = true;
     }
 
@@ -55,7 +55,7 @@ final class VirtualTime {
     }
 
     /** True if it does not run now, or ran again only since {@code nanos} ago. */
-    boolean wasHeldWithin(long nanos) {
+    public boolean wasHeldWithin(long nanos) {
       return heldUntil > nowNanos - nanos;
     }
   }
@@ -109,25 +109,25 @@ final class VirtualTime {
   private Life owner = nobody;
   private volatile boolean booting = true;
 
-  VirtualTime(SeededRandom seededRandom) {
+  public VirtualTime(SeededRandom seededRandom) {
     this.chance = seededRandom.ofMoments("order", () -> nowNanos);
   }
 
   /** The life of this name; two threads ask for one while the system comes up. */
-  synchronized Life lifeOf(String name) {
+  public synchronized Life lifeOf(String name) {
     return lives.computeIfAbsent(name, Life::new);
   }
 
-  long nowNanos() {
+  public long nowNanos() {
     return nowNanos;
   }
 
-  long steps() {
+  public long steps() {
     return steps;
   }
 
   /** Those since the last whole second began. */
-  long stepsOfThisSecond() {
+  public long stepsOfThisSecond() {
     return steps - stepsBeforeSecond;
   }
 
@@ -135,7 +135,7 @@ final class VirtualTime {
    * Equal for two runs in which the same actors ran in the same order at the same times, whatever
    * their names are.
    */
-  long traceHash() {
+  public long traceHash() {
     return traceHash;
   }
 
@@ -165,7 +165,7 @@ final class VirtualTime {
   }
 
   /** Something happens later, to nobody in particular. */
-  void laterForNobody(long delayNanos, Runnable action) {
+  public void laterForNobody(long delayNanos, Runnable action) {
     at(nowNanos + Math.max(0, delayNanos), nobody, action);
   }
 
@@ -210,7 +210,7 @@ final class VirtualTime {
   }
 
   /** Runs everything up to a time, as long as all is well after each step. */
-  void runUntil(long untilNanos, BooleanSupplier allIsWell) {
+  public void runUntil(long untilNanos, BooleanSupplier allIsWell) {
     while (allIsWell.getAsBoolean()) {
       if (!ready.isEmpty()) {
         runOne();

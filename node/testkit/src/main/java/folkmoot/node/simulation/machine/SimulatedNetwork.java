@@ -1,4 +1,4 @@
-package folkmoot.node.simulation;
+package folkmoot.node.simulation.machine;
 
 import folkmoot.node.transport.Frame;
 import java.util.ArrayList;
@@ -17,10 +17,10 @@ import java.util.function.Consumer;
  * What is between the nodes: it takes time, keeps the order of each pair's frames, and, when it is
  * told to, loses, delays, duplicates and reorders them, or cuts nodes off in one direction.
  */
-final class SimulatedNetwork {
+public final class SimulatedNetwork {
   /** How bad it is: shares of frames, from 0 to 1, and the longest way in milliseconds. */
-  record Weather(double loss, double duplication, double reordering, int maxDelayMillis) {
-    static final Weather FAIR = new Weather(0, 0, 0, 1);
+  public record Weather(double loss, double duplication, double reordering, int maxDelayMillis) {
+    public static final Weather FAIR = new Weather(0, 0, 0, 1);
   }
 
   /** The way from one node to one other. */
@@ -63,7 +63,7 @@ final class SimulatedNetwork {
   private long reordered;
   private long cut;
 
-  SimulatedNetwork(VirtualTime time, SeededRandom seededRandom) {
+  public SimulatedNetwork(VirtualTime time, SeededRandom seededRandom) {
     this.time = time;
     this.lateFrames = new LateFrames(seededRandom.ofMoments("stragglers", time::nowNanos));
     this.seededRandom = seededRandom;
@@ -80,7 +80,7 @@ final class SimulatedNetwork {
   }
 
   /** How many messages, or frames of them, were sent, lost, and so on. */
-  SortedMap<String, Long> messages() {
+  public SortedMap<String, Long> messages() {
     SortedMap<String, Long> counts = new TreeMap<>();
     counts.put("sent", sent);
     counts.put("lost", lost);
@@ -91,7 +91,7 @@ final class SimulatedNetwork {
   }
 
   /** From now on what is sent to this address is taken in here. */
-  void listen(String address, Consumer<Object> door) {
+  public void listen(String address, Consumer<Object> door) {
     listening.put(address, door);
   }
 
@@ -125,37 +125,37 @@ final class SimulatedNetwork {
   }
 
   /** Does this once, when so many messages of this address have left from now on. */
-  void afterSending(String address, int count, Runnable action) {
+  public void afterSending(String address, int count, Runnable action) {
     awaited = address;
     stillToLeave = count;
     whenSent = Optional.of(action);
   }
 
   /** When something of {@code from} last arrived at {@code to}; a long time ago if it never did. */
-  long heardNanos(String from, String to) {
+  public long heardNanos(String from, String to) {
     return way(from, to).heardNanos;
   }
 
   /** The frames that come much later than the others. */
-  LateFrames stragglers() {
+  public LateFrames stragglers() {
     return lateFrames;
   }
 
-  void weather(Weather next) {
+  public void weather(Weather next) {
     weather = next;
   }
 
   /** From now on the frames from here to there pass this link, one after the other. */
-  void narrow(String from, String to, NarrowLink link) {
+  public void narrow(String from, String to, NarrowLink link) {
     way(from, to).narrow = Optional.of(link);
   }
 
-  Optional<NarrowLink> narrowLink(String from, String to) {
+  public Optional<NarrowLink> narrowLink(String from, String to) {
     return way(from, to).narrow;
   }
 
   /** Ends all narrow links. The frames that they hold go on at once. */
-  void widenAll() {
+  public void widenAll() {
     for (Map<String, Way> leaving : new TreeMap<>(ways).values())
       new TreeMap<>(leaving).values().forEach(this::widen);
   }
@@ -169,35 +169,35 @@ final class SimulatedNetwork {
   }
 
   /** Nodes that start from now on have the real transport with these rules, if there are any. */
-  void smallLinks(Optional<SmallLinks> rules) {
+  public void smallLinks(Optional<SmallLinks> rules) {
     smallLinks = rules;
   }
 
-  Optional<SmallLinks> smallLinks() {
+  public Optional<SmallLinks> smallLinks() {
     return smallLinks;
   }
 
   /** Messages of a node have begun to wait for the window of a link. */
-  void countFullLink() {
+  public void countFullLink() {
     fullLinks++;
   }
 
-  int fullLinks() {
+  public int fullLinks() {
     return fullLinks;
   }
 
   /** Nothing goes from here to there any more. */
-  void cut(String from, String to) {
+  public void cut(String from, String to) {
     way(from, to).cut = true;
   }
 
   /** Nothing goes from or to this address any more. */
-  void cutOff(String address) {
+  public void cutOff(String address) {
     cutOff.add(address);
   }
 
   /** From now on what comes for this address stays where it is, until {@link #release}. */
-  void strand(String address) {
+  public void strand(String address) {
     stranded.putIfAbsent(address, new ArrayList<>());
   }
 
@@ -205,7 +205,7 @@ final class SimulatedNetwork {
    * What was stranded on its way to this address comes within so many milliseconds, in any order,
    * although the way may be cut by now: it had left before.
    */
-  void release(String address, int withinMillis, Random chance) {
+  public void release(String address, int withinMillis, Random chance) {
     List<Runnable> arrivals = stranded.remove(address);
     if (arrivals == null) return;
     for (Runnable arrival : arrivals) {
@@ -214,23 +214,23 @@ final class SimulatedNetwork {
   }
 
   /** Undoes {@link #cutOff}, and no other cut. */
-  void rejoin(String address) {
+  public void rejoin(String address) {
     cutOff.remove(address);
   }
 
   /** Undoes {@link #cut}, and no other. */
-  void mend(String from, String to) {
+  public void mend(String from, String to) {
     way(from, to).cut = false;
   }
 
-  void healAll() {
+  public void healAll() {
     ways.values().forEach(leaving -> leaving.values().forEach(way -> way.cut = false));
     cutOff.clear();
     stranded.clear();
   }
 
   /** Sends a frame, or a message as it is. */
-  void send(String from, String to, Object what) {
+  public void send(String from, String to, Object what) {
     Way way = way(from, to);
     sent++;
     if (way.chance.nextDouble() < weather.loss()) {
@@ -278,7 +278,7 @@ final class SimulatedNetwork {
   }
 
   /** True if nothing is cut from here to there. */
-  boolean reaches(String from, String to) {
+  public boolean reaches(String from, String to) {
     return isOpen(way(from, to));
   }
 

@@ -1,4 +1,4 @@
-package folkmoot.node.simulation;
+package folkmoot.node.simulation.machine;
 
 import folkmoot.node.journal.Disk;
 import folkmoot.node.journal.DiskFile;
@@ -171,7 +171,7 @@ public final class SimulatedDisk implements Disk {
     return seen.containsKey(name);
   }
 
-  long segments() {
+  public long segments() {
     return seen.keySet().stream().filter(name -> name.endsWith(".log")).count();
   }
 

@@ -1,4 +1,4 @@
-package folkmoot.node.simulation;
+package folkmoot.node.simulation.machine;
 
 import folkmoot.node.store.RowStore;
 import folkmoot.node.store.StoreFailedException;
@@ -11,7 +11,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /** Rows that outlive crashes. What is under way to the disk when it crashes has not come here. */
-final class SimulatedRowStore implements RowStore {
+public final class SimulatedRowStore implements RowStore {
   private final TreeMap<byte[], byte[]> rows = new TreeMap<>(Arrays::compareUnsigned);
   private final BooleanSupplier refuses;
 

@@ -1,7 +1,7 @@
-package folkmoot.node.simulation;
+package folkmoot.node.simulation.machine;
 
 import com.typesafe.config.Config;
-import folkmoot.node.simulation.VirtualTime.Place;
+import folkmoot.node.simulation.machine.VirtualTime.Place;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.AbstractExecutorService;
@@ -24,7 +24,7 @@ public final class SeededExecutor extends ExecutorServiceConfigurator {
   private static final String DISK = "disk";
 
   /** Of an actor that writes to the disk of its node: each of its steps waits for that disk. */
-  static final Props USES_DISK = ActorTags.create(DISK);
+  public static final Props USES_DISK = ActorTags.create(DISK);
 
   private final VirtualTime time;
   private final Place nowhere;

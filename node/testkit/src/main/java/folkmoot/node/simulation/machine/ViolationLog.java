@@ -1,4 +1,4 @@
-package folkmoot.node.simulation;
+package folkmoot.node.simulation.machine;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /** What was found broken, and what happened lately: the end of the story that led there. */
-final class ViolationLog {
+public final class ViolationLog {
   private static final class Happening {
     private final long atNanos;
     private final String what;
@@ -48,7 +48,7 @@ final class ViolationLog {
   private Predicate<String> counts = kind -> true;
 
   /** Remembers the last events only. */
-  ViolationLog(LongSupplier nowNanos) {
+  public ViolationLog(LongSupplier nowNanos) {
     this(nowNanos, line -> {}, false);
   }
 
@@ -68,34 +68,34 @@ final class ViolationLog {
   }
 
   /** The invariant that a violation is of: what stands before the first colon. */
-  static String kind(String violation) {
+  public static String kind(String violation) {
     int colon = violation.indexOf(':');
     return colon < 0 ? violation : violation.substring(0, colon);
   }
 
-  long nowNanos() {
+  public long nowNanos() {
     return nowNanos.getAsLong();
   }
 
   /** In the order in which they were found. */
-  List<String> violations() {
+  public List<String> violations() {
     return List.copyOf(violations);
   }
 
-  boolean none() {
+  public boolean none() {
     return violations.isEmpty();
   }
 
   /** From now on only violations of these kinds count. */
-  void keepOnly(List<String> kinds) {
+  public void keepOnly(List<String> kinds) {
     counts = kinds::contains;
   }
 
-  void check(boolean holds, String invariant, Object... facts) {
+  public void check(boolean holds, String invariant, Object... facts) {
     if (!holds) violated(invariant, facts);
   }
 
-  void violated(String invariant, Object... facts) {
+  public void violated(String invariant, Object... facts) {
     String violation = String.format(Locale.ROOT, invariant, facts);
     if (!counts.test(kind(violation))) return;
     violations.add(violation);
@@ -103,7 +103,7 @@ final class ViolationLog {
   }
 
   /** Remembers an event; it is written out only if anybody wants to read it. */
-  void note(String what, Object... facts) {
+  public void note(String what, Object... facts) {
     if (!violations.isEmpty()) return;
     if (lately.size() == REMEMBERED) lately.removeFirst();
     Happening happening = new Happening(nowNanos.getAsLong(), what, facts);
@@ -112,7 +112,7 @@ final class ViolationLog {
   }
 
   /** The last events before the first violation, a line each. */
-  List<String> trace() {
+  public List<String> trace() {
     return lately.stream().map(Happening::line).toList();
   }
 }

@@ -1,4 +1,4 @@
-package folkmoot.node.simulation;
+package folkmoot.node.simulation.machine;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
@@ -18,7 +18,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  * {@link VirtualTime}. Direct children of the guardian are lives of nodes; what runs below one
  * belongs to it.
  */
-final class SimulatedSystem implements AutoCloseable {
+public final class SimulatedSystem implements AutoCloseable {
   private static final ConcurrentMap<Long, VirtualTime> WORLDS = new ConcurrentHashMap<>();
   private static final AtomicLong NEXT = new AtomicLong();
   private static final String ID = "folkmoot.simulation.world";
@@ -48,7 +48,7 @@ final class SimulatedSystem implements AutoCloseable {
   }
 
   /** Starts a system; a second thread runs its first steps, since starting waits for them. */
-  static SimulatedSystem start(VirtualTime time) {
+  public static SimulatedSystem start(VirtualTime time) {
     long id = NEXT.incrementAndGet();
     WORLDS.put(id, time);
     Thread boot = new Thread(() -> boot(time), "simulation-boot");
@@ -111,15 +111,15 @@ final class SimulatedSystem implements AutoCloseable {
               coordinated-shutdown.run-by-jvm-shutdown-hook = off
               actor.provider = local
               actor.allow-java-serialization = off
-              scheduler.implementation = "folkmoot.node.simulation.VirtualScheduler"
+              scheduler.implementation = "folkmoot.node.simulation.machine.VirtualScheduler"
               actor.default-dispatcher {
                 type = Dispatcher
-                executor = "folkmoot.node.simulation.SeededExecutor"
+                executor = "folkmoot.node.simulation.machine.SeededExecutor"
                 throughput = 1
               }
               actor.internal-dispatcher {
                 type = Dispatcher
-                executor = "folkmoot.node.simulation.SeededExecutor"
+                executor = "folkmoot.node.simulation.machine.SeededExecutor"
                 throughput = 1
               }
             }
@@ -129,7 +129,7 @@ final class SimulatedSystem implements AutoCloseable {
   }
 
   /** Spawns an actor right below the guardian, at once. */
-  <T> ActorRef<T> spawn(Behavior<T> behavior, String name) {
+  public <T> ActorRef<T> spawn(Behavior<T> behavior, String name) {
     Object[] result = new Object[1];
     system.tell(new Order(context -> context.spawn(behavior, name), result));
     time.settle();
@@ -139,7 +139,7 @@ final class SimulatedSystem implements AutoCloseable {
   }
 
   /** Whoever is told something there forgets it. */
-  <T> ActorRef<T> nobody() {
+  public <T> ActorRef<T> nobody() {
     return system.ignoreRef();
   }
 

@@ -1,4 +1,4 @@
-package folkmoot.node.simulation;
+package folkmoot.node.simulation.machine;
 
 import folkmoot.node.transport.Frame;
 import java.time.Duration;
@@ -8,7 +8,7 @@ import java.util.Optional;
 /**
  * One direction of a link with a bandwidth. Its queue has no limit, as that of remoting has none.
  */
-final class NarrowLink {
+public final class NarrowLink {
   /** The headers of a frame, of remoting and of TCP. */
   private static final int HEADER_BYTES = 250;
 
@@ -19,7 +19,7 @@ final class NarrowLink {
   private long carriedBytes;
   private long mostQueuedBytes;
 
-  NarrowLink(long bitsPerSecond, Duration delay) {
+  public NarrowLink(long bitsPerSecond, Duration delay) {
     this.nanosPerByte = 8e9 / bitsPerSecond;
     this.delayNanos = delay.toNanos();
   }
@@ -40,16 +40,16 @@ final class NarrowLink {
     return Optional.ofNullable(frames.poll());
   }
 
-  boolean holds(Frame frame) {
+  public boolean holds(Frame frame) {
     return frame.equals(frames.peekLast()) || frames.contains(frame);
   }
 
   /** Returns the bytes that it has taken, including those that still wait. */
-  long carriedBytes() {
+  public long carriedBytes() {
     return carriedBytes;
   }
 
-  long mostQueuedBytes() {
+  public long mostQueuedBytes() {
     return mostQueuedBytes;
   }
 }

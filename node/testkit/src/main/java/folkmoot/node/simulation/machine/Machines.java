@@ -1,4 +1,4 @@
-package folkmoot.node.simulation;
+package folkmoot.node.simulation.machine;
 
 import folkmoot.protocol.raft.Voter;
 import java.time.Duration;
@@ -17,21 +17,21 @@ import java.util.function.Consumer;
  * The machines of a simulation over all their lives: starts, crashes, kills, pauses and stops them,
  * whatever runs on them, and disturbs their disks and clocks.
  */
-final class Machines {
+public final class Machines {
   private static final Duration HELLO = Duration.ofMillis(500);
 
   /** What all machines share. */
-  record World(
+  public record World(
       VirtualTime time, SimulatedNetwork network, ViolationLog findings, SeededRandom lots) {
     /**
      * @param trace is told each event as a line
      */
-    static World of(long seed, Optional<Consumer<String>> trace) {
+    public static World of(long seed, Optional<Consumer<String>> trace) {
       return of(seed, seed, trace);
     }
 
     /** The second seed decides which of the actors that are ready takes the next step. */
-    static World of(long seed, long orderSeed, Optional<Consumer<String>> trace) {
+    public static World of(long seed, long orderSeed, Optional<Consumer<String>> trace) {
       SeededRandom lots = new SeededRandom(seed);
       VirtualTime time = new VirtualTime(new SeededRandom(orderSeed));
       ViolationLog log =
@@ -41,7 +41,7 @@ final class Machines {
       return new World(time, new SimulatedNetwork(time, lots), log, lots);
     }
 
-    void after(int millis, Runnable action) {
+    public void after(int millis, Runnable action) {
       time.laterForNobody(Duration.ofMillis(millis).toNanos(), action);
     }
   }
@@ -53,9 +53,9 @@ final class Machines {
    * @param wallSkewMillis by how much the wall clocks of two machines may differ, beside drift
    * @param connections whether the end of a process is noticed by its peers
    */
-  record Settings(
+  public record Settings(
       int machines, double maxDrift, int wallSkewMillis, SimulatedConnections.Kind connections) {
-    static Settings draw(int machines, int maxSkewMillis, Random random) {
+    public static Settings draw(int machines, int maxSkewMillis, Random random) {
       List<SimulatedConnections.Kind> kinds = List.of(SimulatedConnections.Kind.values());
       return new Settings(
           machines,
@@ -66,7 +66,7 @@ final class Machines {
   }
 
   /** What runs on the machines: one process on each. */
-  interface Processes {
+  public interface Processes {
     /**
      * Starts the process of a machine, on what its disk has; the machine is its {@link Ending}.
      *
@@ -104,17 +104,17 @@ final class Machines {
   private boolean healed;
 
   /**
-   * The acknowledged writes that no {@link History} has. A bundle counts once in each partition.
+   * The acknowledged writes that no {@code History} has. A bundle counts once in each partition.
    */
-  long acknowledged;
+  public long acknowledged;
 
   /** The faults have ended, but the load goes on. */
-  boolean isCalm;
+  public boolean isCalm;
 
   /** The sum of the jumps that all wall clocks make. */
-  long jumpedMillis;
+  public long jumpedMillis;
 
-  Machines(World world, Settings settings, Processes processes) {
+  public Machines(World world, Settings settings, Processes processes) {
     this.time = world.time();
     this.network = world.network();
     this.log = world.findings();
@@ -134,26 +134,26 @@ final class Machines {
   }
 
   /** Returns the first machines, with their first disks. */
-  static SortedSet<Voter> first(int count) {
+  public static SortedSet<Voter> first(int count) {
     SortedSet<Voter> first = new TreeSet<>();
     for (int node = 1; node <= count; node++) first.add(new Voter("node-" + node, "disk-" + node));
     return first;
   }
 
   /** Who they are, in the order of {@link #members}. */
-  SortedSet<Voter> voters() {
+  public SortedSet<Voter> voters() {
     return voters;
   }
 
-  List<SimulatedMachine> members() {
+  public List<SimulatedMachine> members() {
     return members;
   }
 
-  SimulatedMachine member(Voter voter) {
+  public SimulatedMachine member(Voter voter) {
     return member(voter.nodeId());
   }
 
-  SimulatedMachine member(String nodeId) {
+  public SimulatedMachine member(String nodeId) {
     return members.stream()
         .filter(each -> each.voter.nodeId().equals(nodeId))
         .findFirst()
@@ -161,26 +161,26 @@ final class Machines {
   }
 
   /** The machine on which the others depend now, if there is one. */
-  Optional<SimulatedMachine> primary() {
+  public Optional<SimulatedMachine> primary() {
     return processes.primary();
   }
 
   /** How often what followed from faults has happened. */
-  SortedMap<String, Integer> counts() {
+  public SortedMap<String, Integer> counts() {
     return counts;
   }
 
-  void count(String what) {
+  public void count(String what) {
     counts.merge(what, 1, Integer::sum);
   }
 
-  void startAll() {
+  public void startAll() {
     members.forEach(this::start);
     connections.begin();
   }
 
   /** From now on disks have room. */
-  void heal() {
+  public void heal() {
     healed = true;
     isCalm = true;
     connections.heal();
@@ -188,16 +188,16 @@ final class Machines {
   }
 
   /** Stops telling nodes that a running process has ended. */
-  void endWrongReports() {
+  public void endWrongReports() {
     connections.heal();
   }
 
-  boolean isHealed() {
+  public boolean isHealed() {
     return healed;
   }
 
   /** Starts a machine that is down, with what its disk has. */
-  void start(SimulatedMachine machine) {
+  public void start(SimulatedMachine machine) {
     if (machine.isAlive() || machine.isLost()) return;
     machine.begin();
     network.listen(machine.address(), processes.start(machine));
@@ -217,14 +217,14 @@ final class Machines {
   }
 
   /** The machine stops, at once, and starts again. */
-  void crash(SimulatedMachine machine, int forMillis) {
+  public void crash(SimulatedMachine machine, int forMillis) {
     if (!machine.isAlive()) return;
     crash(machine);
     startAgain(machine, forMillis);
   }
 
   /** The machine stops, at once, until it is started. */
-  void crash(SimulatedMachine machine) {
+  public void crash(SimulatedMachine machine) {
     if (!machine.isAlive()) return;
     log.note("%s crashes", machine);
     cutOff(machine);
@@ -232,7 +232,7 @@ final class Machines {
   }
 
   /** The machine starts again with an empty disk. */
-  void wipe(SimulatedMachine machine) {
+  public void wipe(SimulatedMachine machine) {
     crash(machine);
     machine.wipe();
     log.note("%s is wiped", machine);
@@ -244,14 +244,14 @@ final class Machines {
   }
 
   /** The process dies; the machine lives, and has in its cache what was not synced. */
-  void kill(SimulatedMachine machine, int forMillis) {
+  public void kill(SimulatedMachine machine, int forMillis) {
     if (!machine.isAlive()) return;
     kill(machine);
     startAgain(machine, forMillis);
   }
 
   /** The same, until the process is started. */
-  void kill(SimulatedMachine machine) {
+  public void kill(SimulatedMachine machine) {
     if (!machine.isAlive()) return;
     log.note("the process of %s dies", machine);
     cutOff(machine);
@@ -269,7 +269,7 @@ final class Machines {
     processes.ended(machine);
   }
 
-  void pause(SimulatedMachine machine, int forMillis) {
+  public void pause(SimulatedMachine machine, int forMillis) {
     if (!machine.isAlive()) return;
     log.note("%s does not run for %s ms", machine, forMillis);
     Duration span = Duration.ofMillis(forMillis);
@@ -277,16 +277,16 @@ final class Machines {
     machine.life().hold(span.toNanos());
   }
 
-  void slowDisk(SimulatedMachine machine, int forMillis) {
+  public void slowDisk(SimulatedMachine machine, int forMillis) {
     machine.disk().slow(forMillis);
   }
 
-  void hangDisk(SimulatedMachine machine, int forMillis) {
+  public void hangDisk(SimulatedMachine machine, int forMillis) {
     machine.disk().hang(forMillis);
   }
 
   /** The disk has no room at all for so long. */
-  void fillDisk(SimulatedMachine machine, int forMillis) {
+  public void fillDisk(SimulatedMachine machine, int forMillis) {
     fillDisk(machine, forMillis, OptionalLong.empty());
   }
 
@@ -295,28 +295,28 @@ final class Machines {
    *
    * @param usable how much files may yet grow; empty if not even what they have can be overwritten
    */
-  void fillDisk(SimulatedMachine machine, int forMillis, OptionalLong usable) {
+  public void fillDisk(SimulatedMachine machine, int forMillis, OptionalLong usable) {
     if (machine.isAlive()) machine.disk().fill(forMillis, usable);
   }
 
   /** The next sync of the disk fails. */
-  void failSync(SimulatedMachine machine) {
+  public void failSync(SimulatedMachine machine) {
     if (machine.isAlive()) machine.disk().failSync();
   }
 
-  void drift(SimulatedMachine machine, double pace) {
+  public void drift(SimulatedMachine machine, double pace) {
     machine.drift(pace);
   }
 
   /** Asks the process to prepare its stop; it goes on if it is not stopped. */
-  void prepareStop(SimulatedMachine machine) {
+  public void prepareStop(SimulatedMachine machine) {
     if (!machine.isAlive()) return;
     log.note("%s is to prepare its stop", machine);
     processes.prepareStop(machine);
   }
 
   /** Asks the process to stop; it is started again when it has, or crashes if it does not. */
-  void stop(SimulatedMachine machine) {
+  public void stop(SimulatedMachine machine) {
     if (!machine.isAlive() || machine.isClosing()) return;
     log.note("%s is to close", machine);
     machine.isToClose();
@@ -363,7 +363,7 @@ final class Machines {
   }
 
   /** The node has met damage in its state, and starts again without it. */
-  void stateDamaged(SimulatedMachine machine, VirtualTime.Life life) {
+  public void stateDamaged(SimulatedMachine machine, VirtualTime.Life life) {
     if (!machine.isAlive() || machine.life() != life) return;
     crash(machine);
     machine.disk().putStatesAside();
