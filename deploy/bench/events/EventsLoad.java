@@ -2,8 +2,6 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import folkmoot.node.statemachine.StateMachineSettings;
 import folkmoot.node.store.StateStore;
-import folkmoot.node.store.rocks.RocksSettings;
-import folkmoot.node.store.rocks.RocksStores;
 import folkmoot.protocol.Release;
 import folkmoot.protocol.store.StateRules;
 import folkmoot.protocol.store.StoreCommand;
@@ -11,6 +9,7 @@ import folkmoot.protocol.stream.StreamEvent;
 import folkmoot.protocol.stream.StreamRule;
 import folkmoot.protocol.watch.HistoryBounds;
 import java.lang.reflect.Field;
+import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -18,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.UUID;
+import java.util.random.RandomGenerator;
 import org.rocksdb.RocksDB;
 
 /** Appends events like those of the Pekko journal to the store of one replica, without a node. */
@@ -38,15 +38,30 @@ public final class EventsLoad {
 
   /** Takes a new folder and the number of events. Prints the CPU time of the process in ms. */
   public static void main(String[] arguments) throws Exception {
-    try (RocksStores stores =
-            RocksStores.open(Path.of(arguments[0]), RocksSettings.DEFAULT, new SplittableRandom());
-        StateStore store = stores.store("journal", StateRules.paper())) {
-      Field database = RocksStores.class.getDeclaredField("database");
+    Class<?> type = rocksClass("RocksStores");
+    Class<?> settings = rocksClass("RocksSettings");
+    Method open = type.getMethod("open", Path.class, settings, RandomGenerator.class);
+    Method storeOf = type.getMethod("store", String.class, StateRules.class);
+    Object defaults = settings.getField("DEFAULT").get(null);
+    try (var stores =
+            (AutoCloseable)
+                open.invoke(null, Path.of(arguments[0]), defaults, new SplittableRandom());
+        var store = (StateStore) storeOf.invoke(stores, "journal", StateRules.paper())) {
+      Field database = type.getDeclaredField("database");
       database.setAccessible(true);
       new EventsLoad().fill(store, (RocksDB) database.get(stores), Long.parseLong(arguments[1]));
     }
     System.out.println(
         "BENCH " + ProcessHandle.current().info().totalCpuDuration().orElseThrow().toMillis());
+  }
+
+  /** A comparison also runs this class on release 1.0.0, which has no package {@code rocks}. */
+  private static Class<?> rocksClass(String name) throws ClassNotFoundException {
+    try {
+      return Class.forName("folkmoot.node.store.rocks." + name);
+    } catch (ClassNotFoundException olderRelease) {
+      return Class.forName("folkmoot.node.store." + name);
+    }
   }
 
   /** It waits for the compactions, since those that fall behind take less CPU time. */
