@@ -39,7 +39,7 @@ class CatchUpTest {
 
   @BeforeEach
   void open(@TempDir Path folder) {
-    rocks = new RocksRowStore(folder);
+    rocks = new RocksRowStore(folder, damage -> {});
     slow = copy("slow");
     ahead = copy("ahead");
     for (int i = 0; i < 40; i++) ahead.chain().add(List.of(mine(ahead.chain(), 100)));

@@ -165,7 +165,7 @@ class ReplicaTest {
 
     Copy(String name, Path folder) {
       this.name = name;
-      this.rows = new RocksRowStore(folder.resolve(name));
+      this.rows = new RocksRowStore(folder.resolve(name), damage -> {});
       PowEngine engine =
           new PowEngine(
               host(), PowRules.standard(), new Budget(20, 1), Block.FULL_BYTES, PowObserver.NONE);

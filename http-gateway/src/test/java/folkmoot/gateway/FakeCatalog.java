@@ -143,7 +143,8 @@ public final class FakeCatalog {
   /** A catalog without a seal stands for a cluster with an older node. */
   private CatalogReply enableSteps() {
     if (catalog.seal().isEmpty())
-      return new CatalogReply.NotAllUpdated("raft", new TreeSet<>(List.of("node-3")));
+      return new CatalogReply.NotAllUpdated(
+          "raft", new TreeSet<>(List.of("node-3")), Optional.empty());
     KeyspaceSettings settings = new KeyspaceSettings("raft", 3, 1, new TreeSet<>());
     become(
         catalog

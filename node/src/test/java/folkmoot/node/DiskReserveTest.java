@@ -88,7 +88,7 @@ class DiskReserveTest {
   @Test
   void rowsOfOtherNodesLeaveThatQuarterToo() {
     List<Row> put = List.of(new Row(ONE, Optional.of(ONE)));
-    try (RowStore rows = new RocksRowStore(folder.resolve("rows"))) {
+    try (RowStore rows = new RocksRowStore(folder.resolve("rows"), damage -> {})) {
       withFree(RESERVE / 4).guard(rows).write(put);
       RowStore full = withFree(RESERVE / 4 - 1).guard(rows);
       assertThatThrownBy(() -> full.write(put)).isInstanceOf(StoreFailedException.class);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.node.heartbeat.HeartbeatTable;
 import folkmoot.node.time.Clock;
+import folkmoot.node.transport.SpeaksSamples;
 import folkmoot.protocol.FormatHolds;
 import folkmoot.protocol.membership.Speaks;
 import folkmoot.protocol.raft.Voter;
@@ -22,12 +23,12 @@ class PeerDirectoryTest {
           "node-1",
           Clock.system(),
           Duration.ofSeconds(5),
-          new HeartbeatTable(Clock.system(), 1),
+          new HeartbeatTable(Clock.system(), 1, () -> false),
           () -> "",
           Optional.empty());
 
   private static Speaks holding(int maxFormat, int knownLevel, int formatInUse) {
-    return new Speaks("disk", 1, knownLevel, "now", Optional.empty(), Optional.empty())
+    return SpeaksSamples.plain("disk", 1, knownLevel, "now")
         .holding(new Speaks.Hold(maxFormat, knownLevel), formatInUse);
   }
 
@@ -57,7 +58,7 @@ class PeerDirectoryTest {
             "node-1",
             Clock.system(),
             Duration.ofDays(1),
-            new HeartbeatTable(Clock.system(), 1),
+            new HeartbeatTable(Clock.system(), 1, () -> false),
             () -> "",
             Optional.empty());
     Voter other = new Voter("node-2", "disk");
@@ -86,7 +87,7 @@ class PeerDirectoryTest {
   /** Both disks have been started once, so that the incarnation does not tell them apart. */
   @Test
   void aPublicKeyIsThatOfOneDisk() {
-    peers.speaks("node-2", new Speaks("old", 1, 2, "now", Optional.of("aa"), Optional.empty()));
+    peers.speaks("node-2", SpeaksSamples.withKey("old", 1, 2, "now", "aa"));
     assertThat(peers.publicKey(new Voter("node-2", "old"))).contains("aa");
     assertThat(peers.publicKey(new Voter("node-2", "new"))).isEmpty();
     assertThat(peers.publicKey(new Voter("node-3", "old"))).isEmpty();

@@ -39,17 +39,6 @@ public final class BatchUpdate<T extends AbstractDeltaReplicatedData<T, T> & Rep
    * @param name of the bucket, at the end of the path
    * @param type that it holds values of
    * @param above what is known of a key from the other buckets on its path
-   */
-  public BatchUpdate(
-      BucketRules rules,
-      BucketName name,
-      ReplicatedType<T> type,
-      Bucket before,
-      Function<String, Optional<T>> above) {
-    this(rules, name, type, before, above, before::generation);
-  }
-
-  /**
    * @param generations gives the generation of a key, which all its buckets and types share
    */
   public BatchUpdate(

@@ -66,7 +66,13 @@ class BucketTest {
     Limits limits = new Limits(60 << 10, 1);
     for (int i = 0; !bucket.isSplit(); i++) {
       BatchUpdate<OrSet> batchUpdate =
-          new BatchUpdate<>(RULES, ROOT, ReplicatedType.OR_SET, bucket, key -> Optional.empty());
+          new BatchUpdate<>(
+              RULES,
+              ROOT,
+              ReplicatedType.OR_SET,
+              bucket,
+              key -> Optional.empty(),
+              bucket::generation);
       Update add = new Update.Add("x".repeat(500 + i));
       batchUpdate.edit(
           prefix + i % 10, set -> ReplicatedType.OR_SET.update(set, add, at(by, limits)));
@@ -80,7 +86,12 @@ class BucketTest {
     Bucket bucket = Bucket.empty(ReplicatedType.OR_SET);
     BatchUpdate<OrSet> batchUpdate =
         new BatchUpdate<>(
-            BucketRules.of(100), ROOT, ReplicatedType.OR_SET, bucket, key -> Optional.empty());
+            BucketRules.of(100),
+            ROOT,
+            ReplicatedType.OR_SET,
+            bucket,
+            key -> Optional.empty(),
+            bucket::generation);
     Update add = new Update.Add("x".repeat(500));
 
     Optional<Outcome<OrSet>> made =
@@ -99,7 +110,8 @@ class BucketTest {
             ROOT,
             ReplicatedType.OR_SET,
             Bucket.empty(ReplicatedType.OR_SET),
-            key -> Optional.empty());
+            key -> Optional.empty(),
+            key -> 0);
 
     Optional<Outcome<OrSet>> refused =
         batchUpdate.edit(

@@ -85,7 +85,13 @@ class LawfulBucket extends LawfulValue<Bucket, Bucket> {
   /** By the rules, as the store does it. */
   static Bucket increment(Bucket bucket, ReplicaId by, String key, long amount) {
     BatchUpdate<GCounter> batchUpdate =
-        new BatchUpdate<>(BucketRules.of(1 << 16), NAME, TYPE, bucket, above -> Optional.empty());
+        new BatchUpdate<>(
+            BucketRules.of(1 << 16),
+            NAME,
+            TYPE,
+            bucket,
+            above -> Optional.empty(),
+            bucket::generation);
     batchUpdate.edit(key, counter -> new Outcome.Made<>(counter.increment(by, amount)));
     return batchUpdate.after();
   }

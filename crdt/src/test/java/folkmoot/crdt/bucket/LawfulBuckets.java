@@ -77,7 +77,12 @@ class LawfulBuckets implements Lawful<Tree, Tree, Call> {
     List<BucketName> above = path.subList(0, path.size() - 1);
     BatchUpdate<GCounter> batchUpdate =
         new BatchUpdate<>(
-            rules, leaf, TYPE, before.bucket(leaf), one -> joined(before, one, above));
+            rules,
+            leaf,
+            TYPE,
+            before.bucket(leaf),
+            one -> joined(before, one, above),
+            before.bucket(leaf)::generation);
     batchUpdate.edit(key, counter -> new Outcome.Made<>(counter.increment(by, call.number())));
     Bucket after = batchUpdate.after();
     Tree all = before.with(leaf, after);

@@ -14,6 +14,7 @@ import folkmoot.protocol.access.AccessTokens;
 import folkmoot.protocol.backup.BackupRecord;
 import folkmoot.protocol.entity.Attachment;
 import folkmoot.protocol.entity.Call;
+import folkmoot.protocol.entity.CodeVersion;
 import folkmoot.protocol.entity.EntityId;
 import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.entity.Message;
@@ -76,7 +77,7 @@ class AccessIT {
   private static final String ROOT = "admin:*";
   private static final String TEAM = "admin:team-*";
   private static final Message PAID =
-      new Message(1, new EntityId("order", "7"), 1, "Paid", "{}".getBytes(UTF_8));
+      new Message(1, new EntityId("order", "7"), CodeVersion.of(1), "Paid", "{}".getBytes(UTF_8));
   private static final String ORDERS = "{'name':'orders'}";
   private static final List<String> VALID =
       Stream.of("read", "write", "admin")
@@ -254,7 +255,7 @@ class AccessIT {
   }
 
   private static Message failedActivity(String name) {
-    return new Message(1, PAID.to(), 1, name, PAID.body())
+    return new Message(1, PAID.to(), CodeVersion.of(1), name, PAID.body())
         .with(new Attachment.FailedActivity(2, 0, "It is down."));
   }
 

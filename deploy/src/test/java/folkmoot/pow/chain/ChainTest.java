@@ -37,7 +37,7 @@ class ChainTest {
 
   @BeforeEach
   void open() {
-    rocks = new RocksRowStore(folder);
+    rocks = new RocksRowStore(folder, damage -> {});
     chain = chain("a.1.0");
   }
 

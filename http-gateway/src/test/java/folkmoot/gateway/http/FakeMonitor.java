@@ -170,7 +170,8 @@ final class FakeMonitor implements Consumer<MonitorRequest> {
         new NodeReport.Links(
             new TreeSet<>(),
             new TreeSet<>(),
-            List.of(new NodeReport.InjectedFault("f", "partition", 1))),
+            List.of(new NodeReport.InjectedFault("f", "partition", 1)),
+            Optional.empty()),
         NodeReport.Groups.of(
             new TreeMap<>(Map.of(replica.group(), replica)),
             0,

@@ -111,7 +111,10 @@ class ParticipantClientTest {
             "s.0.action",
             "s.0",
             timeout,
-            isRepetition),
+            isRepetition,
+            false,
+            Optional.empty(),
+            Optional.empty()),
         result::complete);
     return result.orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS);
   }

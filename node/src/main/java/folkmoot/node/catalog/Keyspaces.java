@@ -96,10 +96,6 @@ public final class Keyspaces {
       RepairOffer offer,
       DiskUse disk)
       implements Command {
-    /** Creates that of a node that offers no repair. */
-    public Heard(Voter node, boolean isNew, Optional<String> publicKey, List<String> plugins) {
-      this(node, isNew, publicKey, plugins, RepairOffer.NONE, DiskUse.UNKNOWN);
-    }
 
     Heard with(DiskUse now) {
       return new Heard(node, isNew, publicKey, plugins, offer, now);

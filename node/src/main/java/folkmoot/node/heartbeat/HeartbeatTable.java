@@ -60,12 +60,8 @@ public final class HeartbeatTable implements PeerLiveness {
 
   /**
    * @param incarnation the number of this start of the node on its disk, from 1
+   * @param isPauseNear lets the node warn of its pauses, see {@link PauseForecast}
    */
-  public HeartbeatTable(Clock clock, long incarnation) {
-    this(clock, incarnation, () -> false);
-  }
-
-  /** The same for a node that warns of its pauses, see {@link PauseForecast}. */
   public HeartbeatTable(Clock clock, long incarnation, BooleanSupplier isPauseNear) {
     this.isPauseNear = isPauseNear;
     this.clock = clock;

@@ -11,13 +11,4 @@ import folkmoot.protocol.raft.MembershipRules;
  * @param room that a snapshot of the group may take on the disk
  */
 public record MembershipSupport(
-    MembershipRules rules, SnapshotThrottle throttle, boolean hasChanged, DiskBudget.Room room) {
-  /** Returns that of a replica without a catalog: nobody asks it to change. */
-  public static MembershipSupport standalone() {
-    return new MembershipSupport(
-        MembershipRules.PAPER,
-        new SnapshotThrottle(Long.MAX_VALUE, () -> 0),
-        false,
-        DiskBudget.unlimited());
-  }
-}
+    MembershipRules rules, SnapshotThrottle throttle, boolean hasChanged, DiskBudget.Room room) {}

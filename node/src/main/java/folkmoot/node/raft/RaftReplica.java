@@ -161,64 +161,10 @@ public final class RaftReplica {
       StartSupport start,
       HoldRules holds,
       CatchUpPlaces catchUps,
-      Heap heap) {
-
-    /** Of a replica that backs off by itself, and that nothing waits for. */
-    public Dependencies(
-        ActorRef<Transport.Command> transport,
-        ActorRef<Journal.Command> journal,
-        StateMachineFactory stateMachine,
-        Clock clock,
-        RandomGenerator random,
-        NodeFacts facts,
-        ActorRef<Notice> node,
-        Props diskThread,
-        ReplicaObserver probe,
-        Meters meters,
-        Optional<CacheBudget> cacheRoom,
-        FailoverRule failover,
-        MembershipSupport membership,
-        WriteLoad load,
-        Heap heap) {
-      this(
-          transport,
-          journal,
-          stateMachine,
-          clock,
-          random,
-          facts,
-          node,
-          diskThread,
-          probe,
-          meters,
-          cacheRoom,
-          failover,
-          membership,
-          load,
-          Optional.empty(),
-          StartSupport.NONE,
-          HoldRules.STANDARD,
-          new CatchUpPlaces(heap),
-          heap);
-    }
-  }
+      Heap heap) {}
 
   /** What a replica does not know itself, for its status; safe to ask from any thread. */
   public interface NodeFacts {
-    /** Nothing is known: of a replica without a node around it. */
-    NodeFacts NONE =
-        new NodeFacts() {
-          @Override
-          public long networkErrors() {
-            return 0;
-          }
-
-          @Override
-          public SortedSet<Voter> votersHeard() {
-            return new TreeSet<>();
-          }
-        };
-
     /** Messages that this node's links could not send or read. */
     long networkErrors();
 

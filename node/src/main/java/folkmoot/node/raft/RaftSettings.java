@@ -156,18 +156,6 @@ public record RaftSettings(
         new Snapshots(10_000, 32L << 20, 256L << 20, 64 << 10, 8, 2, Duration.ofSeconds(10));
   }
 
-  /** With the default of snapshots. */
-  public RaftSettings(
-      String group,
-      Voter self,
-      long incarnation,
-      Configuration configuration,
-      Timing timing,
-      Limits limits,
-      Memory memory) {
-    this(group, self, incarnation, configuration, timing, limits, memory, Snapshots.DEFAULT);
-  }
-
   /** Returns true if this copy is as old as its group. */
   public boolean isFounder() {
     return configuration.isVoter(self);

@@ -3,11 +3,9 @@ package folkmoot.node.raft;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.split.Seal;
 import folkmoot.protocol.split.SplitRule;
-import folkmoot.protocol.split.SplitRules;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
@@ -22,11 +20,4 @@ public record SplitSupport(
     SplitRule rule,
     Seal parentSeal,
     Supplier<Optional<Catalog>> catalog,
-    Map<String, List<LogGrowth.Stretch>> growths) {
-
-  /** Returns that of a replica without a catalog. */
-  static SplitSupport none() {
-    return new SplitSupport(
-        SplitRules.STANDARD.stages(), Seal.NONE, Optional::empty, new TreeMap<>());
-  }
-}
+    Map<String, List<LogGrowth.Stretch>> growths) {}

@@ -8,12 +8,4 @@ import java.util.Optional;
  * @param plannedLeader the node that stands first if the group is new, or one of many
  * @param upToDate is run once, see {@link StartCatchUp}
  */
-public record StartSupport(Optional<String> plannedLeader, Runnable upToDate, SplitSupport split) {
-
-  /** No leader is planned, and nothing waits for the replica. */
-  public static final StartSupport NONE = new StartSupport(Optional.empty(), () -> {});
-
-  public StartSupport(Optional<String> plannedLeader, Runnable upToDate) {
-    this(plannedLeader, upToDate, SplitSupport.none());
-  }
-}
+public record StartSupport(Optional<String> plannedLeader, Runnable upToDate, SplitSupport split) {}

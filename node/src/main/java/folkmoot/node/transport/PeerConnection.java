@@ -39,11 +39,7 @@ final class PeerConnection {
   sealed interface Command {}
 
   /** A message for the peer. */
-  record Send(WireMessage message, Delivery delivery) implements Command {
-    Send(WireMessage message) {
-      this(message, Delivery.PLAIN);
-    }
-  }
+  record Send(WireMessage message, Delivery delivery) implements Command {}
 
   /** A frame of the peer. It is not admitted if its node belongs on another disk or address. */
   record Receive(Frame frame, boolean isAdmitted) implements Command {}

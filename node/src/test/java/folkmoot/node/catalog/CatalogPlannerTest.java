@@ -3,6 +3,7 @@ package folkmoot.node.catalog;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.node.memory.MemoryEngine;
+import folkmoot.protocol.DiskUse;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.CatalogRule;
 import folkmoot.protocol.catalog.CopyLimit;
@@ -12,6 +13,7 @@ import folkmoot.protocol.client.CatalogReply;
 import folkmoot.protocol.client.CatalogRequest;
 import folkmoot.protocol.engine.EngineTypes;
 import folkmoot.protocol.engine.raft.RaftStrategy;
+import folkmoot.protocol.membership.RepairOffer;
 import folkmoot.protocol.placement.PlacementRule;
 import folkmoot.protocol.placement.RemovalRule;
 import folkmoot.protocol.raft.SurvivorRule;
@@ -56,7 +58,10 @@ class CatalogPlannerTest {
 
     return new CatalogPlanner(
         new NodePlanner(
-            nodes, levels, new PlacementRule(types, CatalogRule.strict(), 2), RemovalRule.STRICT),
+            nodes,
+            levels,
+            new PlacementRule(types, CatalogRule.strict(), 2, 2),
+            RemovalRule.STRICT),
         true,
         () -> "",
         new CopyLimit(74 << 20, 0),
@@ -64,12 +69,15 @@ class CatalogPlannerTest {
   }
 
   private static Keyspaces.Heard heard(Voter node, String publicKey) {
-    return new Keyspaces.Heard(node, false, Optional.of(publicKey), List.of());
+    return new Keyspaces.Heard(
+        node, false, Optional.of(publicKey), List.of(), RepairOffer.NONE, DiskUse.UNKNOWN);
   }
 
   /** The node was heard last on this disk. */
   private CatalogPlanner.Plan replace(Voter heard, boolean isNew, Catalog catalog) {
-    return planner(new Keyspaces.Heard(heard, isNew, Optional.empty(), List.of()))
+    return planner(
+            new Keyspaces.Heard(
+                heard, isNew, Optional.empty(), List.of(), RepairOffer.NONE, DiskUse.UNKNOWN))
         .plan(
             new CatalogRequest.Replace("node-3", Optional.empty(), Duration.ZERO, client.getRef()),
             catalog);
@@ -189,7 +197,7 @@ class CatalogPlannerTest {
         new NodePlanner(
             known,
             (level, nodeIds) -> level > allowedLevel ? nodeIds : new TreeSet<>(),
-            new PlacementRule(raft, CatalogRule.strict(), 2),
+            new PlacementRule(raft, CatalogRule.strict(), 2, 2),
             RemovalRule.STRICT);
     KeyspaceSettings settings = new KeyspaceSettings("raft", 3, partitions, new TreeSet<>());
     Catalog next =

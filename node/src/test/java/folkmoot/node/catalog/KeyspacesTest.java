@@ -15,6 +15,7 @@ import folkmoot.node.memory.MemoryEngine;
 import folkmoot.node.store.StateStore.Versioned;
 import folkmoot.node.time.Clock;
 import folkmoot.node.watch.Watches;
+import folkmoot.protocol.DiskUse;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.CatalogRule;
 import folkmoot.protocol.catalog.CopyLimit;
@@ -116,7 +117,9 @@ class KeyspacesTest {
     ActorRef<Keyspaces.Command> keyspaces = start();
     keyspaces.tell(new Keyspaces.Announced(new Versioned(value, 7)));
     Voter later = new Voter("node-2", "disk-2");
-    keyspaces.tell(new Keyspaces.Heard(later, false, Optional.of("bb"), List.of()));
+    keyspaces.tell(
+        new Keyspaces.Heard(
+            later, false, Optional.of("bb"), List.of(), RepairOffer.NONE, DiskUse.UNKNOWN));
     keyspaces.tell(new Keyspaces.LeaderIs(true));
 
     answerRead(value);
@@ -146,7 +149,9 @@ class KeyspacesTest {
         new Keyspaces.Asked(
             new CatalogRequest.Create("stock", settings, Duration.ofMinutes(1), client.getRef())));
     answerRead(CatalogCodec.encode(with(Catalog.EMPTY, "default", "raft")));
-    keyspaces.tell(new Keyspaces.Heard(SELF, false, Optional.of("aa"), List.of()));
+    keyspaces.tell(
+        new Keyspaces.Heard(
+            SELF, false, Optional.of("aa"), List.of(), RepairOffer.NONE, DiskUse.UNKNOWN));
     assertThat(written().keys()).containsEntry("node-1", new NodeKey("disk-1", "aa"));
   }
 

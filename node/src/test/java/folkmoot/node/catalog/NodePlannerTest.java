@@ -2,6 +2,7 @@ package folkmoot.node.catalog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import folkmoot.protocol.DiskUse;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.CatalogRule;
 import folkmoot.protocol.catalog.Keyspace;
@@ -11,6 +12,7 @@ import folkmoot.protocol.client.CatalogReply.NodeRefused.Cause;
 import folkmoot.protocol.client.CatalogRequest;
 import folkmoot.protocol.engine.EngineTypes;
 import folkmoot.protocol.engine.raft.RaftStrategy;
+import folkmoot.protocol.membership.RepairOffer;
 import folkmoot.protocol.placement.PlacementRule;
 import folkmoot.protocol.placement.RemovalRule;
 import folkmoot.protocol.raft.Voter;
@@ -48,11 +50,17 @@ class NodePlannerTest {
     for (Voter disk : disks)
       heard.put(
           disk.nodeId(),
-          new Keyspaces.Heard(disk, !FOUNDERS.contains(disk), Optional.empty(), List.of()));
+          new Keyspaces.Heard(
+              disk,
+              !FOUNDERS.contains(disk),
+              Optional.empty(),
+              List.of(),
+              RepairOffer.NONE,
+              DiskUse.UNKNOWN));
     return new NodePlanner(
         new KnownNodes(FOUNDERS, new TreeMap<>(), heard),
         (level, nodeIds) -> new TreeSet<>(nodeIds.stream().filter(oldReleases::contains).toList()),
-        new PlacementRule(new EngineTypes(List.of(RaftStrategy.RAFT)), CatalogRule.strict(), 2),
+        new PlacementRule(new EngineTypes(List.of(RaftStrategy.RAFT)), CatalogRule.strict(), 2, 2),
         RemovalRule.STRICT);
   }
 

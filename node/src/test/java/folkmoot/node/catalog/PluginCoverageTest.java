@@ -2,6 +2,7 @@ package folkmoot.node.catalog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import folkmoot.protocol.DiskUse;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.CatalogRule;
 import folkmoot.protocol.catalog.Keyspace;
@@ -9,6 +10,7 @@ import folkmoot.protocol.catalog.KeyspaceSettings;
 import folkmoot.protocol.engine.EngineType;
 import folkmoot.protocol.engine.EngineTypes;
 import folkmoot.protocol.engine.quorum.QuorumStrategy;
+import folkmoot.protocol.membership.RepairOffer;
 import folkmoot.protocol.placement.PlacementRule;
 import folkmoot.protocol.placement.RemovalRule;
 import folkmoot.protocol.raft.Voter;
@@ -40,12 +42,14 @@ class PluginCoverageTest {
               disk(id),
               id.equals("d"),
               Optional.empty(),
-              nodeIds.contains(id) ? List.of(TYPE.strategy()) : List.of()));
+              nodeIds.contains(id) ? List.of(TYPE.strategy()) : List.of(),
+              RepairOffer.NONE,
+              DiskUse.UNKNOWN));
     EngineTypes types = new EngineTypes(nodeIds.contains("a") ? List.of(TYPE) : List.of());
     return new NodePlanner(
         new KnownNodes(FOUNDERS, new TreeMap<>(), heard),
         (level, all) -> new TreeSet<>(),
-        new PlacementRule(types, CatalogRule.strict(), 9),
+        new PlacementRule(types, CatalogRule.strict(), 9, 9),
         RemovalRule.STRICT);
   }
 

@@ -7,6 +7,7 @@ import folkmoot.node.time.Clock;
 import folkmoot.protocol.call.CallRequest;
 import folkmoot.protocol.call.CallResult;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -35,7 +36,18 @@ class ActivityPoolTest {
         new ActivityPool(
             Activity.of("a", Void.class, Void.class).with((attempt, input) -> null), clock);
     CallRequest request =
-        new CallRequest("@a", "POST", "", new byte[0], "key", "key", Duration.ofDays(1), false);
+        new CallRequest(
+            "@a",
+            "POST",
+            "",
+            new byte[0],
+            "key",
+            "key",
+            Duration.ofDays(1),
+            false,
+            false,
+            Optional.empty(),
+            Optional.empty());
     Semaphore begun = new Semaphore(0);
     Semaphore gate = new Semaphore(0);
     CompletableFuture<CallResult> result = new CompletableFuture<>();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.entity.Effect;
 import folkmoot.entity.EntityType;
+import folkmoot.protocol.entity.CodeVersion;
 import folkmoot.protocol.entity.Effects;
 import folkmoot.protocol.entity.EntityId;
 import folkmoot.protocol.entity.EntityRules;
@@ -36,7 +37,8 @@ class DeepCommandTest {
 
   private Effects run(int depth) {
     byte[] body = ("{\"next\":".repeat(depth) + "null" + "}".repeat(depth)).getBytes(UTF_8);
-    Message command = new Message(1, new EntityId("t", "1"), Message.FROM_CLIENT, "Chain", body);
+    Message command =
+        new Message(1, new EntityId("t", "1"), CodeVersion.of(Message.FROM_CLIENT), "Chain", body);
     return code.run(
         new EntityCode.Invocation(
             StoredEntity.NONE,

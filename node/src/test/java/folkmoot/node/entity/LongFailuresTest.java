@@ -12,6 +12,7 @@ import folkmoot.entity.Activity;
 import folkmoot.entity.EntityType;
 import folkmoot.node.time.Clock;
 import folkmoot.protocol.call.CallRequest;
+import folkmoot.protocol.entity.CodeVersion;
 import folkmoot.protocol.entity.EntityId;
 import folkmoot.protocol.entity.EntityRules;
 import folkmoot.protocol.entity.Message;
@@ -87,7 +88,12 @@ class LongFailuresTest {
   @ValueSource(strings = {"message", "cause", "suppressed", "many"})
   void aHandlerThrows(String part) {
     Message go =
-        new Message(1, new EntityId("huge", "1"), Message.FROM_CLIENT, "Go", "{}".getBytes(UTF_8));
+        new Message(
+            1,
+            new EntityId("huge", "1"),
+            CodeVersion.of(Message.FROM_CLIENT),
+            "Go",
+            "{}".getBytes(UTF_8));
     EntityCode.Invocation invocation =
         new EntityCode.Invocation(
             StoredEntity.NONE,

@@ -3,6 +3,7 @@ package folkmoot.node.entity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.protocol.entity.Asked;
+import folkmoot.protocol.entity.CodeVersion;
 import folkmoot.protocol.entity.EntityId;
 import folkmoot.protocol.entity.Message;
 import folkmoot.protocol.entity.Trace;
@@ -43,7 +44,7 @@ class MailboxTest {
   }
 
   private static Message command(String context) {
-    return new Message(0, ANN, Message.FROM_CLIENT, "Look", new byte[0])
+    return new Message(0, ANN, CodeVersion.of(Message.FROM_CLIENT), "Look", new byte[0])
         .with(
             Optional.ofNullable(context)
                 .map(text -> text.replace("A", "a".repeat(32)).replace("B", "b".repeat(32)))

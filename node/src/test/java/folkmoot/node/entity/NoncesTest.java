@@ -8,6 +8,7 @@ import folkmoot.entity.Effect;
 import folkmoot.entity.EntityContext;
 import folkmoot.entity.EntityType;
 import folkmoot.protocol.entity.Call;
+import folkmoot.protocol.entity.CodeVersion;
 import folkmoot.protocol.entity.Effects;
 import folkmoot.protocol.entity.EntityId;
 import folkmoot.protocol.entity.EntityRules;
@@ -53,7 +54,9 @@ class NoncesTest {
   /** The time is also the seed, so two runs share nothing but their cause. */
   private static Effects run(
       String keyspace, long nowMillis, Consumer<EntityContext<Tick>> requests) {
-    Message cause = new Message(42, new EntityId("job", "ann"), 1, "Tick", "{}".getBytes(UTF_8));
+    Message cause =
+        new Message(
+            42, new EntityId("job", "ann"), CodeVersion.of(1), "Tick", "{}".getBytes(UTF_8));
     var options = new EntityCode.Options(EntityRules.STANDARD, Optional.of(keyspace), false, false);
     Effects effects =
         new EntityCode<>(type(requests))

@@ -152,7 +152,8 @@ class FaultLabTest {
         OptionalDouble.empty(),
         OptionalLong.empty(),
         OptionalLong.empty(),
-        Optional.empty());
+        Optional.empty(),
+        OptionalLong.empty());
   }
 
   private void ask(int number, FaultOrder order) {
@@ -325,7 +326,8 @@ class FaultLabTest {
             0,
             0,
             0,
-            Optional.of("lie"));
+            Optional.of("lie"),
+            Optional.empty());
     for (Place place : places.values()) {
       place.recipient.tell(
           new Transport.Received("node-1", "h:1", new FaultMessage.Stage(1, fault)));
@@ -388,7 +390,8 @@ class FaultLabTest {
             OptionalDouble.of(0.01),
             OptionalLong.empty(),
             OptionalLong.empty(),
-            Optional.empty());
+            Optional.empty(),
+            OptionalLong.empty());
     for (int i = 0; i < FaultInjector.MOST_FAULTS; i++) {
       ask(1, loss);
       assertThat(injected().missing()).isEmpty();
@@ -450,6 +453,7 @@ class FaultLabTest {
             0,
             0,
             0,
+            Optional.empty(),
             Optional.empty());
     wire.tell(new Transport.Received("node-3", "h:3", new FaultMessage.Stage(1, fault)));
     wire.tell(new Transport.Received("node-3", "h:3", new FaultMessage.Apply(2, "f")));

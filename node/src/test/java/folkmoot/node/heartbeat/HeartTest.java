@@ -27,7 +27,7 @@ class HeartTest {
   private final ActorTestKit kit = ActorTestKit.create(SettledTime.config());
   private final ManualTime time = ManualTime.get(kit.system());
   private final TestProbe<Transport.Command> transport = kit.createTestProbe();
-  private final HeartbeatTable heartbeatTable = new HeartbeatTable(Clock.system(), 3);
+  private final HeartbeatTable heartbeatTable = new HeartbeatTable(Clock.system(), 3, () -> false);
   private final ActorRef<HeartbeatSender.Command> heartbeatSender =
       kit.spawn(
           HeartbeatSender.create(

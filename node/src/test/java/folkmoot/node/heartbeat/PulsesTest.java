@@ -15,7 +15,7 @@ class PulsesTest {
   private static final Voter B = new Voter("b", "disk-b");
 
   private final AtomicLong now = new AtomicLong(1000);
-  private final HeartbeatTable heartbeatTable = new HeartbeatTable(clock(), 7);
+  private final HeartbeatTable heartbeatTable = new HeartbeatTable(clock(), 7, () -> false);
 
   private Clock clock() {
     return new Clock() {

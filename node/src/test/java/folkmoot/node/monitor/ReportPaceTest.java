@@ -43,7 +43,7 @@ class ReportPaceTest {
         5000,
         false,
         host,
-        new NodeReport.Links(new TreeSet<>(), new TreeSet<>(), List.of()),
+        new NodeReport.Links(new TreeSet<>(), new TreeSet<>(), List.of(), Optional.empty()),
         NodeReport.Groups.of(new TreeMap<>(), 0, List.of()),
         traffic,
         List.of(),

@@ -1,7 +1,6 @@
 package folkmoot.node.raft;
 
 import com.typesafe.config.ConfigFactory;
-import folkmoot.gateway.CountedHeap;
 import folkmoot.node.journal.FileDisk;
 import folkmoot.node.journal.Journal;
 import folkmoot.node.journal.JournalSettings;
@@ -9,7 +8,6 @@ import folkmoot.node.statemachine.StateMachine;
 import folkmoot.node.statemachine.StateMachineSettings;
 import folkmoot.node.store.rocks.RocksSettings;
 import folkmoot.node.store.rocks.RocksStores;
-import folkmoot.node.time.Clock;
 import folkmoot.node.transport.Transport;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ClientRequest;
@@ -17,7 +15,6 @@ import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.WriteConcern;
 import folkmoot.protocol.metrics.Meters;
 import folkmoot.protocol.raft.Configuration;
-import folkmoot.protocol.raft.FailoverRule;
 import folkmoot.protocol.raft.RaftRules;
 import folkmoot.protocol.raft.Voter;
 import folkmoot.protocol.store.StateRules;
@@ -29,7 +26,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.TreeSet;
 import java.util.concurrent.CountDownLatch;
@@ -89,7 +85,7 @@ final class DataFolderBenchmark {
   private static ActorRef<RaftReplica.Command> replica(
       ActorContext<Object> context, FileDisk disk, RocksStores stores, JournalSettings settings) {
     RaftReplica.Dependencies dependencies =
-        new RaftReplica.Dependencies(
+        Standalone.dependencies(
             context.spawn(Behaviors.<Transport.Command>ignore(), "links"),
             context.spawn(Journal.create(disk, settings, Meters.NONE), "journal", THREAD),
             (parent, reportTo) ->
@@ -100,18 +96,9 @@ final class DataFolderBenchmark {
                         reportTo),
                     "state-machine",
                     THREAD),
-            Clock.system(),
             new Random(1),
-            RaftReplica.NodeFacts.NONE,
             context.spawn(Behaviors.<RaftReplica.Notice>ignore(), "node"),
-            THREAD,
-            ReplicaObserver.NONE,
-            Meters.NONE,
-            Optional.empty(),
-            FailoverRule.inTurn(),
-            MembershipSupport.standalone(),
-            WriteLoad.standard(),
-            CountedHeap.smallest());
+            THREAD);
     RaftSettings.Timing timing =
         new RaftSettings.Timing(
             Duration.ofMillis(50),
@@ -130,7 +117,8 @@ final class DataFolderBenchmark {
                 timing,
                 new RaftSettings.Limits(
                     128 << 10, 64, 8 << 20, 32 << 20, 100_000, 4 << 20, 16 << 20, 50_000),
-                RaftSettings.Memory.DEFAULT),
+                RaftSettings.Memory.DEFAULT,
+                RaftSettings.Snapshots.DEFAULT),
             RaftRules.paper(),
             dependencies),
         "replica");

@@ -2,13 +2,9 @@ package folkmoot.node.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import folkmoot.gateway.CountedHeap;
 import folkmoot.node.journal.Journal;
 import folkmoot.node.statemachine.StateMachine;
-import folkmoot.node.time.Clock;
 import folkmoot.node.transport.Transport;
-import folkmoot.protocol.metrics.Meters;
-import folkmoot.protocol.raft.FailoverRule;
 import folkmoot.protocol.raft.HardState;
 import folkmoot.protocol.raft.LogEntry;
 import folkmoot.protocol.raft.LogTerms;
@@ -63,22 +59,13 @@ class DurableLogTest {
     return new DurableLog(
         ReplicaRig.SETTINGS,
         RaftRules.paper(),
-        new RaftReplica.Dependencies(
+        Standalone.dependencies(
             TestInbox.<Transport.Command>create().getRef(),
             journal.getRef(),
             (parent, reportTo) -> TestInbox.<StateMachine.Command>create().getRef(),
-            Clock.system(),
             new Random(1),
-            RaftReplica.NodeFacts.NONE,
             TestInbox.<RaftReplica.Notice>create().getRef(),
-            Props.empty(),
-            ReplicaObserver.NONE,
-            Meters.NONE,
-            Optional.empty(),
-            FailoverRule.inTurn(),
-            MembershipSupport.standalone(),
-            WriteLoad.standard(),
-            CountedHeap.smallest()),
+            Props.empty()),
         replies.getRef(),
         new Journal.Opened(
             "default",

@@ -3,7 +3,6 @@ package folkmoot.node.raft;
 import static folkmoot.node.Poll.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import folkmoot.gateway.CountedHeap;
 import folkmoot.node.Poll;
 import folkmoot.node.journal.DiskFile;
 import folkmoot.node.journal.FileDisk;
@@ -13,7 +12,6 @@ import folkmoot.node.journal.JournalSettings;
 import folkmoot.node.statemachine.StateMachine;
 import folkmoot.node.statemachine.StateMachineSettings;
 import folkmoot.node.store.SortedMapStateStore;
-import folkmoot.node.time.Clock;
 import folkmoot.node.transport.Transport;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ClientRequest;
@@ -22,7 +20,6 @@ import folkmoot.protocol.client.Role;
 import folkmoot.protocol.client.WriteConcern;
 import folkmoot.protocol.metrics.Meters;
 import folkmoot.protocol.raft.Configuration;
-import folkmoot.protocol.raft.FailoverRule;
 import folkmoot.protocol.raft.RaftMessage;
 import folkmoot.protocol.raft.RaftRules;
 import folkmoot.protocol.raft.Voter;
@@ -31,7 +28,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -160,7 +156,7 @@ class HangingDiskTest {
     SortedSet<Voter> voters = new TreeSet<>();
     nodes.forEach(each -> voters.add(each.voter));
     RaftReplica.Dependencies dependencies =
-        new RaftReplica.Dependencies(
+        Standalone.dependencies(
             kit.spawn(links()),
             kit.spawn(
                 Journal.create(node.disk, new JournalSettings(1 << 20, 1 << 16), Meters.NONE),
@@ -173,18 +169,9 @@ class HangingDiskTest {
                         StateMachineSettings.DEFAULT,
                         reportTo),
                     "state-machine"),
-            Clock.system(),
             new Random(node.voter.hashCode()),
-            RaftReplica.NodeFacts.NONE,
             kit.spawn(noticing(node)),
-            Props.empty(),
-            ReplicaObserver.NONE,
-            Meters.NONE,
-            Optional.empty(),
-            FailoverRule.inTurn(),
-            MembershipSupport.standalone(),
-            WriteLoad.standard(),
-            CountedHeap.smallest());
+            Props.empty());
     node.replica =
         kit.spawn(
             RaftReplica.create(
@@ -196,7 +183,8 @@ class HangingDiskTest {
                     timing,
                     new RaftSettings.Limits(
                         1 << 16, 64, 1 << 20, 1 << 20, 1000, 1 << 20, 1 << 20, 1000),
-                    RaftSettings.Memory.DEFAULT),
+                    RaftSettings.Memory.DEFAULT,
+                    RaftSettings.Snapshots.DEFAULT),
                 RaftRules.paper(),
                 dependencies),
             node.voter.nodeId());

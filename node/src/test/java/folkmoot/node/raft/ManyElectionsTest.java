@@ -92,7 +92,7 @@ class ManyElectionsTest {
   }
 
   private ReplicaRig follower() {
-    return new ReplicaRig(SETTINGS, WriteLoad.standard(), StartSupport.NONE, Optional.of(timeouts))
+    return new ReplicaRig(SETTINGS, WriteLoad.standard(), Standalone.START, Optional.of(timeouts))
         .opened();
   }
 

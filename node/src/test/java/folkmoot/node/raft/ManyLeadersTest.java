@@ -53,8 +53,9 @@ class ManyLeadersTest {
             Configuration.of(new TreeSet<>(List.of(SELF))),
             SETTINGS.timing(),
             SETTINGS.limits(),
-            SETTINGS.memory());
-    StartSupport first = new StartSupport(Optional.of(SELF.nodeId()), () -> {});
+            SETTINGS.memory(),
+            RaftSettings.Snapshots.DEFAULT);
+    StartSupport first = Standalone.start(Optional.of(SELF.nodeId()), () -> {});
     ReplicaRig rig =
         new ReplicaRig(alone, WriteLoad.standard(), first, Optional.of(timeouts)).opened();
     rig.tell(new RaftReplica.SetLearners(new TreeSet<>(List.of(SECOND))));

@@ -189,6 +189,7 @@ class ReplicaMemoryTest {
         usual.configuration(),
         usual.timing(),
         new RaftSettings.Limits(128 << 10, 64, 8 << 20, 16 << 20, 1000, 4 << 20, 4 << 20, 1000),
-        usual.memory());
+        usual.memory(),
+        RaftSettings.Snapshots.DEFAULT);
   }
 }

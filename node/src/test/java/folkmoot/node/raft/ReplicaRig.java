@@ -86,7 +86,7 @@ final class ReplicaRig implements AutoCloseable {
   }
 
   ReplicaRig(RaftSettings settings, WriteLoad load) {
-    this(settings, load, StartSupport.NONE);
+    this(settings, load, Standalone.START);
   }
 
   ReplicaRig(RaftSettings settings, WriteLoad load, StartSupport start) {
@@ -118,7 +118,8 @@ final class ReplicaRig implements AutoCloseable {
             Duration.ofMillis(1200),
             Duration.ofMillis(2)),
         new RaftSettings.Limits(messageBytes, 4, 4096, 1 << 20, 100, 4096, 1 << 20, 1000),
-        RaftSettings.Memory.DEFAULT);
+        RaftSettings.Memory.DEFAULT,
+        RaftSettings.Snapshots.DEFAULT);
   }
 
   /** Returns one more replica, which has another state machine. The test spawns it. */
@@ -126,7 +127,7 @@ final class ReplicaRig implements AutoCloseable {
     return RaftReplica.create(
         SETTINGS,
         RaftRules.paper(),
-        surroundings(WriteLoad.standard(), StartSupport.NONE, Optional.empty(), stateMachine));
+        surroundings(WriteLoad.standard(), Standalone.START, Optional.empty(), stateMachine));
   }
 
   private ActorRef<StateMachine.Command> spawnStateMachine(
@@ -167,14 +168,14 @@ final class ReplicaRig implements AutoCloseable {
         stateMachine,
         clock(),
         new Random(1),
-        RaftReplica.NodeFacts.NONE,
+        Standalone.FACTS,
         notices.ref(),
         Props.empty(),
         ReplicaObserver.NONE,
         Meters.NONE,
         Optional.empty(),
         FailoverRule.inTurn(),
-        MembershipSupport.standalone(),
+        Standalone.membership(),
         load,
         timeouts,
         start,

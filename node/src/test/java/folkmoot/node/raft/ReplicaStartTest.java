@@ -26,7 +26,7 @@ class ReplicaStartTest {
     return new ReplicaRig(
             ReplicaRig.SETTINGS,
             WriteLoad.standard(),
-            new StartSupport(plannedLeader, upToDate::incrementAndGet))
+            Standalone.start(plannedLeader, upToDate::incrementAndGet))
         .opened();
   }
 

@@ -93,7 +93,8 @@ class LinkTest {
       BehaviorTestKit<PeerConnection.Command> connection, WireMessage... messages) {
     frames.clear();
     expressFrames.clear();
-    for (WireMessage message : messages) connection.run(new PeerConnection.Send(message));
+    for (WireMessage message : messages)
+      connection.run(new PeerConnection.Send(message, Delivery.PLAIN));
     while (connection.selfInbox().hasMessages()) connection.runOne();
     return List.copyOf(frames);
   }
@@ -128,7 +129,7 @@ class LinkTest {
   }
 
   private void node2Speaks(int level) {
-    tellNode1(new Speaks("disk-b", 1, level, "now", Optional.empty(), Optional.empty()));
+    tellNode1(SpeaksSamples.plain("disk-b", 1, level, "now"));
   }
 
   private boolean goesExpress(WireMessage message) {
@@ -289,8 +290,7 @@ class LinkTest {
   void aMessageOfALaterLevelWaitsUntilThePeerHasSaidThatLevel() {
     WireMessage later = new JoinBlocked(7, new TreeSet<>());
     assertThat(say(node2, later)).isEmpty();
-    say(node1, new Speaks("disk-a", 3, Release.LEVEL, "now", Optional.empty(), Optional.empty()))
-        .forEach(this::arrive);
+    say(node1, SpeaksSamples.plain("disk-a", 3, Release.LEVEL, "now")).forEach(this::arrive);
     assertThat(say(node2, later)).hasSize(1);
 
     BehaviorTestKit<PeerConnection.Command> olderRelease = link(WireSamples.N1, 4, CLUSTER);
@@ -302,7 +302,8 @@ class LinkTest {
   @Test
   void aFullFrameLeavesBeforeTheMailboxIsEmpty() {
     frames.clear();
-    for (int i = 0; i < 20; i++) node1.run(new PeerConnection.Send(WireSamples.timeoutNow(i)));
+    for (int i = 0; i < 20; i++)
+      node1.run(new PeerConnection.Send(WireSamples.timeoutNow(i), Delivery.PLAIN));
     assertThat(frames).isNotEmpty().allMatch(it -> it.payload().length <= 400);
     assertThat(node1.selfInbox().getAllReceived()).hasSize(1);
   }
@@ -447,14 +448,6 @@ class LinkTest {
   }
 
   private static Speaks speaks(long incarnation, long startId) {
-    return new Speaks(
-        "disk-a",
-        incarnation,
-        Release.LEVEL,
-        "now",
-        Optional.empty(),
-        Optional.empty(),
-        Optional.of(startId),
-        Optional.empty());
+    return SpeaksSamples.withStartId("disk-a", incarnation, Release.LEVEL, "now", startId);
   }
 }

@@ -170,15 +170,7 @@ class RemotingTransportTest {
     Peer two = start("node-2", 0, 1);
     one.system.tell(new Transport.Register(Speaks.CHANNEL, one.heard.getRef()));
     two.system.tell(new Transport.Register(NodeHeartbeat.CHANNEL, two.heard.getRef()));
-    two.send(
-        one,
-        new Speaks(
-            "disk-node-2",
-            1,
-            Format.EXPRESS_LANE.level(),
-            "now",
-            Optional.empty(),
-            Optional.empty()));
+    two.send(one, SpeaksSamples.plain("disk-node-2", 1, Format.EXPRESS_LANE.level(), "now"));
     one.hear();
     one.send(two, new NodeHeartbeat(1, 0));
     assertThat(two.hear()).isEqualTo(new NodeHeartbeat(1, 0));

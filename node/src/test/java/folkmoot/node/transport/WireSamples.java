@@ -115,8 +115,7 @@ final class WireSamples {
     all.add(new LinkMessage.Position(1L << 40));
     all.add(new LinkMessage.Confirmation(1));
     all.add(new JoinBlocked(7, new TreeSet<>(List.of(new ClusterMember("h:1", Long.MIN_VALUE)))));
-    all.add(
-        new Speaks("disk-ß", Long.MAX_VALUE, 2, "größe", Optional.of("00ff"), Optional.empty()));
+    all.add(SpeaksSamples.withKey("disk-ß", Long.MAX_VALUE, 2, "größe", "00ff"));
     all.add(
         new Speaks(
             "d",
@@ -218,9 +217,30 @@ final class WireSamples {
     return Stream.of(
         new FaultMessage.Stage(
             -1,
-            new Fault("a1", FaultKind.PARTITION, groups, true, 30_000, 0, 0, 0, Optional.empty())),
+            new Fault(
+                "a1",
+                FaultKind.PARTITION,
+                groups,
+                true,
+                30_000,
+                0,
+                0,
+                0,
+                Optional.empty(),
+                Optional.empty())),
         new FaultMessage.Stage(
-            2, new Fault("a2", FaultKind.DELAY, List.of(), false, 100, 0, 10, 5, Optional.empty())),
+            2,
+            new Fault(
+                "a2",
+                FaultKind.DELAY,
+                List.of(),
+                false,
+                100,
+                0,
+                10,
+                5,
+                Optional.empty(),
+                Optional.empty())),
         new FaultMessage.Stage(
             5,
             new Fault(
@@ -237,7 +257,16 @@ final class WireSamples {
         new FaultMessage.Stage(
             3,
             new Fault(
-                "a3", FaultKind.LOSS, List.of(), false, 600_000, 0.25, 0, 0, Optional.empty())),
+                "a3",
+                FaultKind.LOSS,
+                List.of(),
+                false,
+                600_000,
+                0.25,
+                0,
+                0,
+                Optional.empty(),
+                Optional.empty())),
         new FaultMessage.Stage(
             4,
             new Fault(
@@ -249,7 +278,8 @@ final class WireSamples {
                 0,
                 0,
                 0,
-                Optional.of("silent"))),
+                Optional.of("silent"),
+                Optional.empty())),
         new FaultMessage.Apply(Long.MIN_VALUE, "a1"),
         new FaultMessage.Heal(5, Optional.of("a1")),
         new FaultMessage.Heal(6, Optional.empty()),
@@ -591,7 +621,8 @@ final class WireSamples {
         new NodeReport.Links(
             new TreeSet<>(List.of("n2")),
             new TreeSet<>(),
-            List.of(new NodeReport.InjectedFault("f", "loss", 1))),
+            List.of(new NodeReport.InjectedFault("f", "loss", 1)),
+            Optional.empty()),
         new NodeReport.Groups(
             new TreeMap<>(Map.of("g", replica)),
             1,

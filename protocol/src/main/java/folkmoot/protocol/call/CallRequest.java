@@ -37,42 +37,6 @@ public record CallRequest(
    */
   public record Origin(String type, String id, int attempt, long deadlineMillis, int typeVersion) {}
 
-  public CallRequest(
-      String participant,
-      String method,
-      String path,
-      byte[] body,
-      String idempotencyKey,
-      String step,
-      Duration timeout,
-      boolean isRepetition,
-      boolean keepsAnswer) {
-    this(
-        participant,
-        method,
-        path,
-        body,
-        idempotencyKey,
-        step,
-        timeout,
-        isRepetition,
-        keepsAnswer,
-        Optional.empty(),
-        Optional.empty());
-  }
-
-  public CallRequest(
-      String participant,
-      String method,
-      String path,
-      byte[] body,
-      String idempotencyKey,
-      String step,
-      Duration timeout,
-      boolean isRepetition) {
-    this(participant, method, path, body, idempotencyKey, step, timeout, isRepetition, false);
-  }
-
   /** Returns this attempt with at most the given time. */
   public CallRequest within(Duration limit) {
     Duration shorter = limit.compareTo(timeout) < 0 ? limit : timeout;

@@ -44,11 +44,7 @@ public sealed interface CatalogReply {
    * @param hold says how to release the format, if it is held
    */
   record NotAllUpdated(String strategy, SortedSet<String> nodes, Optional<String> hold)
-      implements CatalogReply {
-    public NotAllUpdated(String strategy, SortedSet<String> nodes) {
-      this(strategy, nodes, Optional.empty());
-    }
-  }
+      implements CatalogReply {}
 
   /** Nothing was changed, nothing is known: {@code reason} is one short sentence. */
   record Unavailable(String reason) implements CatalogReply {}

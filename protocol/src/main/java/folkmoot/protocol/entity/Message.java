@@ -23,10 +23,6 @@ public record Message(
     Optional<Trace> trace) {
   public static final int FROM_CLIENT = 0;
 
-  public Message(long nonce, EntityId to, int version, String command, byte[] body) {
-    this(nonce, to, CodeVersion.of(version), command, body);
-  }
-
   public Message(long nonce, EntityId to, CodeVersion code, String command, byte[] body) {
     this(nonce, to, code, command, body, Optional.empty(), Optional.empty());
   }

@@ -82,30 +82,6 @@ public record Fault(
     bitsPerSecond.ifPresent(bits -> require(isBandwidth(bits), "bitsPerSecond"));
   }
 
-  /** Creates a fault that is no throttle. */
-  public Fault(
-      String id,
-      FaultKind kind,
-      List<SortedSet<String>> groups,
-      boolean oneWay,
-      long durationMillis,
-      double probability,
-      long delayMillis,
-      long jitterMillis,
-      Optional<String> mode) {
-    this(
-        id,
-        kind,
-        groups,
-        oneWay,
-        durationMillis,
-        probability,
-        delayMillis,
-        jitterMillis,
-        mode,
-        Optional.empty());
-  }
-
   static boolean isBandwidth(long bitsPerSecond) {
     return bitsPerSecond >= LEAST_BITS_PER_SECOND && bitsPerSecond <= MOST_BITS_PER_SECOND;
   }

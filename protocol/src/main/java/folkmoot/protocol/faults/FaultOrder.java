@@ -24,26 +24,4 @@ public record FaultOrder(
   public FaultOrder {
     groups = groups.stream().map(List::copyOf).toList();
   }
-
-  /** Creates an order that names no bandwidth. */
-  public FaultOrder(
-      FaultKind kind,
-      List<List<String>> groups,
-      boolean oneWay,
-      OptionalLong durationMillis,
-      OptionalDouble probability,
-      OptionalLong delayMillis,
-      OptionalLong jitterMillis,
-      Optional<String> mode) {
-    this(
-        kind,
-        groups,
-        oneWay,
-        durationMillis,
-        probability,
-        delayMillis,
-        jitterMillis,
-        mode,
-        OptionalLong.empty());
-  }
 }

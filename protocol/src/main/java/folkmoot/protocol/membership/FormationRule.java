@@ -64,28 +64,6 @@ public interface FormationRule {
       founders = Collections.unmodifiableSortedSet(new TreeSet<>(founders));
       members = Collections.unmodifiableSortedSet(new TreeSet<>(members));
     }
-
-    /** Creates the facts of a cluster whose members are its founders. */
-    public Facts(
-        Voter self,
-        long incarnation,
-        Optional<FormCluster> applied,
-        long inEpoch,
-        SortedMap<String, Hello> heard,
-        SortedSet<Voter> founders,
-        boolean listenedLong,
-        boolean leads) {
-      this(
-          self,
-          incarnation,
-          applied,
-          inEpoch,
-          heard,
-          founders,
-          NodeRoster.ofFounders(founders).nodeIds(),
-          listenedLong,
-          leads);
-    }
   }
 
   /** What to do. */

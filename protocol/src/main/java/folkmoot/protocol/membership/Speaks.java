@@ -74,53 +74,6 @@ public record Speaks(
       throw new IllegalArgumentException("a public key that is not 1 to 64 bytes in hexadecimal");
   }
 
-  /** Creates one that names no starts. */
-  public Speaks(
-      String diskId,
-      long incarnation,
-      int level,
-      String release,
-      Optional<String> publicKey,
-      Optional<Integer> httpPort) {
-    this(
-        diskId,
-        incarnation,
-        level,
-        release,
-        publicKey,
-        httpPort,
-        Optional.empty(),
-        Optional.empty());
-  }
-
-  /** Creates one that names no plug-ins. */
-  public Speaks(
-      String diskId,
-      long incarnation,
-      int level,
-      String release,
-      Optional<String> publicKey,
-      Optional<Integer> httpPort,
-      Optional<Long> startId,
-      Optional<Start> heard) {
-    this(
-        diskId,
-        incarnation,
-        level,
-        release,
-        publicKey,
-        httpPort,
-        startId,
-        heard,
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty());
-  }
-
   /** Returns the start of the sender. */
   public Start start() {
     return new Start(diskId, incarnation, startId);

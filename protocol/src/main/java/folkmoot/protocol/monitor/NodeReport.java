@@ -118,29 +118,6 @@ public record NodeReport(
     public Entities {
       stuckTypes = List.copyOf(stuckTypes);
     }
-
-    /** Creates the report of a release that names no keyspaces. */
-    public Entities(
-        int parked,
-        List<String> stuckTypes,
-        Optional<List<String>> waitingTypes,
-        Optional<List<String>> unindexed,
-        Optional<List<String>> stuckActivities) {
-      this(
-          parked,
-          stuckTypes,
-          waitingTypes,
-          unindexed,
-          stuckActivities,
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty());
-    }
-
-    /** Creates the report of a release that knows only these two. */
-    public Entities(int parked, List<String> stuckTypes) {
-      this(parked, stuckTypes, Optional.empty(), Optional.empty(), Optional.empty());
-    }
   }
 
   /**
@@ -155,9 +132,6 @@ public record NodeReport(
       SortedSet<String> reaches,
       List<InjectedFault> faults,
       Optional<SortedSet<String>> slow) {
-    public Links(SortedSet<String> hears, SortedSet<String> reaches, List<InjectedFault> faults) {
-      this(hears, reaches, faults, Optional.empty());
-    }
 
     public Links {
       hears = Collections.unmodifiableSortedSet(new TreeSet<>(hears));

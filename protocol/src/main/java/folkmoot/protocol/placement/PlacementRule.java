@@ -32,10 +32,6 @@ import java.util.function.BiPredicate;
  * @param movesPerNode in how many of these moves one node takes part
  */
 public record PlacementRule(EngineTypes types, CatalogRule rule, int moves, int movesPerNode) {
-  /** Creates a rule that limits only the moves of the whole cluster. */
-  public PlacementRule(EngineTypes types, CatalogRule rule, int moves) {
-    this(types, rule, moves, moves);
-  }
 
   /** Returns all moves that are under way or still to be made. It places each keyspace anew. */
   public static List<PlannedMove> pending(Catalog catalog, EngineTypes types) {

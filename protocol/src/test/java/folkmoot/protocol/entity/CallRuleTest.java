@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class CallRuleTest {
   private static final Message RESULT =
-      new Message(1, new EntityId("order", "1"), 1, "Done", new byte[0]);
+      new Message(1, new EntityId("order", "1"), CodeVersion.of(1), "Done", new byte[0]);
 
   @ParameterizedTest
   @CsvSource({

@@ -11,7 +11,7 @@ class ParkedTest {
   @CsvSource({"@mail, call/order", "pay, in/order", "'', in/order"})
   void theRetryOfAFailedActivityNeverCallsAParticipant(String name, String stream) {
     Message failed =
-        new Message(1, new EntityId("order", "7"), 1, name, new byte[] {'1'})
+        new Message(1, new EntityId("order", "7"), CodeVersion.of(1), name, new byte[] {'1'})
             .with(new Attachment.FailedActivity(2, 0, "It is down."));
 
     assertThat(((Step.Append) new Parked(failed, "It is down.").retry()).key()).isEqualTo(stream);

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class TraceTest {
   private static final Optional<Trace> TRACE = Optional.of(new Trace("00-a-b-01 vendor=x"));
   private static final Message PLAIN =
-      new Message(1, new EntityId("order", "1"), 1, "Pay", new byte[] {'{', '}'});
+      new Message(1, new EntityId("order", "1"), CodeVersion.of(1), "Pay", new byte[] {'{', '}'});
 
   @Test
   void a_parked_message_keeps_its_trace_beside_its_attachment() {

@@ -28,12 +28,30 @@ class FaultTest {
 
   private static Fault partition(String groups, boolean oneWay) {
     return new Fault(
-        "p", FaultKind.PARTITION, groups(groups), oneWay, 1000, 0, 0, 0, Optional.empty());
+        "p",
+        FaultKind.PARTITION,
+        groups(groups),
+        oneWay,
+        1000,
+        0,
+        0,
+        0,
+        Optional.empty(),
+        Optional.empty());
   }
 
   private static Fault fault(FaultKind kind, String groups, double probability, long delay) {
     return new Fault(
-        "f", kind, groups(groups), false, 1000, probability, delay, delay, Optional.empty());
+        "f",
+        kind,
+        groups(groups),
+        false,
+        1000,
+        probability,
+        delay,
+        delay,
+        Optional.empty(),
+        Optional.empty());
   }
 
   /** Every pair of which the first cannot be heard by the second. */
@@ -95,7 +113,17 @@ class FaultTest {
   @Test
   void whoever_sends_delays_loses_and_repeats() {
     Fault late =
-        new Fault("d", FaultKind.DELAY, groups("a/b"), true, 1000, 0, 20, 5, Optional.empty());
+        new Fault(
+            "d",
+            FaultKind.DELAY,
+            groups("a/b"),
+            true,
+            1000,
+            0,
+            20,
+            5,
+            Optional.empty(),
+            Optional.empty());
     assertThat(at("a", late).get("b:1")).isEqualTo(new Impairment(false, false, 0, 0, 20, 5));
     assertThat(at("b", late)).isEmpty();
   }
@@ -179,6 +207,7 @@ class FaultTest {
                     probability,
                     delay,
                     jitter,
+                    Optional.empty(),
                     Optional.empty()))
         .withMessageContaining(field);
   }

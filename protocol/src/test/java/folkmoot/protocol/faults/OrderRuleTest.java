@@ -79,7 +79,8 @@ class OrderRuleTest {
             probability == null ? OptionalDouble.empty() : OptionalDouble.of(probability),
             millis(delay),
             millis(jitter),
-            Optional.empty());
+            Optional.empty(),
+            OptionalLong.empty());
     OrderRule.Verdict verdict = OrderRule.check(order, "id", KNOWN, List.of());
     assertThat(verdict).isInstanceOf(OrderRule.Refused.class);
     assertThat(((OrderRule.Refused) verdict).field()).isEqualTo(field);
@@ -124,7 +125,8 @@ class OrderRuleTest {
             OptionalDouble.empty(),
             OptionalLong.empty(),
             OptionalLong.empty(),
-            Optional.empty());
+            Optional.empty(),
+            OptionalLong.empty());
     assertThat(OrderRule.check(order, "id", KNOWN, List.of()))
         .isEqualTo(
             new OrderRule.Accepted(
@@ -137,6 +139,7 @@ class OrderRuleTest {
                     0,
                     0,
                     0,
+                    Optional.empty(),
                     Optional.empty())));
   }
 
@@ -150,7 +153,8 @@ class OrderRuleTest {
             OptionalDouble.empty(),
             OptionalLong.empty(),
             OptionalLong.empty(),
-            Optional.ofNullable(mode));
+            Optional.ofNullable(mode),
+            OptionalLong.empty());
     return OrderRule.check(order, "id", KNOWN, List.of(present));
   }
 

@@ -208,6 +208,7 @@ class FormationRuleTest {
             inEpoch,
             heard,
             voters("a1", "b1", "c1"),
+            NodeRoster.ofFounders(voters("a1", "b1", "c1")).nodeIds(),
             listenedLong,
             leads);
     return Arguments.of(name, facts, expected);

@@ -233,6 +233,7 @@ final class JoiningModel {
                 node.inEpoch,
                 heard(node),
                 voters,
+                NodeRoster.ofFounders(voters).nodeIds(),
                 true,
                 leads(node)));
     if (decision instanceof FormationRule.ProposeFormation proposal) log.add(proposal.formation());

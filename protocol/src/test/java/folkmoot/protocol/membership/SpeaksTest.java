@@ -9,7 +9,22 @@ import org.junit.jupiter.api.Test;
 
 class SpeaksTest {
   private static Speaks speaks(String publicKey) {
-    return new Speaks("disk-1", 1, 2, "now", Optional.of(publicKey), Optional.empty());
+    return new Speaks(
+        "disk-1",
+        1,
+        2,
+        "now",
+        Optional.of(publicKey),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
   }
 
   /** Every node would read it from the catalog. */

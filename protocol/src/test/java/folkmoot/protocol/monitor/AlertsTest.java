@@ -66,39 +66,19 @@ class AlertsTest {
                           false,
                           Optional.of(30_001L)));
       case SAGA_STUCK -> cluster.node(3).stuckSagas = Optional.of(1);
-      case ENTITY_HOST_STUCK ->
-          cluster.node(2).entities = Optional.of(new NodeReport.Entities(0, List.of("account")));
-      case ENTITY_PARKED ->
-          cluster.node(3).entities = Optional.of(new NodeReport.Entities(1, List.of()));
+      case ENTITY_HOST_STUCK -> cluster.node(2).entities = stuck(0, List.of("account"));
+      case ENTITY_PARKED -> cluster.node(3).entities = stuck(1, List.of());
       case ENTITY_WAITING ->
           cluster.node(3).entities =
-              Optional.of(
-                  new NodeReport.Entities(
-                      0,
-                      List.of(),
-                      Optional.of(List.of("stock")),
-                      Optional.empty(),
-                      Optional.empty()));
+              troubled(Optional.of(List.of("stock")), Optional.empty(), Optional.empty());
       case ENTITY_INDEX_FAILED ->
           cluster.node(3).entities =
-              Optional.of(
-                  new NodeReport.Entities(
-                      0,
-                      List.of(),
-                      Optional.empty(),
-                      Optional.of(List.of("order|7")),
-                      Optional.empty()));
+              troubled(Optional.empty(), Optional.of(List.of("order|7")), Optional.empty());
       case ENTITY_PAUSED -> cluster.node(3).entities = findings(List.of(SHOP), List.of());
       case ENTITY_FEED_LAG -> cluster.node(3).entities = findings(List.of(), List.of(SHOP));
       case ACTIVITY_STUCK ->
           cluster.node(3).entities =
-              Optional.of(
-                  new NodeReport.Entities(
-                      0,
-                      List.of(),
-                      Optional.empty(),
-                      Optional.empty(),
-                      Optional.of(List.of("pay"))));
+              troubled(Optional.empty(), Optional.empty(), Optional.of(List.of("pay")));
       case LESS_GUARDED ->
           cluster.node(2).protection = Optional.of(new NodeReport.Protection(false, false));
       case ARCHIVE_LAG ->
@@ -314,5 +294,34 @@ class AlertsTest {
     cause(AlertType.ARCHIVE_LAG);
     assertThat(cluster.after(Alerts.NONE, 1).get(AlertType.ARCHIVE_LAG).text())
         .isEqualTo("node-2 reports of the archive: /mnt/a is full.");
+  }
+
+  private static Optional<NodeReport.Entities> stuck(int parked, List<String> stuckTypes) {
+    return Optional.of(
+        new NodeReport.Entities(
+            parked,
+            stuckTypes,
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty()));
+  }
+
+  private static Optional<NodeReport.Entities> troubled(
+      Optional<List<String>> waitingTypes,
+      Optional<List<String>> unindexed,
+      Optional<List<String>> stuckActivities) {
+    return Optional.of(
+        new NodeReport.Entities(
+            0,
+            List.of(),
+            waitingTypes,
+            unindexed,
+            stuckActivities,
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty()));
   }
 }

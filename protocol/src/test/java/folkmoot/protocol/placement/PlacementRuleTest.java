@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PlacementRuleTest {
   private static final EngineTypes TYPES =
       new EngineTypes(List.of(RaftStrategy.RAFT, QuorumStrategy.QUORUM, PbftStrategy.PBFT));
-  private static final PlacementRule RULE = new PlacementRule(TYPES, CatalogRule.strict(), 2);
+  private static final PlacementRule RULE = new PlacementRule(TYPES, CatalogRule.strict(), 2, 2);
   private static final PlacementRule PER_NODE =
       new PlacementRule(TYPES, CatalogRule.strict(), 64, 2);
 

@@ -15,12 +15,11 @@ public final class RocksRowStore implements RowStore {
   private final SyncedRocks rocks;
   private final Consumer<String> damage;
 
-  /** Opens the database in this folder, or creates one. */
-  public RocksRowStore(Path folder) {
-    this(folder, any -> {});
-  }
-
-  /** Also tells {@code damage}, on any thread, of each damage that a call meets. */
+  /**
+   * Opens the database in this folder, or creates one.
+   *
+   * @param damage is told, on any thread, of each damage that a call meets
+   */
   public RocksRowStore(Path folder, Consumer<String> damage) {
     this.damage = damage;
     this.folder = folder;

@@ -10,6 +10,6 @@ class RocksRowStoreTest extends RowStoreContract {
 
   @Override
   protected RowStore open() {
-    return new RocksRowStore(folder);
+    return new RocksRowStore(folder, damage -> {});
   }
 }

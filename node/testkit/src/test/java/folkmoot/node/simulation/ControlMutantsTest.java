@@ -12,6 +12,7 @@ import folkmoot.protocol.data.Transaction.Step;
 import folkmoot.protocol.entity.Call;
 import folkmoot.protocol.entity.CallRule;
 import folkmoot.protocol.entity.CleanupRule;
+import folkmoot.protocol.entity.CodeVersion;
 import folkmoot.protocol.entity.Due;
 import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.entity.IndexList;
@@ -140,7 +141,7 @@ class ControlMutantsTest {
                   String keyspace, Message cause, Request request, int earlier, String role) {
                 return STANDARD.derive(
                     keyspace,
-                    new Message(0, cause.to(), 1, cause.command(), cause.body()),
+                    new Message(0, cause.to(), CodeVersion.of(1), cause.command(), cause.body()),
                     request,
                     earlier,
                     role);

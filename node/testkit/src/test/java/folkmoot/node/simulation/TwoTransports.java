@@ -9,11 +9,11 @@ import folkmoot.node.simulation.machine.SimulatedSystem;
 import folkmoot.node.transport.FlowRule;
 import folkmoot.node.transport.Frame;
 import folkmoot.node.transport.SendBudget;
+import folkmoot.node.transport.SpeaksSamples;
 import folkmoot.node.transport.Transport;
 import folkmoot.node.transport.TransportSettings;
 import folkmoot.node.transport.WireCodec;
 import folkmoot.protocol.heap.Share;
-import folkmoot.protocol.membership.Speaks;
 import folkmoot.protocol.metrics.Meters;
 import folkmoot.protocol.raft.Voter;
 import folkmoot.protocol.wire.EngineMessage;
@@ -110,8 +110,7 @@ final class TwoTransports implements AutoCloseable {
     for (End end : List.of(near, far)) {
       network()
           .narrow(end.address(), end.other().address(), new NarrowLink(bitsPerSecond, ONE_WAY));
-      end.tellOther(
-          new Speaks(end.voter.diskId(), 1, level, "test", Optional.empty(), Optional.empty()));
+      end.tellOther(SpeaksSamples.plain(end.voter.diskId(), 1, level, "test"));
     }
     run(Duration.ofSeconds(1));
   }
