@@ -118,20 +118,13 @@ public final class RunningNode {
    * @throws IOException if its folder cannot be used
    */
   public static RunningNode start(Config config) throws IOException {
-    return start(config, RaftRules.paper());
+    return start(config, RaftRules.paper(), Plugins.find(config));
   }
 
   /**
-   * The same by other rules: to see that what checks nodes finds a broken one.
-   *
-   * @throws folkmoot.node.settings.RefusedSetting if a setting is not allowed
-   * @throws IOException if its folder cannot be used
+   * Starts a node with these plug-ins, and looks for no others. Tests pass broken rules, to see
+   * that the checks of nodes find them.
    */
-  public static RunningNode start(Config config, RaftRules rules) throws IOException {
-    return start(config, rules, Plugins.find(config));
-  }
-
-  /** Starts a node with these plug-ins, and looks for no others. */
   public static RunningNode start(Config config, RaftRules rules, Plugins plugins)
       throws IOException {
     return start(config, NodeRules.STANDARD.with(rules), plugins);

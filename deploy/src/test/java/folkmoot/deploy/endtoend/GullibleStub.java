@@ -1,7 +1,9 @@
 package folkmoot.deploy.endtoend;
 
+import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import folkmoot.node.RunningNode;
+import folkmoot.node.plugin.Plugins;
 import folkmoot.protocol.raft.CheckQuorumRule;
 import folkmoot.protocol.raft.Configuration;
 import folkmoot.protocol.raft.LogTerms;
@@ -20,7 +22,8 @@ public final class GullibleStub {
 
   /** Takes its settings from the environment, and runs until it is killed. */
   public static void main(String[] arguments) throws IOException {
-    RunningNode.start(ConfigFactory.load(), rules());
+    Config config = ConfigFactory.load();
+    RunningNode.start(config, rules(), Plugins.find(config));
   }
 
   private static RaftRules rules() {

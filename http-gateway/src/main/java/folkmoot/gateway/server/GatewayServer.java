@@ -63,16 +63,9 @@ public final class GatewayServer {
   /**
    * Binds the port of {@code settings} and serves.
    *
+   * @param tls makes an engine in server mode for each connection. If it is given, the server
+   *     speaks HTTPS.
    * @return fails with an {@link UncheckedIOException} that names host and port if it cannot bind
-   */
-  public static CompletionStage<GatewayServer> bind(
-      ActorSystem<?> system, GatewaySettings settings, Backends backends) {
-    return bind(system, settings, backends, Optional.empty());
-  }
-
-  /**
-   * Serves HTTPS instead if {@code tls} is given, which makes an engine in server mode for each
-   * connection.
    */
   public static CompletionStage<GatewayServer> bind(
       ActorSystem<?> system,

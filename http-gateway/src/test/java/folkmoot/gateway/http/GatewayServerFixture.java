@@ -191,7 +191,8 @@ final class GatewayServerFixture implements AutoCloseable {
                     System::currentTimeMillis,
                     heap,
                     meters,
-                    Tracing.NONE))
+                    Tracing.NONE),
+                Optional.empty())
             .toCompletableFuture()
             .join();
   }

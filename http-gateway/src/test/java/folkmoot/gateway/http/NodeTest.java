@@ -198,7 +198,8 @@ class NodeTest {
                               System::currentTimeMillis,
                               CountedHeap.smallest(),
                               door.meters,
-                              Tracing.NONE))
+                              Tracing.NONE),
+                          Optional.empty())
                       .toCompletableFuture()
                       .join())
           .isInstanceOf(CompletionException.class)

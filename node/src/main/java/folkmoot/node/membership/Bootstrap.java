@@ -153,18 +153,10 @@ public final class Bootstrap {
   }
 
   /**
+   * Returns the actor for one start of a node.
+   *
    * @param identity opened for this incarnation, and from now on written by this actor only
    */
-  public static Behavior<Command> create(
-      BootstrapSettings settings,
-      Identity identity,
-      ActorRef<Transport.Command> transport,
-      BootstrapRule rule,
-      ActorRef<? super Outcome> parent) {
-    return create(settings, identity, transport, rule, HelloTurns.none(), parent);
-  }
-
-  /** The same for a node that sends heartbeats. */
   public static Behavior<Command> create(
       BootstrapSettings settings,
       Identity identity,

@@ -43,11 +43,6 @@ public final class HelloTurns {
     this.interval = interval;
   }
 
-  /** Returns turns in which every peer is greeted in every round. */
-  static HelloTurns none() {
-    return new HelloTurns(PeerLiveness.NONE, () -> 0, Duration.ZERO);
-  }
-
   /** Returns those of the last Hellos of all peers for which heartbeats stand in. */
   List<Hello> confirmed(Collection<Hello> latest) {
     return latest.size() <= PER_ROUND

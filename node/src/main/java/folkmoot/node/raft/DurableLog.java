@@ -166,11 +166,6 @@ final class DurableLog {
     hardStateSequence = sequence;
   }
 
-  /** Adds entries at the end; they continue the log. */
-  void append(List<LogEntry> entries) {
-    append(0, entries);
-  }
-
   /** Forgets the log from an index on (0: nothing) and adds entries at its then end. */
   void append(long truncateFrom, List<LogEntry> entries) {
     if (truncateFrom > 0) {

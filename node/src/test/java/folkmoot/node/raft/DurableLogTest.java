@@ -26,7 +26,7 @@ class DurableLogTest {
 
   @Test
   void a_write_counts_once_it_is_on_the_disk() {
-    log.append(entries(1, 3, 5));
+    log.append(0, entries(1, 3, 5));
     assertThat(log.durableIndex()).isEqualTo(2);
     log.persisted(1);
     assertThat(log.durableIndex()).isEqualTo(5);
@@ -34,7 +34,7 @@ class DurableLogTest {
 
   @Test
   void a_late_report_of_what_was_overwritten_counts_for_what_is_left_of_it() {
-    log.append(entries(1, 3, 5));
+    log.append(0, entries(1, 3, 5));
     log.append(5, entries(2, 5, 6));
     log.persisted(1);
     assertThat(log.durableIndex()).isEqualTo(4);
@@ -45,7 +45,7 @@ class DurableLogTest {
   /** The disk may have 3.2 and not yet the second 3.1: a crash now brings back the former. */
   @Test
   void an_entry_that_was_overwritten_and_came_back_is_not_durable_by_its_first_write() {
-    log.append(entries(1, 3, 5));
+    log.append(0, entries(1, 3, 5));
     log.append(3, entries(2, 3, 4));
     log.append(3, entries(1, 3, 5));
     log.persisted(1);

@@ -32,16 +32,12 @@ public final class HashRing {
   }
 
   /**
-   * The sites that keep what bears this name, the next on the ring first, and over as many
+   * Returns the sites that keep what bears this name, the next on the ring first, and over as many
    * datacenters as there are: another copy goes where there are the fewest.
    *
    * @param count how many; all sites if there are no more
+   * @param excess says how far a site is beyond its share. Sites with less are preferred.
    */
-  public List<NodeLocation> owners(String name, int count) {
-    return owners(name, count, site -> 0);
-  }
-
-  /** Returns the owners, and prefers the sites that are least beyond their share. */
   List<NodeLocation> owners(String name, int count, ToIntFunction<NodeLocation> excess) {
     List<NodeLocation> left = new ArrayList<>(clockwiseFrom(Hash64.of(name)));
     left.sort(Comparator.comparingInt(excess));

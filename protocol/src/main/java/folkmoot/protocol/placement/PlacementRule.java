@@ -102,17 +102,9 @@ public record PlacementRule(EngineTypes types, CatalogRule rule, int moves, int 
 
   /**
    * Returns the catalog with all moves that can begin now, and without the leaving nodes that keep
-   * nothing any more.
+   * nothing any more. No move goes to a node that could not serve the copy.
    *
    * @param heard the disks that answer. They decide when a group moves, but never where to.
-   */
-  public Catalog next(Catalog catalog, SortedSet<Voter> heard) {
-    return next(catalog, heard, (nodeId, strategy) -> false, (nodeId, group) -> false);
-  }
-
-  /**
-   * Returns the next catalog without a move to a node that could not serve the copy.
-   *
    * @param lacks tells whether a node, by its id, lacks the engine of a strategy
    * @param lacksRoom tells whether a node, by its id, has no room for the copy of a group
    */

@@ -76,12 +76,8 @@ public final class HistoryPage {
    * Adds a change behind all others.
    *
    * @param keyOffset where in {@code key} its UTF-8 bytes begin
+   * @param version is the index of its position, or that of an earlier entry
    */
-  public void add(Position position, Kind kind, byte[] key, int keyOffset, byte[] value) {
-    add(position, kind, key, keyOffset, value, position.index());
-  }
-
-  /** The same for a change whose version may be that of an earlier entry. */
   public void add(
       Position position, Kind kind, byte[] key, int keyOffset, byte[] value, long version) {
     Invariants.check(last.isBefore(position), "%s comes after %s", position, last);

@@ -8,12 +8,15 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.ToIntFunction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("slow")
 @Tag("long")
 class HashRingTest {
+  private static final ToIntFunction<NodeLocation> NO_EXCESS = site -> 0;
+
   private static final int NAMES = 10_000;
 
   static SortedSet<NodeLocation> sites(String... places) {
@@ -27,7 +30,7 @@ class HashRingTest {
   }
 
   private static NodeLocation first(HashRing ring, int name) {
-    return ring.owners("name-" + name, 1).get(0);
+    return ring.owners("name-" + name, 1, NO_EXCESS).get(0);
   }
 
   @Test
@@ -72,7 +75,7 @@ class HashRingTest {
   void copiesAreSpreadOverDatacentersAndThenOverNodes() {
     HashRing ring = new HashRing(sites("a", "a", "a", "b", "b"));
     for (int name = 0; name < 200; name++) {
-      List<NodeLocation> owners = ring.owners("name-" + name, 4);
+      List<NodeLocation> owners = ring.owners("name-" + name, 4, NO_EXCESS);
       assertThat(owners).doesNotHaveDuplicates().hasSize(4);
       assertThat(owners.stream().filter(location -> location.datacenter().equals("b"))).hasSize(2);
       assertThat(owners.subList(0, 2).stream().map(NodeLocation::place)).doesNotHaveDuplicates();
@@ -81,8 +84,8 @@ class HashRingTest {
 
   @Test
   void moreThanThereAreIsAll() {
-    assertThat(new HashRing(sites("a", "b")).owners("name", 3)).hasSize(2);
-    assertThat(new HashRing(sites()).owners("name", 3)).isEmpty();
+    assertThat(new HashRing(sites("a", "b")).owners("name", 3, NO_EXCESS)).hasSize(2);
+    assertThat(new HashRing(sites()).owners("name", 3, NO_EXCESS)).isEmpty();
   }
 
   /** Data hangs on it: what was placed by one version must be found by the next. */
@@ -91,7 +94,7 @@ class HashRingTest {
     HashRing ring = new HashRing(sites("a", "a", "b", "b", "c"));
     StringBuilder owners = new StringBuilder();
     for (int name = 0; name < 8; name++) {
-      ring.owners("orders." + name, 3)
+      ring.owners("orders." + name, 3, NO_EXCESS)
           .forEach(location -> owners.append(location.voter().nodeId().charAt(5)));
       owners.append(' ');
     }

@@ -97,7 +97,7 @@ class EvenKeyspacesTest {
   private boolean step(Predicate<Keyspace.Group> ends, String silentNode) {
     SortedSet<Voter> heard = topology().disksIn(NodeEntry.State.MEMBER, NodeEntry.State.LEAVING);
     heard.removeIf(disk -> disk.nodeId().equals(silentNode));
-    catalog = RULE.next(catalog, heard);
+    catalog = PlacementRuleTest.next(RULE, catalog, heard);
     List<Keyspace.Group> moving =
         catalog.groups().stream().filter(group -> group.move().isPresent()).toList();
     for (Keyspace.Group group : moving) {

@@ -82,7 +82,7 @@ class PlacementRuleTest {
 
   /** Finishes each move as an engine would, until the rule has nothing left to do. */
   private static Catalog settle(Catalog catalog) {
-    Catalog next = RULE.next(catalog, running(catalog));
+    Catalog next = next(RULE, catalog, running(catalog));
     assertThat(moving(next)).hasSizeLessThanOrEqualTo(2);
     for (Keyspace.Group group : moving(next)) next = next.with(group.moved());
     return next.equals(catalog) ? next : settle(next);
@@ -106,12 +106,12 @@ class PlacementRuleTest {
   void manyNodesShareTheMovesOfALostOne() {
     for (EngineType type : List.of(RaftStrategy.RAFT, QuorumStrategy.QUORUM)) {
       Catalog lost = with(cluster(30, type, 256), node(9, "disk").in(NodeEntry.State.LOST));
-      assertThat(moving(RULE.next(lost, running(lost)))).hasSize(2);
-      Catalog begun = PER_NODE.next(lost, running(lost));
+      assertThat(moving(next(RULE, lost, running(lost)))).hasSize(2);
+      Catalog begun = next(PER_NODE, lost, running(lost));
       assertThat(moving(begun)).hasSizeGreaterThan(4);
       for (Voter disk : running(lost))
         assertThat(moving(begun)).filteredOn(group -> group.isAt(disk.nodeId())).hasSizeLessThan(3);
-      assertThat(PER_NODE.next(begun, running(lost))).as("open moves count").isEqualTo(begun);
+      assertThat(next(PER_NODE, begun, running(lost))).as("open moves count").isEqualTo(begun);
     }
   }
 
@@ -120,7 +120,7 @@ class PlacementRuleTest {
     Catalog before = cluster(30, RaftStrategy.RAFT, 256);
     for (NodeEntry node : List.of(node(31, "disk"), node(9, "new"))) {
       Catalog changed = with(before, node);
-      assertThat(moving(PER_NODE.next(changed, running(changed)))).hasSize(2);
+      assertThat(moving(next(PER_NODE, changed, running(changed)))).hasSize(2);
     }
   }
 
@@ -150,7 +150,7 @@ class PlacementRuleTest {
   void aLeavingNodeIsRemovedWhenItKeepsNothing() {
     Catalog leaving =
         with(cluster(5, QuorumStrategy.QUORUM, 16), node(1, "disk").in(NodeEntry.State.LEAVING));
-    Catalog begun = RULE.next(leaving, running(leaving));
+    Catalog begun = next(RULE, leaving, running(leaving));
     assertThat(moving(begun)).extracting(Keyspace.Group::id).hasSize(2).contains(Keyspace.SYSTEM);
     assertThat(begun.disks().isRemoved("node-1")).isFalse();
     Catalog done = settle(begun);
@@ -163,8 +163,8 @@ class PlacementRuleTest {
   void theRemovalOfADeadNewNodeUndoesItsMoves() {
     Catalog before = cluster(3, QuorumStrategy.QUORUM, 8);
     Catalog added = with(before, node(4, "disk"));
-    assertThat(RULE.next(added, running(before))).as("it is not heard").isEqualTo(added);
-    Catalog begun = RULE.next(added, running(added));
+    assertThat(next(RULE, added, running(before))).as("it is not heard").isEqualTo(added);
+    Catalog begun = next(RULE, added, running(added));
     assertThat(moving(begun)).hasSize(2);
     assertThat(settle(with(begun, node(4, "disk").in(NodeEntry.State.LOST))).groups())
         .allSatisfy(group -> assertThat(group.members()).isEqualTo(group.founders()));
@@ -207,5 +207,10 @@ class PlacementRuleTest {
         .hasSizeBetween(51, 53);
     assertThat(plan.surplus("node-1", new TreeSet<>(List.of("orders.1.0", "orders.1.1"))))
         .isEmpty();
+  }
+
+  /** No node lacks an engine or room. */
+  static Catalog next(PlacementRule rule, Catalog catalog, SortedSet<Voter> heard) {
+    return rule.next(catalog, heard, (nodeId, strategy) -> false, (nodeId, group) -> false);
   }
 }

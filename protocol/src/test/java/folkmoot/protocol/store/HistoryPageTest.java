@@ -55,7 +55,7 @@ class HistoryPageTest {
 
   private static void add(HistoryPage page, ChangeEvent event) {
     byte[] key = ("\1" + event.key()).getBytes(StandardCharsets.UTF_8);
-    page.add(event.position(), event.kind(), key, 1, event.value());
+    page.add(event.position(), event.kind(), key, 1, event.value(), event.position().index());
   }
 
   /** The bytes stand in the state: those of another version would differ from it. */

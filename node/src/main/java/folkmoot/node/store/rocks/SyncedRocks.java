@@ -146,14 +146,10 @@ public final class SyncedRocks implements AutoCloseable {
   }
 
   /**
-   * Reads the rows of a range in their order.
+   * Reads the rows of a range, in ascending or descending order.
    *
    * @param each returns false to end
    */
-  public void forEach(Range range, Predicate<Row> each) throws RocksDBException {
-    forEach(range, false, each);
-  }
-
   void forEach(Range range, boolean descends, Predicate<Row> each) throws RocksDBException {
     use.readLock().lock();
     try {

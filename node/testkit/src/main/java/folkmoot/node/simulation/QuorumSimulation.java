@@ -133,11 +133,6 @@ public final class QuorumSimulation extends SimulationDriver {
     public Plan withObjects() {
       return new Plan(nodes, faulty, selection, rules, moves, true);
     }
-
-    /** The same by other rules. */
-    public Plan by(QuorumRules others) {
-      return new Plan(nodes, faulty, selection, others, moves, hasObjects);
-    }
   }
 
   private final Plan plan;

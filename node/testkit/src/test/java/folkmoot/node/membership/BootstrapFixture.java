@@ -109,6 +109,7 @@ final class BootstrapFixture {
                   identity(),
                   testKit.spawn(links(this)),
                   BootstrapRule.STRICT,
+                  NoHeartbeats.turns(),
                   outcomes.ref()));
       return this;
     }

@@ -64,7 +64,13 @@ class HelloTimingTest {
             false,
             RepairOffer.NONE);
     testKit.spawn(
-        Bootstrap.create(settings, identity, transport.ref(), BootstrapRule.STRICT, parent.ref()));
+        Bootstrap.create(
+            settings,
+            identity,
+            transport.ref(),
+            BootstrapRule.STRICT,
+            NoHeartbeats.turns(),
+            parent.ref()));
     Transport.Register register = transport.expectMessageClass(Transport.Register.class);
     assertThat(register.channel()).isEqualTo(Hello.CHANNEL);
     return register.recipient();

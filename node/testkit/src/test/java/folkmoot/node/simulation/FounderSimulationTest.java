@@ -6,6 +6,7 @@ import folkmoot.gateway.CountedHeap;
 import folkmoot.node.membership.Bootstrap;
 import folkmoot.node.membership.BootstrapSettings;
 import folkmoot.node.membership.Identity;
+import folkmoot.node.membership.NoHeartbeats;
 import folkmoot.node.simulation.machine.SeededRandom;
 import folkmoot.node.simulation.machine.SimulatedDisk;
 import folkmoot.node.simulation.machine.SimulatedMachine;
@@ -226,7 +227,12 @@ class FounderSimulationTest {
               identity.voter(),
               context.spawnAnonymous(
                   Bootstrap.create(
-                      settings, identity, transport, plan.rule(), context.getSelf()))));
+                      settings,
+                      identity,
+                      transport,
+                      plan.rule(),
+                      NoHeartbeats.turns(),
+                      context.getSelf()))));
       return Behaviors.receiveMessage(
           outcome -> {
             told(id, outcome);

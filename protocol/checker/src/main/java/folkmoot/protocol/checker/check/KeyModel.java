@@ -9,8 +9,6 @@ import java.util.Optional;
 
 /** The models, which differ in the actions that they know. */
 enum KeyModel implements Model {
-  REGISTER(Action.Read.class, Action.Write.class),
-  COMPARE_AND_SET_REGISTER(Action.Read.class, Action.Write.class, Action.CompareAndSet.class),
   COUNTER(Action.Read.class, Action.Increment.class),
   STORE(
       Action.Read.class,
@@ -92,6 +90,6 @@ enum KeyModel implements Model {
   }
 
   private String label() {
-    return name().toLowerCase(java.util.Locale.ROOT).replace('_', ' ');
+    return name().toLowerCase(java.util.Locale.ROOT);
   }
 }

@@ -5,15 +5,6 @@ import java.util.Optional;
 
 /** What one key is: what every operation means if operations happen one after the other. */
 public interface Model {
-  /** A register: reads and writes. */
-  static Model register() {
-    return KeyModel.REGISTER;
-  }
-
-  /** A register with compare-and-set. */
-  static Model compareAndSetRegister() {
-    return KeyModel.COMPARE_AND_SET_REGISTER;
-  }
 
   /** A counter that starts from 0: reads and increments; to read nothing is to read 0. */
   static Model counter() {
