@@ -3,7 +3,7 @@ package folkmoot.pow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.node.engine.EngineContext;
-import folkmoot.node.store.RocksRowStore;
+import folkmoot.node.store.rocks.RocksRowStore;
 import folkmoot.node.time.Clock;
 import folkmoot.node.transport.Transport;
 import folkmoot.pow.chain.Chain;
@@ -39,7 +39,7 @@ class CatchUpTest {
 
   @BeforeEach
   void open(@TempDir Path folder) {
-    rocks = new RocksRowStore(folder);
+    rocks = new RocksRowStore(folder, damage -> {});
     slow = copy("slow");
     ahead = copy("ahead");
     for (int i = 0; i < 40; i++) ahead.chain().add(List.of(mine(ahead.chain(), 100)));

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.node.engine.EngineContext;
 import folkmoot.node.engine.EngineHost;
-import folkmoot.node.store.RocksRowStore;
+import folkmoot.node.store.rocks.RocksRowStore;
 import folkmoot.node.time.Clock;
 import folkmoot.node.transport.Transport;
 import folkmoot.pow.chain.Chain;
@@ -165,7 +165,7 @@ class ReplicaTest {
 
     Copy(String name, Path folder) {
       this.name = name;
-      this.rows = new RocksRowStore(folder.resolve(name));
+      this.rows = new RocksRowStore(folder.resolve(name), damage -> {});
       PowEngine engine =
           new PowEngine(
               host(), PowRules.standard(), new Budget(20, 1), Block.FULL_BYTES, PowObserver.NONE);

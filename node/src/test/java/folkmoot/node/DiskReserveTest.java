@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import folkmoot.node.journal.FileDisk;
 import folkmoot.node.journal.ForwardingDisk;
 import folkmoot.node.store.DiskBudget;
-import folkmoot.node.store.RocksRowStore;
 import folkmoot.node.store.RowStore;
 import folkmoot.node.store.RowStore.Row;
 import folkmoot.node.store.StoreFailedException;
+import folkmoot.node.store.rocks.RocksRowStore;
 import folkmoot.node.time.Clock;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
@@ -88,7 +88,7 @@ class DiskReserveTest {
   @Test
   void rowsOfOtherNodesLeaveThatQuarterToo() {
     List<Row> put = List.of(new Row(ONE, Optional.of(ONE)));
-    try (RowStore rows = new RocksRowStore(folder.resolve("rows"))) {
+    try (RowStore rows = new RocksRowStore(folder.resolve("rows"), damage -> {})) {
       withFree(RESERVE / 4).guard(rows).write(put);
       RowStore full = withFree(RESERVE / 4 - 1).guard(rows);
       assertThatThrownBy(() -> full.write(put)).isInstanceOf(StoreFailedException.class);

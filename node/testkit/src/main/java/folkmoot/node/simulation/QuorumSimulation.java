@@ -1,6 +1,7 @@
 package folkmoot.node.simulation;
 
 import folkmoot.node.quorum.QuorumObserver;
+import folkmoot.node.simulation.machine.Machines;
 import folkmoot.protocol.data.JsonValue;
 import folkmoot.protocol.quorum.ConflictPolicy;
 import folkmoot.protocol.quorum.Dot;
@@ -131,11 +132,6 @@ public final class QuorumSimulation extends SimulationDriver {
 
     public Plan withObjects() {
       return new Plan(nodes, faulty, selection, rules, moves, true);
-    }
-
-    /** The same by other rules. */
-    public Plan by(QuorumRules others) {
-      return new Plan(nodes, faulty, selection, others, moves, hasObjects);
     }
   }
 

@@ -2,7 +2,7 @@ package folkmoot.node.membership;
 
 import static folkmoot.node.Poll.PATIENCE;
 
-import folkmoot.node.simulation.SimulatedDisk;
+import folkmoot.node.simulation.machine.SimulatedDisk;
 import folkmoot.node.transport.Transport;
 import folkmoot.protocol.membership.BootstrapRule;
 import folkmoot.protocol.membership.DiskAssignments;
@@ -109,6 +109,7 @@ final class BootstrapFixture {
                   identity(),
                   testKit.spawn(links(this)),
                   BootstrapRule.STRICT,
+                  NoHeartbeats.turns(),
                   outcomes.ref()));
       return this;
     }

@@ -2,7 +2,7 @@ package folkmoot.node.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import folkmoot.node.simulation.SimulatedDisk;
+import folkmoot.node.simulation.machine.SimulatedDisk;
 import folkmoot.node.time.SettledTime;
 import folkmoot.node.transport.Transport;
 import folkmoot.protocol.membership.BootstrapRule;
@@ -64,7 +64,13 @@ class HelloTimingTest {
             false,
             RepairOffer.NONE);
     testKit.spawn(
-        Bootstrap.create(settings, identity, transport.ref(), BootstrapRule.STRICT, parent.ref()));
+        Bootstrap.create(
+            settings,
+            identity,
+            transport.ref(),
+            BootstrapRule.STRICT,
+            NoHeartbeats.turns(),
+            parent.ref()));
     Transport.Register register = transport.expectMessageClass(Transport.Register.class);
     assertThat(register.channel()).isEqualTo(Hello.CHANNEL);
     return register.recipient();

@@ -6,6 +6,14 @@ import folkmoot.gateway.CountedHeap;
 import folkmoot.node.membership.Bootstrap;
 import folkmoot.node.membership.BootstrapSettings;
 import folkmoot.node.membership.Identity;
+import folkmoot.node.membership.NoHeartbeats;
+import folkmoot.node.simulation.machine.SeededRandom;
+import folkmoot.node.simulation.machine.SimulatedDisk;
+import folkmoot.node.simulation.machine.SimulatedMachine;
+import folkmoot.node.simulation.machine.SimulatedNetwork;
+import folkmoot.node.simulation.machine.SimulatedSystem;
+import folkmoot.node.simulation.machine.ViolationLog;
+import folkmoot.node.simulation.machine.VirtualTime;
 import folkmoot.node.transport.Frame;
 import folkmoot.node.transport.SendBudget;
 import folkmoot.node.transport.Transport;
@@ -219,7 +227,12 @@ class FounderSimulationTest {
               identity.voter(),
               context.spawnAnonymous(
                   Bootstrap.create(
-                      settings, identity, transport, plan.rule(), context.getSelf()))));
+                      settings,
+                      identity,
+                      transport,
+                      plan.rule(),
+                      NoHeartbeats.turns(),
+                      context.getSelf()))));
       return Behaviors.receiveMessage(
           outcome -> {
             told(id, outcome);

@@ -1,14 +1,19 @@
 package folkmoot.node.simulation;
 
 import folkmoot.gateway.CountedHeap;
+import folkmoot.node.simulation.machine.Machines;
+import folkmoot.node.simulation.machine.NarrowLink;
+import folkmoot.node.simulation.machine.SimulatedMachine;
+import folkmoot.node.simulation.machine.SimulatedNetwork;
+import folkmoot.node.simulation.machine.SimulatedSystem;
 import folkmoot.node.transport.FlowRule;
 import folkmoot.node.transport.Frame;
 import folkmoot.node.transport.SendBudget;
+import folkmoot.node.transport.SpeaksSamples;
 import folkmoot.node.transport.Transport;
 import folkmoot.node.transport.TransportSettings;
 import folkmoot.node.transport.WireCodec;
 import folkmoot.protocol.heap.Share;
-import folkmoot.protocol.membership.Speaks;
 import folkmoot.protocol.metrics.Meters;
 import folkmoot.protocol.raft.Voter;
 import folkmoot.protocol.wire.EngineMessage;
@@ -105,8 +110,7 @@ final class TwoTransports implements AutoCloseable {
     for (End end : List.of(near, far)) {
       network()
           .narrow(end.address(), end.other().address(), new NarrowLink(bitsPerSecond, ONE_WAY));
-      end.tellOther(
-          new Speaks(end.voter.diskId(), 1, level, "test", Optional.empty(), Optional.empty()));
+      end.tellOther(SpeaksSamples.plain(end.voter.diskId(), 1, level, "test"));
     }
     run(Duration.ofSeconds(1));
   }
