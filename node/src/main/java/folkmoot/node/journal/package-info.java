@@ -1,7 +1,8 @@
 /**
  * Writes the logs, terms and votes of all Raft groups of a node to disk (Raft Figure 2, "persistent
  * state"). All groups share one row of segment files, so one sync makes the writes of many groups
- * durable.
+ * durable. {@link folkmoot.node.journal.Journal} defines the messages, and {@code JournalBehavior}
+ * handles them.
  *
  * <table>
  * <caption>Messages of {@link folkmoot.node.journal.Journal}</caption>
