@@ -84,7 +84,7 @@ final class EntityPartitions {
   /** An operator asks about calls, whose host this node is. */
   record Operate(ClientRequest request) implements Command {}
 
-  private record AtWork(String group, String type) implements Command {}
+  record AtWork(String group, String type) implements Command {}
 
   private record UpdateMeters() implements Command {}
 
