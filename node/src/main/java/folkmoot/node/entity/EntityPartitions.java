@@ -2,8 +2,6 @@ package folkmoot.node.entity;
 
 import folkmoot.entity.ActivityWorker;
 import folkmoot.node.transport.Transport;
-import folkmoot.protocol.ByteReader;
-import folkmoot.protocol.ByteWriter;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceContent;
 import folkmoot.protocol.catalog.VersionPin;
@@ -17,7 +15,6 @@ import folkmoot.protocol.data.Transaction.Step;
 import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.entity.EventKeys;
 import folkmoot.protocol.entity.Repairs;
-import folkmoot.protocol.entity.Stored;
 import folkmoot.protocol.wire.EngineMessage;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -84,6 +81,7 @@ final class EntityPartitions {
   /** An operator asks about calls, whose host this node is. */
   record Operate(ClientRequest request) implements Command {}
 
+  /** A scheduler of this node makes attempts at the calls of a type. */
   record AtWork(String group, String type) implements Command {}
 
   private record UpdateMeters() implements Command {}
@@ -104,15 +102,6 @@ final class EntityPartitions {
   /** A scheduler that is no longer needed takes so many polls to stop, and to drop its calls. */
   private static final int LAST_POLLS = 3;
 
-  /** No plug-in can have this name. */
-  private static final String ENGINE = "_entities";
-
-  /** Begins the message that tells of attempts at calls. No queue has this name. */
-  private static final String AT_WORK = "";
-
-  /** Comes before a queue of calls in a wake that has the tag of an activity in place of a time. */
-  private static final String FREED = "freed/";
-
   /**
    * The actors of one partition.
    *
@@ -127,12 +116,9 @@ final class EntityPartitions {
       SortedMap<String, ActorRef<Cleanup.Command>> erasures,
       SortedMap<String, ActorRef<Cleanup.Command>> expiries) {}
 
-  /** Tells another node that a queue has a command. */
-  private record Wake(String queue, long dueMillis) {}
-
   private final ActorContext<Command> context;
   private final EntityNode node;
-  private final ActorRef<Transport.Command> transport;
+  private final WakeUpRouter wakeUps;
   private final ActorRef<Backlogs.Command> backlogs;
   private final QueueMeters meters;
   private final List<EntityCode<?, ?, ?>> types;
@@ -146,7 +132,7 @@ final class EntityPartitions {
       ActorContext<Command> context, EntityNode node, ActorRef<Transport.Command> transport) {
     this.context = context;
     this.node = node;
-    this.transport = transport;
+    this.wakeUps = new WakeUpRouter(node, transport, this::wakeHere);
     this.backlogs = watched(Backlogs.create(node));
     this.meters = new QueueMeters(node);
     this.types = new ArrayList<>(node.setup().types());
@@ -158,8 +144,7 @@ final class EntityPartitions {
 
     transport.tell(
         new Transport.Register(
-            EngineMessage.channelOf(ENGINE),
-            context.messageAdapter(Transport.Received.class, Received::new)));
+            WakeUpRouter.CHANNEL, context.messageAdapter(Transport.Received.class, Received::new)));
   }
 
   static Behavior<Command> create(EntityNode node, ActorRef<Transport.Command> transport) {
@@ -185,17 +170,16 @@ final class EntityPartitions {
     else if (command instanceof HostsChanged changed) onHostsChanged(changed.group());
     else if (command instanceof Appended appended) onAppended(appended);
     else if (command instanceof Scheduled timer) onScheduled(timer);
-    else if (command instanceof Received received) onReceived(received.received());
+    else if (command instanceof Received received)
+      wakeUps.onReceived((EngineMessage) received.received().message());
     else if (command instanceof IndexTakenOff off) onTakenOff(off);
     else if (command instanceof Operate operate) onOperate(operate.request());
-    else if (command instanceof AtWork atWork) announce(atWork);
+    else if (command instanceof AtWork atWork)
+      wakeUps.sendToOthers(atWork.group(), new WakeUp.HostAtWork(atWork.type()));
     else if (command instanceof Erased erased) onErased(erased);
     else if (command instanceof Drain drain) onDrain(drain);
     else if (command instanceof NameFreed freed)
-      wakeHost(
-          freed.group(),
-          freed.type(),
-          new Wake(FREED + EntityKeys.calls(freed.type()), freed.tag()));
+      wakeUps.sendToHost(freed.group(), new WakeUp.NameFreed(freed.type(), freed.tag()));
     else if (command instanceof QueuesChanged) onQueuesChanged();
     else if (command instanceof BeginPolls) beginPolls();
     else if (command instanceof PollFrom next) pollFrom(next.group());
@@ -281,15 +265,7 @@ final class EntityPartitions {
                             node.served(group))));
     // A cancellation has put a command into the inbox.
     if (ask.command().equals(Repairs.STOP_CALLS))
-      wakeHere(group, new Wake(EntityKeys.inbox(ask.type()), 0));
-  }
-
-  /** Older releases cannot read this message, and drop it. */
-  private void announce(AtWork work) {
-    byte[] body = new ByteWriter().text(AT_WORK).text(work.type()).toBytes();
-    for (String other : node.hosts().nodesWith(work.type()))
-      if (!other.equals(node.self()))
-        transport.tell(new Transport.Send(other, new EngineMessage(ENGINE, work.group(), body)));
+      wakeHere(group, new WakeUp.CommandDue(ask.type(), EntityKeys.inbox(ask.type()), 0));
   }
 
   private void onErased(Erased erased) {
@@ -428,59 +404,15 @@ final class EntityPartitions {
       if (stream.startsWith(EntityKeys.OUTBOXES))
         partition.outboxes().tell(new Outboxes.Wake(Integer.parseInt(suffix)));
       else if (!stream.equals(EntityKeys.PARKED))
-        wakeHost(appended.group(), suffix, new Wake(stream, 0));
+        wakeUps.sendToHost(appended.group(), new WakeUp.CommandDue(suffix, stream, 0));
     }
   }
 
   private void onScheduled(Scheduled timer) {
-    if (timer.dueMillis() - node.clock().wallMillis() <= EntityScheduler.HORIZON.toMillis())
-      wakeHost(
-          timer.group(),
-          timer.type(),
-          new Wake(EntityKeys.timers(timer.type()), timer.dueMillis()));
-  }
-
-  /** A node without a copy does not know the leader, so it wakes a member, which passes it on. */
-  private void wakeHost(String group, String type, Wake wake) {
-    node.hosts()
-        .host(group, type)
-        .ifPresent(host -> send(host, group, type, wake, !node.store().isMember(group)));
-  }
-
-  private void send(String host, String group, String type, Wake wake, boolean isGuess) {
-    if (host.equals(node.self())) wakeHere(group, wake);
-    else
-      transport.tell(
-          new Transport.Send(
-              host,
-              new EngineMessage(
-                  ENGINE,
-                  group,
-                  new ByteWriter()
-                      .text(wake.queue())
-                      .number(wake.dueMillis())
-                      .text(type)
-                      .flag(isGuess)
-                      .toBytes())));
-  }
-
-  private void onReceived(Transport.Received received) {
-    EngineMessage message = (EngineMessage) received.message();
-    Stored.read(() -> ByteReader.readAll(message.body(), from -> reaction(message.group(), from)))
-        .ifPresent(Runnable::run);
-  }
-
-  private Runnable reaction(String group, ByteReader from) {
-    String queue = from.text();
-    if (queue.equals(AT_WORK)) {
-      String calls = EntityKeys.calls(from.text());
-      return () ->
-          scheduler(group, calls).ifPresent(it -> it.tell(EntityScheduler.Signal.HOST_AT_WORK));
-    }
-    Wake wake = new Wake(queue, from.number());
-    String type = from.text();
-    String host = from.flag() ? node.hosts().host(group, type).orElse(node.self()) : node.self();
-    return () -> send(host, group, type, wake, false);
+    if (timer.dueMillis() - node.clock().wallMillis() > EntityScheduler.HORIZON.toMillis()) return;
+    String queue = EntityKeys.timers(timer.type());
+    wakeUps.sendToHost(
+        timer.group(), new WakeUp.CommandDue(timer.type(), queue, timer.dueMillis()));
   }
 
   private Optional<ActorRef<EntityScheduler.Command>> scheduler(String group, String queue) {
@@ -488,13 +420,14 @@ final class EntityPartitions {
         .map(partition -> partition.schedulers().get(queue));
   }
 
-  private void wakeHere(String group, Wake wake) {
-    pollsLeft.replace(group, LAST_POLLS);
-    if (wake.queue().startsWith(FREED))
-      scheduler(group, wake.queue().substring(FREED.length()))
-          .ifPresent(calls -> calls.tell(new EntityScheduler.NameFreed(wake.dueMillis())));
-    else
-      scheduler(group, wake.queue())
-          .ifPresent(scheduler -> scheduler.tell(new EntityScheduler.Wake(wake.dueMillis())));
+  private void wakeHere(String group, WakeUp wakeUp) {
+    if (!(wakeUp instanceof WakeUp.HostAtWork)) pollsLeft.replace(group, LAST_POLLS);
+    scheduler(group, wakeUp.queue()).ifPresent(scheduler -> scheduler.tell(commandFor(wakeUp)));
+  }
+
+  private static EntityScheduler.Command commandFor(WakeUp wakeUp) {
+    if (wakeUp instanceof WakeUp.CommandDue due) return new EntityScheduler.Wake(due.dueMillis());
+    if (wakeUp instanceof WakeUp.NameFreed freed) return new EntityScheduler.NameFreed(freed.tag());
+    return EntityScheduler.Signal.HOST_AT_WORK;
   }
 }

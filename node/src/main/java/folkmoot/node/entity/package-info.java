@@ -19,8 +19,8 @@
  *   <tr><td>{@code Backlogs}<td>node<td>finds the partitions that must refuse commands
  * </table>
  *
- * <p>Beside forwarded commands, nodes send each other only {@code Wake} and {@code AtWork}. If a
- * wake is lost, a poll finds the work.
+ * <p>Beside forwarded commands, nodes send each other only the three kinds of {@code WakeUp},
+ * through their {@code WakeUpRouter}. If a wake is lost, a poll finds the work.
  *
  * <p>Hosts also follow these rules:
  *
