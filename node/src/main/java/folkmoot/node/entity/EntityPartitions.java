@@ -23,7 +23,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.ChildFailed;
@@ -34,8 +33,9 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
- * Keeps the schedulers and the outboxes of each partition of entities, and wakes those that have
- * new work, here or at the host. It polls only the partitions that this node keeps or may host.
+ * Keeps the {@link PartitionActors} of each partition of entities in the catalog, and wakes those
+ * that have new work, here or at the host. It polls only the partitions that this node keeps or may
+ * host.
  */
 final class EntityPartitions {
   sealed interface Command {}
@@ -93,28 +93,13 @@ final class EntityPartitions {
 
   private record Received(Transport.Received received) implements Command {}
 
-  /** Partitions are polled in batches, which share wake-ups but do not crowd out clients. */
+  /**
+   * Partitions are polled in batches, which wake threads less often but do not crowd out clients.
+   */
   private static final int LEAST_BATCH = 8;
 
   private static final int MOST_BATCHES = 32;
   private static final Duration BETWEEN_BATCHES = Duration.ofMillis(10);
-
-  /** A scheduler that is no longer needed takes so many polls to stop, and to drop its calls. */
-  private static final int LAST_POLLS = 3;
-
-  /**
-   * The actors of one partition.
-   *
-   * @param schedulers by the names of their queues
-   * @param builders by their types
-   * @param erasures by their types, as the {@code expiries} are
-   */
-  private record Partition(
-      ActorRef<Outboxes.Command> outboxes,
-      SortedMap<String, ActorRef<EntityScheduler.Command>> schedulers,
-      SortedMap<String, ActorRef<IndexBuilder.Command>> builders,
-      SortedMap<String, ActorRef<Cleanup.Command>> erasures,
-      SortedMap<String, ActorRef<Cleanup.Command>> expiries) {}
 
   private final ActorContext<Command> context;
   private final EntityNode node;
@@ -122,10 +107,9 @@ final class EntityPartitions {
   private final ActorRef<Backlogs.Command> backlogs;
   private final QueueMeters meters;
   private final List<EntityCode<?, ?, ?>> types;
-  private final Map<String, Integer> pollsLeft = new TreeMap<>();
   private boolean isUpdateDue;
   private Map<String, SortedMap<String, VersionPin>> pins = Map.of();
-  private final SortedMap<String, Partition> partitions = new TreeMap<>();
+  private final SortedMap<String, PartitionActors> partitions = new TreeMap<>();
   private SortedMap<String, ActorRef<EntityHost.Command>> hosts = new TreeMap<>();
 
   private EntityPartitions(
@@ -199,28 +183,8 @@ final class EntityPartitions {
         context.scheduleOnce(BETWEEN_BATCHES, context.getSelf(), new PollFrom(group));
         return;
       }
-      if (mayHaveWork(group)) pollsLeft.put(group, LAST_POLLS);
-      else if (pollsLeft.get(group) > 0) pollsLeft.merge(group, -1, Integer::sum);
-      else continue;
-      poll(partitions.get(group));
-      room--;
+      if (partitions.get(group).pollIfNeeded()) room--;
     }
-  }
-
-  private boolean mayHaveWork(String group) {
-    return node.store().isMember(group)
-        || hosts.keySet().stream()
-            .anyMatch(type -> node.hosts().candidates(group, type).contains(node.self()));
-  }
-
-  private void poll(Partition partition) {
-    partition.outboxes().tell(new Outboxes.Poll());
-    partition.schedulers().values().forEach(each -> each.tell(EntityScheduler.Signal.POLL));
-    partition.erasures().values().forEach(each -> each.tell(Cleanup.Signal.POLL));
-    partition.expiries().values().forEach(each -> each.tell(Cleanup.Signal.POLL));
-    for (EntityCode<?, ?, ?> code : types)
-      if (!code.indexes().isEmpty())
-        partition.builders().get(code.name()).tell(IndexBuilder.Signal.POLL);
   }
 
   private void onOffer(Offer offer) {
@@ -240,19 +204,15 @@ final class EntityPartitions {
       node.hosts().offer(code.name(), code.version());
     }
     // All schedulers begin anew, since the lane of a call depends on whether it has a worker.
-    if (isNews)
-      partitions.replaceAll(
-          (group, partition) -> {
-            stopWorkOnTypes(partition);
-            return open(group, partition::outboxes);
-          });
+    if (isNews) partitions.values().forEach(PartitionActors::restartWorkOnTypes);
     else onHostsChanged(Optional.empty());
   }
 
   private void onOperate(ClientRequest request) {
     String group = request.group();
     Operation.Ask ask = (Operation.Ask) request.operation();
-    scheduler(group, EntityKeys.calls(ask.type()))
+    partition(group)
+        .flatMap(partition -> partition.scheduler(EntityKeys.calls(ask.type())))
         .ifPresentOrElse(
             calls -> calls.tell(new EntityScheduler.Operate(request)),
             () ->
@@ -269,8 +229,7 @@ final class EntityPartitions {
   }
 
   private void onErased(Erased erased) {
-    Partition partition = partitions.get(erased.group());
-    if (partition != null) partition.erasures().get(erased.type()).tell(Cleanup.Signal.WAKE);
+    partition(erased.group()).ifPresent(partition -> partition.onErased(erased.type()));
   }
 
   private void onDrain(Drain drain) {
@@ -279,8 +238,7 @@ final class EntityPartitions {
   }
 
   private void onTakenOff(IndexTakenOff off) {
-    Partition partition = partitions.get(off.group());
-    if (partition != null) partition.builders().get(off.type()).tell(IndexBuilder.Signal.TAKEN_OFF);
+    partition(off.group()).ifPresent(partition -> partition.onIndexTakenOff(off.type()));
   }
 
   /** An update reads all partitions, so it is not made for each of them. */
@@ -309,11 +267,8 @@ final class EntityPartitions {
   private void followCatalog() {
     for (String group : List.copyOf(partitions.keySet())) {
       if (node.keyspace(group).isPresent()) continue;
-      Partition dropped = partitions.remove(group);
-      context.stop(dropped.outboxes());
+      partitions.remove(group).stop();
       node.suspended().remove(group);
-      pollsLeft.remove(group);
-      stopWorkOnTypes(dropped);
     }
     for (Keyspace keyspace : node.store().client().keyspaces().all())
       if (KeyspaceContent.of(keyspace.settings()) == KeyspaceContent.ENTITIES)
@@ -325,69 +280,21 @@ final class EntityPartitions {
     if (!pins.equals(before)) onHostsChanged(Optional.empty());
   }
 
-  private void stopWorkOnTypes(Partition partition) {
-    partition.schedulers().values().forEach(context::stop);
-    partition.builders().values().forEach(context::stop);
-    partition.erasures().values().forEach(context::stop);
-    partition.expiries().values().forEach(context::stop);
-  }
-
-  private Partition open(String group) {
-    return open(group, () -> watched(Outboxes.create(node, group, context.getSelf())));
-  }
-
-  private Partition open(String group, Supplier<ActorRef<Outboxes.Command>> outboxes) {
-    pollsLeft.put(group, LAST_POLLS);
-    ActorRef<Command> self = context.getSelf();
-    SortedMap<String, ActorRef<EntityScheduler.Command>> schedulers = new TreeMap<>();
-    hosts.forEach(
-        (type, host) -> {
-          for (DueQueue queue : DueQueue.values())
-            schedulers.put(
-                queue.nameFor(type),
-                watched(
-                    EntityScheduler.create(
-                        node,
-                        new EntityScheduler.Subject(group, type, queue),
-                        host,
-                        () -> self.tell(new AtWork(group, type)))));
-        });
-    SortedMap<String, ActorRef<IndexBuilder.Command>> builders = new TreeMap<>();
-    for (EntityCode<?, ?, ?> code : types)
-      builders.put(
-          code.name(), watched(IndexBuilder.create(node, group, code, hosts.get(code.name()))));
-    Partition partition =
-        new Partition(outboxes.get(), schedulers, builders, new TreeMap<>(), new TreeMap<>());
-    for (EntityCode<?, ?, ?> code : types) {
-      EntityNode.TypeInGroup subject = new EntityNode.TypeInGroup(group, code.name());
-      partition
-          .erasures()
-          .put(code.name(), watched(Cleanup.create(node, subject, self, Erasures::new)));
-      code.type()
-          .eventRetention()
-          .map(keep -> Cleanup.create(node, subject, self, steps -> new EventExpiry(steps, keep)))
-          .ifPresent(expiry -> partition.expiries().put(code.name(), watched(expiry)));
-    }
-    return partition;
+  private PartitionActors open(String group) {
+    return new PartitionActors(context, node, group, types, hosts);
   }
 
   private void onHostsChanged(Optional<String> only) {
-    SortedMap<String, Partition> changed =
+    SortedMap<String, PartitionActors> changed =
         only.map(group -> partitions.subMap(group, group + '\0')).orElse(partitions);
-    changed.keySet().forEach(group -> pollsLeft.put(group, LAST_POLLS));
-    for (Partition partition : changed.values()) {
-      partition
-          .schedulers()
-          .values()
-          .forEach(scheduler -> scheduler.tell(EntityScheduler.Signal.HOST_CHANGED));
-      partition.builders().values().forEach(builder -> builder.tell(IndexBuilder.Signal.POLL));
-      partition.expiries().values().forEach(expiry -> expiry.tell(Cleanup.Signal.POLL));
-      if (only.isPresent()) partition.outboxes().tell(new Outboxes.Poll());
+    for (PartitionActors partition : changed.values()) {
+      partition.onHostsChanged();
+      if (only.isPresent()) partition.pollOutboxes();
     }
   }
 
   private void onAppended(Appended appended) {
-    Partition partition = partitions.get(appended.group());
+    PartitionActors partition = partitions.get(appended.group());
     List<Step> steps = appended.transaction().then();
     for (int index = 0; index < steps.size() && partition != null; index++) {
       if (!(steps.get(index) instanceof Step.Append append)) continue;
@@ -401,8 +308,7 @@ final class EntityPartitions {
                 append.events().size(),
                 Counters.decode(appended.results().get(index).value())));
       String suffix = stream.substring(stream.indexOf('/') + 1);
-      if (stream.startsWith(EntityKeys.OUTBOXES))
-        partition.outboxes().tell(new Outboxes.Wake(Integer.parseInt(suffix)));
+      if (stream.startsWith(EntityKeys.OUTBOXES)) partition.wakeOutbox(Integer.parseInt(suffix));
       else if (!stream.equals(EntityKeys.PARKED))
         wakeUps.sendToHost(appended.group(), new WakeUp.CommandDue(suffix, stream, 0));
     }
@@ -415,19 +321,13 @@ final class EntityPartitions {
         timer.group(), new WakeUp.CommandDue(timer.type(), queue, timer.dueMillis()));
   }
 
-  private Optional<ActorRef<EntityScheduler.Command>> scheduler(String group, String queue) {
-    return Optional.ofNullable(partitions.get(group))
-        .map(partition -> partition.schedulers().get(queue));
-  }
-
   private void wakeHere(String group, WakeUp wakeUp) {
-    if (!(wakeUp instanceof WakeUp.HostAtWork)) pollsLeft.replace(group, LAST_POLLS);
-    scheduler(group, wakeUp.queue()).ifPresent(scheduler -> scheduler.tell(commandFor(wakeUp)));
+    PartitionActors partition = partitions.get(group);
+    if (partition != null) partition.wake(wakeUp);
   }
 
-  private static EntityScheduler.Command commandFor(WakeUp wakeUp) {
-    if (wakeUp instanceof WakeUp.CommandDue due) return new EntityScheduler.Wake(due.dueMillis());
-    if (wakeUp instanceof WakeUp.NameFreed freed) return new EntityScheduler.NameFreed(freed.tag());
-    return EntityScheduler.Signal.HOST_AT_WORK;
+  /** Returns nothing if the group is not in the catalog of this node. */
+  private Optional<PartitionActors> partition(String group) {
+    return Optional.ofNullable(partitions.get(group));
   }
 }

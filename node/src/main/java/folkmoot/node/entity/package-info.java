@@ -7,7 +7,7 @@
  *   <tr><th>actor<th>one for each<th>does
  *   <tr><td>{@code EntityHost}<td>type<td>keeps the mailboxes, runs and commits their turns, and answers clients
  *   <tr><td>{@code JointTurn}<td>turn of bundles<td>runs and commits commands of many entities together
- *   <tr><td>{@code EntityPartitions}<td>node<td>starts and wakes the actors below
+ *   <tr><td>{@code EntityPartitions}<td>node<td>starts and wakes the actors below; {@code PartitionActors} holds those of one partition
  *   <tr><td>{@code EntityScheduler}<td>partition, type and queue<td>gives timers, messages and the results of calls to the host
  *   <tr><td>{@code CallAttempt}<td>attempt at a call<td>calls a participant, or runs an activity
  *   <tr><td>{@code Outboxes}<td>partition<td>starts relays and surveys
