@@ -1,7 +1,5 @@
 package folkmoot.node.crdt;
 
-import folkmoot.crdt.bucket.Bucket;
-import folkmoot.crdt.bucket.BucketName;
 import folkmoot.crdt.bucket.BucketRules;
 import folkmoot.crdt.text.TextDocument;
 import folkmoot.crdt.update.UpdateContext;
@@ -10,21 +8,11 @@ import folkmoot.node.store.ReadBudget;
 import folkmoot.node.time.Clock;
 import folkmoot.node.transport.SendBudget;
 import folkmoot.node.watch.CrdtFeed;
-import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Catalog;
-import folkmoot.protocol.client.ClientReply;
-import folkmoot.protocol.client.ClientReply.Served;
-import folkmoot.protocol.client.ClientRequest;
-import folkmoot.protocol.client.Operation;
-import folkmoot.protocol.client.Role;
-import folkmoot.protocol.crdt.Copies;
-import folkmoot.protocol.crdt.CopyRule;
 import folkmoot.protocol.crdt.CrdtBudget;
 import folkmoot.protocol.crdt.CrdtMessage;
 import folkmoot.protocol.heap.Heap;
-import folkmoot.protocol.heap.Share;
 import folkmoot.protocol.membership.DiskAssignments;
-import folkmoot.protocol.merge.Breadth;
 import folkmoot.protocol.metrics.Meters;
 import folkmoot.protocol.monitor.EngineReport;
 import folkmoot.protocol.monitor.ReplicaReport;
@@ -32,10 +20,8 @@ import folkmoot.protocol.raft.Voter;
 import folkmoot.protocol.wire.WireMessage;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SplittableRandom;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -45,7 +31,6 @@ import org.apache.pekko.actor.ActorIdentity;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.ChildFailed;
-import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.Terminated;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
@@ -64,6 +49,9 @@ import org.apache.pekko.japi.function.Function;
  * Serves the CRDT keyspaces of one node. Its child, the replicator of Pekko Distributed Data,
  * stores the values and sends them to other nodes. The data types and their updates are in {@code
  * folkmoot.crdt}.
+ *
+ * <p>This class is the actor. It follows the groups of the node, and passes each message on: the
+ * requests of clients to {@code CrdtRequests}, and all others to one of the {@code CrdtParts}.
  *
  * <p>An update is answered when it is on the disk of this node, or of as many nodes as the client
  * wants. Other nodes may see it later.
@@ -100,7 +88,7 @@ public final class CrdtStore {
   private record Damaged(String line) implements Engine.Command {}
 
   /**
-   * What it stands among.
+   * The store needs these parts of its node.
    *
    * @param assigned is told on which disks nodes are, once that is on the disk of this node; called
    *     on another thread
@@ -128,41 +116,16 @@ public final class CrdtStore {
       ReadBudget answers,
       Heap heap) {}
 
-  private static final String CRDT_REPLICATOR = "replicator";
-  private static final String DISK_THREAD = "folkmoot.crdt-dispatcher";
-  private static final String DISK_THREADS = "folkmoot.state-machine-dispatcher";
-  private static final String NOT_KNOWN = "This node does not know the keyspace yet";
-  private static final String NO_COPY = "This node has no copy of the keyspace: ask another one";
-  private static final String LEAVING = "This node is leaving the cluster: ask another one";
-  private static final String REMOVED =
-      "This node was removed from the Pekko Cluster, and joins it again";
-
   private final ActorContext<Engine.Command> context;
   private final TimerScheduler<Engine.Command> timers;
   private final Dependencies dependencies;
   private final CrdtSettings settings;
-  private final CrdtMeters meters;
-  private final CrdtMemory memory;
-  private final Served served;
-  private final ReplicatorClient distributed;
-  private final WriteAhead writeAhead;
-  private final Buckets buckets;
-  private final Documents documents;
-  private final Updates updates;
-  private final Deletions deletions;
-  private final DeletedTexts deletedTexts;
-  private final Reads reads;
-  private final WatchRegistry watches;
-  private final org.apache.pekko.actor.typed.ActorRef<DiskAssignments> assignments;
-  private final Set<Pending> pending = new LinkedHashSet<>();
+  private final CrdtParts parts;
+  private final CrdtGroups groups;
+  private final CrdtRequests requests;
 
   /** The groups that were closed here, until the catalog shows that they were dropped. */
   private final Set<String> closed = new LinkedHashSet<>();
-
-  private final CrdtGroups groups;
-  private final ReplicatorWindows windows;
-  private final QuorumRequests quorums;
-  private final GroupMoves moves;
 
   private Optional<String> damage = Optional.empty();
 
@@ -176,95 +139,11 @@ public final class CrdtStore {
     this.timers = timers;
     this.dependencies = dependencies;
     this.settings = settings;
-    this.meters = new CrdtMeters(dependencies.meters());
-    this.memory =
-        new CrdtMemory(dependencies.heap().account(Share.CRDT_VALUES).limitTo(settings.maxBytes()));
-    meters.show(memory);
-    this.served = new Served(dependencies.self().nodeId(), Role.PEER, Optional.empty());
-    ActorRef answers = answers();
-    ActorRef replicator = startReplicator();
-    ActorRef pacer = startPacer(replicator);
-    this.distributed =
-        new ReplicatorClient(
-            replicator, answers, Adapter.toClassic(context.getSystem().ignoreRef()));
-    this.writeAhead = new WriteAhead(answers);
-    this.groups =
-        new CrdtGroups(
-            dependencies.self(),
-            dependencies.disk(),
-            dependencies.network(),
-            dependencies.catalog());
-    LocalEntries entries = new LocalEntries(distributed, writeAhead, dependencies.disk());
-    this.windows =
-        new ReplicatorWindows(
-            distributed,
-            Adapter.toClassic(context.getSystem()),
-            dependencies.sendBudget(),
-            memory,
-            dependencies.clock());
-    this.quorums =
-        new QuorumRequests(
-            distributed, windows, entries, groups, timers, dependencies.random().nextLong());
-
-    var fences = spawnWriter(FenceWriter.create(dependencies.disk()), "fences");
-    this.moves =
-        new GroupMoves(groups, entries, fences, dependencies.node(), Adapter.toTyped(pacer));
-    this.buckets =
-        new Buckets(distributed, quorums, dependencies.rules(), meters, this::onBucketHeard);
-    BucketWrites writes =
-        new BucketWrites(
-            distributed,
-            quorums,
-            writeAhead,
-            buckets,
-            dependencies.rules(),
-            this::now,
-            memory,
-            meters);
-    this.documents =
-        new Documents(
-            distributed,
-            quorums,
-            writeAhead,
-            buckets,
-            writes,
-            this::now,
-            memory,
-            meters,
-            settings.openTexts(),
-            this::onChunkRead);
-    ValueReader valueReader = new ValueReader(buckets, documents);
-    this.deletions =
-        new Deletions(
-            distributed,
-            buckets,
-            writes,
-            dependencies.clock(),
-            (later, delay) -> timers.startSingleTimer(later, delay));
-    this.deletedTexts = new DeletedTexts(distributed, dependencies.disk(), buckets, documents);
-    this.updates = new Updates(buckets, writes, documents, valueReader, deletions);
-    this.reads = new Reads(distributed, buckets, documents, valueReader);
-    this.watches =
-        new WatchRegistry(
-            distributed,
-            buckets,
-            documents,
-            valueReader,
-            dependencies.heap().account(Share.CHANGED_KEYS),
-            () -> context.getSelf().tell(new ServeWatches()));
-    this.assignments =
-        spawnWriter(
-            DiskAssignmentWriter.create(dependencies.disk(), dependencies.assigned()),
-            "disk-assignments");
+    this.parts = new CrdtParts(context, timers, dependencies, settings, callbacks());
+    this.groups = parts.groups;
+    this.requests = new CrdtRequests(parts, dependencies, settings.waiting());
     timers.startTimerWithFixedDelay(new Tick(), settings.gossip().dividedBy(3));
     timers.startTimerWithFixedDelay(new TellBudget(), settings.gossip());
-  }
-
-  private <T> org.apache.pekko.actor.typed.ActorRef<T> spawnWriter(
-      Behavior<T> writer, String name) {
-    var child = context.spawn(writer, name, DispatcherSelector.fromConfig(DISK_THREADS));
-    context.watch(child);
-    return child;
   }
 
   public static Behavior<Engine.Command> create(Dependencies dependencies, CrdtSettings settings) {
@@ -274,32 +153,9 @@ public final class CrdtStore {
                 timers -> new CrdtStore(context, timers, dependencies, settings).serving()));
   }
 
-  private ActorRef startReplicator() {
-    ActorRef replicator =
-        Adapter.actorOf(
-            context,
-            Replication.props(
-                context.getSystem(),
-                settings,
-                RocksDurableStore.props(
-                        dependencies.disk(),
-                        dependencies.clock(),
-                        memory,
-                        meters,
-                        told(context.getSelf()))
-                    .withDispatcher(DISK_THREAD)),
-            CRDT_REPLICATOR);
-    context.watch(Adapter.toTyped(replicator));
-    return replicator;
-  }
-
-  private ActorRef startPacer(ActorRef replicator) {
-    RandomGenerator random = new SplittableRandom(dependencies.random().nextLong());
-    return Adapter.actorOf(
-        context,
-        Replication.pacerProps(
-            context.getSystem(), settings, replicator, dependencies.clock(), random),
-        GossipPacer.NAME);
+  private CrdtParts.Callbacks callbacks() {
+    var self = context.getSelf();
+    return new CrdtParts.Callbacks(answers(), told(self), () -> self.tell(new ServeWatches()));
   }
 
   private static RocksDurableStore.Told told(
@@ -318,8 +174,8 @@ public final class CrdtStore {
   }
 
   /**
-   * One name for all that the replicator and the disk answer: which adapter takes it, its class
-   * says.
+   * Returns one address for all answers of the replicator and the disk. Pekko picks the adapter by
+   * the class of the answer.
    */
   private ActorRef answers() {
     context.messageAdapter(UpdateResponse.class, Updated::new);
@@ -330,37 +186,24 @@ public final class CrdtStore {
     return Adapter.toClassic(context.messageAdapter(SubscribeResponse.class, Heard::new));
   }
 
-  private UpdateContext now() {
-    return new UpdateContext(
-        dependencies.disk().replica(),
-        dependencies.clock().wallMicros(),
-        settings.limits(),
-        dependencies.replicas(),
-        dependencies
-            .catalog()
-            .get()
-            .filter(known -> known.level() >= Format.COMPACT_FORM.level())
-            .isPresent());
-  }
-
   // ---- the phases
 
   private Behavior<Engine.Command> serving() {
     return Behaviors.receive(Engine.Command.class)
-        .onMessage(Engine.Execute.class, execute -> onExecute(execute.request()))
-        .onMessage(Updated.class, same(updated -> distributed.onUpdated(updated.response())))
-        .onMessage(Got.class, same(got -> distributed.onGot(got.response())))
+        .onMessage(Engine.Execute.class, same(execute -> requests.execute(execute.request())))
+        .onMessage(Updated.class, same(updated -> parts.distributed.onUpdated(updated.response())))
+        .onMessage(Got.class, same(got -> parts.distributed.onGot(got.response())))
         .onMessage(Heard.class, heard -> onHeard(heard.response()))
-        .onMessage(Counted.class, same(counted -> distributed.onCounted(counted.count())))
-        .onMessage(Probed.class, same(probed -> windows.onAnswer(probed.answer())))
-        .onMessage(ReplicatorMailbox.HeldRead.class, same(windows::onRead))
+        .onMessage(Counted.class, same(counted -> parts.distributed.onCounted(counted.count())))
+        .onMessage(Probed.class, same(probed -> parts.windows.onAnswer(probed.answer())))
+        .onMessage(ReplicatorMailbox.HeldRead.class, same(parts.windows::onRead))
         .onMessage(Watch.class, watch -> onWatch(watch.request()))
-        .onMessage(ServeWatches.class, same(serve -> watches.serve()))
+        .onMessage(ServeWatches.class, same(serve -> parts.watches.serve()))
         .onMessage(Received.class, same(this::onReceived))
         .onMessage(Tick.class, same(tick -> onTick()))
         .onMessage(TellBudget.class, same(tell -> tellBudget()))
-        .onMessage(FlushChanges.class, same(due -> distributed.flushChanges()))
-        .onMessage(QuorumRequests.Expired.class, same(quorums::onExpired))
+        .onMessage(FlushChanges.class, same(due -> parts.distributed.flushChanges()))
+        .onMessage(QuorumRequests.Expired.class, same(parts.quorums::onExpired))
         .onMessage(Deletions.Later.class, same(later -> later.step().run()))
         .onMessage(Engine.SetGroups.class, this::onSetGroups)
         .onMessage(Engine.Report.class, this::onReport)
@@ -370,8 +213,9 @@ public final class CrdtStore {
         .onMessage(Engine.PeerDown.class, down -> Behaviors.same())
         .onMessage(Engine.PrepareStop.class, CrdtStore::onPrepareStop)
         .onMessage(Engine.Stop.class, stop -> Behaviors.stopped())
-        .onMessage(Appended.class, same(appended -> writeAhead.onAppended(appended.appended())))
-        .onMessage(Opened.class, same(opened -> writeAhead.opened(opened.disk())))
+        .onMessage(
+            Appended.class, same(appended -> parts.writeAhead.onAppended(appended.appended())))
+        .onMessage(Opened.class, same(opened -> parts.writeAhead.opened(opened.disk())))
         .onMessage(Damaged.class, this::onDamaged)
         .onSignal(ChildFailed.class, failed -> onFailed(failed.cause()))
         .onSignal(Terminated.class, stopped -> onReplicatorStopped())
@@ -396,10 +240,7 @@ public final class CrdtStore {
     return Behaviors.receive(Engine.Command.class)
         .onMessage(
             Engine.Execute.class,
-            execute -> {
-              unavailable(execute.request(), REMOVED);
-              return Behaviors.same();
-            })
+            same(execute -> requests.unavailable(execute.request(), CrdtRequests.REMOVED)))
         .onMessage(Engine.PrepareStop.class, CrdtStore::onPrepareStop)
         .onMessage(Engine.Stop.class, stop -> Behaviors.stopped())
         .onAnyMessage(ignored -> Behaviors.same())
@@ -415,11 +256,8 @@ public final class CrdtStore {
   /** It stops by itself where its node is removed from the cluster, and where it cannot load. */
   private Behavior<Engine.Command> onReplicatorStopped() {
     if (damage.isPresent()) throw new CrdtFailedException(damage.get());
-    context.getLog().warn("the replicator has stopped: {}", REMOVED);
-    for (Pending each : List.copyOf(pending)) {
-      if (each.request().operation().changes()) each.unknown(REMOVED);
-      else each.unavailable(REMOVED);
-    }
+    context.getLog().warn("the replicator has stopped: {}", CrdtRequests.REMOVED);
+    requests.onReplicatorStopped();
     return removed();
   }
 
@@ -437,30 +275,30 @@ public final class CrdtStore {
     else if (!timers.isTimerActive(new FlushChanges()))
       timers.startTimerWithFixedDelay(new FlushChanges(), settings.notice());
     for (String group : before) if (!groups.has(group)) drop(group);
-    for (String group : groups.ids()) if (!before.contains(group)) buckets.open(group);
-    quorums.onGroupsChanged();
-    moves.onGroupsChanged(pending);
+    for (String group : groups.ids()) if (!before.contains(group)) parts.buckets.open(group);
+    parts.quorums.onGroupsChanged();
+    parts.moves.onGroupsChanged(requests.pending());
     tellBudget();
-    assignments.tell(wanted.disks());
+    parts.assignments.tell(wanted.disks());
     return Behaviors.same();
   }
 
   private void onReceived(Received received) {
     if (received.message() instanceof CrdtBudget budget)
-      memory.heard(budget.nodeId(), budget.bytes());
+      parts.memory.heard(budget.nodeId(), budget.bytes());
     if (!(received.message() instanceof CrdtMessage message) || !groups.has(message.group()))
       return;
-    quorums.onMessage(message);
-    moves.onMessage(message);
+    parts.quorums.onMessage(message);
+    parts.moves.onMessage(message);
   }
 
   private void onTick() {
-    windows.onTick();
-    quorums.onTick();
-    moves.onTick();
+    parts.windows.onTick();
+    parts.quorums.onTick();
+    parts.moves.onTick();
     freeDropped();
-    deletedTexts.onTick();
-    meters.show(memory);
+    parts.deletedTexts.onTick();
+    parts.meters.show(parts.memory);
   }
 
   /**
@@ -477,30 +315,25 @@ public final class CrdtStore {
 
   private void tellBudget() {
     Set<String> others = groups.otherNodes();
-    memory.keepOnly(others);
+    parts.memory.keepOnly(others);
     CrdtBudget own = new CrdtBudget(dependencies.self().nodeId(), settings.maxBytes());
     for (String node : others) dependencies.network().accept(node, own);
   }
 
   private Behavior<Engine.Command> onReport(Engine.Report report) {
-    report.replyTo().tell(new EngineReport.CrdtUsage(memory.percent()));
-    moves.report(report.replyTo());
+    report.replyTo().tell(new EngineReport.CrdtUsage(parts.memory.percent()));
+    parts.moves.report(report.replyTo());
     for (String group : groups.ids())
       report.replyTo().tell(ReplicaReport.leaderless(group, true, List.of()));
     return Behaviors.same();
   }
 
   private void drop(String group) {
-    for (Pending each : List.copyOf(pending)) {
-      if (!each.group().equals(group)) continue;
-      if (!groups.exists(group)) each.unavailable(Buckets.GONE);
-      else if (each.request().operation().changes()) each.unknown(LEAVING);
-      else each.unavailable(LEAVING);
-    }
-    watches.drop(group);
-    deletions.drop(group);
-    documents.drop(group);
-    buckets.drop(group);
+    requests.onGroupClosed(group);
+    parts.watches.drop(group);
+    parts.deletions.drop(group);
+    parts.documents.drop(group);
+    parts.buckets.drop(group);
     closed.add(group);
     dependencies.node().tell(new Engine.GroupClosed(group));
   }
@@ -508,7 +341,7 @@ public final class CrdtStore {
   /** Of each entry the name stays, with a mark that it is deleted: it is never used again. */
   private Behavior<Engine.Command> onDeleteGroups(Engine.DeleteGroups delete) {
     for (String name : dependencies.disk().names(id -> isOf(delete.isDeleted(), id))) {
-      distributed.delete(new ReplicatorClient.Named<>(name));
+      parts.distributed.delete(new ReplicatorClient.Named<>(name));
     }
     return Behaviors.same();
   }
@@ -522,105 +355,28 @@ public final class CrdtStore {
   // ---- what the replicator says
 
   private Behavior<Engine.Command> onHeard(SubscribeResponse<?> response) {
-    if (response instanceof Deleted<?> deleted) watches.deleted(deleted.key().id());
+    if (response instanceof Deleted<?> deleted) parts.watches.deleted(deleted.key().id());
     if (!(response instanceof Changed<?> changed)) return Behaviors.same();
     String id = changed.key().id();
-    if (buckets.heard(id, changed.dataValue())) return Behaviors.same();
-    documents.heard(id, changed.dataValue());
-    if (changed.dataValue() instanceof TextDocument chunk) watches.heard(id, chunk);
+    if (parts.buckets.heard(id, changed.dataValue())) return Behaviors.same();
+    parts.documents.heard(id, changed.dataValue());
+    if (changed.dataValue() instanceof TextDocument chunk) parts.watches.heard(id, chunk);
     return Behaviors.same();
-  }
-
-  private void onBucketHeard(BucketName bucket, Bucket before, Bucket after) {
-    deletedTexts.onBucketHeard(bucket.group(), before, after);
-    documents.counted(bucket);
-    watches.heard(bucket, before, after);
-  }
-
-  private void onChunkRead(String id, TextDocument chunk) {
-    watches.heard(id, chunk);
   }
 
   // ---- what watches ask
 
   private Behavior<Engine.Command> onWatch(CrdtFeed.Request request) {
     if (request instanceof CrdtFeed.Begin begin) {
-      if (groups.has(begin.group())) watches.begin(begin);
-      else begin.replyTo().tell(new CrdtFeed.Unknown(NOT_KNOWN));
+      if (groups.has(begin.group())) parts.watches.begin(begin);
+      else begin.replyTo().tell(new CrdtFeed.Unknown(CrdtRequests.NOT_KNOWN));
     } else if (request instanceof CrdtFeed.Pull pull) {
-      watches.pull(pull);
+      parts.watches.pull(pull);
     } else if (request instanceof CrdtFeed.FlushNow flushNow) {
-      watches.poke(flushNow);
+      parts.watches.poke(flushNow);
     } else {
-      watches.leave(request.watch());
+      parts.watches.leave(request.watch());
     }
     return Behaviors.same();
-  }
-
-  // ---- what clients ask
-
-  private Behavior<Engine.Command> onExecute(ClientRequest request) {
-    if (!groups.has(request.group())) {
-      unavailable(request, groups.exists(request.group()) ? NO_COPY : NOT_KNOWN);
-    } else if (request.operation().changes() && groups.isLeaving(request.group())) {
-      unavailable(request, LEAVING);
-    } else if (pending.size() >= settings.waiting()) {
-      request
-          .replyTo()
-          .tell(new ClientReply.Overloaded(request.requestId(), "crdt_requests", 1000));
-    } else if (request.operation() instanceof Operation.Merge merge) {
-      pending(request, merge.breadth()).ifPresent(each -> updates.make(each, merge));
-    } else if (request.operation() instanceof Operation.DeleteMerged delete) {
-      int members = groups.rule(request.group()).group().members().size();
-      pending(request, delete.breadth())
-          .ifPresent(each -> deletions.delete(each, delete.key(), members));
-    } else if (request.operation() instanceof Operation.ReadMerged read) {
-      pending(request, read.breadth()).ifPresent(each -> reads.read(each, read.key()));
-    } else if (request.operation() instanceof Operation.ScanMerged scan) {
-      pending(request, new Breadth.Local()).ifPresent(each -> reads.scan(each, scan.range()));
-    } else if (request.operation() instanceof Operation.Inspect inspect) {
-      pending(request, new Breadth.Local()).ifPresent(each -> reads.inspect(each, inspect.key()));
-    } else {
-      request
-          .replyTo()
-          .tell(
-              new ClientReply.Refused(
-                  request.requestId(),
-                  "not_offered",
-                  "A keyspace of values that merge has no log"));
-    }
-    return Behaviors.same();
-  }
-
-  private void unavailable(ClientRequest request, String why) {
-    request.replyTo().tell(new ClientReply.Unavailable(request.requestId(), why, served));
-  }
-
-  private Optional<Pending> pending(ClientRequest request, Breadth breadth) {
-    CopyRule rule = groups.rule(request.group());
-    int members = rule.group().members().size();
-    Copies copies = rule.copies(breadth);
-    if (copies.nodes() <= members)
-      return Optional.of(
-          new Pending(
-              request,
-              copies,
-              dependencies.clock(),
-              served,
-              pending,
-              meters,
-              dependencies.answers()));
-    request
-        .replyTo()
-        .tell(
-            new ClientReply.Refused(
-                request.requestId(),
-                "too_many_nodes",
-                String.format(
-                    Locale.ROOT,
-                    "%d nodes are more than the %d that keep it",
-                    copies.nodes(),
-                    members)));
-    return Optional.empty();
   }
 }

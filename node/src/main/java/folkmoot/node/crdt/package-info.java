@@ -3,6 +3,10 @@
  * child, the replicator of Pekko Distributed Data, sends the values to other nodes. The data types
  * are in {@code folkmoot.crdt}, the assignment of keys to buckets in {@code folkmoot.crdt.bucket}.
  *
+ * <p><b>Parts.</b> {@code CrdtParts} creates and connects the parts of the store. {@code
+ * CrdtRequests} admits each request, and passes it to {@code Updates}, {@code Deletions} or {@code
+ * Reads}. All of these run in the actor of the store.
+ *
  * <p><b>Requests.</b> The node that gets a request answers it. Updates are handled in batches:
  * those that arrive while a batch is being written form the next one. Each bucket of a batch is
  * written once, and the whole batch needs one sync. The change is on disk ({@code WriteAhead})
