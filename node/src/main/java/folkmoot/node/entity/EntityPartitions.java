@@ -2,8 +2,6 @@ package folkmoot.node.entity;
 
 import folkmoot.entity.ActivityWorker;
 import folkmoot.node.transport.Transport;
-import folkmoot.protocol.ByteReader;
-import folkmoot.protocol.ByteWriter;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceContent;
 import folkmoot.protocol.catalog.VersionPin;
@@ -17,7 +15,6 @@ import folkmoot.protocol.data.Transaction.Step;
 import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.entity.EventKeys;
 import folkmoot.protocol.entity.Repairs;
-import folkmoot.protocol.entity.Stored;
 import folkmoot.protocol.wire.EngineMessage;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,7 +23,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.ChildFailed;
@@ -37,8 +33,9 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
- * Keeps the schedulers and the outboxes of each partition of entities, and wakes those that have
- * new work, here or at the host. It polls only the partitions that this node keeps or may host.
+ * Keeps the {@link PartitionActors} of each partition of entities in the catalog, and wakes those
+ * that have new work, here or at the host. It polls only the partitions that this node keeps or may
+ * host.
  */
 final class EntityPartitions {
   sealed interface Command {}
@@ -84,7 +81,8 @@ final class EntityPartitions {
   /** An operator asks about calls, whose host this node is. */
   record Operate(ClientRequest request) implements Command {}
 
-  private record AtWork(String group, String type) implements Command {}
+  /** A scheduler of this node makes attempts at the calls of a type. */
+  record AtWork(String group, String type) implements Command {}
 
   private record UpdateMeters() implements Command {}
 
@@ -95,58 +93,30 @@ final class EntityPartitions {
 
   private record Received(Transport.Received received) implements Command {}
 
-  /** Partitions are polled in batches, which share wake-ups but do not crowd out clients. */
+  /**
+   * Partitions are polled in batches, which wake threads less often but do not crowd out clients.
+   */
   private static final int LEAST_BATCH = 8;
 
   private static final int MOST_BATCHES = 32;
   private static final Duration BETWEEN_BATCHES = Duration.ofMillis(10);
 
-  /** A scheduler that is no longer needed takes so many polls to stop, and to drop its calls. */
-  private static final int LAST_POLLS = 3;
-
-  /** No plug-in can have this name. */
-  private static final String ENGINE = "_entities";
-
-  /** Begins the message that tells of attempts at calls. No queue has this name. */
-  private static final String AT_WORK = "";
-
-  /** Comes before a queue of calls in a wake that has the tag of an activity in place of a time. */
-  private static final String FREED = "freed/";
-
-  /**
-   * The actors of one partition.
-   *
-   * @param schedulers by the names of their queues
-   * @param builders by their types
-   * @param erasures by their types, as the {@code expiries} are
-   */
-  private record Partition(
-      ActorRef<Outboxes.Command> outboxes,
-      SortedMap<String, ActorRef<EntityScheduler.Command>> schedulers,
-      SortedMap<String, ActorRef<IndexBuilder.Command>> builders,
-      SortedMap<String, ActorRef<Cleanup.Command>> erasures,
-      SortedMap<String, ActorRef<Cleanup.Command>> expiries) {}
-
-  /** Tells another node that a queue has a command. */
-  private record Wake(String queue, long dueMillis) {}
-
   private final ActorContext<Command> context;
   private final EntityNode node;
-  private final ActorRef<Transport.Command> transport;
+  private final WakeUpRouter wakeUps;
   private final ActorRef<Backlogs.Command> backlogs;
   private final QueueMeters meters;
   private final List<EntityCode<?, ?, ?>> types;
-  private final Map<String, Integer> pollsLeft = new TreeMap<>();
   private boolean isUpdateDue;
   private Map<String, SortedMap<String, VersionPin>> pins = Map.of();
-  private final SortedMap<String, Partition> partitions = new TreeMap<>();
+  private final SortedMap<String, PartitionActors> partitions = new TreeMap<>();
   private SortedMap<String, ActorRef<EntityHost.Command>> hosts = new TreeMap<>();
 
   private EntityPartitions(
       ActorContext<Command> context, EntityNode node, ActorRef<Transport.Command> transport) {
     this.context = context;
     this.node = node;
-    this.transport = transport;
+    this.wakeUps = new WakeUpRouter(node, transport, this::wakeHere);
     this.backlogs = watched(Backlogs.create(node));
     this.meters = new QueueMeters(node);
     this.types = new ArrayList<>(node.setup().types());
@@ -158,8 +128,7 @@ final class EntityPartitions {
 
     transport.tell(
         new Transport.Register(
-            EngineMessage.channelOf(ENGINE),
-            context.messageAdapter(Transport.Received.class, Received::new)));
+            WakeUpRouter.CHANNEL, context.messageAdapter(Transport.Received.class, Received::new)));
   }
 
   static Behavior<Command> create(EntityNode node, ActorRef<Transport.Command> transport) {
@@ -185,17 +154,16 @@ final class EntityPartitions {
     else if (command instanceof HostsChanged changed) onHostsChanged(changed.group());
     else if (command instanceof Appended appended) onAppended(appended);
     else if (command instanceof Scheduled timer) onScheduled(timer);
-    else if (command instanceof Received received) onReceived(received.received());
+    else if (command instanceof Received received)
+      wakeUps.onReceived((EngineMessage) received.received().message());
     else if (command instanceof IndexTakenOff off) onTakenOff(off);
     else if (command instanceof Operate operate) onOperate(operate.request());
-    else if (command instanceof AtWork atWork) announce(atWork);
+    else if (command instanceof AtWork atWork)
+      wakeUps.sendToOthers(atWork.group(), new WakeUp.HostAtWork(atWork.type()));
     else if (command instanceof Erased erased) onErased(erased);
     else if (command instanceof Drain drain) onDrain(drain);
     else if (command instanceof NameFreed freed)
-      wakeHost(
-          freed.group(),
-          freed.type(),
-          new Wake(FREED + EntityKeys.calls(freed.type()), freed.tag()));
+      wakeUps.sendToHost(freed.group(), new WakeUp.NameFreed(freed.type(), freed.tag()));
     else if (command instanceof QueuesChanged) onQueuesChanged();
     else if (command instanceof BeginPolls) beginPolls();
     else if (command instanceof PollFrom next) pollFrom(next.group());
@@ -215,28 +183,8 @@ final class EntityPartitions {
         context.scheduleOnce(BETWEEN_BATCHES, context.getSelf(), new PollFrom(group));
         return;
       }
-      if (mayHaveWork(group)) pollsLeft.put(group, LAST_POLLS);
-      else if (pollsLeft.get(group) > 0) pollsLeft.merge(group, -1, Integer::sum);
-      else continue;
-      poll(partitions.get(group));
-      room--;
+      if (partitions.get(group).pollIfNeeded()) room--;
     }
-  }
-
-  private boolean mayHaveWork(String group) {
-    return node.store().isMember(group)
-        || hosts.keySet().stream()
-            .anyMatch(type -> node.hosts().candidates(group, type).contains(node.self()));
-  }
-
-  private void poll(Partition partition) {
-    partition.outboxes().tell(new Outboxes.Poll());
-    partition.schedulers().values().forEach(each -> each.tell(EntityScheduler.Signal.POLL));
-    partition.erasures().values().forEach(each -> each.tell(Cleanup.Signal.POLL));
-    partition.expiries().values().forEach(each -> each.tell(Cleanup.Signal.POLL));
-    for (EntityCode<?, ?, ?> code : types)
-      if (!code.indexes().isEmpty())
-        partition.builders().get(code.name()).tell(IndexBuilder.Signal.POLL);
   }
 
   private void onOffer(Offer offer) {
@@ -256,19 +204,15 @@ final class EntityPartitions {
       node.hosts().offer(code.name(), code.version());
     }
     // All schedulers begin anew, since the lane of a call depends on whether it has a worker.
-    if (isNews)
-      partitions.replaceAll(
-          (group, partition) -> {
-            stopWorkOnTypes(partition);
-            return open(group, partition::outboxes);
-          });
+    if (isNews) partitions.values().forEach(PartitionActors::restartWorkOnTypes);
     else onHostsChanged(Optional.empty());
   }
 
   private void onOperate(ClientRequest request) {
     String group = request.group();
     Operation.Ask ask = (Operation.Ask) request.operation();
-    scheduler(group, EntityKeys.calls(ask.type()))
+    partition(group)
+        .flatMap(partition -> partition.scheduler(EntityKeys.calls(ask.type())))
         .ifPresentOrElse(
             calls -> calls.tell(new EntityScheduler.Operate(request)),
             () ->
@@ -281,20 +225,11 @@ final class EntityPartitions {
                             node.served(group))));
     // A cancellation has put a command into the inbox.
     if (ask.command().equals(Repairs.STOP_CALLS))
-      wakeHere(group, new Wake(EntityKeys.inbox(ask.type()), 0));
-  }
-
-  /** Older releases cannot read this message, and drop it. */
-  private void announce(AtWork work) {
-    byte[] body = new ByteWriter().text(AT_WORK).text(work.type()).toBytes();
-    for (String other : node.hosts().nodesWith(work.type()))
-      if (!other.equals(node.self()))
-        transport.tell(new Transport.Send(other, new EngineMessage(ENGINE, work.group(), body)));
+      wakeHere(group, new WakeUp.CommandDue(ask.type(), EntityKeys.inbox(ask.type()), 0));
   }
 
   private void onErased(Erased erased) {
-    Partition partition = partitions.get(erased.group());
-    if (partition != null) partition.erasures().get(erased.type()).tell(Cleanup.Signal.WAKE);
+    partition(erased.group()).ifPresent(partition -> partition.onErased(erased.type()));
   }
 
   private void onDrain(Drain drain) {
@@ -303,8 +238,7 @@ final class EntityPartitions {
   }
 
   private void onTakenOff(IndexTakenOff off) {
-    Partition partition = partitions.get(off.group());
-    if (partition != null) partition.builders().get(off.type()).tell(IndexBuilder.Signal.TAKEN_OFF);
+    partition(off.group()).ifPresent(partition -> partition.onIndexTakenOff(off.type()));
   }
 
   /** An update reads all partitions, so it is not made for each of them. */
@@ -333,11 +267,8 @@ final class EntityPartitions {
   private void followCatalog() {
     for (String group : List.copyOf(partitions.keySet())) {
       if (node.keyspace(group).isPresent()) continue;
-      Partition dropped = partitions.remove(group);
-      context.stop(dropped.outboxes());
+      partitions.remove(group).stop();
       node.suspended().remove(group);
-      pollsLeft.remove(group);
-      stopWorkOnTypes(dropped);
     }
     for (Keyspace keyspace : node.store().client().keyspaces().all())
       if (KeyspaceContent.of(keyspace.settings()) == KeyspaceContent.ENTITIES)
@@ -349,69 +280,21 @@ final class EntityPartitions {
     if (!pins.equals(before)) onHostsChanged(Optional.empty());
   }
 
-  private void stopWorkOnTypes(Partition partition) {
-    partition.schedulers().values().forEach(context::stop);
-    partition.builders().values().forEach(context::stop);
-    partition.erasures().values().forEach(context::stop);
-    partition.expiries().values().forEach(context::stop);
-  }
-
-  private Partition open(String group) {
-    return open(group, () -> watched(Outboxes.create(node, group, context.getSelf())));
-  }
-
-  private Partition open(String group, Supplier<ActorRef<Outboxes.Command>> outboxes) {
-    pollsLeft.put(group, LAST_POLLS);
-    ActorRef<Command> self = context.getSelf();
-    SortedMap<String, ActorRef<EntityScheduler.Command>> schedulers = new TreeMap<>();
-    hosts.forEach(
-        (type, host) -> {
-          for (DueQueue queue : DueQueue.values())
-            schedulers.put(
-                queue.nameFor(type),
-                watched(
-                    EntityScheduler.create(
-                        node,
-                        new EntityScheduler.Subject(group, type, queue),
-                        host,
-                        () -> self.tell(new AtWork(group, type)))));
-        });
-    SortedMap<String, ActorRef<IndexBuilder.Command>> builders = new TreeMap<>();
-    for (EntityCode<?, ?, ?> code : types)
-      builders.put(
-          code.name(), watched(IndexBuilder.create(node, group, code, hosts.get(code.name()))));
-    Partition partition =
-        new Partition(outboxes.get(), schedulers, builders, new TreeMap<>(), new TreeMap<>());
-    for (EntityCode<?, ?, ?> code : types) {
-      EntityNode.TypeInGroup subject = new EntityNode.TypeInGroup(group, code.name());
-      partition
-          .erasures()
-          .put(code.name(), watched(Cleanup.create(node, subject, self, Erasures::new)));
-      code.type()
-          .eventRetention()
-          .map(keep -> Cleanup.create(node, subject, self, steps -> new EventExpiry(steps, keep)))
-          .ifPresent(expiry -> partition.expiries().put(code.name(), watched(expiry)));
-    }
-    return partition;
+  private PartitionActors open(String group) {
+    return new PartitionActors(context, node, group, types, hosts);
   }
 
   private void onHostsChanged(Optional<String> only) {
-    SortedMap<String, Partition> changed =
+    SortedMap<String, PartitionActors> changed =
         only.map(group -> partitions.subMap(group, group + '\0')).orElse(partitions);
-    changed.keySet().forEach(group -> pollsLeft.put(group, LAST_POLLS));
-    for (Partition partition : changed.values()) {
-      partition
-          .schedulers()
-          .values()
-          .forEach(scheduler -> scheduler.tell(EntityScheduler.Signal.HOST_CHANGED));
-      partition.builders().values().forEach(builder -> builder.tell(IndexBuilder.Signal.POLL));
-      partition.expiries().values().forEach(expiry -> expiry.tell(Cleanup.Signal.POLL));
-      if (only.isPresent()) partition.outboxes().tell(new Outboxes.Poll());
+    for (PartitionActors partition : changed.values()) {
+      partition.onHostsChanged();
+      if (only.isPresent()) partition.pollOutboxes();
     }
   }
 
   private void onAppended(Appended appended) {
-    Partition partition = partitions.get(appended.group());
+    PartitionActors partition = partitions.get(appended.group());
     List<Step> steps = appended.transaction().then();
     for (int index = 0; index < steps.size() && partition != null; index++) {
       if (!(steps.get(index) instanceof Step.Append append)) continue;
@@ -425,76 +308,26 @@ final class EntityPartitions {
                 append.events().size(),
                 Counters.decode(appended.results().get(index).value())));
       String suffix = stream.substring(stream.indexOf('/') + 1);
-      if (stream.startsWith(EntityKeys.OUTBOXES))
-        partition.outboxes().tell(new Outboxes.Wake(Integer.parseInt(suffix)));
+      if (stream.startsWith(EntityKeys.OUTBOXES)) partition.wakeOutbox(Integer.parseInt(suffix));
       else if (!stream.equals(EntityKeys.PARKED))
-        wakeHost(appended.group(), suffix, new Wake(stream, 0));
+        wakeUps.sendToHost(appended.group(), new WakeUp.CommandDue(suffix, stream, 0));
     }
   }
 
   private void onScheduled(Scheduled timer) {
-    if (timer.dueMillis() - node.clock().wallMillis() <= EntityScheduler.HORIZON.toMillis())
-      wakeHost(
-          timer.group(),
-          timer.type(),
-          new Wake(EntityKeys.timers(timer.type()), timer.dueMillis()));
+    if (timer.dueMillis() - node.clock().wallMillis() > EntityScheduler.HORIZON.toMillis()) return;
+    String queue = EntityKeys.timers(timer.type());
+    wakeUps.sendToHost(
+        timer.group(), new WakeUp.CommandDue(timer.type(), queue, timer.dueMillis()));
   }
 
-  /** A node without a copy does not know the leader, so it wakes a member, which passes it on. */
-  private void wakeHost(String group, String type, Wake wake) {
-    node.hosts()
-        .host(group, type)
-        .ifPresent(host -> send(host, group, type, wake, !node.store().isMember(group)));
+  private void wakeHere(String group, WakeUp wakeUp) {
+    PartitionActors partition = partitions.get(group);
+    if (partition != null) partition.wake(wakeUp);
   }
 
-  private void send(String host, String group, String type, Wake wake, boolean isGuess) {
-    if (host.equals(node.self())) wakeHere(group, wake);
-    else
-      transport.tell(
-          new Transport.Send(
-              host,
-              new EngineMessage(
-                  ENGINE,
-                  group,
-                  new ByteWriter()
-                      .text(wake.queue())
-                      .number(wake.dueMillis())
-                      .text(type)
-                      .flag(isGuess)
-                      .toBytes())));
-  }
-
-  private void onReceived(Transport.Received received) {
-    EngineMessage message = (EngineMessage) received.message();
-    Stored.read(() -> ByteReader.readAll(message.body(), from -> reaction(message.group(), from)))
-        .ifPresent(Runnable::run);
-  }
-
-  private Runnable reaction(String group, ByteReader from) {
-    String queue = from.text();
-    if (queue.equals(AT_WORK)) {
-      String calls = EntityKeys.calls(from.text());
-      return () ->
-          scheduler(group, calls).ifPresent(it -> it.tell(EntityScheduler.Signal.HOST_AT_WORK));
-    }
-    Wake wake = new Wake(queue, from.number());
-    String type = from.text();
-    String host = from.flag() ? node.hosts().host(group, type).orElse(node.self()) : node.self();
-    return () -> send(host, group, type, wake, false);
-  }
-
-  private Optional<ActorRef<EntityScheduler.Command>> scheduler(String group, String queue) {
-    return Optional.ofNullable(partitions.get(group))
-        .map(partition -> partition.schedulers().get(queue));
-  }
-
-  private void wakeHere(String group, Wake wake) {
-    pollsLeft.replace(group, LAST_POLLS);
-    if (wake.queue().startsWith(FREED))
-      scheduler(group, wake.queue().substring(FREED.length()))
-          .ifPresent(calls -> calls.tell(new EntityScheduler.NameFreed(wake.dueMillis())));
-    else
-      scheduler(group, wake.queue())
-          .ifPresent(scheduler -> scheduler.tell(new EntityScheduler.Wake(wake.dueMillis())));
+  /** Returns nothing if the group is not in the catalog of this node. */
+  private Optional<PartitionActors> partition(String group) {
+    return Optional.ofNullable(partitions.get(group));
   }
 }
