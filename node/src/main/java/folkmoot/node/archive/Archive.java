@@ -78,7 +78,7 @@ public final class Archive {
   private final Gauge lagSeconds;
   private final Setup setup;
   private final ActorRef<Command> actor;
-  private Optional<ActorRef<Runnable>> archiver = Optional.empty();
+  private Optional<ActorRef<Archiver.Command>> archiver = Optional.empty();
   private long lastLedTerm;
   private volatile String clusterId = "cluster";
   private volatile ArchiveNotice notice = ArchiveNotice.NONE;

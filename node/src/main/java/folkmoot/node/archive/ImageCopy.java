@@ -21,6 +21,16 @@ import java.util.Optional;
  * follow it.
  */
 final class ImageCopy {
+  sealed interface Command extends Archiver.Command {}
+
+  private record SnapshotOpened(Answer answer) implements Command {}
+
+  private record ReadPage(String from) implements Command {}
+
+  private record PageRead(String from, long askedNanos, Answer answer) implements Command {}
+
+  private record PartStored(ExportPage lastPage, long askedNanos) implements Command {}
+
   /** A page may cross a slow link. */
   static final Duration PAGE_TIMEOUT = Duration.ofSeconds(10);
 
@@ -58,7 +68,15 @@ final class ImageCopy {
             track.group,
             read("", ReadLevel.STRONG),
             RequestOptions.of(Archiver.TIMEOUT),
-            archiver.inActor(this::onOpened));
+            archiver.replyAs(SnapshotOpened::new));
+  }
+
+  void handle(Command command) {
+    if (command instanceof SnapshotOpened opened) onOpened(opened.answer());
+    else if (command instanceof ReadPage next) ask(next.from());
+    else if (command instanceof PageRead read) onPageRead(read);
+    else if (command instanceof PartStored stored)
+      goOnAfter(stored.lastPage(), stored.askedNanos());
   }
 
   private Operation read(String from, ReadLevel level) {
@@ -94,37 +112,46 @@ final class ImageCopy {
             nodeId,
             read(from, ReadLevel.EVENTUAL),
             PAGE_TIMEOUT,
-            archiver.inActor(
-                answer -> {
-                  Optional<ExportPage> page = CutId.page(answer);
-                  if (!archiver.isCurrent(track)) close();
-                  else if (page.isPresent()) onPage(page.get(), askedNanos);
-                  else if (CutId.isBusy(answer))
-                    archiver.after(Archiver.Task.IMAGE, Duration.ofSeconds(1), () -> ask(from));
-                  else fail();
-                }));
+            archiver.replyAs(answer -> new PageRead(from, askedNanos, answer)));
   }
 
-  private void onPage(ExportPage page, long askedNanos) {
-    byte[] content = page.records().get(0).value();
+  private void onPageRead(PageRead read) {
+    Optional<ExportPage> page = CutId.page(read.answer());
+    if (!archiver.isCurrent(track)) close();
+    else if (page.isPresent()) add(page.get(), read.askedNanos());
+    else if (CutId.isBusy(read.answer()))
+      archiver.after(Archiver.Task.IMAGE, Duration.ofSeconds(1), new ReadPage(read.from()));
+    else fail();
+  }
+
+  /** An empty page ends the snapshot. */
+  private static byte[] contentOf(ExportPage page) {
+    return page.records().get(0).value();
+  }
+
+  private void add(ExportPage page, long askedNanos) {
+    byte[] content = contentOf(page);
     pieces.add(content);
     bytes += content.length;
     boolean isLast = content.length == 0;
-    Runnable next =
-        isLast
-            ? this::finish
-            : () ->
-                archiver.after(
-                    Archiver.Task.IMAGE,
-                    Duration.ofNanos(NANOS_PER_BYTE * content.length)
-                        .minus(archiver.archive.since(askedNanos)),
-                    () -> ask(page.next()));
     if (!isLast && bytes - storedBytes < archiver.archive.settings.fileBytes()) {
-      next.run();
+      goOnAfter(page, askedNanos);
       return;
     }
     storedBytes = bytes;
-    archiver.store(Archiver.Task.IMAGE, ArchiveFiles.imagePart(id, parts++, isLast), pieces, next);
+    String file = ArchiveFiles.imagePart(id, parts++, isLast);
+    archiver.target.store(Archiver.Task.IMAGE, file, pieces, new PartStored(page, askedNanos));
+  }
+
+  private void goOnAfter(ExportPage page, long askedNanos) {
+    int length = contentOf(page).length;
+    if (length == 0) {
+      finish();
+      return;
+    }
+    Duration pause =
+        Duration.ofNanos(NANOS_PER_BYTE * length).minus(archiver.archive.since(askedNanos));
+    archiver.after(Archiver.Task.IMAGE, pause, new ReadPage(page.next()));
   }
 
   private void finish() {
@@ -149,6 +176,6 @@ final class ImageCopy {
               read(ExportRequest.END, ReadLevel.EVENTUAL),
               Archiver.TIMEOUT,
               answer -> {});
-    archiver.endImage();
+    archiver.images.onCopyEnded();
   }
 }

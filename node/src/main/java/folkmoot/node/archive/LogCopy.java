@@ -18,6 +18,15 @@ import java.util.TreeSet;
  * of its group.
  */
 final class LogCopy {
+  sealed interface Command extends Archiver.Command {}
+
+  private record PageFetched(Fetch fetch, Answer answer) implements Command {}
+
+  private record FetchAgain(Fetch fetch) implements Command {}
+
+  /** The page did not fit into that file, and begins the next one. */
+  private record FullFileStored(Fetch fetch, LogRequest.Page page) implements Command {}
+
   /** So long a silent copy is awaited, if the others have compacted their logs. */
   private static final int MOST_MISSED_ROUNDS = 3;
 
@@ -37,13 +46,20 @@ final class LogCopy {
     this.archiver = archiver;
   }
 
-  void copy(List<Round.Part> parts, Runnable then) {
-    archiver.forEach(parts, 1, this::begin, () -> flush(then));
+  /** The archiver handles {@code then} once all files are stored. */
+  void copy(List<Round.Part> parts, Archiver.Command then) {
+    AsyncLoop.forEach(archiver, parts, 1, this::begin, () -> flush(then));
   }
 
-  private void begin(Round.Part part, Runnable then) {
+  void handle(Command command) {
+    if (command instanceof PageFetched fetched) fetched.fetch().onAnswer(fetched.answer());
+    else if (command instanceof FetchAgain again) again.fetch().next();
+    else if (command instanceof FullFileStored stored) stored.fetch().add(stored.page());
+  }
+
+  private void begin(Round.Part part, AsyncLoop<?> loop) {
     if (part.seen.isEmpty() || (part.track.restorable.isEmpty() && part.newImage.isEmpty())) {
-      then.run();
+      loop.endStep();
       return;
     }
     part.newImage.ifPresent(image -> part.seen.add(image.end()));
@@ -51,7 +67,7 @@ final class LogCopy {
     part.isCopied = part.seen.stream().allMatch(last::equals);
     Set<String> nodeIds = new LinkedHashSet<>(List.of(part.nodeId));
     if (archiver.node.rule().asksOtherCopies()) nodeIds.addAll(part.group.nodes());
-    new Fetch(part, List.copyOf(nodeIds), then).next();
+    new Fetch(part, List.copyOf(nodeIds), loop).next();
   }
 
   /**
@@ -61,14 +77,14 @@ final class LogCopy {
   private final class Fetch {
     private final Round.Part part;
     private final List<String> nodeIds;
-    private final Runnable then;
+    private final AsyncLoop<?> loop;
     private int failed;
     private int compacted;
 
-    Fetch(Round.Part part, List<String> nodeIds, Runnable then) {
+    Fetch(Round.Part part, List<String> nodeIds, AsyncLoop<?> loop) {
       this.part = part;
       this.nodeIds = nodeIds;
-      this.then = then;
+      this.loop = loop;
     }
 
     void next() {
@@ -82,7 +98,7 @@ final class LogCopy {
           || failed == nodeIds.size()
           || !archiver.isCurrent(part.track)
           || isDropped()) {
-        then.run();
+        loop.endStep();
         return;
       }
       LogRequest request = new LogRequest(part.track.last().orElseThrow(), part.index, part.seen);
@@ -94,7 +110,7 @@ final class LogCopy {
               nodeIds.get(failed),
               request.toCall(),
               ImageCopy.PAGE_TIMEOUT,
-              archiver.inActor(this::onAnswer));
+              archiver.replyAs(answer -> new PageFetched(this, answer)));
     }
 
     /** After a drop or a split, each request for the group would wait in vain. */
@@ -119,7 +135,7 @@ final class LogCopy {
       if (isBehind && compacted > 0 && !hasWaited) {
         // The next round would ask just as early.
         hasWaited = true;
-        archiver.after(Archiver.Task.LOG, COMMIT_DELAY, this::next);
+        archiver.after(Archiver.Task.LOG, COMMIT_DELAY, new FetchAgain(this));
         return;
       }
       if (page.status() == LogRequest.Status.BROKEN)
@@ -129,7 +145,7 @@ final class LogCopy {
         failed++;
         next();
       } else if (bytes + page.entries().length > archiver.archive.settings.fileBytes())
-        flush(() -> add(page));
+        flush(new FullFileStored(this, page));
       else add(page);
     }
 
@@ -147,14 +163,14 @@ final class LogCopy {
     }
   }
 
-  private void flush(Runnable then) {
+  private void flush(Archiver.Command then) {
     if (pieces.isEmpty()) {
-      then.run();
+      archiver.handle(then);
       return;
     }
     archiver.logFiles = archiver.logFiles.append(archiver.term);
     bytes = 0;
-    archiver.store(
+    archiver.target.store(
         Archiver.Task.LOG,
         ArchiveFiles.name(ArchiveFiles.LOG, archiver.logFiles.end()),
         pieces,

@@ -1,5 +1,6 @@
 package folkmoot.node.archive;
 
+import folkmoot.gateway.Answer;
 import folkmoot.gateway.client.RequestOptions;
 import folkmoot.gateway.hold.Cut;
 import folkmoot.gateway.hold.CutId;
@@ -24,6 +25,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -31,6 +33,20 @@ import java.util.stream.Collectors;
  * to them, and stores the point.
  */
 final class Round {
+  sealed interface Command extends Archiver.Command {}
+
+  private record CatalogRead(Answer answer) implements Command {}
+
+  private record PartitionRead(Part part, Answer answer, AsyncLoop<?> loop) implements Command {}
+
+  private record CutEnded(String keyspace, Cut.Thaws thaws, AsyncLoop<?> loop) implements Command {}
+
+  private record CatalogReadAgain(Catalog first, Answer answer) implements Command {}
+
+  private record LogsCopied(Catalog catalog, long timeMillis) implements Command {}
+
+  private record End(String problem) implements Command {}
+
   private static final int KEYSPACES_AT_ONCE = 8;
   private static final int PARTITIONS_AT_ONCE = 32;
   private static final RequestOptions POLL = RequestOptions.of(Archiver.TIMEOUT, true, Polls.TRACE);
@@ -65,6 +81,8 @@ final class Round {
     }
   }
 
+  final LogCopy logCopy;
+
   private final Archiver archiver;
   private final Archive.Dependencies node;
   private final long beganNanos;
@@ -80,27 +98,33 @@ final class Round {
   Round(Archiver archiver) {
     this.archiver = archiver;
     this.node = archiver.node;
+    this.logCopy = new LogCopy(archiver);
     this.beganNanos = node.clock().nanos();
   }
 
   void start() {
-    readCatalog(this::begin);
+    readCatalog(CatalogRead::new);
+  }
+
+  void handle(Command command) {
+    if (command instanceof CatalogRead read) withCatalog(read.answer(), this::begin);
+    else if (command instanceof PartitionRead read) onPartitionRead(read);
+    else if (command instanceof CutEnded ended) onCutEnded(ended);
+    else if (command instanceof CatalogReadAgain read)
+      withCatalog(read.answer(), later -> copy(read.first(), later));
+    else if (command instanceof LogsCopied copied) store(copied.catalog(), copied.timeMillis());
+    else if (command instanceof End end) end(end.problem());
+  }
+
+  private void readCatalog(Function<Answer, Archiver.Command> reply) {
+    node.store().submit(Keyspace.SYSTEM, Archive.READ_CATALOG, POLL, archiver.replyAs(reply));
   }
 
   /** An archiver that sees a later term has been replaced, and so stores nothing more. */
-  private void readCatalog(Consumer<Catalog> then) {
-    node.store()
-        .submit(
-            Keyspace.SYSTEM,
-            Archive.READ_CATALOG,
-            POLL,
-            archiver.inActor(
-                answer -> {
-                  if (answer.clientReply().orElse(null) instanceof ClientReply.Found found
-                      && found.seen().term() == archiver.term)
-                    then.accept(CatalogCodec.decode(found.value()));
-                  else end("the catalog cannot be read");
-                }));
+  private void withCatalog(Answer answer, Consumer<Catalog> then) {
+    if (answer.clientReply().orElse(null) instanceof ClientReply.Found found
+        && found.seen().term() == archiver.term) then.accept(CatalogCodec.decode(found.value()));
+    else end("the catalog cannot be read");
   }
 
   private static Set<String> groupsOf(Catalog catalog) {
@@ -112,11 +136,13 @@ final class Round {
     archiver.tracks.keySet().retainAll(groupsOf(catalog));
     for (Keyspace keyspace : keyspaces)
       parts.put(keyspace.name(), keyspace.groups().stream().map(this::partOf).toList());
-    archiver.forEach(
+    AsyncLoop.forEach(
+        archiver,
         List.of(0, 1, 2),
         1,
         this::readStage,
-        () -> readServicesAgain(() -> readCatalog(later -> copy(catalog, later))));
+        () ->
+            readServicesAgain(() -> readCatalog(answer -> new CatalogReadAgain(catalog, answer))));
   }
 
   private Part partOf(Keyspace.Group group) {
@@ -126,43 +152,47 @@ final class Round {
             group.id(), id -> new Track(id, Optional.of(ArchivedPartition.EMPTY))));
   }
 
-  private void readStage(int stage, Runnable then) {
-    archiver.forEach(
+  private void readStage(int stage, AsyncLoop<?> stages) {
+    AsyncLoop.forEach(
+        archiver,
         keyspaces.stream().filter(keyspace -> node.rule().stageOf(keyspace) == stage).toList(),
         KEYSPACES_AT_ONCE,
-        (keyspace, done) ->
-            archiver.forEach(
+        (keyspace, loop) ->
+            AsyncLoop.forEach(
+                archiver,
                 parts.get(keyspace.name()),
                 PARTITIONS_AT_ONCE,
                 this::read,
-                () -> cutIfNeeded(keyspace, done)),
-        then);
+                () -> cutIfNeeded(keyspace, loop)),
+        stages::endStep);
   }
 
   private void readServicesAgain(Runnable then) {
     List<Part> services = parts.getOrDefault(Keyspace.SERVICES, List.of());
     services.forEach(part -> servicesIndex = part.index);
-    archiver.forEach(services, 1, this::read, then);
+    AsyncLoop.forEach(archiver, services, 1, this::read, then);
   }
 
-  private void read(Part part, Runnable then) {
+  private void read(Part part, AsyncLoop<?> loop) {
     node.store()
         .submit(
             part.group.id(),
             READ_CROSSING,
             part.track.hasFailedRead ? RequestOptions.of(Archiver.TIMEOUT) : POLL,
-            archiver.inActor(
-                answer -> {
-                  Optional<ExportPage> crossing = CutId.page(answer);
-                  part.track.hasFailedRead = crossing.isEmpty();
-                  if (crossing.isPresent())
-                    onRead(
-                        part,
-                        (ClientReply.Page) answer.clientReply().orElseThrow(),
-                        crossing.get().index());
-                  else fail(part, "cannot be read: it lacks a majority, or is being split");
-                  then.run();
-                }));
+            archiver.replyAs(answer -> new PartitionRead(part, answer, loop)));
+  }
+
+  private void onPartitionRead(PartitionRead read) {
+    Part part = read.part();
+    Optional<ExportPage> crossing = CutId.page(read.answer());
+    part.track.hasFailedRead = crossing.isEmpty();
+    if (crossing.isPresent())
+      onRead(
+          part,
+          (ClientReply.Page) read.answer().clientReply().orElseThrow(),
+          crossing.get().index());
+    else fail(part, "cannot be read: it lacks a majority, or is being split");
+    read.loop().endStep();
   }
 
   private void onRead(Part part, ClientReply.Page page, long crossingIndex) {
@@ -179,7 +209,7 @@ final class Round {
     failures.putIfAbsent(Keyspace.nameOf(part.group.id()), part.group.id() + " " + cause);
   }
 
-  private void cutIfNeeded(Keyspace keyspace, Runnable then) {
+  private void cutIfNeeded(Keyspace keyspace, AsyncLoop<?> loop) {
     List<Part> all = parts.get(keyspace.name());
     boolean isNeeded =
         all.size() > 1
@@ -187,20 +217,18 @@ final class Round {
                 .anyMatch(part -> node.rule().needsCut(part.crossingIndex, part.cutIndex));
     if (isNeeded && keyspace.splits().isSwitching())
       failures.put(keyspace.name(), "it is being split");
-    if (!isNeeded || failures.containsKey(keyspace.name())) then.run();
+    if (!isNeeded || failures.containsKey(keyspace.name())) loop.endStep();
     else
       Cut.withoutSnapshots(
           node.store(),
           keyspace,
           Archiver.TIMEOUT,
-          archiver.inActor(
-              thaws -> {
-                onCut(keyspace.name(), thaws);
-                then.run();
-              }));
+          archiver.replyAs(thaws -> new CutEnded(keyspace.name(), thaws, loop)));
   }
 
-  private void onCut(String keyspace, Cut.Thaws thaws) {
+  private void onCutEnded(CutEnded ended) {
+    String keyspace = ended.keyspace();
+    Cut.Thaws thaws = ended.thaws();
     archiver.archive.pausedNanos.add(thaws.pause().toNanos());
     rest = Collections.max(List.of(rest, node.rule().restAfter(thaws.pause())));
     if (thaws.replies().isEmpty())
@@ -211,18 +239,21 @@ final class Round {
       part.index = thaws.replies().get(partition).version();
       part.cutIndex = part.index;
     }
+    ended.loop().endStep();
   }
 
   /** A keyspace that was created during the reads may have the other half of a saga. */
   private void copy(Catalog first, Catalog catalog) {
-    long timeMillis = node.clock().wallMillis();
-    List<Part> all = parts.values().stream().flatMap(List::stream).toList();
     if (!groupsOf(first).equals(groupsOf(catalog))) archiver.endRound(rest);
-    else new LogCopy(archiver).copy(all, () -> store(catalog, all, timeMillis));
+    else logCopy.copy(allParts(), new LogsCopied(catalog, node.clock().wallMillis()));
   }
 
-  private void store(Catalog catalog, List<Part> all, long timeMillis) {
-    for (Part part : all)
+  private List<Part> allParts() {
+    return parts.values().stream().flatMap(List::stream).toList();
+  }
+
+  private void store(Catalog catalog, long timeMillis) {
+    for (Part part : allParts())
       if (!archiver.isCurrent(part.track)) fail(part, "waits for an image");
       else if (!part.isCopied) fail(part, "has no copy that sends its entries");
       else if (part.hasStoredNewImage()) {
@@ -236,7 +267,7 @@ final class Round {
         failures.isEmpty()
             ? ""
             : failures.firstKey() + " has no point, because " + failures.get(failures.firstKey());
-    archiver.storePoint(catalog, whole, servicesIndex, timeMillis, () -> end(problem));
+    archiver.points.store(catalog, whole, servicesIndex, timeMillis, new End(problem));
   }
 
   private void end(String problem) {

@@ -44,6 +44,14 @@ final class Track {
     return restorable.or(() -> next).map(ArchivedPartition::last);
   }
 
+  /** Returns the first log file that it needs, if it needs any. */
+  Optional<Long> firstLogFile() {
+    return restorable
+        .or(() -> next)
+        .filter(ArchivedPartition::hasEntries)
+        .map(ArchivedPartition::firstFile);
+  }
+
   void add(LogRequest.Page page, long file, long nowMillis) {
     restorable = restorable.map(known -> known.with(page, file, nowMillis));
     next = next.map(known -> known.with(page, file, nowMillis));
