@@ -101,7 +101,10 @@ class ServiceLimitsTest {
       for (HttpResponse<String> response :
           List.of(node.send("POST", txn, steps), node.put(LOCK, WAITER), node.get(SUBSCRIBE))) {
         assertThat(response.statusCode()).isEqualTo(409);
-        assertThat(response.body()).contains("not_all_updated", "node-3");
+        assertThat(response.body())
+            .contains(
+                "not_all_updated",
+                "This request needs a newer release on node-3: update them first");
       }
       assertThat(node.send("POST", txn, steps.replace("increment", "delete")).statusCode())
           .isEqualTo(200);
