@@ -7,12 +7,12 @@ import folkmoot.gateway.routes.bundle.BundleRoute;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Body;
 import folkmoot.gateway.routes.common.DataAnswers;
+import folkmoot.gateway.routes.common.FormatGate;
 import folkmoot.gateway.routes.common.PercentDecoding;
 import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.Responses;
 import folkmoot.gateway.routes.common.Route;
 import folkmoot.gateway.routes.common.RouteDependencies;
-import folkmoot.gateway.routes.common.StepGate;
 import folkmoot.gateway.routes.common.StoreCalls;
 import folkmoot.gateway.routes.crdt.CrdtRoute;
 import folkmoot.gateway.routes.data.BatchRoute;
@@ -67,7 +67,7 @@ final class DataRoutes {
   DataRoutes(
       RouteDependencies shared,
       KeyspaceRoute keyspaces,
-      StepGate gate,
+      FormatGate gate,
       ServiceRoutes streams,
       BundleRoute bundles) {
     this.bundles = bundles;

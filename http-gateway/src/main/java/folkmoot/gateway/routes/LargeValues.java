@@ -1,9 +1,8 @@
 package folkmoot.gateway.routes;
 
-import folkmoot.gateway.routes.common.BackgroundRaise;
 import folkmoot.gateway.routes.common.Body;
+import folkmoot.gateway.routes.common.FormatGate;
 import folkmoot.gateway.routes.common.RequestInfo;
-import folkmoot.gateway.routes.common.StepGate;
 import folkmoot.protocol.Format;
 import folkmoot.protocol.engine.EngineType;
 import folkmoot.protocol.engine.EngineTypes;
@@ -12,17 +11,15 @@ import folkmoot.protocol.watch.HistoryBounds;
 /** Raises the format of the cluster when writes would fill the history of changes with copies. */
 final class LargeValues {
   private final EngineTypes types;
-  private final BackgroundRaise references;
-  private final BackgroundRaise noHistory;
+  private final FormatGate gate;
 
-  LargeValues(StepGate gate) {
+  LargeValues(FormatGate gate) {
     this.types = gate.keyspaces().types();
-    this.references = new BackgroundRaise(gate, Format.HISTORY_THAT_REFERS, 0);
-    this.noHistory = new BackgroundRaise(gate, Format.PBFT_WITHOUT_HISTORY, 4 << 20);
+    this.gate = gate;
   }
 
   void observeWrite(EngineType type, Body body) {
-    if (type.needsKeys()) noHistory.count(bytes(body));
+    if (type.needsKeys()) gate.preferToSave(Format.PBFT_WITHOUT_HISTORY, bytes(body));
   }
 
   /** Only a put that older releases do not know makes a history refer to large values. */
@@ -30,7 +27,7 @@ final class LargeValues {
     if (bytes(body) >= HistoryBounds.LARGE_VALUE_BYTES
         && request.keyspace().flatMap(types::of).filter(EngineType::hasBulkStorage).isPresent()
         && request.method().equals("PUT")
-        && request.prefersMinimal()) references.count(bytes(body));
+        && request.prefersMinimal()) gate.preferInBackground(Format.HISTORY_THAT_REFERS);
   }
 
   private static int bytes(Body body) {

@@ -12,13 +12,13 @@ import folkmoot.gateway.routes.common.Backends;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Body;
 import folkmoot.gateway.routes.common.CatalogAsker;
+import folkmoot.gateway.routes.common.FormatGate;
 import folkmoot.gateway.routes.common.Idempotency;
 import folkmoot.gateway.routes.common.Parameters;
 import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.Responses;
 import folkmoot.gateway.routes.common.Route;
 import folkmoot.gateway.routes.common.RouteDependencies;
-import folkmoot.gateway.routes.common.StepGate;
 import folkmoot.gateway.routes.common.StoreCalls;
 import folkmoot.gateway.routes.monitor.AdviceRoute;
 import folkmoot.gateway.routes.monitor.ConflictsRoute;
@@ -30,7 +30,7 @@ import folkmoot.gateway.routes.monitor.PageRoute;
 import folkmoot.gateway.routes.monitor.RunbookRoute;
 import folkmoot.gateway.routes.multi.MultiRoute;
 import folkmoot.gateway.routes.services.ServiceRoutes;
-import folkmoot.protocol.once.Keyed;
+import folkmoot.protocol.Format;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -44,8 +44,7 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 /** Chooses the class that answers a request, by its route. */
 final class Routes {
   private final Responses responses;
-  private final StepGate gate;
-  private final StampGate stamps;
+  private final FormatGate gate;
   private final Duration defaultTimeout;
   private final Duration maxTimeout;
   private final int maxJsonDepth;
@@ -81,10 +80,9 @@ final class Routes {
     this.responses = shared.responses();
     CatalogAsker catalog =
         new CatalogAsker(shared.system(), settings.waits(), backends.catalog(), responses);
+    this.gate = new FormatGate(backends.keyspaces(), catalog, responses, System::nanoTime);
     this.keyspaces =
-        new KeyspaceRoute(settings, catalog, gateway, responses, backends.keyspaces().types());
-    this.gate = new StepGate(backends.keyspaces(), catalog, responses);
-    this.stamps = new StampGate(gate);
+        new KeyspaceRoute(settings, gate, gateway, responses, backends.keyspaces().types());
     this.multi = new MultiRoute(shared, pipeline, accounts::holdRequest);
     this.defaultTimeout = settings.waits().defaultTimeout();
     this.maxTimeout = settings.waits().maxTimeout();
@@ -127,7 +125,7 @@ final class Routes {
   CompletionStage<HttpResponse> serve(RequestInfo request, Body body) throws BadRequest {
     body.requireArrived();
     return hasStamp(request, body) || isTracedCommand(request)
-        ? stamps.pass(request, passed -> serveWithAge(passed, body))
+        ? gate.preferBriefly(Format.STAMPS, request, passed -> serveWithAge(passed, body))
         : serveWithAge(request, body);
   }
 
@@ -151,7 +149,7 @@ final class Routes {
             || !request.route().fitsInLine()
         ? dispatch(request, body)
         : gate.require(
-            Keyed.AGE_LEVEL, request, timeoutOfGate(request), passed -> dispatch(passed, body));
+            Format.ATTEMPT_AGE, request, timeoutOfGate(request), passed -> dispatch(passed, body));
   }
 
   /** A repetition waits for the format no longer than its client waits for the attempt. */

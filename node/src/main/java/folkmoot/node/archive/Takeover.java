@@ -80,11 +80,7 @@ final class Takeover {
 
   private void onFormatAnswered(CatalogReply reply) {
     if (reply instanceof CatalogReply.NotAllUpdated older)
-      archiver.report(
-          Task.LOG,
-          older
-              .hold()
-              .orElse("the archive needs format 19 on " + String.join(", ", older.nodes())));
+      archiver.report(Task.LOG, older.explainWait("the archive", Format.ARCHIVE));
     archiver.after(Task.LOG, hasFormat() ? Duration.ZERO : tick, new CheckFormat());
   }
 

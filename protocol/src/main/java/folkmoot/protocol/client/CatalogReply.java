@@ -1,5 +1,6 @@
 package folkmoot.protocol.client;
 
+import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.NodeEntry;
 import folkmoot.protocol.catalog.PlannedMove;
@@ -47,6 +48,25 @@ public sealed interface CatalogReply {
       implements CatalogReply {
     public NotAllUpdated(String strategy, SortedSet<String> nodes) {
       this(strategy, nodes, Optional.empty());
+    }
+
+    /**
+     * Tells a client why its request is refused, and what to do.
+     *
+     * @param subject names what needs the format, and begins the sentence
+     */
+    public String explain(String subject) {
+      return hold.orElse(
+          subject
+              + " needs a newer release on "
+              + String.join(", ", nodes)
+              + ": update them first");
+    }
+
+    /** Tells an operator why some work of the cluster itself waits for this format. */
+    public String explainWait(String subject, Format format) {
+      return hold.orElse(
+          subject + " needs format " + format.level() + " on " + String.join(", ", nodes));
     }
   }
 

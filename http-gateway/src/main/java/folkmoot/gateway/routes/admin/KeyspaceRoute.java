@@ -7,6 +7,7 @@ import folkmoot.gateway.json.JsonWriter;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Body;
 import folkmoot.gateway.routes.common.CatalogAsker;
+import folkmoot.gateway.routes.common.FormatGate;
 import folkmoot.gateway.routes.common.PercentDecoding;
 import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.Responses;
@@ -55,6 +56,7 @@ public final class KeyspaceRoute {
           0);
 
   private final GatewaySettings settings;
+  private final FormatGate gate;
   private final CatalogAsker catalog;
   private final StoreCalls gateway;
   private final Responses responses;
@@ -62,12 +64,13 @@ public final class KeyspaceRoute {
 
   public KeyspaceRoute(
       GatewaySettings settings,
-      CatalogAsker catalog,
+      FormatGate gate,
       StoreCalls gateway,
       Responses responses,
       EngineTypes types) {
     this.settings = settings;
-    this.catalog = catalog;
+    this.gate = gate;
+    this.catalog = gate.catalog();
     this.gateway = gateway;
     this.responses = responses;
     this.types = types;
@@ -174,22 +177,8 @@ public final class KeyspaceRoute {
           Responses.error(refused.message(), refused.cause().name().toLowerCase(Locale.ROOT))
               .field("outcome", Responses.NOT_APPLIED));
     if (reply instanceof CatalogReply.NotAllUpdated behind)
-      return responses.json(
-          request,
-          409,
-          Responses.error(
-                  behind
-                      .hold()
-                      .orElse(
-                          String.format(
-                              Locale.ROOT,
-                              "The strategy \"%s\" with these settings needs a newer release on %s:"
-                                  + " update them first",
-                              behind.strategy(),
-                              String.join(", ", behind.nodes()))),
-                  "not_all_updated")
-              .list("nodes", behind.nodes())
-              .field("outcome", Responses.NOT_APPLIED));
+      return gate.refusal(
+          request, behind, "The strategy \"" + behind.strategy() + "\" with these settings");
     return catalog.failure(request, reply);
   }
 

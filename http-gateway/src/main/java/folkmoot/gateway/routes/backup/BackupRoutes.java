@@ -4,19 +4,19 @@ import folkmoot.gateway.routes.admin.KeyspaceRoute;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Body;
 import folkmoot.gateway.routes.common.Continuation;
+import folkmoot.gateway.routes.common.FormatGate;
 import folkmoot.gateway.routes.common.PercentDecoding;
 import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.Route;
 import folkmoot.gateway.routes.common.RouteDependencies;
 import folkmoot.gateway.routes.common.ServiceQuery;
-import folkmoot.gateway.routes.common.StepGate;
+import folkmoot.protocol.Format;
 import folkmoot.protocol.backup.ExportKind;
 import folkmoot.protocol.backup.ExportRequest;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.heap.HeapAccount;
 import folkmoot.protocol.heap.Share;
 import folkmoot.protocol.load.LoadPage;
-import folkmoot.protocol.store.StoreCommand;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -37,13 +37,13 @@ public final class BackupRoutes {
 
   private final RouteDependencies shared;
   private final KeyspaceRoute keyspaces;
-  private final StepGate gate;
+  private final FormatGate gate;
   private final ExportMeters meters;
   private final VerifyRoute verifications;
   private final HeapAccount largePages;
   private final Semaphore pages = new Semaphore(MOST_PAGES);
 
-  public BackupRoutes(RouteDependencies shared, KeyspaceRoute keyspaces, StepGate gate) {
+  public BackupRoutes(RouteDependencies shared, KeyspaceRoute keyspaces, FormatGate gate) {
     this.shared = shared;
     this.keyspaces = keyspaces;
     this.gate = gate;
@@ -113,7 +113,7 @@ public final class BackupRoutes {
     if (renewsStamps) checkStamps(query, lines);
     if (query.text("versions").isPresent()) return renewVersions(request, query, lines);
     if (query.text("mode").isPresent()) return loadInBulk(request, query, lines, timeout);
-    return gate.pass(
+    return gate.requireSteps(
         request,
         name(request).equals(Keyspace.SERVICES),
         timeout,
@@ -140,7 +140,7 @@ public final class BackupRoutes {
           if (!route.offersBulk())
             throw BadRequest.bad("mode=bulk needs a Raft keyspace of keys", "not_offered");
           return gate.require(
-              StoreCommand.Load.LEVEL, request, timeout, passed -> route.serve(lines, true, gate));
+              Format.BULK_IMPORTS, request, timeout, passed -> route.serve(lines, true, gate));
         });
   }
 

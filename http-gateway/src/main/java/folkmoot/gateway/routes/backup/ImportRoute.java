@@ -9,11 +9,11 @@ import folkmoot.gateway.json.JsonWriter;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.CatalogAsker;
 import folkmoot.gateway.routes.common.Continuation;
+import folkmoot.gateway.routes.common.FormatGate;
 import folkmoot.gateway.routes.common.Idempotency;
 import folkmoot.gateway.routes.common.Keys;
 import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.ServiceQuery;
-import folkmoot.gateway.routes.common.StepGate;
 import folkmoot.protocol.Format;
 import folkmoot.protocol.access.AccessRole;
 import folkmoot.protocol.backup.BackupRecord;
@@ -79,7 +79,7 @@ public record ImportRoute(PartitionRequest request) {
   /**
    * @param isBulk the records may bypass the history of changes
    */
-  CompletionStage<HttpResponse> serve(byte[] body, boolean isBulk, StepGate gate)
+  CompletionStage<HttpResponse> serve(byte[] body, boolean isBulk, FormatGate gate)
       throws BadRequest {
     requireLog();
     List<BackupRecord> records = records(body);
@@ -135,29 +135,29 @@ public record ImportRoute(PartitionRequest request) {
    * Gives all keys of the partition versions that no earlier cluster has given. If the format
    * allows it, the same entry refuses earlier stamps.
    */
-  CompletionStage<HttpResponse> renewVersions(StepGate gate) throws BadRequest {
+  CompletionStage<HttpResponse> renewVersions(FormatGate gate) throws BadRequest {
     requireLog();
     long base = VersionRule.baseAt(request.shared().wallMillis());
-    return gate.passAtEither(
-        Format.EARLIER_STAMPS.level(),
-        Format.BASE_OF_VERSIONS.level(),
+    return gate.requireEither(
+        Format.EARLIER_STAMPS,
+        Format.BASE_OF_VERSIONS,
         request.info(),
         request.timeout(),
         isNewer -> rebase(isNewer ? VersionRule.refusingStamps(base) : base));
   }
 
   /** Makes the partition refuse earlier stamps, and keeps its versions. */
-  CompletionStage<HttpResponse> renewStamps(StepGate gate) throws BadRequest {
+  CompletionStage<HttpResponse> renewStamps(FormatGate gate) throws BadRequest {
     requireLog();
     return gate.require(
-        Format.EARLIER_STAMPS.level(),
+        Format.EARLIER_STAMPS,
         request.info(),
         request.timeout(),
         passed -> rebase(VersionRule.ONLY_STAMPS));
   }
 
   /** Gives the next event a position that no earlier cluster has given. */
-  CompletionStage<HttpResponse> skipPositions(StepGate gate) throws BadRequest {
+  CompletionStage<HttpResponse> skipPositions(FormatGate gate) throws BadRequest {
     if (!request.query().text("positions").orElseThrow().equals("new"))
       throw BadRequest.bad("The parameter positions must be new", "invalid_parameter");
     long above = VersionRule.baseAt(request.shared().wallMillis());
@@ -166,7 +166,7 @@ public record ImportRoute(PartitionRequest request) {
   }
 
   /** Stores in the catalog what the first line of an export says of splits. */
-  CompletionStage<HttpResponse> rememberSplit(StepGate gate) throws BadRequest {
+  CompletionStage<HttpResponse> rememberSplit(FormatGate gate) throws BadRequest {
     Keyspace keyspace = request.keyspace();
     List<Integer> former = formerPartitions(keyspace.groups().size());
     long inherited = request.query().number("inherited", 0, ServiceQuery.MAX_NUMBER, 0);
@@ -203,11 +203,11 @@ public record ImportRoute(PartitionRequest request) {
                 : CompletableFuture.completedFuture(catalog.failure(request.info(), reply)));
   }
 
-  private CompletionStage<HttpResponse> ofStreams(StepGate gate, Continuation<RequestInfo> then)
+  private CompletionStage<HttpResponse> ofStreams(FormatGate gate, Continuation<RequestInfo> then)
       throws BadRequest {
     if (!request.hasPositions())
       throw BadRequest.bad("positions and formerPartitions are only for streams", "not_offered");
-    return gate.require(Format.SKIPPED_POSITIONS.level(), request.info(), request.timeout(), then);
+    return gate.require(Format.SKIPPED_POSITIONS, request.info(), request.timeout(), then);
   }
 
   private CompletionStage<HttpResponse> rebase(long base) {

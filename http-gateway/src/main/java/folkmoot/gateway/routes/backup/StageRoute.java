@@ -7,10 +7,10 @@ import folkmoot.gateway.json.InvalidJson;
 import folkmoot.gateway.json.JsonWriter;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Continuation;
+import folkmoot.gateway.routes.common.FormatGate;
 import folkmoot.gateway.routes.common.Keys;
 import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.ServiceQuery;
-import folkmoot.gateway.routes.common.StepGate;
 import folkmoot.protocol.Format;
 import folkmoot.protocol.client.LoadCall;
 import folkmoot.protocol.load.LoadPage;
@@ -44,7 +44,7 @@ final class StageRoute {
             request.timeout());
   }
 
-  CompletionStage<HttpResponse> serve(byte[] body, StepGate gate) throws BadRequest {
+  CompletionStage<HttpResponse> serve(byte[] body, FormatGate gate) throws BadRequest {
     if (!new ImportRoute(request).offersBulk())
       throw BadRequest.bad("A load needs a Raft keyspace of keys", "not_offered");
     String step = query.text("step").orElse("");
@@ -60,7 +60,7 @@ final class StageRoute {
               throw BadRequest.bad(
                   "The parameter step must be open, page, adopt or abort", "invalid_parameter");
         };
-    return gate.require(Format.STAGED_LOADS.level(), request.info(), request.timeout(), action);
+    return gate.require(Format.STAGED_LOADS, request.info(), request.timeout(), action);
   }
 
   private Continuation<RequestInfo> open() throws BadRequest {

@@ -3,9 +3,9 @@ package folkmoot.gateway.routes.backup;
 import folkmoot.gateway.client.RequestOptions;
 import folkmoot.gateway.json.JsonWriter;
 import folkmoot.gateway.routes.common.BadRequest;
+import folkmoot.gateway.routes.common.FormatGate;
 import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.RouteDependencies;
-import folkmoot.gateway.routes.common.StepGate;
 import folkmoot.gateway.verify.CopyHashes;
 import folkmoot.gateway.verify.GroupVerification;
 import folkmoot.protocol.Format;
@@ -26,10 +26,10 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 /** Serves {@code POST /v1/keyspaces/{name}/verify}: it compares one partition after the other. */
 final class VerifyRoute {
   private final RouteDependencies shared;
-  private final StepGate gate;
+  private final FormatGate gate;
   private final Semaphore running = new Semaphore(1);
 
-  VerifyRoute(RouteDependencies shared, StepGate gate) {
+  VerifyRoute(RouteDependencies shared, FormatGate gate) {
     this.shared = shared;
     this.gate = gate;
   }
@@ -39,7 +39,7 @@ final class VerifyRoute {
     if (!GroupVerification.isOffered(gate.keyspaces(), keyspace))
       throw BadRequest.notOfferedBy("A verification", keyspace.settings().strategy(), List.of());
     return gate.require(
-        Format.VERIFY.level(),
+        Format.VERIFY,
         request,
         timeout,
         passed -> {

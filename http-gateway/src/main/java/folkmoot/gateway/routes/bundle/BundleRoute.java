@@ -6,11 +6,11 @@ import folkmoot.gateway.GatewaySettings;
 import folkmoot.gateway.routes.common.AnswerParts;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Body;
+import folkmoot.gateway.routes.common.FormatGate;
 import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.Responses;
 import folkmoot.gateway.routes.common.Route;
 import folkmoot.gateway.routes.common.RouteDependencies;
-import folkmoot.gateway.routes.common.StepGate;
 import folkmoot.protocol.Format;
 import folkmoot.protocol.engine.EngineType;
 import folkmoot.protocol.heap.Share;
@@ -53,11 +53,11 @@ public final class BundleRoute {
   private static final Duration WAIT_FOR_FORMAT = Duration.ofSeconds(1);
 
   private final RouteDependencies shared;
-  private final StepGate gate;
+  private final FormatGate gate;
   private final Accounts accounts;
   private final List<HttpHeader> served;
 
-  public BundleRoute(RouteDependencies shared, StepGate gate, Accounts accounts) {
+  public BundleRoute(RouteDependencies shared, FormatGate gate, Accounts accounts) {
     this.shared = shared;
     this.gate = gate;
     this.accounts = accounts;
@@ -89,7 +89,7 @@ public final class BundleRoute {
       return CompletableFuture.completedFuture(
           shared.answers().busy(request, Share.UNSENT_RESPONSES));
     return gate.require(
-        level(request.route()),
+        format(request.route()),
         request,
         Collections.min(List.of(bundle.timeout(), WAIT_FOR_FORMAT)),
         allowed -> {
@@ -101,12 +101,10 @@ public final class BundleRoute {
         });
   }
 
-  /** Appends would work with the level of all bundles, but cost less with the next one. */
-  private static int level(Route route) {
-    if (route == Route.COMMAND_BUNDLE) return Format.BUNDLES_OF_COMMANDS.level();
-    return route == Route.APPEND_BUNDLE
-        ? Format.HISTORY_WITHOUT_EVENTS.level()
-        : Format.BUNDLES.level();
+  /** Appends would work with the format of all bundles, but cost less with the next one. */
+  private static Format format(Route route) {
+    if (route == Route.COMMAND_BUNDLE) return Format.BUNDLES_OF_COMMANDS;
+    return route == Route.APPEND_BUNDLE ? Format.HISTORY_WITHOUT_EVENTS : Format.BUNDLES;
   }
 
   private static CompletionStage<HttpResponse> passOn(

@@ -5,7 +5,6 @@ import folkmoot.gateway.client.RangeDeletion;
 import folkmoot.gateway.client.RequestOptions;
 import folkmoot.gateway.client.StoreClient;
 import folkmoot.protocol.Format;
-import folkmoot.protocol.Release;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.IdempotencyKey;
 import folkmoot.protocol.client.Operation;
@@ -43,13 +42,13 @@ public record StoreCalls(
             .withDefaultConcern(asked.concern().isEmpty()));
   }
 
-  /** Returns the format level that a batch or a transaction needs for where its keys are. */
-  public int levelForKeys(RequestInfo request, Operation.Write write) throws BadRequest {
+  /** Returns the format that a batch or a transaction needs for where its keys are. */
+  public Format formatForKeys(RequestInfo request, Operation.Write write) throws BadRequest {
     return request.keyspace().isPresent()
             && store.keyspaces().level() < Format.ACROSS_PARTITIONS.level()
             && store.crossesPartitions(request.keyspace().get(), write, request.mayForward())
-        ? Format.ACROSS_PARTITIONS.level()
-        : Release.FIRST_LEVEL;
+        ? Format.ACROSS_PARTITIONS
+        : Format.FOUNDING;
   }
 
   /** Gives half of the time to the scans, and half to the writes. */

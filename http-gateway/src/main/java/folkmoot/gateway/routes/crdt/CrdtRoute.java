@@ -7,21 +7,19 @@ import folkmoot.gateway.GatewaySettings;
 import folkmoot.gateway.json.JsonWriter;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Body;
-import folkmoot.gateway.routes.common.CatalogAsker;
 import folkmoot.gateway.routes.common.Continuation;
 import folkmoot.gateway.routes.common.CrdtBody;
 import folkmoot.gateway.routes.common.DataAnswers;
+import folkmoot.gateway.routes.common.FormatGate;
 import folkmoot.gateway.routes.common.Keys;
 import folkmoot.gateway.routes.common.PercentDecoding;
 import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.Responses;
-import folkmoot.gateway.routes.common.StepGate;
 import folkmoot.gateway.routes.common.StoreCalls;
 import folkmoot.gateway.routes.data.WatchRoute;
 import folkmoot.gateway.routes.monitor.ReplicasRoute;
 import folkmoot.protocol.Format;
 import folkmoot.protocol.client.CatalogReply;
-import folkmoot.protocol.client.CatalogRequest;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.engine.crdt.CrdtStrategy;
@@ -46,8 +44,7 @@ public final class CrdtRoute {
   private final CrdtScanRoute scans;
   private final ReplicasRoute replicas;
   private final WatchRoute watches;
-  private final CatalogAsker catalog;
-  private final StepGate gate;
+  private final FormatGate gate;
 
   public CrdtRoute(
       GatewaySettings settings,
@@ -56,7 +53,7 @@ public final class CrdtRoute {
       DataAnswers answers,
       ReplicasRoute replicas,
       WatchRoute watches,
-      StepGate gate) {
+      FormatGate gate) {
     this.settings = settings;
     this.gateway = gateway;
     this.responses = responses;
@@ -64,7 +61,6 @@ public final class CrdtRoute {
     this.scans = new CrdtScanRoute(settings, gateway, responses, answers, gate);
     this.replicas = replicas;
     this.watches = watches;
-    this.catalog = gate.catalog();
     this.gate = gate;
   }
 
@@ -132,14 +128,13 @@ public final class CrdtRoute {
                     .hold()
                     .map(hold -> responses.refusal(request, tooLargeWhileHeld(hold)))
                     .orElseGet(() -> answers.failure(request, refusal)));
-          if (reply instanceof CatalogReply.Unavailable || reply instanceof CatalogReply.Unknown)
-            return CompletableFuture.completedFuture(catalog.failure(request, NO_CATALOG));
+          if (reply instanceof CatalogReply.Unavailable)
+            return CompletableFuture.completedFuture(gate.refusal(request, NO_CATALOG));
           return gateway
               .toEngine(request, merge, timeout)
               .thenApply(answer -> answer(request, merge.key(), merge.breadth(), answer));
         };
-    return catalog
-        .ask(timeout, to -> new CatalogRequest.RaiseLevel(Format.COMPACT_FORM.level(), timeout, to))
+    return gate.raise(Format.COMPACT_FORM, timeout)
         .thenCompose(reply -> then.respond(reply, request, responses));
   }
 
@@ -165,7 +160,7 @@ public final class CrdtRoute {
     requireNoHeaders(request);
     Operation delete = new Operation.DeleteMerged(key, asked.breadth());
     return gate.require(
-        Format.DELETING_CRDT_KEYS.level(),
+        Format.DELETING_CRDT_KEYS,
         request,
         asked.timeout(),
         passed ->

@@ -9,12 +9,12 @@ import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.CrdtBody;
 import folkmoot.gateway.routes.common.Cursors;
 import folkmoot.gateway.routes.common.DataAnswers;
+import folkmoot.gateway.routes.common.FormatGate;
 import folkmoot.gateway.routes.common.Parameters;
 import folkmoot.gateway.routes.common.RangeQuery;
 import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.Responses;
 import folkmoot.gateway.routes.common.ScanQuery;
-import folkmoot.gateway.routes.common.StepGate;
 import folkmoot.gateway.routes.common.StoreCalls;
 import folkmoot.gateway.routes.common.Target;
 import folkmoot.protocol.backup.ExportKind;
@@ -42,14 +42,14 @@ final class CrdtScanRoute {
   private final StoreCalls gateway;
   private final Responses responses;
   private final DataAnswers answers;
-  private final StepGate gate;
+  private final FormatGate gate;
 
   CrdtScanRoute(
       GatewaySettings settings,
       StoreCalls gateway,
       Responses responses,
       DataAnswers answers,
-      StepGate gate) {
+      FormatGate gate) {
     this.gate = gate;
     this.settings = settings;
     this.gateway = gateway;

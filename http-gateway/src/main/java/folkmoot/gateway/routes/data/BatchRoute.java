@@ -5,11 +5,11 @@ import folkmoot.gateway.GatewaySettings;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Body;
 import folkmoot.gateway.routes.common.DataAnswers;
+import folkmoot.gateway.routes.common.FormatGate;
 import folkmoot.gateway.routes.common.Idempotency;
 import folkmoot.gateway.routes.common.Parameters;
 import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.Route;
-import folkmoot.gateway.routes.common.StepGate;
 import folkmoot.gateway.routes.common.StoreCalls;
 import folkmoot.protocol.client.IdempotencyKey;
 import folkmoot.protocol.client.Operation;
@@ -34,10 +34,14 @@ public final class BatchRoute {
   private final GatewaySettings settings;
   private final StoreCalls gateway;
   private final DataAnswers answers;
-  private final StepGate gate;
+  private final FormatGate gate;
 
   public BatchRoute(
-      GatewaySettings settings, StoreCalls gateway, DataAnswers answers, StepGate gate, Heap heap) {
+      GatewaySettings settings,
+      StoreCalls gateway,
+      DataAnswers answers,
+      FormatGate gate,
+      Heap heap) {
     this.heldKeys = heap.account(Share.BATCH_KEYS);
     this.gate = gate;
     this.settings = settings;
@@ -55,7 +59,7 @@ public final class BatchRoute {
     Operation.PutAll batch = new Operation.PutAll(BatchBody.parse(text, limits), concern);
     Optional<IdempotencyKey> key = Idempotency.of(request, "batch", "", text);
     return gate.require(
-        gateway.levelForKeys(request, batch),
+        gateway.formatForKeys(request, batch),
         request,
         asked.timeout(),
         passed -> write(request, batch, asked, key));

@@ -10,12 +10,12 @@ import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Body;
 import folkmoot.gateway.routes.common.Continuation;
 import folkmoot.gateway.routes.common.DataAnswers;
+import folkmoot.gateway.routes.common.FormatGate;
 import folkmoot.gateway.routes.common.Keys;
 import folkmoot.gateway.routes.common.Parameters;
 import folkmoot.gateway.routes.common.PercentDecoding;
 import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.Responses;
-import folkmoot.gateway.routes.common.StepGate;
 import folkmoot.gateway.routes.common.StoreCalls;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
@@ -47,14 +47,14 @@ public final class EngineCallRoute {
   private final StoreCalls gateway;
   private final Responses responses;
   private final DataAnswers answers;
-  private final StepGate gate;
+  private final FormatGate gate;
 
   public EngineCallRoute(
       GatewaySettings settings,
       StoreCalls gateway,
       Responses responses,
       DataAnswers answers,
-      StepGate gate) {
+      FormatGate gate) {
     this.gate = gate;
     this.settings = settings;
     this.gateway = gateway;

@@ -3,14 +3,15 @@ package folkmoot.gateway.routes.data;
 import folkmoot.gateway.GatewaySettings;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.DataAnswers;
+import folkmoot.gateway.routes.common.FormatGate;
 import folkmoot.gateway.routes.common.Idempotency;
 import folkmoot.gateway.routes.common.Parameters;
 import folkmoot.gateway.routes.common.RangeQuery;
 import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.ScanQuery;
-import folkmoot.gateway.routes.common.StepGate;
 import folkmoot.gateway.routes.common.StoreCalls;
 import folkmoot.protocol.ByteWriter;
+import folkmoot.protocol.Format;
 import folkmoot.protocol.backup.ExportKind;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.IdempotencyKey;
@@ -29,7 +30,7 @@ public record ScanRoute(
     GatewaySettings settings,
     StoreCalls gateway,
     DataAnswers answers,
-    StepGate gate,
+    FormatGate gate,
     Counter deletedKeys) {
   private static final List<String> OF_DELETION = List.of("prefix", "from", "to", "w", "timeout");
 
@@ -83,7 +84,7 @@ public record ScanRoute(
     Optional<IdempotencyKey> key = Idempotency.of(request, "range", prefix, range);
     WriteConcern concern = asked.concern(request.keyspace(), settings.quorums());
     return gate.require(
-        ScanRange.BOUNDS_LEVEL,
+        Format.RANGES,
         request,
         asked.timeout(),
         allowed ->

@@ -2,15 +2,14 @@ package folkmoot.gateway.routes.data;
 
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.GatewaySettings;
-import folkmoot.gateway.routes.common.BackgroundRaise;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Body;
 import folkmoot.gateway.routes.common.DataAnswers;
+import folkmoot.gateway.routes.common.FormatGate;
 import folkmoot.gateway.routes.common.Idempotency;
 import folkmoot.gateway.routes.common.Parameters;
 import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.Route;
-import folkmoot.gateway.routes.common.StepGate;
 import folkmoot.gateway.routes.common.StoreCalls;
 import folkmoot.protocol.Format;
 import folkmoot.protocol.client.ClientReply;
@@ -32,14 +31,16 @@ public final class TransactionRoute {
   private final GatewaySettings settings;
   private final StoreCalls gateway;
   private final DataAnswers answers;
-  private final StepGate gate;
+  private final FormatGate gate;
   private final HeapAccount unsentResponses;
-  private final BackgroundRaise limitOfAnswers;
 
   public TransactionRoute(
-      GatewaySettings settings, StoreCalls gateway, DataAnswers answers, StepGate gate, Heap heap) {
+      GatewaySettings settings,
+      StoreCalls gateway,
+      DataAnswers answers,
+      FormatGate gate,
+      Heap heap) {
     this.unsentResponses = heap.account(Share.UNSENT_RESPONSES);
-    this.limitOfAnswers = new BackgroundRaise(gate, Format.BYTES_OF_STORED_ANSWERS, 4 << 20);
     this.gate = gate;
     this.settings = settings;
     this.gateway = gateway;
@@ -58,12 +59,13 @@ public final class TransactionRoute {
     // An answer cannot be refused once the transaction has run.
     if (transaction.readsValues() && !unsentResponses.hasRoom())
       return CompletableFuture.completedFuture(answers.busy(request, Share.UNSENT_RESPONSES));
-    int level = gateway.levelForKeys(request, operation);
-    if (level > Transaction.NEW_STEPS_LEVEL)
+    Format format = gateway.formatForKeys(request, operation);
+    if (format != Format.FOUNDING)
       return gate.require(
-          level, request, asked.timeout(), passed -> run(request, operation, asked, key));
+          format, request, asked.timeout(), passed -> run(request, operation, asked, key));
     return transaction.hasNewSteps()
-        ? gate.pass(request, false, asked.timeout(), catalog -> run(request, operation, asked, key))
+        ? gate.requireSteps(
+            request, false, asked.timeout(), catalog -> run(request, operation, asked, key))
         : run(request, operation, asked, key);
   }
 
@@ -77,7 +79,8 @@ public final class TransactionRoute {
         .write(request, operation, asked, key)
         .thenApply(
             answer -> {
-              if (key.isPresent()) limitOfAnswers.count(bytesRead(answer));
+              if (key.isPresent())
+                gate.preferToSave(Format.BYTES_OF_STORED_ANSWERS, bytesRead(answer));
               return answers.transaction(request, operation.transaction(), answer);
             });
   }

@@ -5,11 +5,11 @@ import folkmoot.gateway.client.RequestOptions;
 import folkmoot.gateway.json.JsonWriter;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Cursors;
+import folkmoot.gateway.routes.common.FormatGate;
 import folkmoot.gateway.routes.common.Names;
 import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.RouteDependencies;
 import folkmoot.gateway.routes.common.ServiceQuery;
-import folkmoot.gateway.routes.common.StepGate;
 import folkmoot.protocol.Format;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
@@ -41,7 +41,7 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
  * Lists, retries and ends the calls and activities of entities. The calls are read from their
  * partitions, and their hosts add what they know of the attempts.
  */
-record CallsRoute(RouteDependencies shared, StepGate gate) {
+record CallsRoute(RouteDependencies shared, FormatGate gate) {
   /** The partition, the number in the stream of the type, the type and the idempotency key. */
   private static final Pattern ID =
       Pattern.compile("([0-9]{1,4})-([0-9]{1,18})-([a-z0-9-]{1,64})-(entity-[0-9a-f]{32})");
@@ -243,7 +243,7 @@ record CallsRoute(RouteDependencies shared, StepGate gate) {
     int partition = Integer.parseInt(parts.group(1));
     String key = StreamKeys.event(EntityKeys.calls(parts.group(3)), Long.parseLong(parts.group(2)));
     return gate.require(
-        isRetry ? 0 : Format.ASK_AND_INDEX.level(),
+        isRetry ? Format.FOUNDING : Format.ASK_AND_INDEX,
         request,
         reader.options().timeout(),
         passed ->

@@ -5,11 +5,11 @@ import folkmoot.gateway.client.RequestOptions;
 import folkmoot.gateway.json.JsonWriter;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Body;
+import folkmoot.gateway.routes.common.FormatGate;
 import folkmoot.gateway.routes.common.JsonFields;
 import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.RouteDependencies;
 import folkmoot.gateway.routes.common.ServiceQuery;
-import folkmoot.gateway.routes.common.StepGate;
 import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Keyspace;
 import java.util.concurrent.CompletableFuture;
@@ -26,14 +26,14 @@ final class ControlRequest {
   private static final int BODY_BYTES = 4096;
 
   final RouteDependencies shared;
-  final StepGate gate;
+  final FormatGate gate;
   final RequestInfo info;
   final Keyspace keyspace;
   final ServiceQuery query;
   final RequestOptions options;
   private final CompletableFuture<Supplier<HttpResponse>> response = new CompletableFuture<>();
 
-  ControlRequest(RouteDependencies shared, StepGate gate, RequestInfo info) throws BadRequest {
+  ControlRequest(RouteDependencies shared, FormatGate gate, RequestInfo info) throws BadRequest {
 
     this.shared = shared;
     this.gate = gate;
@@ -57,7 +57,7 @@ final class ControlRequest {
 
   /** Does the same for work that stores what older releases do not know. */
   CompletionStage<HttpResponse> runInNewFormat(Runnable work) throws BadRequest {
-    return gate.require(Format.ENTITY_CONTROLS.level(), info, options.timeout(), any -> run(work));
+    return gate.require(Format.ENTITY_CONTROLS, info, options.timeout(), any -> run(work));
   }
 
   void answer(Supplier<JsonWriter> body) {

@@ -4,12 +4,12 @@ import folkmoot.gateway.GatewaySettings;
 import folkmoot.gateway.client.EntityQuery;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Cursors;
+import folkmoot.gateway.routes.common.FormatGate;
 import folkmoot.gateway.routes.common.Names;
 import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.Responses;
 import folkmoot.gateway.routes.common.RouteDependencies;
 import folkmoot.gateway.routes.common.ServiceQuery;
-import folkmoot.gateway.routes.common.StepGate;
 import folkmoot.protocol.Format;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.entity.EntityLimits;
@@ -27,7 +27,7 @@ import java.util.function.Consumer;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** Lists the entities of a type: by a prefix of their ids, or by the value of an index. */
-record EntityListRoute(RouteDependencies shared, StepGate gate, IndexHistory history) {
+record EntityListRoute(RouteDependencies shared, FormatGate gate, IndexHistory history) {
   CompletionStage<HttpResponse> serve(RequestInfo request, String type) throws BadRequest {
     ServiceQuery asked = new ServiceQuery(request.target().parameters());
     Optional<String> index = asked.text("index");
@@ -76,7 +76,8 @@ record EntityListRoute(RouteDependencies shared, StepGate gate, IndexHistory his
           "invalid_parameter");
     if (!index.get().matches("[A-Za-z0-9-]{1,64}")) throw unknownIndex(query, index.get());
     // Without that format the index is never built, and waiting for it would not help.
-    int format = offeredIndexes(query).contains(index.get()) ? Format.ASK_AND_INDEX.level() : 0;
+    Format format =
+        offeredIndexes(query).contains(index.get()) ? Format.ASK_AND_INDEX : Format.FOUNDING;
     return gate.require(
         format,
         request,

@@ -10,6 +10,7 @@ import folkmoot.gateway.json.JsonWriter;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Body;
 import folkmoot.gateway.routes.common.DataAnswers;
+import folkmoot.gateway.routes.common.FormatGate;
 import folkmoot.gateway.routes.common.Idempotency;
 import folkmoot.gateway.routes.common.Names;
 import folkmoot.gateway.routes.common.Parameters;
@@ -19,7 +20,6 @@ import folkmoot.gateway.routes.common.Responses;
 import folkmoot.gateway.routes.common.Route;
 import folkmoot.gateway.routes.common.RouteDependencies;
 import folkmoot.gateway.routes.common.ServiceQuery;
-import folkmoot.gateway.routes.common.StepGate;
 import folkmoot.gateway.routes.data.ErasedHistory;
 import folkmoot.gateway.routes.data.WatchRoute;
 import folkmoot.protocol.TextRule;
@@ -72,7 +72,7 @@ public final class EntityRoute {
   private static final AtomicLong IDS = new AtomicLong();
 
   private final RouteDependencies shared;
-  private final StepGate gate;
+  private final FormatGate gate;
   private final ParkedRoute parked;
   private final CallsRoute calls;
   private final EntityDetails details;
@@ -80,7 +80,7 @@ public final class EntityRoute {
   private final IndexHistory history;
   private final WatchRoute watches;
 
-  public EntityRoute(RouteDependencies shared, StepGate gate, WatchRoute watches) {
+  public EntityRoute(RouteDependencies shared, FormatGate gate, WatchRoute watches) {
     this.history = new IndexHistory(shared);
     this.lists = new EntityListRoute(shared, gate, history);
     this.watches = watches;

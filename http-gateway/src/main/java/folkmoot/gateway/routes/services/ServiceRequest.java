@@ -6,6 +6,7 @@ import folkmoot.gateway.client.RequestOptions;
 import folkmoot.gateway.json.JsonWriter;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Continuation;
+import folkmoot.gateway.routes.common.FormatGate;
 import folkmoot.gateway.routes.common.Idempotency;
 import folkmoot.gateway.routes.common.JsonFields;
 import folkmoot.gateway.routes.common.Parameters;
@@ -13,7 +14,6 @@ import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.Responses;
 import folkmoot.gateway.routes.common.RouteDependencies;
 import folkmoot.gateway.routes.common.ServiceQuery;
-import folkmoot.gateway.routes.common.StepGate;
 import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.CatalogReply;
@@ -43,7 +43,7 @@ final class ServiceRequest {
   private static final WriteConcern MAJORITY = new WriteConcern.Majority();
 
   private final RouteDependencies shared;
-  private final StepGate gate;
+  private final FormatGate gate;
   private final RequestInfo info;
   private final Optional<Keyspace> ofStreams;
   private final ServiceQuery query;
@@ -58,7 +58,7 @@ final class ServiceRequest {
    *     if that is one; empty for the services
    */
   ServiceRequest(
-      RouteDependencies shared, StepGate gate, RequestInfo info, Optional<Keyspace> ofStreams)
+      RouteDependencies shared, FormatGate gate, RequestInfo info, Optional<Keyspace> ofStreams)
       throws BadRequest {
     this.ofStreams = ofStreams;
     this.shared = shared;
@@ -157,7 +157,7 @@ final class ServiceRequest {
   /** Creates the keyspace of the services, unless it is there. */
   CompletionStage<HttpResponse> withServices(Continuation<Keyspace> then) throws BadRequest {
     if (ofStreams.isPresent()) return then.apply(ofStreams.get());
-    return gate.pass(
+    return gate.requireSteps(
         info, true, timeout, catalog -> then.apply(catalog.find(Keyspace.SERVICES).orElseThrow()));
   }
 
@@ -172,7 +172,7 @@ final class ServiceRequest {
       throws BadRequest {
     if (info.traceContext().isEmpty()) return then.apply(Optional.empty());
     return gate.prefer(
-        Format.SAGA_TRACES.level(),
+        Format.SAGA_TRACES,
         info,
         timeout.dividedBy(4),
         isInUse -> then.apply(isInUse ? info.traceContext() : Optional.empty()));
@@ -192,7 +192,7 @@ final class ServiceRequest {
 
   /** Returns the stamp of the call, if it has one and all nodes can read it. */
   Optional<Long> stamp() throws BadRequest {
-    return Idempotency.stamp(info).filter(any -> gate.keyspaces().level() >= Format.STAMPS.level());
+    return Idempotency.stamp(info).filter(any -> gate.isInUse(Format.STAMPS));
   }
 
   /** Runs a transaction, and awaits a majority. */

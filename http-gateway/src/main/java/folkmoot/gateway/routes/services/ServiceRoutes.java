@@ -3,6 +3,7 @@ package folkmoot.gateway.routes.services;
 import folkmoot.gateway.GatewaySettings;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Body;
+import folkmoot.gateway.routes.common.FormatGate;
 import folkmoot.gateway.routes.common.Idempotency;
 import folkmoot.gateway.routes.common.Names;
 import folkmoot.gateway.routes.common.PercentDecoding;
@@ -10,7 +11,6 @@ import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.Route;
 import folkmoot.gateway.routes.common.RouteDependencies;
 import folkmoot.gateway.routes.common.ServiceQuery;
-import folkmoot.gateway.routes.common.StepGate;
 import folkmoot.gateway.routes.data.KeyRoute;
 import folkmoot.protocol.catalog.Ancestry;
 import folkmoot.protocol.catalog.Keyspace;
@@ -30,7 +30,7 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
  */
 public final class ServiceRoutes {
   private final RouteDependencies shared;
-  private final StepGate gate;
+  private final FormatGate gate;
   private final LockRoute locks;
   private final StreamRoute streams;
   private final SubscriptionRoute subscriptions;
@@ -39,7 +39,7 @@ public final class ServiceRoutes {
   private final ErasureRoute erasures;
 
   public ServiceRoutes(
-      RouteDependencies shared, StepGate gate, Supplier<Optional<String>> leaving) {
+      RouteDependencies shared, FormatGate gate, Supplier<Optional<String>> leaving) {
     this.shared = shared;
     this.gate = gate;
     this.keys = new KeyRoute(shared.settings(), shared.submitter(), shared.answers());

@@ -8,6 +8,7 @@ import folkmoot.gateway.json.JsonReader;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Body;
 import folkmoot.gateway.routes.common.Continuation;
+import folkmoot.gateway.routes.common.FormatGate;
 import folkmoot.gateway.routes.common.Idempotency;
 import folkmoot.gateway.routes.common.Keys;
 import folkmoot.gateway.routes.common.Parameters;
@@ -15,7 +16,6 @@ import folkmoot.gateway.routes.common.PercentDecoding;
 import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.Responses;
 import folkmoot.gateway.routes.common.RouteDependencies;
-import folkmoot.gateway.routes.common.StepGate;
 import folkmoot.gateway.routes.data.KeyRoute;
 import folkmoot.protocol.Format;
 import folkmoot.protocol.client.ClientReply;
@@ -100,7 +100,7 @@ final class StreamKeyPut {
     }
   }
 
-  CompletionStage<HttpResponse> serve(StepGate gate) throws BadRequest {
+  CompletionStage<HttpResponse> serve(FormatGate gate) throws BadRequest {
     SortedSet<Long> wanted =
         condition.ifMatch().map(Precondition.Tags::versions).orElseGet(TreeSet::new);
     return gate.require(
