@@ -1,5 +1,6 @@
 package folkmoot.node.entity;
 
+import folkmoot.protocol.Format;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.data.Comparison;
 import folkmoot.protocol.data.ScanRange;
@@ -95,7 +96,8 @@ final class Cleanup {
         node.hosts().host(subject.group(), subject.type()).filter(node.self()::equals).isPresent();
     if (!isHost) job.reset();
     if (openSteps == 0
-        && (isWoken || (isHost && command == Signal.POLL && node.formatOfControls().isInUse()))) {
+        && (isWoken
+            || (isHost && command == Signal.POLL && node.gate(Format.ENTITY_CONTROLS).isInUse()))) {
       job.begin(isWoken);
       isWoken = false;
     }

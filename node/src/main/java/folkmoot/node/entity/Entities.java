@@ -113,9 +113,8 @@ public final class Entities implements Consumer<ClientRequest> {
             setup,
             new EntityStore(parts.client()),
             table,
-            new FormatGate(Format.ASK_AND_INDEX, parts),
-            new FormatGate(Format.ACTIVITIES, parts),
-            new FormatGate(Format.ENTITY_CONTROLS, parts),
+            FormatGate.startAll(
+                parts, Format.ASK_AND_INDEX, Format.ACTIVITIES, Format.ENTITY_CONTROLS),
             new CallTargets(setup, parts, table.late()),
             new CallLog(parts.clock()),
             parts.clock(),

@@ -1,6 +1,7 @@
 package folkmoot.node.entity;
 
 import folkmoot.node.time.Clock;
+import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Role;
@@ -40,9 +41,7 @@ record EntityNode(
     Entities.Setup setup,
     EntityStore store,
     HostTable hosts,
-    FormatGate format,
-    FormatGate formatOfActivities,
-    FormatGate formatOfControls,
+    Map<Format, FormatGate> gates,
     CallTargets targets,
     CallLog callLog,
     Clock clock,
@@ -70,19 +69,20 @@ record EntityNode(
     return store.client().self();
   }
 
+  /** Returns the gate of a format for which {@link Entities} has started one. */
+  FormatGate gate(Format format) {
+    return gates.get(format);
+  }
+
   /** Returns the gate of the format that a command needs, if it needs one. */
   FormatGate gateFor(Effects effects) {
-    return switch (EntityFormat.of(effects)) {
-      case ENTITY_CONTROLS -> formatOfControls;
-      case ACTIVITIES -> formatOfActivities;
-      default -> format;
-    };
+    return gate(EntityFormat.of(effects));
   }
 
   /** Returns some code as a list of indexes may name it in the present format. */
   OfferedCode listed(EntityCode<?, ?, ?> code) {
     OfferedCode offered = code.offered();
-    return formatOfControls.isInUse()
+    return gate(Format.ENTITY_CONTROLS).isInUse()
         ? offered
         : new OfferedCode(
             offered.version(),

@@ -7,8 +7,11 @@ import folkmoot.protocol.client.CatalogReply;
 import folkmoot.protocol.client.CatalogRequest;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -44,11 +47,21 @@ final class FormatGate {
   private final ActorRef<Command> actor;
   private volatile Optional<Obstacle> obstacle = Optional.empty();
 
-  FormatGate(Format format, Entities.Dependencies parts) {
-    level = format.level();
+  private FormatGate(int level, Entities.Dependencies parts) {
+    this.level = level;
     keyspaces = parts.client().keyspaces();
     clock = parts.clock();
     actor = parts.spawner().spawn(asking(parts.catalog()), "entity-format-" + level, Props.empty());
+  }
+
+  /** Starts the gates of these features. Those with the same level share one. */
+  static Map<Format, FormatGate> startAll(Entities.Dependencies parts, Format... formats) {
+    Map<Integer, FormatGate> byLevel = new TreeMap<>();
+    Map<Format, FormatGate> gates = new EnumMap<>(Format.class);
+    for (Format format : formats)
+      gates.put(
+          format, byLevel.computeIfAbsent(format.level(), level -> new FormatGate(level, parts)));
+    return gates;
   }
 
   boolean isInUse() {
@@ -92,14 +105,6 @@ final class FormatGate {
           "The command needs format " + level + ", and the catalog has not answered",
           false,
           clock.nanos());
-    return new Obstacle(
-        behind
-            .hold()
-            .orElse(
-                "This command needs a newer release on "
-                    + String.join(", ", behind.nodes())
-                    + ": update them first"),
-        true,
-        clock.nanos());
+    return new Obstacle(behind.explain("This command"), true, clock.nanos());
   }
 }

@@ -2,6 +2,7 @@ package folkmoot.node.entity;
 
 import folkmoot.protocol.ByteReader;
 import folkmoot.protocol.ByteWriter;
+import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.data.Comparison;
@@ -183,7 +184,7 @@ final class IndexBuilder {
     List<String> pinned = node.hosts().pinnedIndexes(group, code.name());
     wanted.removeIf(name -> !mayAdd && !list.names().contains(name) && !pinned.contains(name));
     // From this format on, no node runs a command under a list that does not fit its code.
-    boolean mayRebuild = mayAdd || node.formatOfControls().isInUse();
+    boolean mayRebuild = mayAdd || node.gate(Format.ENTITY_CONTROLS).isInUse();
     // An index function may have changed with the version.
     boolean isOutdated =
         !list.names().containsAll(code.indexes())
@@ -192,7 +193,8 @@ final class IndexBuilder {
         isOutdated
             && (isOwn || node.hosts().mayReplace(group, code.name(), list))
             && (mayAdd || (mayRebuild && !(isOwn && list.names().equals(wanted))))
-            && (node.format().isInUse() || node.format().obstacle().isEmpty());
+            && (node.gate(Format.ASK_AND_INDEX).isInUse()
+                || node.gate(Format.ASK_AND_INDEX).obstacle().isEmpty());
     // Older code of an older release could store an entry of its own behind the walk.
     boolean walks =
         isOwn
@@ -207,8 +209,8 @@ final class IndexBuilder {
           walk,
           walk.resumed(values.get(2).bytes())
               .filter(key -> key.startsWith(EntityKeys.records(code.name()))));
-    else if (!node.format().isInUse())
-      node.format().raise(() -> self.tell(new Next(() -> look(true))));
+    else if (!node.gate(Format.ASK_AND_INDEX).isInUse())
+      node.gate(Format.ASK_AND_INDEX).raise(() -> self.tell(new Next(() -> look(true))));
     else
       write(
           IndexRule.replace(code.name(), walk.listVersion(), list.with(node.listed(code), wanted)),

@@ -1,5 +1,6 @@
 package folkmoot.node.entity;
 
+import folkmoot.protocol.Format;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.entity.Due;
@@ -130,7 +131,7 @@ final class OutboxRelay {
     if (!copied.isEmpty()) return trim(copied);
     if (waitsForInbox()) return later();
     ActorRef<Command> self = context.getSelf();
-    FormatGate format = node.formatOfControls();
+    FormatGate format = node.gate(Format.ENTITY_CONTROLS);
     // This node may not know yet that the nonces of these messages follow from their causes.
     if (!format.isInUse() && format.obstacle().isEmpty()) {
       room.release();

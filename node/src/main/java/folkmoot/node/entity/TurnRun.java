@@ -1,5 +1,6 @@
 package folkmoot.node.entity;
 
+import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.entity.Asked;
@@ -90,7 +91,7 @@ record TurnRun(
         break;
       }
       StoredEntity stored = withoutTimerOf(input);
-      FormatGate controls = host.node().formatOfControls();
+      FormatGate controls = host.node().gate(Format.ENTITY_CONTROLS);
       boolean derivesNonces = input instanceof Due && controls.isInUse();
       Effects effects = effects(input, stored, seeds.nextLong(), derivesNonces);
       if (effects.status() == EntityCode.WAITS) {
