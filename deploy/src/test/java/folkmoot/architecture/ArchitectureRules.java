@@ -103,6 +103,7 @@ final class ArchitectureRules {
     rules.put("syncs of folders", onePlaceSyncsFolders());
     rules.put("host names", noHostWithoutUnderscores());
     rules.put("locale", noDefaultLocale());
+    rules.put("wrappers", Wrappers.passOnDefaultMethods());
     return rules;
   }
 

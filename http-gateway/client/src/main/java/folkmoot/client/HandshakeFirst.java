@@ -51,6 +51,11 @@ final class HandshakeFirst implements Transport {
   }
 
   @Override
+  public List<URI> urls() {
+    return transport.urls();
+  }
+
+  @Override
   public Bundling bundling() {
     return transport.bundling();
   }

@@ -81,6 +81,11 @@ final class SocketNodes implements Transport {
   }
 
   @Override
+  public List<URI> urls() {
+    return urls;
+  }
+
+  @Override
   public CompletableFuture<Response> send(int node, Request request) {
     CompletableFuture<Response> answer = new CompletableFuture<>();
     new Exchange(node, request, answer)

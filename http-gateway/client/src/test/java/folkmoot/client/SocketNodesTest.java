@@ -71,6 +71,13 @@ class SocketNodesTest {
     return head;
   }
 
+  /** Only this transport takes a host with an underscore, which spans must name, too. */
+  @Test
+  void itTellsItsUrls() {
+    assertThat(nodes.urls())
+        .containsExactly(URI.create("http://127.0.0.1:" + server.getLocalPort() + "/base"));
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {

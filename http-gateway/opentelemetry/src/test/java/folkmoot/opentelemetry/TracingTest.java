@@ -34,6 +34,7 @@ import io.opentelemetry.sdk.trace.data.SpanData;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -621,6 +622,22 @@ class TracingTest {
 
     assertThat(visit("/alone").get().headers().getFirst("baggage").split(",", -1))
         .containsExactlyInAnyOrder("a=1", "b=2");
+  }
+
+  @Test
+  void a_call_over_https_names_its_server() throws Exception {
+    SpanContext caller = Spans.sampled();
+    try (ServerSocket silent = new ServerSocket(0, 200, InetAddress.getLoopbackAddress());
+        FolkmootClient client =
+            FolkmootClient.builder("https://127.0.0.1:" + silent.getLocalPort())
+                .timeout(Duration.ofMillis(100))
+                .build()) {
+      assertThat(as(caller, () -> client.keyspace("default").put("a", 1))).failsWithin(PATIENCE);
+
+      assertThat(SPANS.offered(SPANS.await(caller, "folkmoot PUT keys")))
+          .containsEntry("server.address", "127.0.0.1")
+          .containsEntry("server.port", (long) silent.getLocalPort());
+    }
   }
 
   @Test

@@ -85,6 +85,11 @@ public final class PluginData implements AutoCloseable {
     }
 
     @Override
+    public void forEachDescending(byte[] from, byte[] to, Predicate<RowStore.Row> each) {
+      run(() -> store.forEachDescending(from, to, each));
+    }
+
+    @Override
     public void write(List<RowStore.Row> rows) {
       run(() -> store.write(rows));
     }
