@@ -537,7 +537,7 @@ final class ArchitectureRules {
   private static ArchRule onePlaceSyncsFolders() {
     return noClasses()
         .that()
-        .haveNameNotMatching(".*\\.(DurableFiles|ChannelFile|NodeKeyFile|RocksLogFiles|Archives)")
+        .haveNameNotMatching(".*\\.(DurableFiles|ChannelFile|RocksLogFiles|Archives)")
         .should(uses("FileChannel.force", "AsynchronousFileChannel.force"))
         .as("DurableFiles syncs all folders, since it knows Windows and tells a refusal");
   }

@@ -38,8 +38,8 @@ enum DiskWriters {
   OUTPUT("Moot NodeStart StandardStreams"),
   /** They write temporary files, which a failure removes. It leaves an earlier file as it was. */
   TEMPORARY(
-      "Backup BackupCommand Home Repartitioned RestoreCommand SealedOutput SecretFiles"
-          + " StoredBackups WorkingCopy"),
+      "Backup BackupCommand DurableFiles HeldFormat Home ProcessIdentity ProgressFile"
+          + " Repartitioned RestoreCommand SealedOutput SecretFiles StoredBackups WorkingCopy"),
   /** It leaves 1 GiB free, and a failure removes its temporary file. */
   ARCHIVE("FolderTarget"),
   /** It takes back a line that was written in part. */
@@ -54,6 +54,7 @@ enum DiskWriters {
               + "|(FileOutputStream|FileWriter|SstFileWriter)\\.<init>"
               + "|(FileChannel|AsynchronousFileChannel|RandomAccessFile)\\.(write.*|transferFrom)"
               + "|Channels\\.new(OutputStream|Writer)"
+              + "|DurableFiles\\.replace"
               + "|DiskFile\\.(write|allocate)"
               + "|RocksDB\\.(write|put|merge|flush|compact.*|ingestExternalFile)");
 

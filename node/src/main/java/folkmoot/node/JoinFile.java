@@ -1,15 +1,10 @@
 package folkmoot.node;
 
-import static java.nio.file.StandardOpenOption.CREATE;
-import static java.nio.file.StandardOpenOption.SYNC;
-import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
-import static java.nio.file.StandardOpenOption.WRITE;
-
+import folkmoot.node.journal.DurableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -24,9 +19,7 @@ final class JoinFile {
 
   /** The file is whole after a crash, and durable once the folder is synced. */
   static void write(Path dataDir, SortedSet<String> addresses) throws IOException {
-    Path unfinished = dataDir.resolve(NAME + ".tmp");
-    Files.write(unfinished, addresses, CREATE, TRUNCATE_EXISTING, WRITE, SYNC);
-    Files.move(unfinished, dataDir.resolve(NAME), StandardCopyOption.ATOMIC_MOVE);
+    DurableFiles.replace(dataDir.resolve(NAME), addresses);
   }
 
   /** Returns no address if there is no such file. */

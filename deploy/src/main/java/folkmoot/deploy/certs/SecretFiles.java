@@ -1,10 +1,9 @@
 package folkmoot.deploy.certs;
 
+import folkmoot.node.journal.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 
 /** Replaces a file in one step. No other user can read a private one at any moment. */
@@ -22,17 +21,9 @@ final class SecretFiles {
   private static void write(Path file, String text, String permissions) throws IOException {
     Path folder = file.toAbsolutePath().getParent();
     if (!Files.isDirectory(folder)) Files.createDirectories(folder);
-    Path next =
-        Files.createTempFile(
-            folder,
-            ".",
-            ".next",
-            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions)));
-    try {
-      Files.writeString(next, text, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
-      Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
-    } finally {
-      Files.deleteIfExists(next);
-    }
+    DurableFiles.replace(
+        file,
+        text,
+        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions)));
   }
 }

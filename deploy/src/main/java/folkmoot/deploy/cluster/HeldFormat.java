@@ -1,6 +1,7 @@
 package folkmoot.deploy.cluster;
 
 import folkmoot.deploy.terminal.Failure;
+import folkmoot.node.journal.DurableFiles;
 import folkmoot.protocol.FormatHolds;
 import folkmoot.protocol.Release;
 import java.io.IOException;
@@ -46,7 +47,8 @@ public final class HeldFormat {
     Path file = node.data().resolve("max-format");
     if (given.isEmpty()) return Files.exists(file) ? Files.readString(file).strip() : "";
     if (given.get().isEmpty()) Files.deleteIfExists(file);
-    else Home.replace(file, given.get() + "\n");
+    else DurableFiles.replace(file, given.get() + "\n");
+    DurableFiles.syncFolder(node.data());
     return given.get();
   }
 }

@@ -16,7 +16,6 @@ import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -113,8 +112,9 @@ public final class Home {
           .put("datacenter", node.datacenter());
     }
     try {
-      Files.createDirectories(folder);
-      replace(clusterFile(), root.toPrettyString() + "\n");
+      DurableFiles.createFolder(folder);
+      DurableFiles.replace(clusterFile(), root.toPrettyString() + "\n");
+      DurableFiles.syncFolder(folder);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -170,18 +170,6 @@ public final class Home {
       }
       NodeProcess.rest(LOCK_POLL);
     }
-  }
-
-  /** Writes a file so that it is either the old or the new one, whatever happens. */
-  public static void replace(Path file, String text) throws IOException {
-    Path next = file.resolveSibling(file.getFileName() + ".next");
-    try {
-      Files.writeString(next, text);
-    } catch (IOException failed) {
-      Files.deleteIfExists(next);
-      throw failed;
-    }
-    Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
   }
 
   private Cluster read(JsonNode root) {

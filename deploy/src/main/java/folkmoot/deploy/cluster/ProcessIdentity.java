@@ -1,5 +1,6 @@
 package folkmoot.deploy.cluster;
 
+import folkmoot.node.journal.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -57,8 +58,8 @@ public record ProcessIdentity(long pid, String started) {
   /** Writes a pid file into the folder in which the process works. */
   public void write(Path file) throws IOException {
     // A file of its own: the first released version takes no other lines in a pid file.
-    Home.replace(file.resolveSibling(FOLDER_FILE), folderLine(file));
-    Home.replace(file, pid + "\n" + started + "\n");
+    DurableFiles.replace(file.resolveSibling(FOLDER_FILE), folderLine(file));
+    DurableFiles.replace(file, pid + "\n" + started + "\n");
   }
 
   private boolean worksInFolderOf(Path file) throws IOException {

@@ -3,7 +3,7 @@ package folkmoot.deploy.load;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import folkmoot.deploy.cluster.Home;
+import folkmoot.node.journal.DurableFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -59,7 +59,7 @@ final class ProgressFile {
     kept.put("line", position.line()).put("offset", position.offset());
     kept.put("sha256", prefix.digest(position.offset()));
     Files.createDirectories(file.getParent());
-    Home.replace(file, kept.toPrettyString() + "\n");
+    DurableFiles.replace(file, kept.toPrettyString() + "\n");
   }
 
   void remove() throws IOException {

@@ -1,5 +1,6 @@
 package folkmoot.deploy.terminal;
 
+import folkmoot.node.journal.SyncRefusedException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
@@ -37,6 +38,8 @@ public final class FileProblem {
     Throwable cause = failure instanceof UncheckedIOException ? failure.getCause() : failure;
     if (cause instanceof FileSystemException refused)
       return Optional.of(Failure.unavailable(refused.getFile() + ": " + reason(refused)));
+    if (cause instanceof SyncRefusedException)
+      return Optional.of(Failure.unavailable(cause.getMessage()));
     // A write that fails has neither a file nor an error code, only the text of the system.
     return cause instanceof IOException && NO_SPACE.equals(cause.getMessage())
         ? Optional.of(Failure.unavailable("cannot write a file, because its disk is full"))

@@ -2,19 +2,23 @@ package folkmoot.deploy.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchException;
 
 import folkmoot.deploy.terminal.Failure;
 import folkmoot.deploy.terminal.FileProblem;
+import folkmoot.node.journal.FolderSyncs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What is kept of a cluster. */
 class HomeTest {
+  @RegisterExtension final FolderSyncs syncs = new FolderSyncs();
   @TempDir Path folder;
 
   @Test
@@ -101,12 +105,33 @@ class HomeTest {
     assertThat(folder).isEmptyDirectory();
   }
 
+  @Test
+  void theClusterSurvivesAPowerFailure() {
+    Home home = new Home(folder);
+    home.keep(Cluster.plan("token", Placement.OCEAN, 1, 4001, folder));
+    assertThat(syncs.durable()).contains(home.clusterFile());
+  }
+
+  @Test
+  void aRefusedSyncIsExplainedInOneLine() {
+    syncs.refuse(folder);
+    Cluster cluster = Cluster.plan("token", Placement.OCEAN, 1, 4001, folder);
+    assertThat(FileProblem.of(catchException(() -> new Home(folder).keep(cluster))).orElseThrow())
+        .hasMessageMatching(FolderSyncs.refusalOf(folder));
+  }
+
+  @Test
+  void theHeldFormatSurvivesAPowerFailure() throws IOException {
+    HeldFormat.forStart(new ClusterNode("node-1", 1, 2, folder, "", ""), Optional.of("18"));
+    assertThat(syncs.durable()).contains(folder.resolve("max-format"));
+  }
+
   /** An empty file would end the hold at the next start, and the format could then rise. */
   @Test
   void aFullDiskLeavesTheHeldFormatAsItWas() throws IOException {
     ClusterNode node = new ClusterNode("node-1", 1, 2, folder, "", "");
     HeldFormat.forStart(node, Optional.of("18"));
-    Path next = Files.createSymbolicLink(folder.resolve("max-format.next"), Path.of("/dev/full"));
+    Path next = Files.createSymbolicLink(folder.resolve("max-format.tmp"), Path.of("/dev/full"));
 
     assertThatThrownBy(() -> HeldFormat.forStart(node, Optional.of("17")))
         .isInstanceOf(IOException.class);

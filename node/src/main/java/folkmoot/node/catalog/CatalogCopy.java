@@ -1,12 +1,12 @@
 package folkmoot.node.catalog;
 
+import folkmoot.node.journal.DurableFiles;
 import folkmoot.protocol.FlippedBit;
 import folkmoot.protocol.catalog.Catalog;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.Behavior;
@@ -14,8 +14,9 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
  * Keeps a spare copy of the catalog in a file, since no keyspace can be restored without its
- * settings. The file has the bytes of {@link CatalogCodec}, and their CRC32C 4. It is not synced,
- * and only a backup of a damaged data folder reads it.
+ * settings. The file has the bytes of {@link CatalogCodec}, and their CRC32C 4. A power failure may
+ * bring back an earlier copy, since the folder is not synced. Only a backup of a damaged data
+ * folder reads it.
  */
 public final class CatalogCopy {
   public static final String FILE = "catalog.copy";
@@ -38,8 +39,7 @@ public final class CatalogCopy {
   private static void write(Path dataDir, byte[] catalog) throws IOException {
     ByteBuffer bytes = ByteBuffer.allocate(catalog.length + Integer.BYTES);
     bytes.put(catalog).putInt(FlippedBit.checksum(ByteBuffer.wrap(catalog)));
-    Path unfinished = Files.write(dataDir.resolve(FILE + ".tmp"), bytes.array());
-    Files.move(unfinished, dataDir.resolve(FILE), StandardCopyOption.ATOMIC_MOVE);
+    DurableFiles.replace(dataDir.resolve(FILE), bytes.array());
   }
 
   /** Returns nothing if the file is missing or damaged. */

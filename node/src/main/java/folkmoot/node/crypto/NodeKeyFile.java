@@ -3,16 +3,12 @@ package folkmoot.node.crypto;
 import folkmoot.node.journal.DurableFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
-import java.util.EnumSet;
 import java.util.Locale;
 import java.util.random.RandomGenerator;
 import java.util.zip.CRC32C;
@@ -49,7 +45,8 @@ public final class NodeKeyFile {
       byte[] seed = new byte[Ed25519.SEED_BYTES];
       random.nextBytes(seed);
       Ed25519 drawn = Ed25519.of(seed);
-      write(encode(drawn), file);
+      DurableFiles.replace(file, encode(drawn), ownerOnly(file));
+      DurableFiles.syncFolder(file.getParent());
       return drawn;
     }
   }
@@ -87,21 +84,6 @@ public final class NodeKeyFile {
     CRC32C crc = new CRC32C();
     crc.update(bytes, 0, length);
     return (int) crc.getValue();
-  }
-
-  /** A crash at any point leaves no file or the whole one. */
-  private static void write(byte[] content, Path file) throws IOException {
-    Path unfinished = file.resolveSibling(NAME + ".tmp");
-    Files.deleteIfExists(unfinished);
-    EnumSet<StandardOpenOption> newFile =
-        EnumSet.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
-    try (FileChannel channel = FileChannel.open(unfinished, newFile, ownerOnly(file))) {
-      ByteBuffer bytes = ByteBuffer.wrap(content);
-      while (bytes.hasRemaining()) channel.write(bytes);
-      channel.force(true);
-    }
-    Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
-    DurableFiles.syncFolder(file.getParent());
   }
 
   /** The permissions of a secret, where the file system has any. */

@@ -1,5 +1,12 @@
 package folkmoot.node.journal;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.SYNC;
+import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
+import static java.nio.file.StandardOpenOption.WRITE;
+
 import folkmoot.protocol.Internal;
 import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
@@ -8,9 +15,13 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileAttribute;
+import java.util.Collection;
+import java.util.stream.Collectors;
 
 /**
- * Makes folders and closed files durable. No other class syncs a folder.
+ * This class makes folders and closed files durable, and replaces small files in one step. No other
+ * class syncs a folder. The {@code moot} command uses it, too, so it must need no library.
  *
  * <p>Java syncs a folder through a channel that it has opened on it. On Windows it cannot open one,
  * because it calls {@code CreateFile} without {@code FILE_FLAG_BACKUP_SEMANTICS} (see {@code
@@ -57,6 +68,44 @@ public final class DurableFiles {
     } catch (IOException failed) {
       if (new DiskSpace(folder).explain(failed) instanceof DiskFullException) throw failed;
       throw new SyncRefusedException(folder, failed.getMessage(), failed);
+    }
+  }
+
+  /** Replaces a file by one with this text in UTF-8, as the method for bytes does. */
+  public static void replace(Path file, String text, FileAttribute<?>... permissions)
+      throws IOException {
+    replace(file, text.getBytes(UTF_8), permissions);
+  }
+
+  /** Replaces a file by one with these lines in UTF-8, as the method for bytes does. */
+  public static void replace(Path file, Collection<String> lines) throws IOException {
+    replace(file, lines.stream().map(line -> line + "\n").collect(Collectors.joining()));
+  }
+
+  /**
+   * Creates or replaces a file, so that a reader or a crash finds the old content or the whole new
+   * one. A power failure may bring the old one back until the caller has {@linkplain #syncFolder
+   * synced the folder}.
+   *
+   * <p>The content is first written to the same name with {@code .tmp} at its end, so only one
+   * writer may replace a file at a time.
+   *
+   * @param permissions the new file has them before its first byte is written
+   */
+  public static void replace(Path file, byte[] content, FileAttribute<?>... permissions)
+      throws IOException {
+    Path unfinished = file.resolveSibling(file.getFileName() + ".tmp");
+    try {
+      if (permissions.length > 0) {
+        // What a crash has left may have wider permissions.
+        Files.deleteIfExists(unfinished);
+        Files.createFile(unfinished, permissions);
+      }
+      // Unlike a sync through a channel, this write does not fail if the thread is interrupted.
+      Files.write(unfinished, content, CREATE, TRUNCATE_EXISTING, WRITE, SYNC);
+      Files.move(unfinished, file, ATOMIC_MOVE);
+    } finally {
+      Files.deleteIfExists(unfinished);
     }
   }
 

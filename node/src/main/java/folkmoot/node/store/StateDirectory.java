@@ -118,9 +118,7 @@ public final class StateDirectory {
       for (Path file : files.toList()) keep(file, copy.resolve(file.getFileName()));
     }
     DurableFiles.syncFolder(copy);
-    Path list = Files.write(folder.resolve(TO_REBUILD + ".new"), storages);
-    DurableFiles.syncFile(list);
-    Files.move(list, folder.resolve(TO_REBUILD), StandardCopyOption.ATOMIC_MOVE);
+    DurableFiles.replace(folder.resolve(TO_REBUILD), storages);
   }
 
   /** Puts all states aside, durably. Nobody may have the folder open. */

@@ -10,6 +10,10 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -25,6 +29,39 @@ class DurableFilesTest {
     DurableFiles.createFolder(folder.resolve("a/b"));
     assertThat(syncs.durable())
         .containsExactlyInAnyOrder(folder.resolve("a"), folder.resolve("a/b"));
+  }
+
+  @Test
+  void aReplacementLeavesOnlyTheNewContent() throws IOException {
+    Path file = Files.writeString(folder.resolve("list"), "an old and longer text");
+    Files.writeString(folder.resolve("list.tmp"), "what a crash has left");
+    DurableFiles.replace(file, List.of("a", "b"));
+    assertThat(Files.readString(file)).isEqualTo("a\nb\n");
+    assertThat(folder.toFile().list()).containsExactly("list");
+  }
+
+  @Test
+  void aSecretIsNotWrittenIntoAFileThatOthersMayHaveOpen() throws IOException {
+    Path left = Files.writeString(folder.resolve("key.tmp"), "what a crash has left");
+    Path seenByOthers = Files.createLink(folder.resolve("seen"), left);
+    Set<PosixFilePermission> owner = PosixFilePermissions.fromString("rw-------");
+    DurableFiles.replace(
+        folder.resolve("key"), "secret", PosixFilePermissions.asFileAttribute(owner));
+    assertThat(folder.resolve("key")).hasContent("secret");
+    assertThat(Files.getPosixFilePermissions(folder.resolve("key"))).isEqualTo(owner);
+    assertThat(seenByOthers).hasContent("what a crash has left");
+  }
+
+  /** {@code moot load} interrupts the thread that keeps its progress. */
+  @Test
+  void anInterruptedThreadReplacesAFile() throws IOException {
+    Thread.currentThread().interrupt();
+    try {
+      DurableFiles.replace(folder.resolve("progress"), "1");
+    } finally {
+      assertThat(Thread.interrupted()).isTrue();
+    }
+    assertThat(folder.resolve("progress")).hasContent("1");
   }
 
   @Test
