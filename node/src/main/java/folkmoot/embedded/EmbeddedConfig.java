@@ -3,6 +3,7 @@ package folkmoot.embedded;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigResolveOptions;
+import folkmoot.node.settings.UnusedSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -10,11 +11,14 @@ import java.net.ServerSocket;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Makes the configuration of an embedded node, without that of the application and its environment.
  */
 final class EmbeddedConfig {
+  private static final Logger LOG = LoggerFactory.getLogger(EmbeddedConfig.class);
   private static final Config DEFAULTS =
       ConfigFactory.parseMap(
           Map.of("folkmoot.insecure", false, "pekko.jvm-exit-on-fatal-error", false));
@@ -32,7 +36,7 @@ final class EmbeddedConfig {
             .withFallback(DEFAULTS)
             .withFallback(references)
             .resolve(ConfigResolveOptions.noSystem());
-    UnusedSettings.warn(built, settings, references);
+    UnusedSettings.ofEmbedded(built, settings, references).forEach(LOG::warn);
     boolean isAlone =
         Stream.of("peers", "join", "http-port")
             .allMatch(key -> config.getString("folkmoot." + key).isBlank());

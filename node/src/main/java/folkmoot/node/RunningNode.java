@@ -176,7 +176,7 @@ public final class RunningNode {
           DataDirectory.open(
               settings.dataDir(), settings.where().nodeId(), resources.store(), meters);
       isAccepted = true;
-      UnusedSettings.of(config).forEach(LOG::warn);
+      UnusedSettings.of(config, complete).forEach(LOG::warn);
       LOG.info(
           "the node has {}, {}",
           resources,

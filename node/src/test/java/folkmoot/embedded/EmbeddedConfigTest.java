@@ -1,5 +1,7 @@
 package folkmoot.embedded;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,12 +11,17 @@ import ch.qos.logback.core.read.ListAppender;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URL;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.LoggerFactory;
 
 class EmbeddedConfigTest {
@@ -38,33 +45,78 @@ class EmbeddedConfigTest {
 
   @Test
   void settingsThatAreNotUsedAreNamed(@TempDir Path folder) {
-    Config settings =
-        ConfigFactory.parseString(
-            """
-            folkmoot { data-dir = elsewhere, raft.snapshot = 1, engines.own.size = 1 }
-            folkmoot.participants.pay.url = "http://127.0.0.1:1"
-            gateway.default-timeout = 1s
-            application.name = shop
-            folkmoot.node-id = "a b"
-            """);
-    Logger logger = (Logger) LoggerFactory.getLogger(UnusedSettings.class);
+    String settings =
+        """
+        folkmoot { data-dir = elsewhere, raft.snapshot = 1, engines.own.size = 1 }
+        folkmoot.participants.pay.url = "http://127.0.0.1:1"
+        gateway.default-timeout = 1s
+        application.name = shop
+        """;
+    assertThat(warnings(folder, settings))
+        .containsExactlyInAnyOrder(
+            "the setting folkmoot.data-dir is not used: the builder has another value",
+            "the setting folkmoot.raft.snapshot is not used: a node has no such setting",
+            "the setting gateway.default-timeout is not used: it lacks the prefix folkmoot");
+  }
+
+  @Test
+  void eachOldNameOfTheReferencesIsASetting(@TempDir Path folder) throws IOException {
+    List<String> oldNames = new ArrayList<>();
+    for (URL file : Collections.list(getClass().getClassLoader().getResources("reference.conf")))
+      try (InputStream in = file.openStream()) {
+        Pattern.compile("(?m)^ *[a-z-]+ = \\$\\{\\?folkmoot\\.([a-z.-]+)}")
+            .matcher(new String(in.readAllBytes(), UTF_8))
+            .results()
+            .forEach(found -> oldNames.add(found.group(1)));
+      }
+    assertThat(oldNames).contains("raft.disk-patience", "gateway.read-patience");
+    String settings = oldNames.stream().map(name -> name + " = 2\n").collect(joining());
+
+    assertThat(warnings(folder, "folkmoot {" + settings + "}")).isEmpty();
+    assertThat(warnings(folder, settings))
+        .hasSameSizeAs(oldNames)
+        .allMatch(line -> line.endsWith("it lacks the prefix folkmoot"));
+  }
+
+  @Test
+  void settingsThatPekkoReadsGetNoWarning(@TempDir Path folder) {
+    String settings =
+        """
+        folkmoot.pekko.new-keyspace.partitions = 2
+        folkmoot.journal-dispatcher.shutdown-timeout = 2s
+        pekko.own = 1
+        own-dispatcher.throughput = 1
+        """;
+    assertThat(warnings(folder, settings)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "folkmoot.log-format, json, the application sets up the log",
+    "participants.pay.url, a, it lacks the prefix folkmoot",
+    "engines.own.size, 1, it lacks the prefix folkmoot"
+  })
+  void aSettingThatCannotReachAnEmbeddedNodeIsNamed(
+      String key, String value, String reason, @TempDir Path folder) {
+    assertThat(warnings(folder, key + " = " + value))
+        .containsExactly("the setting " + key + " is not used: " + reason);
+  }
+
+  /** Returns the log of a node that also gets the whole configuration of its application. */
+  private static List<String> warnings(Path folder, String settings) {
+    Logger logger = (Logger) LoggerFactory.getLogger(EmbeddedConfig.class);
     ListAppender<ILoggingEvent> lines = new ListAppender<>();
     lines.start();
     logger.addAppender(lines);
     try {
       // The id keeps the node from starting.
+      Config given = ConfigFactory.parseString(settings + "\nfolkmoot.node-id = a b");
       assertThatThrownBy(
-              EmbeddedNode.builder(folder).settings(ConfigFactory.load()).settings(settings)::start)
+              EmbeddedNode.builder(folder).settings(ConfigFactory.load()).settings(given)::start)
           .hasMessageContaining("allowed are letters");
     } finally {
       logger.detachAppender(lines);
     }
-
-    assertThat(lines.list)
-        .extracting(ILoggingEvent::getFormattedMessage)
-        .containsExactlyInAnyOrder(
-            "the setting folkmoot.data-dir is not used: the builder has another value",
-            "the setting folkmoot.raft.snapshot is not used: a node has no such setting",
-            "the setting gateway.default-timeout is not used: it lacks the prefix folkmoot");
+    return lines.list.stream().map(ILoggingEvent::getFormattedMessage).toList();
   }
 }

@@ -4,56 +4,110 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigResolveOptions;
 import com.typesafe.config.ConfigValue;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Finds the settings that are given and have no effect. They get a warning and no refusal, since
- * nodes that have them work.
+ * This class finds the settings that are given and have no effect. They get a warning and no
+ * refusal, since nodes that have them work, and an application may pass all its configuration. A
+ * warning names the key and not the value, which may be secret.
  */
 public final class UnusedSettings {
-  /** Plug-ins, participants, the Pekko module and dispatchers have keys of their own. */
-  private static final Pattern OF_OTHERS =
-      Pattern.compile("(engines|participants|pekko|[a-z-]+-dispatcher)(\\..*)?");
+  private static final String PREFIX = "folkmoot.";
+
+  /** The user chooses the names in these blocks. */
+  private static final Pattern OPEN = Pattern.compile("(engines|participants)\\..*");
+
+  /** Pekko reads these: the settings of the Pekko module, and those of dispatchers. */
+  private static final Pattern OF_PEKKO = Pattern.compile("(pekko|[a-z-]+-dispatcher)(\\..*)?");
 
   private final Config given;
   private final Config defaults;
 
+  /** Both have the whole configuration. The other methods take keys without the prefix. */
   private UnusedSettings(Config given, Config defaults) {
-    this.given = given;
-    this.defaults = defaults;
+    this.given = given.getConfig("folkmoot");
+    this.defaults = defaults.getConfig("folkmoot");
   }
 
   /**
-   * Returns a warning for each of them. It names the key and not the value, which may be secret.
+   * Returns the warnings that any node logs when it starts.
+   *
+   * @param ofActorSystem the configuration with all that the node has set itself
    */
-  public static List<String> of(Config config) {
+  public static List<String> of(Config config, Config ofActorSystem) {
     Config defaults =
         ConfigFactory.parseResources(UnusedSettings.class.getClassLoader(), "reference.conf")
             .resolve(ConfigResolveOptions.noSystem());
-    UnusedSettings settings =
-        new UnusedSettings(config.getConfig("folkmoot"), defaults.getConfig("folkmoot"));
-    return settings.given.entrySet().stream()
-        .map(Map.Entry::getKey)
-        .sorted()
-        .flatMap(
-            key ->
-                settings
-                    .reason(key)
-                    .map(why -> "folkmoot." + key + " has no effect: " + why)
-                    .stream())
-        .toList();
+    UnusedSettings settings = new UnusedSettings(config, defaults);
+    Config inUse = ofActorSystem.getConfig("folkmoot");
+    List<String> warnings = new ArrayList<>();
+    for (String key : keys(settings.given))
+      settings
+          .reason(key, inUse)
+          .ifPresent(why -> warnings.add(PREFIX + key + " has no effect: " + why));
+    return warnings;
   }
 
-  private Optional<String> reason(String key) {
-    if (OF_OTHERS.matcher(key).matches()) return Optional.empty();
+  /**
+   * Returns the further warnings of an embedded node. It logs them before it starts, since a
+   * misspelled key may be why it does not.
+   *
+   * @param built the values of the builder, which win over the {@code settings}
+   * @param references all files named {@code reference.conf}, not yet resolved
+   */
+  public static List<String> ofEmbedded(Config built, Config settings, Config references) {
+    // The settings may refer to the values of the builder.
+    Config given =
+        settings
+            .withFallback(built)
+            .withFallback(references)
+            .resolve(ConfigResolveOptions.noSystem());
+    Config defaults = references.resolve(ConfigResolveOptions.noSystem());
+    UnusedSettings unused = new UnusedSettings(given, defaults);
+    List<String> warnings = new ArrayList<>();
+    for (String path : keys(given)) {
+      Optional<String> reason = Optional.empty();
+      if (path.startsWith(PREFIX))
+        reason = unused.reasonIfEmbedded(path.substring(PREFIX.length()), built);
+      else if (!defaults.hasPath(path) && unused.exists(path))
+        reason = Optional.of("it lacks the prefix folkmoot");
+      reason.ifPresent(why -> warnings.add("the setting " + path + " is not used: " + why));
+    }
+    return warnings;
+  }
+
+  private static List<String> keys(Config config) {
+    return config.entrySet().stream().map(Map.Entry::getKey).sorted().toList();
+  }
+
+  /** Returns whether a node knows the key, also by an old name. */
+  private boolean exists(String key) {
+    return defaults.hasPath(key) || newName(key).isPresent() || OPEN.matcher(key).matches();
+  }
+
+  private Optional<String> reasonIfEmbedded(String key, Config built) {
+    if (OF_PEKKO.matcher(key).matches()) return Optional.empty();
+    if (!exists(key)) return Optional.of("a node has no such setting");
+    if (built.hasPath(PREFIX + key) && isSet(key) && differs(key, built.getConfig("folkmoot")))
+      return Optional.of("the builder has another value");
+    return key.equals("log-format") && isSet(key)
+        ? Optional.of("the application sets up the log")
+        : Optional.empty();
+  }
+
+  private Optional<String> reason(String key, Config inUse) {
+    if (OPEN.matcher(key).matches()) return Optional.empty();
+    if (OF_PEKKO.matcher(key).matches())
+      return differs(key, inUse) ? Optional.of("the node sets it itself") : Optional.empty();
+    if (!exists(key)) return Optional.of("there is no such setting");
     if (newName(key).isPresent())
       return newName(key)
           .filter(name -> !given.getValue(name).equals(given.getValue(key)))
           .map(name -> "its new name folkmoot." + name + " is set, too");
-    if (!defaults.hasPath(key)) return Optional.of("there is no such setting");
     if (!isSet(key)) return Optional.empty();
     if (source(key).isPresent())
       return source(key).map(name -> "the node takes it from folkmoot." + name);
@@ -110,7 +164,11 @@ public final class UnusedSettings {
 
   /** Returns whether a key differs from its default. */
   private boolean isSet(String key) {
-    return given.hasPath(key) && !text(given.getValue(key)).equals(text(defaults.getValue(key)));
+    return given.hasPath(key) && differs(key, defaults);
+  }
+
+  private boolean differs(String key, Config other) {
+    return !other.hasPath(key) || !text(given.getValue(key)).equals(text(other.getValue(key)));
   }
 
   private static String text(ConfigValue value) {

@@ -2,6 +2,7 @@ package folkmoot.node.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigResolveOptions;
 import java.util.List;
@@ -11,10 +12,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class UnusedSettingsTest {
   private static List<String> warnings(String settings) {
-    return UnusedSettings.of(
+    Config given =
         ConfigFactory.parseString("folkmoot {" + settings + "}")
             .withFallback(ConfigFactory.parseResources("reference.conf"))
-            .resolve(ConfigResolveOptions.noSystem()));
+            .resolve(ConfigResolveOptions.noSystem());
+    return UnusedSettings.of(
+        given,
+        ConfigFactory.parseResources("folkmoot/node/node.conf").withFallback(given).resolve());
   }
 
   @ParameterizedTest
@@ -26,6 +30,7 @@ class UnusedSettingsTest {
           participant.pay.headers.Key = hidden              | participant.pay.headers.Key | no such setting
           watch { patience = 1s, idle-client-timeout = 2s } | watch.patience            | watch.idle-client-timeout
           gateway.port = 4001                               | gateway.port              | http-port
+          pbft-dispatcher.throughput = 1                    | pbft-dispatcher.throughput | sets it itself
           peers = a, join = b                               | peers                     | JOIN
           tls.peer-name = a                                 | tls.peer-name             | tls.dir
           gateway.client-burst = 5                          | gateway.client-burst      | gateway.client-rate
@@ -46,6 +51,7 @@ class UnusedSettingsTest {
         "",
         "peers = a, tls { dir = a, peer-name = b }, monitor { enabled = \"true\", slow-reads = 1s }",
         "engines.pow.bits = 1, participants.pay.url = a, pekko.urls.0 = a",
+        "pbft-dispatcher { throughput = 10, shutdown-timeout = 2s }",
         "raft { disk-patience = 2s, log-spare-entries = 1, log-held-bytes = 1 }",
         "watch { patience = 1s, held-bytes = 1 }, crdt { open-texts = 1, notice-interval = 1s }",
         "gateway { read-patience = 2s, write-patience = 2s }"
