@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.function.Consumer;
 
 /**
  * All that the gateway is told from outside, from the blocks {@code folkmoot.gateway} and {@code
@@ -149,7 +150,11 @@ public record GatewaySettings(
    * @throws IllegalArgumentException if its setting is not allowed
    */
   public static int eventLoops(Config root) {
-    SettingsReader block = new SettingsReader(root, PATH + ".server");
+    // The start of the node has logged the warnings of read.
+    return eventLoops(new SettingsReader(root, PATH + ".server", warning -> {}));
+  }
+
+  private static int eventLoops(SettingsReader block) {
     if (!block.texts("event-loops").equals(List.of("auto")))
       return block.integer("event-loops", 1, MOST_EVENT_LOOPS);
     return Math.max(
@@ -162,24 +167,26 @@ public record GatewaySettings(
    * Reads the block once.
    *
    * @param root the whole configuration, resolved
+   * @param warnings gets a line for each value that is not used as it was given
    * @throws IllegalArgumentException naming the key, the value and what is allowed
    */
-  public static GatewaySettings read(Config root, Identity self) {
-    SettingsReader block = new SettingsReader(root, PATH);
-    eventLoops(root);
+  public static GatewaySettings read(Config root, Identity self, Consumer<String> warnings) {
+    SettingsReader block = new SettingsReader(root, PATH, warnings);
+    SettingsReader serverBlock = new SettingsReader(root, PATH + ".server", warnings);
+    eventLoops(serverBlock);
     Waits waits = waits(block);
-    Server server = server(new SettingsReader(root, PATH + ".server"), waits);
+    Server server = server(serverBlock, waits);
     return new GatewaySettings(
         self,
         address(block),
         origins(block),
-        access(new SettingsReader(root, PATH + ".access")),
+        access(new SettingsReader(root, PATH + ".access", warnings)),
         quorums(block),
         waits,
         limits(block),
         server,
         block.duration("slow-request", Duration.ZERO, Duration.ofMinutes(10)),
-        ParticipantSettings.readAll(root));
+        ParticipantSettings.readAll(root, warnings));
   }
 
   private static Address address(SettingsReader block) {

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * Describes one service that sagas and entities may call. No error repeats a URL or a header, since
@@ -66,13 +67,14 @@ public record ParticipantSettings(
   /**
    * @throws IllegalArgumentException naming the key and what is allowed
    */
-  public static SortedMap<String, ParticipantSettings> readAll(Config root) {
+  public static SortedMap<String, ParticipantSettings> readAll(
+      Config root, Consumer<String> warnings) {
     SortedMap<String, ParticipantSettings> all = new TreeMap<>();
-    for (String name : block(root, PATH, NAMES).keySet()) all.put(name, read(root, name));
+    for (String name : block(root, PATH, NAMES).keySet()) all.put(name, read(root, name, warnings));
     return Collections.unmodifiableSortedMap(all);
   }
 
-  private static ParticipantSettings read(Config root, String name) {
+  private static ParticipantSettings read(Config root, String name, Consumer<String> warnings) {
     String path = PATH + "." + name;
     String allowed = "a block with the keys " + String.join(", ", KEYS);
     ConfigObject block = block(root, path, allowed);
@@ -82,12 +84,12 @@ public record ParticipantSettings(
         name,
         url(text(block.get("url")), path + ".url"),
         block.containsKey("max-in-flight")
-            ? new SettingsReader(root, path).integer("max-in-flight", 1, 256)
+            ? new SettingsReader(root, path, warnings).integer("max-in-flight", 1, 256)
             : DEFAULT_IN_FLIGHT,
         headers(root, path + ".headers"),
         block.containsKey("timeout")
             ? Optional.of(
-                new SettingsReader(root, path)
+                new SettingsReader(root, path, warnings)
                     .duration("timeout", Duration.ofMillis(1), Duration.ofDays(1)))
             : Optional.empty());
   }

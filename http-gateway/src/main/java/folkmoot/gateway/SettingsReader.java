@@ -5,6 +5,7 @@ import com.typesafe.config.ConfigException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -14,9 +15,11 @@ import java.util.stream.Stream;
 final class SettingsReader {
   private final Config block;
   private final String path;
+  private final Consumer<String> warnings;
 
-  SettingsReader(Config root, String path) {
+  SettingsReader(Config root, String path, Consumer<String> warnings) {
     this.path = path;
+    this.warnings = warnings;
     this.block = root.getConfig(path);
   }
 
@@ -28,13 +31,42 @@ final class SettingsReader {
   int integer(String key, int least, int most) {
     String allowed = String.format(Locale.ROOT, "a whole number from %d to %d", least, most);
     int value = read(key, block::getInt, allowed);
-    return require(key, value, value >= least && value <= most, allowed);
+    require(key, value, value >= least && value <= most, allowed);
+    return rounded(key, value, "a whole number");
   }
 
   int bytes(String key, int least, int most) {
     String allowed = String.format(Locale.ROOT, "a size from %d to %d bytes", least, most);
     long value = read(key, block::getBytes, allowed);
-    return (int) (long) require(key, value, value >= least && value <= most, allowed);
+    require(key, value, value >= least && value <= most, allowed);
+    return rounded(key, (int) value, "a whole number of bytes");
+  }
+
+  /**
+   * Warns of a fraction, and does not refuse it, since nodes that have one work. It is rounded
+   * down, but not to 0, which may mean no limit: 2.9 gives 2, and 0.5 gives 1.
+   *
+   * @param truncated the value without its fraction
+   */
+  private int rounded(String key, int truncated, String expected) {
+    double given;
+    try {
+      given = block.getDouble(key);
+    } catch (ConfigException.WrongType hasUnit) {
+      return truncated;
+    }
+    if (given == truncated) return truncated;
+    int used = given > 0 ? Math.max(1, truncated) : truncated;
+    warnings.accept(
+        String.format(
+            Locale.ROOT,
+            "%s.%s = %s is not %s: the node uses %d",
+            path,
+            key,
+            block.getString(key).strip(),
+            expected,
+            used));
+    return used;
   }
 
   Duration duration(String key, Duration least, Duration most) {

@@ -8,11 +8,15 @@ import com.typesafe.config.ConfigFactory;
 import folkmoot.protocol.client.QuorumSize;
 import folkmoot.protocol.client.WriteConcern;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class GatewaySettingsTest {
+  private final List<String> warnings = new ArrayList<>();
 
   @Test
   void theDefaultsAreThoseOfTheContract() {
@@ -43,6 +47,7 @@ class GatewaySettingsTest {
         "default-timeout = 31 s | folkmoot.gateway.default-timeout = PT31S | to 30000 ms",
         "max-value-bytes = 2 MiB | folkmoot.gateway.max-value-bytes = 2097152 | to 1048576 bytes",
         "max-in-flight = 0 | folkmoot.gateway.max-in-flight = 0 | a whole number from 1",
+        "max-in-flight = 0.5 | folkmoot.gateway.max-in-flight = 0 | a whole number from 1",
         "server.idle-timeout = 30 s | folkmoot.gateway.server.idle-timeout = PT30S | from 30001",
       })
   void aBadValueIsRefusedWithKeyValueAndWhatIsAllowed(String line, String what, String allowed) {
@@ -52,10 +57,55 @@ class GatewaySettingsTest {
         .hasMessageContaining(allowed);
   }
 
+  private GatewaySettings read(String line) {
+    Config file = ConfigFactory.parseString("folkmoot {" + line + "}");
+    return GatewaySettings.read(ConfigFactory.load(file), TestSettings.SELF, warnings::add);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0.5, 1", "1e-3, 1", "2.9, 2", "-0.5, 0", "NaN, 0"})
+  void aFractionIsRoundedWithAWarningAndTurnsNoLimitOff(String given, int used) {
+    // A system property or a property of Spring is always a text.
+    for (String quote : List.of("", "\""))
+      assertThat(read("gateway.client-rate = " + quote + given + quote).limits().rate().perSecond())
+          .isEqualTo(used);
+    String warning =
+        "folkmoot.gateway.client-rate = " + given + " is not a whole number: the node uses " + used;
+    assertThat(warnings).containsExactly(warning, warning);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          gateway.server.event-loops = 2.5   | is not a whole number: the node uses 2
+          gateway.max-value-bytes = 1.5      | is not a whole number of bytes: the node uses 1
+          participants.a.max-in-flight = 7.5 | is not a whole number: the node uses 7
+          """)
+  void eachBlockWarnsOfAFractionOnce(String line, String warning) {
+    read(line + ", participants.a.url = \"http://a\"");
+    assertThat(warnings).containsExactly("folkmoot." + line + " " + warning);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"1000", "1000.0", "1e3", "\"+1000\"", "\" 1000 \""})
+  void aWholeNumberMayBeWrittenInManyWays(String given) {
+    assertThat(read("gateway.client-rate = " + given).limits().rate().perSecond()).isEqualTo(1000);
+    assertThat(warnings).isEmpty();
+  }
+
+  @Test
+  void aSizeWithAUnitMayHaveAFraction() {
+    assertThat(read("gateway.max-value-bytes = 0.5 MiB").limits().maxValueBytes())
+        .isEqualTo(1 << 19);
+    assertThat(warnings).isEmpty();
+  }
+
   /** As from an {@code application.conf}. */
   private static GatewaySettings.Waits waits(String lines) {
     Config file = ConfigFactory.parseString("folkmoot.gateway {\n" + lines + "\n}");
-    return GatewaySettings.read(ConfigFactory.load(file), TestSettings.SELF).waits();
+    return GatewaySettings.read(ConfigFactory.load(file), TestSettings.SELF, warning -> {}).waits();
   }
 
   @ParameterizedTest

@@ -12,7 +12,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ParticipantSettingsTest {
   private static SortedMap<String, ParticipantSettings> read(String block) {
     return ParticipantSettings.readAll(
-        ConfigFactory.parseString("folkmoot.participants {" + block.replace('`', '"') + "}"));
+        ConfigFactory.parseString("folkmoot.participants {" + block.replace('`', '"') + "}"),
+        warning -> {});
   }
 
   @Test

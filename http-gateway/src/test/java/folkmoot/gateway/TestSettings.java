@@ -16,14 +16,15 @@ public final class TestSettings {
 
   /** {@code lines} are keys below {@code folkmoot.gateway}, in HOCON. */
   public static GatewaySettings with(String... lines) {
-    return GatewaySettings.read(config(lines), SELF);
+    return GatewaySettings.read(config(lines), SELF, warning -> {});
   }
 
   /** The same for a node that is on a network, as its settings allow. */
   public static GatewaySettings onNetwork() {
     return GatewaySettings.read(
         config(),
-        new GatewaySettings.Identity("node-1", "eu-west-1", "dc1", Exposure.ALLOWED_NETWORK));
+        new GatewaySettings.Identity("node-1", "eu-west-1", "dc1", Exposure.ALLOWED_NETWORK),
+        warning -> {});
   }
 
   static Config config(String... lines) {

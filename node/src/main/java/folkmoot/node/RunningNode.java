@@ -35,6 +35,8 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -153,11 +155,13 @@ public final class RunningNode {
             settings,
             complete.getString("folkmoot.gateway.interface"),
             !complete.getString("folkmoot.gateway.access.file").isBlank());
+    List<String> warnings = new ArrayList<>();
     GatewaySettings gateway =
         GatewaySettings.read(
             complete,
             new GatewaySettings.Identity(
-                settings.where().nodeId(), settings.region(), settings.datacenter(), exposure));
+                settings.where().nodeId(), settings.region(), settings.datacenter(), exposure),
+            warnings::add);
     gateway.access().ifPresent(access -> AccessFile.requireUsable(access.file()));
     requireFree(gateway.address().host(), gateway.address().port());
     requireFree(settings.where().bindHost(), settings.where().remotePort());
@@ -176,6 +180,7 @@ public final class RunningNode {
           DataDirectory.open(
               settings.dataDir(), settings.where().nodeId(), resources.store(), meters);
       isAccepted = true;
+      warnings.forEach(LOG::warn);
       UnusedSettings.of(config, complete).forEach(LOG::warn);
       LOG.info(
           "the node has {}, {}",

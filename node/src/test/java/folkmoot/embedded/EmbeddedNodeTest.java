@@ -17,6 +17,7 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -201,5 +202,26 @@ class EmbeddedNodeTest {
       System.out.println("the application goes on");
       own.terminate();
     }
+  }
+
+  @Test
+  void aFractionGetsAWarningAndAnOldNameNone(@TempDir Path data) {
+    Logger logger = (Logger) LoggerFactory.getLogger("folkmoot");
+    ListAppender<ILoggingEvent> lines = new ListAppender<>();
+    lines.start();
+    logger.addAppender(lines);
+    try {
+      Nodes.builder(data, "folkmoot { gateway.client-rate = 0.5, raft.disk-patience = 2s }")
+          .start()
+          .close();
+    } finally {
+      logger.detachAppender(lines);
+    }
+
+    assertThat(List.copyOf(lines.list))
+        .extracting(ILoggingEvent::getFormattedMessage)
+        .filteredOn(line -> line.contains("client-rate") || line.contains("disk-patience"))
+        .containsExactly(
+            "folkmoot.gateway.client-rate = 0.5 is not a whole number: the node uses 1");
   }
 }

@@ -56,7 +56,8 @@ public final class FolkmootStateStore<A>
     this.serialization = SerializationExtension.get(system);
     this.connection = Connections.of(system).keyspace(settings);
     this.states = new States(connection, system.log());
-    this.queries = new PartitionQueries(connection, PartitionQueries.scopeOf(settings));
+    this.queries =
+        new PartitionQueries(connection, PartitionQueries.scopeOf(settings, system.log()::warning));
   }
 
   States states() {

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -26,8 +27,11 @@ record PartitionQueries(Connection connection, Optional<UnaryOperator<EventFilte
   private static final Pattern SLICES = Pattern.compile("([0-9]{1,4})-([0-9]{1,4})");
 
   /** Reads the settings {@code partition} and {@code slices} of a plug-in. */
-  static Optional<UnaryOperator<EventFilter>> scopeOf(Config settings) {
-    int partition = settings.hasPath("partition") ? settings.getInt("partition") : -1;
+  static Optional<UnaryOperator<EventFilter>> scopeOf(Config settings, Consumer<String> warnings) {
+    int partition =
+        settings.hasPath("partition")
+            ? PluginSettings.wholeNumber(settings, "partition", warnings)
+            : -1;
     String slices = settings.hasPath("slices") ? settings.getString("slices") : "";
     if (slices.isEmpty())
       return partition < 0 ? Optional.empty() : Optional.of(filter -> filter.partition(partition));

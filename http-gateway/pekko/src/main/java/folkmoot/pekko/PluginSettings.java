@@ -4,8 +4,10 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigUtil;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.ActorSystem;
 
@@ -60,6 +62,23 @@ final class PluginSettings {
         Stream.of("urls", "keyspace")
             .allMatch(key -> journal.getValue(key).equals(settings.getValue(key)));
     return isShared ? settings.withFallback(journal.withOnlyPath("new-keyspace")) : settings;
+  }
+
+  /**
+   * Reads a whole number. A fraction is dropped with a warning, and not refused, since applications
+   * that have one work.
+   */
+  static int wholeNumber(Config settings, String key, Consumer<String> warnings) {
+    int used = settings.getInt(key);
+    if (settings.getDouble(key) != used)
+      warnings.accept(
+          String.format(
+              Locale.ROOT,
+              "The setting %s = %s is not a whole number: the plug-in uses %d",
+              key,
+              settings.getString(key),
+              used));
+    return used;
   }
 
   /** Returns the unknown settings of a shared block. Any block inside it may be of a plug-in. */

@@ -10,6 +10,7 @@ import com.typesafe.config.ConfigUtil;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.persistence.Persistence;
@@ -123,6 +124,16 @@ class SettingsTest {
 
     assertThat(within(Fixture.NODE.client().call("GET", "/v1/keyspaces/wide", "")).path("groups"))
         .hasSize(2);
+  }
+
+  @Test
+  void aFractionIsNamedWithTheNumberThatIsUsed() {
+    List<String> warnings = new ArrayList<>();
+    for (String given : List.of("1", "1.5"))
+      PartitionQueries.scopeOf(ConfigFactory.parseString("partition = " + given), warnings::add);
+
+    assertThat(warnings)
+        .containsExactly("The setting partition = 1.5 is not a whole number: the plug-in uses 1");
   }
 
   @Test
