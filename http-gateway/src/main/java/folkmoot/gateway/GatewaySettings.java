@@ -137,7 +137,6 @@ public record GatewaySettings(
       Duration drainNotice,
       Duration drainTimeout) {}
 
-  private static final String PATH = "folkmoot.gateway";
   private static final int MIB = 1 << 20;
   private static final int CORES_PER_EVENT_LOOP = 4;
   private static final int MOST_EVENT_LOOPS = 64;
@@ -147,16 +146,17 @@ public record GatewaySettings(
   /**
    * Returns the number of threads that read and write HTTP connections.
    *
-   * @throws IllegalArgumentException if its setting is not allowed
+   * @throws RefusedSetting if its setting is not allowed
    */
   public static int eventLoops(Config root) {
     // The start of the node has logged the warnings of read.
-    return eventLoops(new SettingsReader(root, PATH + ".server", warning -> {}));
+    return eventLoops(root.getConfig("folkmoot"), warning -> {});
   }
 
-  private static int eventLoops(SettingsReader block) {
-    if (!block.texts("event-loops").equals(List.of("auto")))
-      return block.integer("event-loops", 1, MOST_EVENT_LOOPS);
+  private static int eventLoops(Config folkmoot, Consumer<String> warnings) {
+    Setting loops = key(folkmoot, "server.event-loops");
+    if (!loops.items().equals(List.of("auto")))
+      return loops.roundedCount(1, MOST_EVENT_LOOPS, warnings);
     return Math.max(
         1,
         Math.min(
@@ -168,45 +168,47 @@ public record GatewaySettings(
    *
    * @param root the whole configuration, resolved
    * @param warnings gets a line for each value that is not used as it was given
-   * @throws IllegalArgumentException naming the key, the value and what is allowed
+   * @throws RefusedSetting naming the key, the value and what is allowed
    */
   public static GatewaySettings read(Config root, Identity self, Consumer<String> warnings) {
-    SettingsReader block = new SettingsReader(root, PATH, warnings);
-    SettingsReader serverBlock = new SettingsReader(root, PATH + ".server", warnings);
-    eventLoops(serverBlock);
-    Waits waits = waits(block);
-    Server server = server(serverBlock, waits);
+    Config folkmoot = root.getConfig("folkmoot");
+    eventLoops(folkmoot, warnings);
+    Waits waits = waits(folkmoot, warnings);
+    Server server = server(folkmoot, waits, warnings);
     return new GatewaySettings(
         self,
-        address(block),
-        origins(block),
-        access(new SettingsReader(root, PATH + ".access", warnings)),
-        quorums(block),
+        address(folkmoot, warnings),
+        origins(folkmoot),
+        access(folkmoot),
+        quorums(folkmoot),
         waits,
-        limits(block),
+        limits(folkmoot, warnings),
         server,
-        block.duration("slow-request", Duration.ZERO, Duration.ofMinutes(10)),
+        key(folkmoot, "slow-request").duration(Duration.ZERO, Duration.ofMinutes(10)),
         ParticipantSettings.readAll(root, warnings));
   }
 
-  private static Address address(SettingsReader block) {
-    String host = block.text("interface", "a host name or address", GatewaySettings::notBlank);
-    String origin = block.text("allow-origin", "\"*\" or one origin", GatewaySettings::origin);
-    return new Address(host, block.integer("port", 0, 65535), origin);
+  private static Address address(Config folkmoot, Consumer<String> warnings) {
+    String host =
+        key(folkmoot, "interface").parsed("a host name or address", GatewaySettings::notBlank);
+    String origin =
+        key(folkmoot, "allow-origin").parsed("\"*\" or one origin", GatewaySettings::origin);
+    return new Address(host, key(folkmoot, "port").roundedCount(0, 65535, warnings), origin);
   }
 
-  private static Origins origins(SettingsReader block) {
+  private static Origins origins(Config folkmoot) {
     Set<WebHost> hosts = new HashSet<>();
-    for (String host : block.texts("node-hosts")) WebHost.parse(host).ifPresent(hosts::add);
-    String allowed = "origins such as https://ops.example:8443, with commas between";
+    for (String host : key(folkmoot, "node-hosts").items())
+      WebHost.parse(host).ifPresent(hosts::add);
+    String allowed = "allowed are origins such as https://ops.example:8443, with commas between";
     Set<WebOrigin> write = new HashSet<>();
-    for (String origin : block.texts("write-origins"))
+    for (String origin : key(folkmoot, "write-origins").items())
       write.add(
           WebOrigin.parse(origin)
               .orElseThrow(
                   () ->
-                      block.refusal(
-                          "write-origins",
+                      new RefusedSetting(
+                          "folkmoot.gateway.write-origins",
                           Urls.withoutSecret(origin),
                           allowed
                               + ", but "
@@ -216,74 +218,83 @@ public record GatewaySettings(
     return new Origins(hosts, write);
   }
 
-  private static Optional<Access> access(SettingsReader block) {
-    Duration reload = block.duration("reload", Duration.ofMillis(10), MINUTE);
-    Path file = block.text("file", "the path of a file", text -> Path.of(text.strip()));
+  private static Optional<Access> access(Config folkmoot) {
+    Duration reload = key(folkmoot, "access.reload").duration(Duration.ofMillis(10), MINUTE);
+    Path file = key(folkmoot, "access.file").parsed("the path of a file", Path::of);
     if (file.toString().isEmpty()) return Optional.empty();
     return Optional.of(new Access(file, reload));
   }
 
-  private static Quorums quorums(SettingsReader block) {
+  private static Quorums quorums(Config folkmoot) {
     return new Quorums(
-        block.text("write-quorum", QuorumSize.ALLOWED, QuorumSize::parse),
-        block.text("read-quorum", QuorumSize.ALLOWED, QuorumSize::parse));
+        key(folkmoot, "write-quorum").parsed(QuorumSize.ALLOWED, QuorumSize::parse),
+        key(folkmoot, "read-quorum").parsed(QuorumSize.ALLOWED, QuorumSize::parse));
   }
 
-  private static Waits waits(SettingsReader block) {
-    Duration longest = block.duration("max-timeout", MILLI, Duration.ofMinutes(10));
-    Duration pause = block.duration("retry-pause-min", MILLI, MINUTE);
+  private static Waits waits(Config folkmoot, Consumer<String> warnings) {
+    Duration longest = key(folkmoot, "max-timeout").duration(MILLI, Duration.ofMinutes(10));
+    Duration pause = key(folkmoot, "retry-pause-min").duration(MILLI, MINUTE);
     return new Waits(
-        block.duration("default-timeout", MILLI, longest),
+        key(folkmoot, "default-timeout").duration(MILLI, longest),
         longest,
-        block.duration("leader-wait", Duration.ZERO, longest),
+        key(folkmoot, "leader-wait").duration(Duration.ZERO, longest),
         pause,
-        block.duration("retry-pause-max", pause, MINUTE),
-        block.duration(block.given("read-retry-after", "read-patience"), MILLI, MINUTE),
-        block.duration(block.given("write-retry-after", "write-patience"), MILLI, MINUTE),
-        block.integer("max-hops", 1, 16),
-        block.duration("tick", MILLI, Duration.ofSeconds(1)),
-        block.duration("ready-timeout", MILLI, MINUTE),
-        block.duration(
-            "lock-queue-lease", Duration.ofMillis(QueueRule.LEASE_MILLIS), Duration.ofMinutes(10)));
+        key(folkmoot, "retry-pause-max").duration(pause, MINUTE),
+        Setting.renamed(folkmoot, "gateway.read-retry-after", "gateway.read-patience")
+            .duration(MILLI, MINUTE),
+        Setting.renamed(folkmoot, "gateway.write-retry-after", "gateway.write-patience")
+            .duration(MILLI, MINUTE),
+        key(folkmoot, "max-hops").roundedCount(1, 16, warnings),
+        key(folkmoot, "tick").duration(MILLI, Duration.ofSeconds(1)),
+        key(folkmoot, "ready-timeout").duration(MILLI, MINUTE),
+        key(folkmoot, "lock-queue-lease")
+            .duration(Duration.ofMillis(QueueRule.LEASE_MILLIS), Duration.ofMinutes(10)));
   }
 
-  private static Limits limits(SettingsReader block) {
+  private static Limits limits(Config folkmoot, Consumer<String> warnings) {
     return new Limits(
-        block.integer("max-in-flight", 1, 1_000_000),
-        block.bytes("max-held-bytes", MIB, 1024 * MIB),
-        block.bytes("max-value-bytes", 1, MIB),
-        block.bytes("max-batch-bytes", 1, MIB),
-        block.integer("max-batch-entries", 1, 100_000),
-        block.integer("max-json-depth", 1, 2000),
+        key(folkmoot, "max-in-flight").roundedCount(1, 1_000_000, warnings),
+        key(folkmoot, "max-held-bytes").roundedBytes(MIB, 1024 * MIB, warnings),
+        key(folkmoot, "max-value-bytes").roundedBytes(1, MIB, warnings),
+        key(folkmoot, "max-batch-bytes").roundedBytes(1, MIB, warnings),
+        key(folkmoot, "max-batch-entries").roundedCount(1, 100_000, warnings),
+        key(folkmoot, "max-json-depth").roundedCount(1, 2000, warnings),
         new Transactions(
-            block.integer("max-txn-compares", 1, 10_000),
-            block.integer("max-txn-steps", 1, 10_000),
-            block.bytes("max-txn-result-bytes", 0, MIB)),
-        scans(block),
+            key(folkmoot, "max-txn-compares").roundedCount(1, 10_000, warnings),
+            key(folkmoot, "max-txn-steps").roundedCount(1, 10_000, warnings),
+            key(folkmoot, "max-txn-result-bytes").roundedBytes(0, MIB, warnings)),
+        scans(folkmoot, warnings),
         new Rate(
-            block.integer("client-rate", 0, 1_000_000),
-            block.integer("client-burst", 1, 1_000_000),
-            block.integer("client-rate-clients", 1, 1_000_000)));
+            key(folkmoot, "client-rate").roundedCount(0, 1_000_000, warnings),
+            key(folkmoot, "client-burst").roundedCount(1, 1_000_000, warnings),
+            key(folkmoot, "client-rate-clients").roundedCount(1, 1_000_000, warnings)));
   }
 
-  private static Scans scans(SettingsReader block) {
-    int most = block.integer("scan-max-keys", 1, 10_000);
+  private static Scans scans(Config folkmoot, Consumer<String> warnings) {
+    int most = key(folkmoot, "scan-max-keys").roundedCount(1, 10_000, warnings);
     return new Scans(
-        block.integer("scan-default-keys", 1, most), most, block.bytes("scan-max-bytes", 1, MIB));
+        key(folkmoot, "scan-default-keys").roundedCount(1, most, warnings),
+        most,
+        key(folkmoot, "scan-max-bytes").roundedBytes(1, MIB, warnings));
   }
 
-  private static Server server(SettingsReader block, Waits waits) {
+  private static Server server(Config folkmoot, Waits waits, Consumer<String> warnings) {
     return new Server(
-        block.integer("max-connections", 1, 1_000_000),
-        block.integer("backlog", 1, 65535),
-        block.duration("idle-timeout", waits.maxTimeout().plus(MILLI), Duration.ofHours(1)),
-        block.duration("body-timeout", MILLI, Duration.ofHours(1)),
-        block.bytes("max-discarded-bytes", 0, 1024 * MIB),
-        block.bytes("max-uri-bytes", 2048, MIB),
-        block.bytes("max-header-bytes", 256, MIB),
-        block.integer("max-header-count", 8, 10_000),
-        block.duration("drain-notice", Duration.ZERO, MINUTE),
-        block.duration("drain-timeout", MILLI, Duration.ofMinutes(10)));
+        key(folkmoot, "server.max-connections").roundedCount(1, 1_000_000, warnings),
+        key(folkmoot, "server.backlog").roundedCount(1, 65535, warnings),
+        key(folkmoot, "server.idle-timeout")
+            .duration(waits.maxTimeout().plus(MILLI), Duration.ofHours(1)),
+        key(folkmoot, "server.body-timeout").duration(MILLI, Duration.ofHours(1)),
+        key(folkmoot, "server.max-discarded-bytes").roundedBytes(0, 1024 * MIB, warnings),
+        key(folkmoot, "server.max-uri-bytes").roundedBytes(2048, MIB, warnings),
+        key(folkmoot, "server.max-header-bytes").roundedBytes(256, MIB, warnings),
+        key(folkmoot, "server.max-header-count").roundedCount(8, 10_000, warnings),
+        key(folkmoot, "server.drain-notice").duration(Duration.ZERO, MINUTE),
+        key(folkmoot, "server.drain-timeout").duration(MILLI, Duration.ofMinutes(10)));
+  }
+
+  private static Setting key(Config folkmoot, String key) {
+    return Setting.of(folkmoot, "gateway." + key);
   }
 
   private static String notBlank(String text) {

@@ -84,14 +84,17 @@ public record ParticipantSettings(
         name,
         url(text(block.get("url")), path + ".url"),
         block.containsKey("max-in-flight")
-            ? new SettingsReader(root, path, warnings).integer("max-in-flight", 1, 256)
+            ? key(root, name, "max-in-flight").roundedCount(1, 256, warnings)
             : DEFAULT_IN_FLIGHT,
         headers(root, path + ".headers"),
         block.containsKey("timeout")
             ? Optional.of(
-                new SettingsReader(root, path, warnings)
-                    .duration("timeout", Duration.ofMillis(1), Duration.ofDays(1)))
+                key(root, name, "timeout").duration(Duration.ofMillis(1), Duration.ofDays(1)))
             : Optional.empty());
+  }
+
+  private static Setting key(Config root, String name, String key) {
+    return Setting.of(root.getConfig("folkmoot"), "participants." + name + "." + key);
   }
 
   private static URI url(String text, String path) {

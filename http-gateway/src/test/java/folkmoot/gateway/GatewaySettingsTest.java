@@ -32,27 +32,27 @@ class GatewaySettingsTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "port = 70000 | folkmoot.gateway.port = 70000 | from 0 to 65535",
-        "port = http | folkmoot.gateway.port = http | from 0 to 65535",
-        "write-quorum = most | folkmoot.gateway.write-quorum = most | majority, local_majority, all, a number",
-        "write-quorum = 0 | folkmoot.gateway.write-quorum = 0 | majority, local_majority, all, a number",
-        "read-quorum = -1 | folkmoot.gateway.read-quorum = -1 | majority, local_majority, all, a number",
-        "allow-origin = \"a b\" | folkmoot.gateway.allow-origin = a b | one origin",
-        "write-origins = \"*\" | folkmoot.gateway.write-origins = * | origins such as https://ops.example",
-        "write-origins = \"http://a, null\" | folkmoot.gateway.write-origins = null | with commas between",
-        "write-origins = \"ops.example\" | folkmoot.gateway.write-origins = ops.example | origins such as",
-        "write-origins = \"http://a/\" | folkmoot.gateway.write-origins = http://a/ | origins such as",
-        "interface = \"\" | folkmoot.gateway.interface = | a host name",
-        "max-timeout = 0 s | folkmoot.gateway.max-timeout = PT0S | from 1 to 600000 ms",
-        "default-timeout = 31 s | folkmoot.gateway.default-timeout = PT31S | to 30000 ms",
-        "max-value-bytes = 2 MiB | folkmoot.gateway.max-value-bytes = 2097152 | to 1048576 bytes",
-        "max-in-flight = 0 | folkmoot.gateway.max-in-flight = 0 | a whole number from 1",
-        "max-in-flight = 0.5 | folkmoot.gateway.max-in-flight = 0 | a whole number from 1",
-        "server.idle-timeout = 30 s | folkmoot.gateway.server.idle-timeout = PT30S | from 30001",
+        "port = 70000 | folkmoot.gateway.port = \"70000\" | from 0 to 65535",
+        "port = http | folkmoot.gateway.port = \"http\" | from 0 to 65535",
+        "write-quorum = most | folkmoot.gateway.write-quorum = \"most\" | majority, local_majority, all, a number",
+        "write-quorum = 0 | folkmoot.gateway.write-quorum = \"0\" | majority, local_majority, all, a number",
+        "read-quorum = -1 | folkmoot.gateway.read-quorum = \"-1\" | majority, local_majority, all, a number",
+        "allow-origin = \"a b\" | folkmoot.gateway.allow-origin = \"a b\" | one origin",
+        "write-origins = \"*\" | folkmoot.gateway.write-origins = \"*\" | origins such as https://ops.example",
+        "write-origins = \"http://a, null\" | folkmoot.gateway.write-origins = \"null\" | with commas between",
+        "write-origins = \"ops.example\" | folkmoot.gateway.write-origins = \"ops.example\" | origins such as",
+        "write-origins = \"http://a/\" | folkmoot.gateway.write-origins = \"http://a/\" | origins such as",
+        "interface = \"\" | folkmoot.gateway.interface = \"\" | a host name",
+        "max-timeout = 0 s | folkmoot.gateway.max-timeout = \"0 s\" | from 1ms to 600s",
+        "default-timeout = 31 s | folkmoot.gateway.default-timeout = \"31 s\" | to 30s",
+        "max-value-bytes = 2 MiB | folkmoot.gateway.max-value-bytes = \"2 MiB\" | to 1 MiB",
+        "max-in-flight = 0 | folkmoot.gateway.max-in-flight = \"0\" | a whole number from 1",
+        "max-in-flight = 0.5 | folkmoot.gateway.max-in-flight = \"0.5\" | a whole number from 1",
+        "server.idle-timeout = 30 s | folkmoot.gateway.server.idle-timeout = \"30 s\" | from 30001",
       })
   void aBadValueIsRefusedWithKeyValueAndWhatIsAllowed(String line, String what, String allowed) {
     assertThatThrownBy(() -> TestSettings.with(line))
-        .isInstanceOf(IllegalArgumentException.class)
+        .isInstanceOf(RefusedSetting.class)
         .hasMessageContaining(what)
         .hasMessageContaining(allowed);
   }
@@ -116,9 +116,9 @@ class GatewaySettingsTest {
     assertThat(waits(old + " = 70 ms")).isEqualTo(changed);
     assertThat(waits(key + " = 70 ms\n" + old + " = 80 ms")).isEqualTo(changed);
     assertThatThrownBy(() -> waits(old + " = 0 ms"))
-        .hasMessageStartingWith("folkmoot.gateway." + old + " = PT0S");
+        .hasMessageStartingWith("folkmoot.gateway." + old + " = \"0 ms\"");
     assertThatThrownBy(() -> waits(key + " = 0 ms\n" + old + " = 80 ms"))
-        .hasMessageStartingWith("folkmoot.gateway." + key + " = PT0S");
+        .hasMessageStartingWith("folkmoot.gateway." + key + " = \"0 ms\"");
   }
 
   @ParameterizedTest

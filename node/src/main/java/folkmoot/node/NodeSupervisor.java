@@ -59,7 +59,7 @@ public final class NodeSupervisor {
   /**
    * Runs the node on this thread, and returns when nothing of it is left.
    *
-   * @throws folkmoot.node.settings.RefusedSetting if a setting is not allowed
+   * @throws folkmoot.gateway.RefusedSetting if a setting is not allowed
    * @throws IOException if its folder or a port cannot be used
    */
   public ExitReason run() throws IOException {

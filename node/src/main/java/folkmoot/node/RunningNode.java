@@ -116,7 +116,7 @@ public final class RunningNode {
    * Starts a node; returns when its HTTP server listens, which is before it belongs to a cluster.
    *
    * @param config all that it is told, {@code reference.conf} included and resolved
-   * @throws folkmoot.node.settings.RefusedSetting if a setting is not allowed
+   * @throws folkmoot.gateway.RefusedSetting if a setting is not allowed
    * @throws IOException if its folder cannot be used
    */
   public static RunningNode start(Config config) throws IOException {
@@ -126,7 +126,7 @@ public final class RunningNode {
   /**
    * The same by other rules: to see that what checks nodes finds a broken one.
    *
-   * @throws folkmoot.node.settings.RefusedSetting if a setting is not allowed
+   * @throws folkmoot.gateway.RefusedSetting if a setting is not allowed
    * @throws IOException if its folder cannot be used
    */
   public static RunningNode start(Config config, RaftRules rules) throws IOException {

@@ -1,6 +1,7 @@
 package folkmoot.node.settings;
 
 import com.typesafe.config.Config;
+import folkmoot.gateway.Setting;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;

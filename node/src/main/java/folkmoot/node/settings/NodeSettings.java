@@ -2,6 +2,8 @@ package folkmoot.node.settings;
 
 import com.typesafe.config.Config;
 import folkmoot.crdt.update.Limits;
+import folkmoot.gateway.RefusedSetting;
+import folkmoot.gateway.Setting;
 import folkmoot.gateway.server.ConnectionLimit;
 import folkmoot.node.archive.ArchiveSettings;
 import folkmoot.node.archive.ArchiveTargets;

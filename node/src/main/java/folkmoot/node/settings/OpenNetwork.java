@@ -1,5 +1,7 @@
 package folkmoot.node.settings;
 
+import folkmoot.gateway.Setting;
+
 /** Whether a node may listen on a network, where everybody who reaches it controls it. */
 public enum OpenNetwork {
   /** It does not start. */

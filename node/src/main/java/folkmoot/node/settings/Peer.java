@@ -1,6 +1,7 @@
 package folkmoot.node.settings;
 
 import folkmoot.client.transport.Urls;
+import folkmoot.gateway.Setting;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;

@@ -1,6 +1,7 @@
 package folkmoot.node.settings;
 
 import com.typesafe.config.Config;
+import folkmoot.gateway.Setting;
 import folkmoot.node.raft.RaftEngine;
 import folkmoot.node.raft.RaftSettings.Limits;
 import folkmoot.node.raft.RaftSettings.Memory;

@@ -2,6 +2,8 @@ package folkmoot.node.settings;
 
 import com.sun.management.OperatingSystemMXBean;
 import com.typesafe.config.Config;
+import folkmoot.gateway.RefusedSetting;
+import folkmoot.gateway.Setting;
 import folkmoot.node.store.RocksSettings;
 import folkmoot.protocol.heap.HeapShares;
 import java.lang.management.ManagementFactory;

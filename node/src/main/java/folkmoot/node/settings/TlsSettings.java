@@ -1,6 +1,7 @@
 package folkmoot.node.settings;
 
 import com.typesafe.config.Config;
+import folkmoot.gateway.Setting;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;

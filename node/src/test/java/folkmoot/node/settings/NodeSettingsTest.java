@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigResolveOptions;
+import folkmoot.gateway.RefusedSetting;
 import folkmoot.node.archive.ArchiveSettings;
 import folkmoot.node.crdt.CrdtSettings;
 import folkmoot.node.entity.EntitySettings;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import folkmoot.gateway.RefusedSetting;
 import folkmoot.node.settings.Resources.Hardware;
 import folkmoot.node.store.RocksSettings;
 import org.junit.jupiter.api.Test;

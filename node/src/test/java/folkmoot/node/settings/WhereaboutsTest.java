@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigResolveOptions;
+import folkmoot.gateway.RefusedSetting;
+import folkmoot.gateway.Setting;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package folkmoot.node.settings;
+package folkmoot.gateway;
 
 import java.util.Locale;
 
@@ -11,7 +11,7 @@ public final class RefusedSetting extends RuntimeException {
    * @param value what was given
    * @param allowed what may be given instead, or what is wrong with it
    */
-  RefusedSetting(String setting, String value, String allowed) {
+  public RefusedSetting(String setting, String value, String allowed) {
     super(
         String.format(Locale.ROOT, "%s = \"%s\" is refused: %s", setting, oneLine(value), allowed));
   }

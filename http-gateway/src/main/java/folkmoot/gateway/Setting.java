@@ -1,18 +1,21 @@
-package folkmoot.node.settings;
+package folkmoot.gateway;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigValueFactory;
 import folkmoot.client.transport.Urls;
-import folkmoot.gateway.RenamedKey;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/** One key of the {@code folkmoot} block: reads it, and refuses what is not allowed. */
-final class Setting {
-  static final String NAMES =
+/** This class reads one key of the {@code folkmoot} block, and refuses what is not allowed. */
+public final class Setting {
+  public static final String NAMES =
       "allowed are letters, digits, '.', '_' and '-', at most 64, beginning with a letter or a digit";
 
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
@@ -26,44 +29,49 @@ final class Setting {
   }
 
   /** A key that has no environment variable. */
-  static Setting of(Config folkmoot, String key) {
+  public static Setting of(Config folkmoot, String key) {
     return new Setting("folkmoot." + key, text(folkmoot, key));
   }
 
-  static Setting of(Config folkmoot, String key, String environmentName) {
+  public static Setting of(Config folkmoot, String key, String environmentName) {
     String title = String.format(Locale.ROOT, "%s (folkmoot.%s)", environmentName, key);
     return new Setting(title, text(folkmoot, key));
   }
 
-  /** A key with a clearer name than it had before; an error names the one that was set. */
-  static Setting renamed(Config folkmoot, String key, String oldKey) {
-    return of(folkmoot, RenamedKey.given(folkmoot, key, oldKey));
+  /**
+   * Reads a key that has an old name, too; an error names the one that was set. In {@code
+   * reference.conf} the new key takes the value of the old one, unless a file sets the new key.
+   */
+  public static Setting renamed(Config folkmoot, String key, String oldKey) {
+    boolean isOld =
+        folkmoot.hasPath(oldKey) && folkmoot.getValue(oldKey).equals(folkmoot.getValue(key));
+    return of(folkmoot, isOld ? oldKey : key);
   }
 
-  boolean isGiven() {
+  public boolean isGiven() {
     return !text.isEmpty();
   }
 
   /** As it was given, without the spaces around it. */
-  String text() {
+  public String text() {
     return text;
   }
 
-  Optional<String> optionalName() {
+  public Optional<String> optionalName() {
     return isGiven() ? Optional.of(name()) : Optional.empty();
   }
 
-  static boolean isName(String text) {
+  public static boolean isName(String text) {
     return NAME.matcher(text).matches();
   }
 
-  String name() {
+  public String name() {
     if (isName(text)) return text;
     throw refused(NAMES);
   }
 
   /** Not given is no. */
-  boolean flag() {
+  public boolean flag() {
     return switch (text) {
       case "true" -> true;
       case "false", "" -> false;
@@ -71,44 +79,88 @@ final class Setting {
     };
   }
 
-  int port() {
+  public int port() {
     return (int) number(1, 65535, "a port, a whole number from 1 to 65535");
   }
 
-  int count(int least, int most) {
-    return (int)
-        number(
-            least, most, String.format(Locale.ROOT, "a whole number from %d to %d", least, most));
+  public int count(int least, int most) {
+    return count(least, most, wholeNumbers(least, most));
   }
 
-  int count(int least, int most, String allowed) {
+  public int count(int least, int most, String allowed) {
     return (int) number(least, most, allowed);
   }
 
+  /**
+   * Takes any notation of a number, such as 1e3, where {@link #count} takes only digits. A fraction
+   * gets a warning and no refusal, since nodes that have one work.
+   */
+  int roundedCount(int least, int most, Consumer<String> warnings) {
+    String allowed = "allowed is " + wholeNumbers(least, most);
+    try {
+      long truncated = asConfig().getLong("it");
+      if (truncated >= least && truncated <= most)
+        return rounded((int) truncated, "a whole number", warnings);
+    } catch (ConfigException.WrongType notNumber) {
+      throw refused(allowed, notNumber);
+    }
+    throw refused(allowed);
+  }
+
+  /** Also warns of a fraction without a unit, for a size that may be as small as that. */
+  int roundedBytes(int least, int most, Consumer<String> warnings) {
+    return rounded(bytes(least, most), "a whole number of bytes", warnings);
+  }
+
+  /** Rounds down, but not to 0, which may mean no limit: 2.9 gives 2, and 0.5 gives 1. */
+  private int rounded(int truncated, String expected, Consumer<String> warnings) {
+    double given;
+    try {
+      given = asConfig().getDouble("it");
+    } catch (ConfigException.WrongType hasUnit) {
+      return truncated;
+    }
+    if (given == truncated) return truncated;
+    int used = given > 0 ? Math.max(1, truncated) : truncated;
+    warnings.accept(title + " = " + text + " is not " + expected + ": the node uses " + used);
+    return used;
+  }
+
+  /** Returns what the parser makes of the text. It throws IllegalArgumentException to refuse. */
+  <T> T parsed(String allowed, Function<String, T> parser) {
+    try {
+      return parser.apply(text);
+    } catch (IllegalArgumentException malformed) {
+      throw refused("allowed is " + allowed, malformed);
+    }
+  }
+
+  /** Returns the texts between commas, without the spaces around them. */
+  List<String> items() {
+    return Stream.of(text.split(",")).map(String::strip).filter(item -> !item.isEmpty()).toList();
+  }
+
   /** A number of bytes, with a unit or without one. */
-  int bytes(long least, long most) {
+  public int bytes(long least, long most) {
     return Math.toIntExact(bytes(least, most, ""));
   }
 
   /** Returns {@code automatic} for {@code auto}. */
-  long bytesOrAuto(long least, long most, long automatic) {
+  public long bytesOrAuto(long least, long most, long automatic) {
     return isAuto() ? automatic : bytes(least, most, "auto, or ");
   }
 
   /** Returns {@code automatic} for {@code auto}. */
-  int countOrAuto(int least, int most, int automatic) {
+  public int countOrAuto(int least, int most, int automatic) {
     if (isAuto()) return automatic;
-    return count(
-        least,
-        most,
-        String.format(Locale.ROOT, "auto, or a whole number from %d to %d", least, most));
+    return count(least, most, "auto, or " + wholeNumbers(least, most));
   }
 
   private boolean isAuto() {
     return text.equals("auto") || !isGiven();
   }
 
-  long bytes(long least, long most, String alternative) {
+  public long bytes(long least, long most, String alternative) {
     String allowed =
         alternative + String.format(Locale.ROOT, "a size from %s to %s", size(least), size(most));
     try {
@@ -121,11 +173,11 @@ final class Setting {
   }
 
   /** Returns nothing for {@code off}. */
-  Optional<Duration> durationOrOff(Duration least, Duration most) {
+  public Optional<Duration> durationOrOff(Duration least, Duration most) {
     return text.equals("off") ? Optional.empty() : Optional.of(duration(least, most, "off, or "));
   }
 
-  Duration duration(Duration least, Duration most) {
+  public Duration duration(Duration least, Duration most) {
     return duration(least, most, "");
   }
 
@@ -147,11 +199,11 @@ final class Setting {
     throw refused("allowed is " + allowed);
   }
 
-  RefusedSetting refused(String allowed) {
+  public RefusedSetting refused(String allowed) {
     return new RefusedSetting(title, text, allowed);
   }
 
-  RefusedSetting refused(String allowed, Exception cause) {
+  public RefusedSetting refused(String allowed, Exception cause) {
     RefusedSetting refused = refused(allowed);
     refused.initCause(cause);
     return refused;
@@ -182,8 +234,13 @@ final class Setting {
     }
   }
 
+  private static String wholeNumbers(int least, int most) {
+    return String.format(Locale.ROOT, "a whole number from %d to %d", least, most);
+  }
+
   private static String size(long bytes) {
     if (bytes > 1 << 30 && bytes % (1 << 30) == 0) return (bytes >> 30) + " GiB";
+    if (bytes == 0) return "0 bytes";
     if (bytes % (1 << 20) == 0) return (bytes >> 20) + " MiB";
     return bytes % (1 << 10) == 0 ? (bytes >> 10) + " KiB" : bytes + " bytes";
   }
@@ -195,7 +252,7 @@ final class Setting {
   }
 
   /** Returns the setting as a refusal may show it, if it holds URLs. */
-  Setting withoutSecret() {
+  public Setting withoutSecret() {
     return new Setting(title, Urls.withoutSecret(text));
   }
 }
