@@ -105,6 +105,7 @@ final class ArchitectureRules {
     rules.put("syncs of folders", onePlaceSyncsFolders());
     rules.put("host names", noHostWithoutUnderscores());
     rules.put("locale", noDefaultLocale());
+    rules.put("wrappers", Wrappers.passOnDefaultMethods());
     return rules;
   }
 
@@ -558,7 +559,7 @@ final class ArchitectureRules {
   private static ArchRule onePlaceSyncsFolders() {
     return noClasses()
         .that()
-        .haveNameNotMatching(".*\\.(DurableFiles|ChannelFile|NodeKeyFile|RocksLogFiles|Archives)")
+        .haveNameNotMatching(".*\\.(DurableFiles|ChannelFile|RocksLogFiles|Archives)")
         .should(uses("FileChannel.force", "AsynchronousFileChannel.force"))
         .as("DurableFiles syncs all folders, since it knows Windows and tells a refusal");
   }

@@ -35,6 +35,8 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -114,7 +116,7 @@ public final class RunningNode {
    * Starts a node; returns when its HTTP server listens, which is before it belongs to a cluster.
    *
    * @param config all that it is told, {@code reference.conf} included and resolved
-   * @throws folkmoot.node.settings.RefusedSetting if a setting is not allowed
+   * @throws folkmoot.gateway.RefusedSetting if a setting is not allowed
    * @throws IOException if its folder cannot be used
    */
   public static RunningNode start(Config config) throws IOException {
@@ -146,11 +148,13 @@ public final class RunningNode {
             settings,
             complete.getString("folkmoot.gateway.interface"),
             !complete.getString("folkmoot.gateway.access.file").isBlank());
+    List<String> warnings = new ArrayList<>();
     GatewaySettings gateway =
         GatewaySettings.read(
             complete,
             new GatewaySettings.Identity(
-                settings.where().nodeId(), settings.region(), settings.datacenter(), exposure));
+                settings.where().nodeId(), settings.region(), settings.datacenter(), exposure),
+            warnings::add);
     gateway.access().ifPresent(access -> AccessFile.requireUsable(access.file()));
     requireFree(gateway.address().host(), gateway.address().port());
     requireFree(settings.where().bindHost(), settings.where().remotePort());
@@ -169,7 +173,8 @@ public final class RunningNode {
           DataDirectory.open(
               settings.dataDir(), settings.where().nodeId(), resources.store(), meters);
       isAccepted = true;
-      UnusedSettings.of(config).forEach(LOG::warn);
+      warnings.forEach(LOG::warn);
+      UnusedSettings.of(config, complete).forEach(LOG::warn);
       LOG.info(
           "the node has {}, {}",
           resources,
