@@ -1,0 +1,109 @@
+"""Three nodes of this checkout or of the release, which take one kind of load after the other."""
+import functools
+import json
+import shutil
+from pathlib import Path
+from typing import Any
+
+from clusters import counters_system, journal_system, systems
+from harness import jvm
+from harness.load import Load
+from harness.paths import BENCH
+from harness.tally import PARTITIONS, Tally
+
+ROOT = Path(BENCH).parent.parent
+RELEASE = "16ad9c83"
+
+
+def release(commit: str = RELEASE) -> Path:
+    """Takes a release from the git history, into the folder in which the tests of upgrades have it."""
+    root = ROOT / "deploy/target/releases" / commit
+    if not root.is_dir():
+        archive, partial = root.with_suffix(".tar"), root.with_suffix(".partial")
+        shutil.rmtree(partial, ignore_errors=True)
+        partial.mkdir(parents=True)
+        jvm.run("git", "-C", str(ROOT), "archive", "-o", str(archive), commit)
+        jvm.run("tar", "-xf", str(archive), "-C", str(partial))
+        archive.unlink()
+        partial.rename(root)
+    return root.resolve()
+
+
+class Checkout(counters_system.Counters):
+    """They have the fault lab, for a delay. A keyspace or a delay exists only while the load needs it."""
+
+    up_options = ()
+    load = Load()
+    command_template = ("POST", "/v1/keyspaces/objects/entities/counter/{key}/Add", '{"atMillis":0}')
+
+    def __init__(self, _nodes: int, folder: str) -> None:
+        super().__init__(self.root() / "deploy/moot", folder)
+
+    def root(self) -> Path:
+        return ROOT
+
+    def start(self) -> None:
+        self.moot("help")  # The launcher builds the libraries if they are missing.
+        self.programs = counters_system.Programs(self, self.running, ["FolkmootCounters"])
+        super().start()
+
+    def arrange(self, load: Any) -> None:
+        before, self.load = self.load, load
+        if before.delay_ms:
+            self.moot("heal")
+        if before.keyspace == load.keyspace:
+            return
+        if before.keyspace:
+            self.drop(before.keyspace)
+        if load.operation == "ask":
+            self.create(name=load.keyspace, content="entities")
+        elif load.operation == "command":
+            self.create(name=load.keyspace, content="entities", partitions=PARTITIONS)
+            self.tally = Tally()
+        elif load.keyspace:
+            self.shard(load.keyspace, systems.Sharded.groups)
+
+    def warmed(self) -> None:
+        if self.load.keyspace:
+            self.await_balance(self.load.keyspace)
+        if self.load.delay_ms:
+            self.delay(self.load.delay_ms)
+
+    @functools.cached_property
+    def counters(self) -> counters_system.Load:
+        return self.programs.client("FolkmootCounters", self)
+
+    @functools.cached_property
+    def application(self) -> journal_system.Application:
+        application = journal_system.on_folkmoot(self, journal_system.class_path(self))
+        self.running.callback(application.stop)
+        return application
+
+    def run(self, load: Load, seconds: int) -> dict[str, Any] | None:
+        if load.operation == "ask":
+            return self.counters.run(load.keys, seconds)
+        if load.operation == "command":
+            return self.tally.run(self, load, seconds)
+        return self.application.run(seconds) if load.operation == "persist" else None
+
+    def check(self) -> None:
+        if self.load.operation != "command":
+            return
+        total, after = 0, ""
+        while True:
+            status, said = self.get(0, f"/v1/keyspaces/{self.load.keyspace}/entities/counter?limit=1000{after}")
+            if status != 200:
+                raise systems.NotStarted(f"the list of the counters: {status} {said[:300]!r}")
+            page = json.loads(said)
+            total += sum(entity["state"] for entity in page["entities"])
+            if not page.get("cursor"):
+                break
+            after = "&cursor=" + page["cursor"]
+        self.tally.check(self.name, total)
+
+
+class Release(Checkout):
+    name = "release"
+
+    def root(self) -> Path:
+        return release()

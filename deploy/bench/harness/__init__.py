@@ -1,0 +1,1 @@
+"""These modules run a command, load a cluster, and measure it."""

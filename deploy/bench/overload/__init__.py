@@ -1,0 +1,1 @@
+"""These modules take nodes past their documented limits, for `limits`."""

@@ -1,0 +1,30 @@
+"""Tests the command archive without a cluster."""
+import contextlib
+import io
+import unittest
+from unittest import mock
+
+from tests.test_bench import driver
+
+archive = driver("archive")
+
+
+class ArchiveTest(unittest.TestCase):
+    def test_only_the_time_between_two_points_under_load_counts(self):
+        ours, plain = (mock.Mock(steps={"messages": 0}, pids=[]) for _ in range(2))
+        ours.rate_until_point.side_effect = [5000, 900, 5000, 1, 1]
+        ours.total.side_effect = [7, 7.04, 8, 8.2, 8.2, 8.25]
+        plain.rate.return_value = 1000
+        bench = archive.Bench(archive.parse(["--pairs", "1"]), ours, plain)
+        with contextlib.redirect_stderr(io.StringIO()):
+            self.assertIn("ratio 0.90 MISSES THE GATE", bench.messages())
+        self.assertIn("[40.0, 50.0, 200.0] ms; median 50.00 meets the gate", bench.pause())
+
+    def test_only_full_collections_show_the_live_heap(self):
+        log = "Pause Full (A) 30M->12M(40M)\nPause Young (A) 39M->35M(40M)\nPause Full (A) 36M->9M(40M)\n"
+        self.assertEqual(archive.most_live_mib(log), 12)
+
+    def test_sizes_that_would_measure_something_else_are_refused(self):
+        for wrong in ("--pairs 0", "--entries 2000000", "--mib 300", "--rows none"):
+            with self.assertRaises(SystemExit), contextlib.redirect_stderr(io.StringIO()):
+                archive.parse(wrong.split())
