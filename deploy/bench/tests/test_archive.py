@@ -20,6 +20,24 @@ class ArchiveTest(unittest.TestCase):
             self.assertIn("ratio 0.90 MISSES THE GATE", bench.messages())
         self.assertIn("[40.0, 50.0, 200.0] ms; median 50.00 meets the gate", bench.pause())
 
+    def test_the_sides_take_turns_in_going_first_and_are_equally_warm_in_their_runs(self):
+        def load(side, seconds):
+            side.steps["puts"] += seconds
+
+        def run(name, side, seconds):
+            load(side, seconds)
+            ends.append((name, side.steps["puts"]))
+            return 1000
+
+        ends = []
+        ours, plain = (mock.Mock(steps={"puts": 30}, pids=[]) for _ in range(2))
+        plain.step = lambda _: load(plain, 1)
+        plain.rate = lambda *_: run("plain", plain, 10)
+        bench = archive.Bench(archive.parse([]), ours, plain)
+        with contextlib.redirect_stderr(io.StringIO()):
+            bench.pairs("puts", lambda: run("ours", ours, 17), 0.95, 0.98)
+        self.assertEqual(ends, [("ours", 47), ("plain", 47), ("plain", 64), ("ours", 64), ("ours", 81), ("plain", 81)])
+
     def test_only_full_collections_show_the_live_heap(self):
         log = "Pause Full (A) 30M->12M(40M)\nPause Young (A) 39M->35M(40M)\nPause Full (A) 36M->9M(40M)\n"
         self.assertEqual(archive.most_live_mib(log), 12)

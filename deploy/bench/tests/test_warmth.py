@@ -61,7 +61,7 @@ class Sharing(unittest.TestCase):
         with mock.patch("reporting.results.unfit", return_value=None), \
                 mock.patch("clusters.conda_etcd.programs", return_value=None), \
                 mock.patch("signal.signal"), mock.patch("harness.java_client.JavaClient", lambda cluster: cluster):
-            return module.main([*names, "--pairs", "1", "--out", os.devnull])
+            return module.main(["--pairs", "1", "--out", os.devnull, *names])
 
     def reported(self):
         return {record["work"] for record in self.report.call_args.args[2]}
@@ -157,6 +157,13 @@ class Sharing(unittest.TestCase):
             self.run_rows("put", "jraft")
         self.assertEqual(self.reported(), {"put"})
         self.assertTrue(all(each.stopped for each in Noting.all))
+
+    def test_the_sides_take_turns_in_going_first_and_keep_their_figures(self):
+        with mock.patch("harness.warmth.measure", side_effect=[{"compiler_pct": 0, "run": run} for run in range(6)]):
+            self.run_rows("put", "--pairs", "3")
+        self.assertEqual([(record["pair"], record["side"], record["run"]) for record in self.report.call_args.args[2]],
+                         [(0, "etcd", 0), (0, "folkmoot", 1), (1, "etcd", 3), (1, "folkmoot", 2),
+                          (2, "etcd", 4), (2, "folkmoot", 5)])
 
     def test_pairs_with_busy_compilers_are_replaced_by_later_ones(self):
         runs = [{"compiler_pct": share} for share in (0, 9, 0, 6, 0, 4)]
