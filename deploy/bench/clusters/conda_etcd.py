@@ -7,7 +7,7 @@ import subprocess
 
 from clusters import systems
 from harness import conda_forge
-from harness.warmth import say
+from harness.command import say
 
 MISSING = "conda-forge's etcd is left out"
 

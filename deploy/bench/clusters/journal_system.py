@@ -7,7 +7,8 @@ from typing import Any
 
 from clusters import systems
 from clusters.postgres_system import Postgres
-from harness import jvm, warmth
+from harness import jvm
+from harness.command import say
 from harness.java_client import client_jars
 from harness.load import of_rate
 from harness.paths import BENCH
@@ -28,7 +29,7 @@ class Application:
         for line in self.process.stdout:
             if line.startswith("BENCH "):
                 return int(line.removeprefix("BENCH "))
-            warmth.say(line.rstrip())
+            say(line.rstrip())
         raise systems.NotStarted("the application has ended")
 
     def run(self, seconds: int) -> dict[str, Any]:

@@ -1,11 +1,11 @@
 """Decides how long a cluster is warmed up, and keeps a change of the leader out of the runs."""
 import contextlib
-import sys
 import time
 from typing import Any
 
 from clusters import systems
 from harness import processes
+from harness.command import say
 from harness.load import Load
 
 SETTLE = 3
@@ -15,10 +15,6 @@ LARGE_VALUE_BYTES = 16 << 10
 RESTING_CORES = 0.3
 REST_LOOK = 0.25
 REST_LOOKS = 8
-
-
-def say(text: str) -> None:
-    print(f"bench: {text}", file=sys.stderr, flush=True)
 
 
 def path(cluster: systems.Cluster, load: Load) -> tuple[object, ...]:

@@ -7,8 +7,9 @@ from collections.abc import Iterator
 from dataclasses import asdict, replace
 
 from clusters import systems
+from harness.command import say
 from harness.load import Load, said_by
-from harness.warmth import QUIET_SHARE, say
+from harness.warmth import QUIET_SHARE
 from scaling.herd_system import Herd
 from scaling.scale_side import Stopwatch
 from scaling.spread_figures import COMMANDS, HTTP, IDLE, PUTS, Run

@@ -7,6 +7,7 @@ from unittest import mock
 
 from clusters import checkouts, jraft_system, systems
 from harness import warmth
+from harness.command import main
 from harness.load import Load
 from reporting import results
 from reporting.rows import BUNDLES, ENGINES, ROWS
@@ -60,8 +61,9 @@ class Sharing(unittest.TestCase):
         module.missing, module.report = lambda *_: [], self.report
         with mock.patch("reporting.results.unfit", return_value=None), \
                 mock.patch("clusters.conda_etcd.programs", return_value=None), \
-                mock.patch("signal.signal"), mock.patch("harness.java_client.JavaClient", lambda cluster: cluster):
-            return module.main(["--pairs", "1", "--out", os.devnull, *names])
+                mock.patch("signal.signal"), mock.patch("harness.java_client.JavaClient", lambda cluster: cluster), \
+                mock.patch("sys.argv", ["run", "--pairs", "1", "--out", os.devnull, *names]):
+            return main(module.parse, module.benchmark)
 
     def reported(self):
         return {record["work"] for record in self.report.call_args.args[2]}
@@ -152,9 +154,8 @@ class Sharing(unittest.TestCase):
         self.assertEqual(self.reported(), {"put", "jraft"})
 
     def test_a_run_that_is_interrupted_reports_what_it_has_finished(self):
-        with mock.patch("harness.warmth.measure", side_effect=[*[{"compiler_pct": 0}] * 3, KeyboardInterrupt]), \
-                self.assertRaises(KeyboardInterrupt):
-            self.run_rows("put", "jraft")
+        with mock.patch("harness.warmth.measure", side_effect=[*[{"compiler_pct": 0}] * 3, KeyboardInterrupt]):
+            self.assertEqual(self.run_rows("put", "jraft"), 130)
         self.assertEqual(self.reported(), {"put"})
         self.assertTrue(all(each.stopped for each in Noting.all))
 
