@@ -63,9 +63,9 @@ class DisksTest {
         "{'disk':'disk-2'}                   | invalid_disk | unknown field",
         "{'diskId':'disk-2','force':true}    | invalid_disk | unknown field",
         "{'diskId':'disk-2','diskId':'disk-2'} | invalid_disk | twice",
-        "{'diskId':null}                     | invalid_disk | diskId: is a string",
-        "{'diskId':2}                        | invalid_disk | diskId: is a string",
-        "{'diskId':''}                       | invalid_disk | diskId: is empty",
+        "{'diskId':null}                     | invalid_disk | diskId must be a string",
+        "{'diskId':2}                        | invalid_disk | diskId must be a string",
+        "{'diskId':''}                       | invalid_disk | diskId is empty",
       })
   void whatNamesNoDiskIsRefused(String body, String code, String says) {
     HttpResponse<String> refused = replace("node-2", body);

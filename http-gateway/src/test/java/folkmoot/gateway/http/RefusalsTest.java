@@ -337,6 +337,52 @@ class RefusalsTest {
     assertThat(json(response).path("code").asText()).isEqualTo(code);
   }
 
+  /** The routes differ in these codes, and programs may rely on each. HALF is a broken string. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          POST /v1/cluster/nodes | | invalid_node
+          POST /v1/cluster/nodes | {'nodeId':null} | invalid_node
+          POST /v1/cluster/nodes | {'nodeId':'a'}x | invalid_json
+          POST /v1/cluster/nodes | {'nodeId':HALF,'x':1} | invalid_json
+          POST /v1/cluster/nodes | {'x':1,'nodeId':HALF} | invalid_node
+          POST /v1/cluster/nodes | {'nodeId':'a','nodeId':HALF} | invalid_node
+          PUT /v1/cluster/nodes/a/disk | {'diskId':HALF} | invalid_json
+          PUT /v1/cluster/nodes/a/disk | {'diskId':'',HALF:1} | invalid_disk
+          POST /v1/cluster/recovery | | invalid_node
+          POST /v1/cluster/recovery | {'preview':true} | invalid_node
+          POST /v1/cluster/recovery | {'lost':[HALF,1]} | invalid_json
+          POST /v1/cluster/recovery | {'lost':[1,HALF]} | invalid_node
+          POST /v1/cluster/recovery | {'preview':null,'lost':[HALF]} | invalid_node
+          POST /v1/faults | {'kind':HALF} | invalid_json
+          POST /v1/faults | {'kind':HALF,'x':1} | invalid_fault
+          POST /v1/faults | {'kind':'partition','groups':[[HALF]]} | invalid_fault
+          POST /v1/faults | {'oneWay':1,'kind':'flood'} | unknown_kind
+          POST /v1/keyspaces | | invalid_json
+          POST /v1/keyspaces | {'x':1,'strategy':'banana'} | unknown_strategy
+          POST /v1/keyspaces | {'strategy':'banana','name':5} | invalid_keyspace
+          POST /v1/keyspaces | {'name':'a','name':HALF} | invalid_json
+          POST /v1/keyspaces | {'name':'a','members':['b','b',HALF]} | invalid_keyspace
+          POST /v1/keyspaces | {'name':'a','replicas':HALF} | invalid_keyspace
+          PUT /v1/locks/a | {'owner':HALF,'ttlMs':1000} | invalid_lock
+          """)
+  void aFaultyBodyGetsTheCodeOfItsRoute(String request, String body, String code) {
+    String[] parts = request.split(" ");
+    String json = body == null ? "" : body.replace("HALF", "'\\ud800'").replace('\'', '"');
+    HttpResponse<String> response = door.send(parts[0], parts[1], json);
+    assertThat(response.statusCode()).as(response.body()).isEqualTo(400);
+    assertThat(json(response).path("code").asText()).isEqualTo(code);
+  }
+
+  @Test
+  void anUnknownFieldOfAFaultIsAnsweredWithTheKnownOnes() {
+    HttpResponse<String> response = door.send("POST", "/v1/faults", "{\"chance\":1}");
+    assertThat(json(response).path("offered").toString()).contains("kind", "probability");
+  }
+
   @Test
   void aPageTakesNoRecordThatIsTooLargeForAnImport() {
     // Each byte of this length is an ASCII character, so the page can be sent as text.

@@ -90,7 +90,7 @@ public final class ClusterRoute {
     if (!request.method().equals("POST")) throw BadRequest.method(Route.RECOVERY.methods());
     Duration timeout = catalog.timeout(request, "a recovery");
     RecoveryBody asked =
-        new RecoveryBody(
+        RecoveryBody.parse(
             body.bytes(MOST_RECOVERY_BYTES, "Recovery"), settings.limits().maxJsonDepth());
     return catalog
         .ask(

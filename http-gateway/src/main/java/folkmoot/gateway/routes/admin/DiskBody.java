@@ -1,25 +1,17 @@
 package folkmoot.gateway.routes.admin;
 
-import folkmoot.gateway.json.InvalidJson;
-import folkmoot.gateway.json.JsonReader;
 import folkmoot.gateway.routes.common.BadRequest;
-import folkmoot.gateway.routes.common.ObjectBody;
+import folkmoot.gateway.routes.common.JsonFields;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /** Reads on which disk a node is. */
 public final class DiskBody {
+  private static final String CODE = "invalid_disk";
   private static final String FIELD = "diskId";
+  private static final JsonFields.Check FIELDS = JsonFields.only(List.of(FIELD), DiskBody::diskId);
 
-  private final byte[] text;
-  private final JsonReader reader;
-  private Optional<String> diskId = Optional.empty();
-
-  private DiskBody(byte[] text, int maxDepth) {
-    this.text = text;
-    this.reader = new JsonReader(text, maxDepth);
-  }
+  private DiskBody() {}
 
   /**
    * The id of the disk; empty for whichever it is, if {@code text} does not say.
@@ -29,30 +21,19 @@ public final class DiskBody {
    */
   public static Optional<String> parse(byte[] text, int maxDepth) throws BadRequest {
     if (text.length == 0) return Optional.empty();
-    try {
-      JsonReader.requireValue(text, maxDepth);
-      DiskBody body = new DiskBody(text, maxDepth);
-
-      new ObjectBody(body.reader)
-          .fields(
-              List.of(FIELD),
-              body::take,
-              fault -> BadRequest.bad("The body " + fault, "invalid_disk"));
-      return body.diskId;
-    } catch (InvalidJson invalid) {
-      throw BadRequest.invalidJson(invalid);
-    }
+    JsonFields fields = JsonFields.of(text, CODE, maxDepth, FIELDS);
+    return fields.has(FIELD) ? Optional.of(diskId(fields, FIELD)) : Optional.empty();
   }
 
+  /** Words a refusal by the catalog. */
   static BadRequest wrong(String reason) {
-    return BadRequest.bad(String.format(Locale.ROOT, "%s: %s", FIELD, reason), "invalid_disk");
+    return BadRequest.bad(FIELD + ": " + reason, CODE);
   }
 
   /** An empty one is a slip, and must not stand for whichever it is. */
-  private void take(String field) throws BadRequest, InvalidJson {
-    if (text[reader.offset()] != '"') throw wrong("is a string");
-    String given = reader.string();
-    if (given.isEmpty()) throw wrong("is empty");
-    diskId = Optional.of(given);
+  private static String diskId(JsonFields fields, String name) throws BadRequest {
+    String given = fields.text(name);
+    if (given.isEmpty()) throw fields.wrong(name, "is empty: name a disk, or leave the field out");
+    return given;
   }
 }

@@ -1,8 +1,7 @@
 package folkmoot.gateway.routes.admin;
 
-import folkmoot.gateway.json.InvalidJson;
-import folkmoot.gateway.json.JsonReader;
 import folkmoot.gateway.routes.common.BadRequest;
+import folkmoot.gateway.routes.common.JsonFields;
 import folkmoot.gateway.routes.common.WholeNumber;
 import folkmoot.protocol.catalog.KeyspaceChange;
 import folkmoot.protocol.catalog.KeyspaceContent;
@@ -14,10 +13,8 @@ import folkmoot.protocol.client.CatalogRequest;
 import folkmoot.protocol.engine.EngineType;
 import folkmoot.protocol.engine.EngineTypes;
 import folkmoot.protocol.engine.quorum.QuorumStrategy;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -33,6 +30,7 @@ import org.apache.pekko.actor.typed.ActorRef;
  * Reads what a keyspace is to be: the form of each field. What it may be is the catalog's to say.
  */
 public final class KeyspaceBody {
+  private static final String CODE = "invalid_keyspace";
   private static final List<String> FIELDS =
       List.of("name", "strategy", "replicas", "partitions", "members", "w");
 
@@ -51,15 +49,11 @@ public final class KeyspaceBody {
   /** More than any cluster has. */
   private static final int MOST_COUNT = 999_999;
 
-  private final byte[] text;
-  private final JsonReader reader;
   private final EngineTypes types;
   private final SortedMap<String, String> given = new TreeMap<>();
   private final SortedSet<String> members = new TreeSet<>();
 
-  private KeyspaceBody(byte[] text, JsonReader reader, EngineTypes types) {
-    this.text = text;
-    this.reader = reader;
+  private KeyspaceBody(EngineTypes types) {
     this.types = types;
   }
 
@@ -91,63 +85,32 @@ public final class KeyspaceBody {
   }
 
   static KeyspaceBody of(byte[] text, int maxDepth, EngineTypes types) throws BadRequest {
-    try {
-      JsonReader.requireValue(text, maxDepth);
-      KeyspaceBody body = new KeyspaceBody(text, new JsonReader(text, maxDepth), types);
-      body.read();
-      return body;
-    } catch (InvalidJson invalid) {
-      throw BadRequest.invalidJson(invalid);
-    }
+    KeyspaceBody body = new KeyspaceBody(types);
+    JsonFields.of(text, CODE, maxDepth, body::take);
+    return body;
   }
 
   static BadRequest wrong(String field, String reason) {
-    return BadRequest.bad(String.format(Locale.ROOT, "%s: %s", field, reason), "invalid_keyspace");
+    return BadRequest.bad(field + ": " + reason, CODE);
   }
 
-  /** The text is valid JSON: what fails from here on is its shape. */
-  private void read() throws BadRequest, InvalidJson {
-    if (!reader.skipIf('{'))
-      throw BadRequest.bad("A keyspace is a JSON object", "invalid_keyspace");
-    if (reader.skipIf('}')) return;
-    do {
-      String name = reader.string();
+  /** Takes a field of any name, since it depends on the strategy which ones are known. */
+  private void take(JsonFields fields, String name) throws BadRequest {
+    if (name.equals("members")) fields.forEachText(name, this::addMember);
+    boolean isText =
+        name.equals("name")
+            || name.equals("strategy")
+            || (fields.hasString(name) && (name.equals("w") || isOption(name)));
+    given.put(name, isText ? fields.text(name) : fields.json(name));
+  }
 
-      reader.require(':');
-      if (given.put(name, value(name)) != null) throw wrong(name, "comes twice");
-    } while (reader.skipIf(','));
+  private void addMember(String nodeId) throws BadRequest {
+    if (!members.add(nodeId)) throw wrong("members", '"' + nodeId + "\" comes twice");
   }
 
   private boolean isOption(String name) {
     return types.names().stream()
         .anyMatch(strategy -> types.find(strategy).orElseThrow().options().contains(name));
-  }
-
-  private String value(String name) throws BadRequest, InvalidJson {
-    int start = reader.offset();
-    if (name.equals("members")) {
-      readMembers();
-    } else if (name.equals("name") || name.equals("strategy")) {
-      if (text[start] != '"') throw wrong(name, "is a string");
-      return reader.string();
-    } else if (text[start] == '"' && (name.equals("w") || isOption(name))) {
-      return reader.string();
-    } else {
-      reader.skipValue();
-    }
-    return new String(text, start, reader.offset() - start, StandardCharsets.UTF_8);
-  }
-
-  private void readMembers() throws BadRequest, InvalidJson {
-    if (!reader.skipIf('[')) throw wrong("members", "is a list of node ids");
-    if (reader.skipIf(']')) return;
-    do {
-      if (text[reader.offset()] != '"') throw wrong("members", "is a list of node ids");
-      String member = reader.string();
-      if (!members.add(member))
-        throw wrong("members", String.format(Locale.ROOT, "\"%s\" comes twice", member));
-    } while (reader.skipIf(','));
-    reader.require(']');
   }
 
   private Wanted wanted() throws BadRequest {
@@ -175,8 +138,7 @@ public final class KeyspaceBody {
     requireKnown(CHANGEABLE);
     if (given.isEmpty())
       throw BadRequest.bad(
-          "A change has one or more of these fields: " + String.join(", ", CHANGEABLE),
-          "invalid_keyspace");
+          "A change has one or more of these fields: " + String.join(", ", CHANGEABLE), CODE);
     SortedMap<String, String> options = new TreeMap<>(given);
     options.keySet().removeAll(FIELDS);
     return new KeyspaceChange(
@@ -189,7 +151,7 @@ public final class KeyspaceBody {
   private void requireKnown(List<String> offered) throws BadRequest {
     for (String name : given.keySet())
       if (!FIELDS.contains(name) && !isOption(name))
-        throw BadRequest.unknown("field " + BadRequest.quoted(name), "invalid_keyspace", offered);
+        throw BadRequest.unknown("field " + BadRequest.quoted(name), CODE, offered);
   }
 
   private EngineType type() throws BadRequest {

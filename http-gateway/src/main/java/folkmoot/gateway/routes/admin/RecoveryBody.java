@@ -1,76 +1,33 @@
 package folkmoot.gateway.routes.admin;
 
-import folkmoot.gateway.json.InvalidJson;
-import folkmoot.gateway.json.JsonReader;
 import folkmoot.gateway.routes.common.BadRequest;
-import folkmoot.gateway.routes.common.ObjectBody;
+import folkmoot.gateway.routes.common.JsonFields;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** Reads a request to recover from a lost majority. */
-final class RecoveryBody {
-  private final SortedSet<String> lost = new TreeSet<>();
+/** Holds a request to recover from a lost majority. */
+record RecoveryBody(SortedSet<String> lost, boolean isPreview, boolean keepsPositions) {
+  private static final String CODE = "invalid_node";
+  private static final List<String> FIELDS = List.of("lost", "preview", "keepPositions");
 
-  private final byte[] text;
-  private final JsonReader reader;
-  private boolean hasLost;
-  private boolean isPreview;
-  private boolean keepsPositions;
-
-  RecoveryBody(byte[] text, int maxDepth) throws BadRequest {
-    this.text = text;
-    this.reader = new JsonReader(text, maxDepth);
+  static RecoveryBody parse(byte[] text, int maxDepth) throws BadRequest {
     if (text.length == 0) throw invalid("The body is empty");
-    try {
-      JsonReader.requireValue(text, maxDepth);
-      new ObjectBody(reader)
-          .fields(
-              List.of("lost", "preview", "keepPositions"),
-              this::read,
-              fault -> invalid("The body " + fault));
-    } catch (InvalidJson malformed) {
-      throw BadRequest.invalidJson(malformed);
-    }
-    if (!hasLost) throw invalid("lost is missing");
-  }
-
-  SortedSet<String> lost() {
-    return lost;
-  }
-
-  boolean isPreview() {
-    return isPreview;
-  }
-
-  boolean keepsPositions() {
-    return keepsPositions;
-  }
-
-  private void read(String field) throws BadRequest, InvalidJson {
-    if (field.equals("lost")) {
-      hasLost = true;
-      new ObjectBody(reader)
-          .items(
-              number -> {
-                if (text[reader.offset()] != '"')
-                  throw invalid("lost[" + number + "] must be a string");
-                lost.add(reader.string());
-              },
-              invalid("lost must be a list"));
-    } else {
-      boolean isTrue = text[reader.offset()] == 't';
-      if (!isTrue && text[reader.offset()] != 'f') throw invalid(field + " must be true or false");
-      if (field.equals("preview")) isPreview = isTrue;
-      else keepsPositions = isTrue;
-      reader.skipValue();
-    }
+    SortedSet<String> lost = new TreeSet<>();
+    JsonFields.Check form =
+        (fields, name) -> {
+          if (name.equals("lost")) fields.forEachText(name, lost::add);
+          else fields.flag(name);
+        };
+    JsonFields fields = JsonFields.of(text, CODE, maxDepth, JsonFields.only(FIELDS, form));
+    if (!fields.has("lost")) throw invalid("lost is missing");
+    return new RecoveryBody(lost, fields.flag("preview"), fields.flag("keepPositions"));
   }
 
   private static BadRequest invalid(String fault) {
     return BadRequest.bad(
         fault
             + ". The body must list the lost nodes, as in {\"lost\":[\"node-2\",\"node-3\"],\"preview\":true}",
-        "invalid_node");
+        CODE);
   }
 }

@@ -78,7 +78,10 @@ public final class BadRequest extends Exception {
 
   /** The contract's word for it; where it is wrong goes beside. */
   public static BadRequest invalidJson(InvalidJson invalid) {
-    String where = invalid.getMessage();
+    return invalidJson(invalid.getMessage());
+  }
+
+  static BadRequest invalidJson(String where) {
     return new BadRequest(400, "Invalid JSON", "invalid_json", null, where, List.of());
   }
 

@@ -3,11 +3,13 @@ package folkmoot.gateway.routes.common;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import folkmoot.gateway.json.InvalidJson;
+import folkmoot.gateway.json.JsonParts;
 import folkmoot.gateway.json.JsonReader;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -17,37 +19,91 @@ import java.util.TreeSet;
  * Holds the fields of one object in a body. Each refusal names the field, and says what is allowed.
  */
 public final class JsonFields {
+  private static final String HALF_A_PAIR = "has half a surrogate pair";
+
   private final SortedMap<String, byte[]> values = new TreeMap<>();
   private final String path;
   private final String code;
   private final int maxDepth;
+  private boolean hasRepeatedField;
+
+  /**
+   * Checks a field as soon as it has been read. So in a body with several faults, the first one in
+   * the text decides the code.
+   */
+  @FunctionalInterface
+  public interface Check {
+    void check(JsonFields fields, String name) throws BadRequest;
+  }
 
   /**
    * @param path leads from the body to this object; empty for the body itself
    */
-  private JsonFields(byte[] text, String path, String code, int maxDepth, String... known)
+  private JsonFields(byte[] text, String path, String code, int maxDepth, Check check)
       throws BadRequest {
     this.path = path;
     this.code = code;
     this.maxDepth = maxDepth;
-    JsonReader reader = new JsonReader(text, maxDepth);
     try {
       if (path.isEmpty()) JsonReader.requireValue(text, maxDepth);
-      new ObjectBody(reader)
-          .fields(List.of(known), name -> values.put(name, next(reader, text)), this::wrong);
+      read(text, check);
     } catch (InvalidJson invalid) {
       throw BadRequest.invalidJson(invalid);
     }
   }
 
+  private void read(byte[] text, Check check) throws BadRequest, InvalidJson {
+    JsonReader reader = new JsonReader(text, maxDepth);
+    if (!reader.skipIf('{')) throw wrong("must be an object");
+    if (reader.skipIf('}')) return;
+    do {
+      String name = reader.string();
+      reader.require(':');
+      hasRepeatedField = values.put(name, next(reader, text)) != null;
+      check.check(this, name);
+      if (hasRepeatedField) throw wrong(ObjectBody.repeatedField(name));
+    } while (reader.skipIf(','));
+  }
+
   /**
-   * Reads a body.
+   * Reads a body that may have the known fields, each once.
    *
    * @param code of all refusals of its content
    */
   public static JsonFields of(byte[] body, String code, int maxDepth, String... known)
       throws BadRequest {
-    return new JsonFields(body, "", code, maxDepth, known);
+    return of(body, code, maxDepth, only(known));
+  }
+
+  /** Reads a body that may have the fields that pass the check, each once. */
+  public static JsonFields of(byte[] body, String code, int maxDepth, Check check)
+      throws BadRequest {
+    return new JsonFields(body, "", code, maxDepth, check);
+  }
+
+  /** Refuses unknown fields, and lists the known ones in the field {@code offered}. */
+  public static Check offering(List<String> known) {
+    return (fields, name) -> {
+      if (!known.contains(name))
+        throw BadRequest.unknown("field " + BadRequest.quoted(name), fields.code, known);
+    };
+  }
+
+  /** Refuses unknown fields. {@code form} sees only fields that are known and not repeated. */
+  public static Check only(List<String> known, Check form) {
+    return (fields, name) -> {
+      if (!known.contains(name)) throw fields.wrong(ObjectBody.unknownField(name, known));
+      if (!fields.hasRepeatedField) form.check(fields, name);
+    };
+  }
+
+  private static Check only(String... known) {
+    return only(List.of(known), (fields, name) -> {});
+  }
+
+  /** Returns the names of the fields, sorted. */
+  public Set<String> names() {
+    return values.keySet();
   }
 
   public boolean has(String name) {
@@ -64,13 +120,50 @@ public final class JsonFields {
     return values.getOrDefault(name, otherwise.getBytes(UTF_8));
   }
 
+  /** Returns a value as it was sent, as JSON text. */
+  public String json(String name) throws BadRequest {
+    return new String(raw(name), UTF_8);
+  }
+
+  public boolean hasString(String name) {
+    return has(name) && values.get(name)[0] == '"';
+  }
+
+  /** Returns a string. Half a surrogate pair is refused with the code of this body. */
   public String string(String name) throws BadRequest {
     if (raw(name)[0] != '"') throw wrong(name, "must be a string");
     try {
       return new JsonReader(raw(name), maxDepth).string();
     } catch (InvalidJson invalid) {
-      throw wrong(name, "has half a surrogate pair");
+      throw wrong(name, HALF_A_PAIR);
     }
+  }
+
+  /** Returns a string, for the routes that refuse half a surrogate pair as {@code invalid_json}. */
+  public String text(String name) throws BadRequest {
+    return text(name, raw(name));
+  }
+
+  private String text(String name, byte[] value) throws BadRequest {
+    if (value[0] != '"') throw wrong(name, "must be a string");
+    try {
+      return new JsonReader(value, maxDepth).string();
+    } catch (InvalidJson invalid) {
+      throw BadRequest.invalidJson(pathOf(name) + " " + HALF_A_PAIR);
+    }
+  }
+
+  /** Takes a string of a list, and may refuse it. */
+  @FunctionalInterface
+  public interface TextTaker {
+    void take(String text) throws BadRequest;
+  }
+
+  /** Passes on the strings of a list one by one, each read as by {@link #text(String)}. */
+  public void forEachText(String name, TextTaker taker) throws BadRequest {
+    if (raw(name)[0] != '[') throw wrong(name, "must be a list of strings");
+    int at = 0;
+    for (byte[] item : JsonParts.items(raw(name))) taker.take(text(name + "[" + at++ + "]", item));
   }
 
   /** Returns a string that is not empty and has no control characters. */
@@ -85,8 +178,15 @@ public final class JsonFields {
     return chosen;
   }
 
+  /** Returns a whole number whose range the caller checks. */
+  public long number(String name) throws BadRequest {
+    OptionalLong number = WholeNumber.of(json(name));
+    if (number.isEmpty()) throw wrong(name, "must be a whole number of 64 bits");
+    return number.getAsLong();
+  }
+
   public long number(String name, long least, long most) throws BadRequest {
-    OptionalLong number = WholeNumber.of(new String(raw(name), UTF_8));
+    OptionalLong number = WholeNumber.of(json(name));
     if (number.isEmpty() || number.getAsLong() < least || number.getAsLong() > most)
       throw wrong(name, "must be a whole number from " + least + " to " + most);
     return number.getAsLong();
@@ -118,7 +218,7 @@ public final class JsonFields {
   }
 
   public JsonFields object(String name, String... known) throws BadRequest {
-    return new JsonFields(raw(name), pathOf(name), code, maxDepth, known);
+    return new JsonFields(raw(name), pathOf(name), code, maxDepth, only(known));
   }
 
   /** Returns a list of at least one object. */
@@ -126,6 +226,7 @@ public final class JsonFields {
     BadRequest shape = wrong(name, "must be a list of 1 to " + most + " objects");
     byte[] text = raw(name);
     JsonReader reader = new JsonReader(text, maxDepth);
+    Check check = only(known);
     List<JsonFields> items = new ArrayList<>();
     try {
       new ObjectBody(reader)
@@ -134,7 +235,7 @@ public final class JsonFields {
                 if (at >= most) throw wrong(name, "has more than " + most + " objects");
                 items.add(
                     new JsonFields(
-                        next(reader, text), pathOf(name) + "[" + at + "]", code, maxDepth, known));
+                        next(reader, text), pathOf(name) + "[" + at + "]", code, maxDepth, check));
               },
               shape);
     } catch (InvalidJson invalid) {

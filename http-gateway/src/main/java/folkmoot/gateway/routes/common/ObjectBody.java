@@ -35,7 +35,7 @@ public final class ObjectBody {
     do {
       String name = reader.string();
       if (!known.contains(name)) throw wrong.apply(unknownField(name, known));
-      if (!seen.add(name)) throw wrong.apply("has the field " + BadRequest.quoted(name) + " twice");
+      if (!seen.add(name)) throw wrong.apply(repeatedField(name));
       reader.require(':');
       field.take(name);
     } while (reader.skipIf(','));
@@ -48,6 +48,11 @@ public final class ObjectBody {
         + BadRequest.quoted(name)
         + "; allowed: "
         + String.join(", ", known);
+  }
+
+  /** Returns the predicate for an object that has a field more than once. */
+  static String repeatedField(String name) {
+    return "has the field " + BadRequest.quoted(name) + " twice";
   }
 
   /** Goes over a list; each item is told its number. */
