@@ -19,6 +19,7 @@ import folkmoot.gateway.json.JsonParts;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 
@@ -86,7 +87,7 @@ public record HttpAnswer(int status, SortedMap<String, String> headers, byte[] b
     try {
       return JSON.readTree(body);
     } catch (IOException | NumberFormatException refused) {
-      return RawJson.fields(body).isEmpty() ? JSON.missingNode() : inParts(body, ANSWER_LEVELS);
+      return fields(body).isEmpty() ? JSON.missingNode() : inParts(body, ANSWER_LEVELS);
     }
   }
 
@@ -105,11 +106,8 @@ public record HttpAnswer(int status, SortedMap<String, String> headers, byte[] b
           .addAll(JsonParts.items(text).stream().map(item -> parsed(item, levels - 1)).toList());
     ObjectNode object = JSON.createObjectNode();
     if (levels > 0)
-      RawJson.fields(text)
-          .forEach((name, value) -> object.set(name, parsed(value.getBytes(UTF_8), levels - 1)));
-    return object.isEmpty()
-        ? object.rawValueNode(new RawValue(oneLine(new String(text, UTF_8))))
-        : object;
+      fields(text).forEach((name, value) -> object.set(name, parsed(value, levels - 1)));
+    return object.isEmpty() ? object.rawValueNode(new RawValue(oneLine(text))) : object;
   }
 
   public String text() {
@@ -128,11 +126,20 @@ public record HttpAnswer(int status, SortedMap<String, String> headers, byte[] b
    * numbers, repeated fields or half a surrogate pair.
    */
   public Optional<String> rawField(String field) {
-    return Optional.ofNullable(RawJson.fields(body).get(field)).map(HttpAnswer::oneLine);
+    return Optional.ofNullable(fields(body).get(field)).map(HttpAnswer::oneLine);
+  }
+
+  /** Returns the fields of an object, each as it was written; none if the text is no object. */
+  private static Map<String, byte[]> fields(byte[] text) {
+    try {
+      return JsonParts.fields(text);
+    } catch (IllegalArgumentException noObject) {
+      return Map.of();
+    }
   }
 
   /** In JSON a raw line break can only stand between tokens. */
-  private static String oneLine(String json) {
-    return json.replace('\n', ' ').replace('\r', ' ').strip();
+  private static String oneLine(byte[] json) {
+    return new String(json, UTF_8).replace('\n', ' ').replace('\r', ' ').strip();
   }
 }

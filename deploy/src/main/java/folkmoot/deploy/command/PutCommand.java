@@ -3,11 +3,11 @@ package folkmoot.deploy.command;
 import folkmoot.client.text.TextEncoding;
 import folkmoot.deploy.client.HttpAnswer;
 import folkmoot.deploy.client.KeyPath;
-import folkmoot.deploy.client.RawJson;
 import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Failure;
 import folkmoot.deploy.terminal.Terminal;
 import folkmoot.gateway.json.InvalidJson;
+import folkmoot.gateway.json.JsonReader;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -24,6 +24,12 @@ import picocli.CommandLine.Parameters;
           + "once. Ends with 6 if it may have been applied when patience ends, with 5 if not."
     })
 final class PutCommand extends WriteCommand {
+  /**
+   * Reading takes stack for each level of a value. How deep a value may be is up to the node: 512
+   * as delivered.
+   */
+  private static final int MOST_DEPTH = 2_000;
+
   @Parameters(index = "1", paramLabel = "JSON", description = "The value; - for standard input.")
   String value;
 
@@ -71,7 +77,7 @@ final class PutCommand extends WriteCommand {
   /** Said here, since the shell's quotes are the usual reason. */
   static void requireJson(byte[] body) {
     try {
-      RawJson.requireValue(body);
+      JsonReader.requireValue(body, MOST_DEPTH);
     } catch (InvalidJson wrong) {
       throw Failure.usage(
           "the value is not JSON; a text needs its quotes: '\"text\"' ("

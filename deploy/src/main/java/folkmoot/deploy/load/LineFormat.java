@@ -1,8 +1,8 @@
 package folkmoot.deploy.load;
 
 import folkmoot.deploy.client.KeyPath;
-import folkmoot.deploy.client.RawJson;
 import folkmoot.gateway.json.InvalidJson;
+import folkmoot.gateway.json.JsonParts;
 import folkmoot.gateway.json.JsonReader;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -19,7 +19,7 @@ final class LineFormat {
 
   private LineFormat(byte[] text) {
     this.text = text;
-    this.reader = RawJson.reader(text);
+    this.reader = new JsonReader(text, JsonParts.MAX_DEPTH);
   }
 
   /**
