@@ -53,7 +53,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
  * An engine of one node with a map for a store; keys that begin with an exclamation mark bring
- * about the trouble that they name.
+ * about the trouble that they name. The keyspace {@code refusing} serves nothing.
  */
 public final class FakeEngine {
   private static final Duration LATE = Duration.ofMillis(50);
@@ -107,6 +107,8 @@ public final class FakeEngine {
     long id = request.requestId();
     if (request.mark().seen().of(request.group()).index() > index + 1)
       return Optional.of(new SeenLost(id, new Point(TERM, index + 1), self));
+    if (Keyspace.nameOf(request.group()).equals("refusing"))
+      return Optional.of(new Refused(id, "not_offered", "This partition serves nothing"));
     if (request.operation() instanceof Operation.Read read)
       return trouble(id, read.key()).orElseGet(() -> Optional.of(read(id, read)));
     if (request.operation() instanceof Operation.Scan && request.group().startsWith("export-"))
