@@ -68,8 +68,7 @@ record ExportAnswer(PartitionRequest request, Optional<ExportMeters> meters, boo
   }
 
   CompletionStage<HttpResponse> busy() {
-    return CompletableFuture.completedFuture(
-        request.shared().answers().busy(request.info(), "exports", 1));
+    return request.busy("exports");
   }
 
   /**

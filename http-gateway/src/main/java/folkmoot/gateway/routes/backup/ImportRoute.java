@@ -221,7 +221,7 @@ public record ImportRoute(PartitionRequest request) {
         request.submit(write, Optional.empty(), request.timeout()),
         answer ->
             PartitionRequest.reply(answer) instanceof ClientReply.Written
-                ? ok(success.field("count", 0))
+                ? request.answer(200, success.field("count", 0))
                 : request.failure(answer));
   }
 
@@ -232,12 +232,7 @@ public record ImportRoute(PartitionRequest request) {
   }
 
   private CompletionStage<HttpResponse> written(int count) {
-    return ok(new JsonWriter(20).field("count", count));
-  }
-
-  private CompletionStage<HttpResponse> ok(JsonWriter body) {
-    return CompletableFuture.completedFuture(
-        request.shared().responses().json(request.info(), 200, body));
+    return request.answer(200, new JsonWriter(20).field("count", count));
   }
 
   private List<BackupRecord> records(byte[] body) throws BadRequest {

@@ -3,9 +3,9 @@ package folkmoot.gateway.routes.backup;
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.client.RequestOptions;
 import folkmoot.gateway.routes.common.BadRequest;
-import folkmoot.gateway.routes.common.Continuation;
 import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.RouteDependencies;
+import folkmoot.gateway.routes.common.RouteRequest;
 import folkmoot.gateway.routes.common.ServiceQuery;
 import folkmoot.protocol.backup.ExportKind;
 import folkmoot.protocol.catalog.Keyspace;
@@ -17,19 +17,26 @@ import folkmoot.protocol.engine.EngineType;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** Asks one partition for an export or an import. */
-record PartitionRequest(
-    RouteDependencies shared,
-    RequestInfo info,
-    ServiceQuery query,
-    Keyspace keyspace,
-    Keyspace.Group group,
-    ExportKind kind,
-    Duration timeout) {
+final class PartitionRequest extends RouteRequest {
+  private final Keyspace keyspace;
+  private final Keyspace.Group group;
+  private final ExportKind kind;
+
+  private PartitionRequest(
+      RouteDependencies shared,
+      RequestInfo info,
+      ServiceQuery query,
+      int partition,
+      ExportKind kind)
+      throws BadRequest {
+    super(shared, info, query);
+    this.keyspace = info.keyspace().orElseThrow();
+    this.group = keyspace.groups().get(partition);
+    this.kind = kind;
+  }
 
   static PartitionRequest of(RouteDependencies shared, RequestInfo info, Keyspace keyspace)
       throws BadRequest {
@@ -45,18 +52,23 @@ record PartitionRequest(
                 () ->
                     BadRequest.notOfferedBy("A backup", keyspace.settings().strategy(), List.of()));
     int partition = (int) query.number("partition", 0, keyspace.groups().size() - 1, 0);
-    return new PartitionRequest(
-        shared,
-        info.in(keyspace),
-        query,
-        keyspace,
-        keyspace.groups().get(partition),
-        kind,
-        query.timeout(shared.settings().waits()));
+    return new PartitionRequest(shared, info.in(keyspace), query, partition, kind);
+  }
+
+  Keyspace keyspace() {
+    return keyspace;
+  }
+
+  Keyspace.Group group() {
+    return group;
+  }
+
+  ExportKind kind() {
+    return kind;
   }
 
   boolean isFor(String purpose) {
-    return query.text("purpose").orElse("").equals(purpose);
+    return query().text("purpose").orElse("").equals(purpose);
   }
 
   int partition() {
@@ -83,16 +95,6 @@ record PartitionRequest(
 
   CompletionStage<Answer> readAt(String nodeId, Operation read, Duration patience) {
     return shared.submitter().readAt(group.id(), nodeId, read, patience);
-  }
-
-  /** Goes on in a thread of the pool, so that the gateway actor does not spend its time on it. */
-  <T> CompletionStage<HttpResponse> after(CompletionStage<T> awaited, Continuation<T> then) {
-    return awaited.thenComposeAsync(
-        value -> then.respond(value, info, shared.responses()), shared.system().executionContext());
-  }
-
-  CompletionStage<HttpResponse> failure(Answer answer) {
-    return CompletableFuture.completedFuture(shared.answers().failure(info, answer));
   }
 
   /** Returns null if no replica has replied. */

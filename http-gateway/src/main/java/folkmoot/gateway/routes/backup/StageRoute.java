@@ -168,8 +168,7 @@ final class StageRoute {
             throw new BadRequest(409, refused.reason(), "load_refused");
           JsonWriter body =
               result instanceof LoadSteps.Done done ? success.apply(done.number()) : adopted(false);
-          return CompletableFuture.completedFuture(
-              request.shared().responses().json(request.info(), 200, body));
+          return request.answer(200, body);
         });
   }
 }

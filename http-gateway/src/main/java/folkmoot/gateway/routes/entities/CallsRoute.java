@@ -74,71 +74,63 @@ record CallsRoute(RouteDependencies shared, StepGate gate) {
   /** Some calls as JSON, and the cursor of the next ones. */
   record Listed(List<JsonWriter> calls, Optional<String> cursor) {}
 
-  CompletionStage<HttpResponse> list(RequestInfo request) throws BadRequest {
-    ServiceQuery query = new ServiceQuery(request.target().parameters());
+  CompletionStage<HttpResponse> list(RequestInfo info) throws BadRequest {
+    ServiceQuery query = new ServiceQuery(info.target().parameters());
     query.allow("type", "entity", "cursor", "limit");
     Optional<String> type = query.text("type");
     Optional<String> id = query.text("entity");
     if (type.isPresent()) EntityRoute.type(type.get());
     if (id.isPresent()) Names.require(id.get(), EntityLimits.ID_BYTES, "An id", "invalid_id");
-    QueueReader reader = reader(request, query);
-    Optional<QueueReader.Place> from = Optional.empty();
+    QueueRequest request = new QueueRequest(shared, info, query);
+    Optional<QueueRequest.Place> from = Optional.empty();
     if (query.text("cursor").isPresent())
-      from = Optional.of(place(query.text("cursor").get(), prefix(type), reader));
-    return reader.respond(
-        list(reader, type, id, from, query.limit(shared.settings().limits().scans()))
-            .thenApply(
+      from = Optional.of(place(query.text("cursor").get(), prefix(type), request));
+    return request.respond(
+        list(request, type, id, from, query.limit(shared.settings().limits().scans()))
+            .thenCompose(
                 listed ->
-                    shared
-                        .responses()
-                        .json(
-                            request,
-                            200,
-                            new JsonWriter(1024)
-                                .objects("calls", listed.calls())
-                                .field("cursor", listed.cursor().orElse(null)))));
-  }
-
-  private QueueReader reader(RequestInfo request, ServiceQuery query) throws BadRequest {
-    Duration timeout = query.timeout(shared.settings().waits());
-    return new QueueReader(shared, request, shared.submitter().options(request, timeout));
+                    request.answer(
+                        200,
+                        new JsonWriter(1024)
+                            .objects("calls", listed.calls())
+                            .field("cursor", listed.cursor().orElse(null)))));
   }
 
   private static String prefix(Optional<String> type) {
     return type.map(name -> StreamKeys.events(EntityKeys.calls(name))).orElse(ALL_CALLS);
   }
 
-  private static QueueReader.Place place(String cursor, String prefix, QueueReader reader)
+  private static QueueRequest.Place place(String cursor, String prefix, QueueRequest request)
       throws BadRequest {
     Matcher parts = CURSOR.matcher(Cursors.read(cursor));
     if (!parts.matches()
-        || Integer.parseInt(parts.group(1)) >= reader.groups().size()
+        || Integer.parseInt(parts.group(1)) >= request.groups().size()
         || !(parts.group(2).isEmpty() || parts.group(2).startsWith(prefix)))
       throw Cursors.refused();
-    return new QueueReader.Place(Integer.parseInt(parts.group(1)), parts.group(2));
+    return new QueueRequest.Place(Integer.parseInt(parts.group(1)), parts.group(2));
   }
 
   /** Reads only one partition if it knows both names of an entity. */
   CompletionStage<Listed> list(
-      QueueReader reader,
+      QueueRequest request,
       Optional<String> type,
       Optional<String> id,
-      Optional<QueueReader.Place> from,
+      Optional<QueueRequest.Place> from,
       int limit) {
     Optional<Integer> only =
         type.flatMap(name -> id.map(known -> new EntityId(name, known)))
-            .map(entity -> EntityKeys.partitionOf(EntityRoute.groupOf(reader.request(), entity)));
-    QueueReader.Search search =
-        new QueueReader.Search(
+            .map(entity -> EntityKeys.partitionOf(EntityRoute.groupOf(request.info(), entity)));
+    QueueRequest.Search search =
+        new QueueRequest.Search(
             prefix(type),
-            only.orElse(reader.groups().size() - 1),
+            only.orElse(request.groups().size() - 1),
             limit,
             item -> id.isEmpty() || Call.of(item).onFailure().to().id().equals(id.get()));
-    return reader
-        .search(search, from.orElse(new QueueReader.Place(only.orElse(0), "")))
+    return request
+        .search(search, from.orElse(new QueueRequest.Place(only.orElse(0), "")))
         .thenCompose(
             page ->
-                described(page.events(), reader)
+                described(page.events(), request)
                     .thenApply(
                         calls ->
                             new Listed(
@@ -149,9 +141,9 @@ record CallsRoute(RouteDependencies shared, StepGate gate) {
   }
 
   private CompletionStage<List<JsonWriter>> described(
-      List<QueueReader.Event> events, QueueReader reader) {
+      List<QueueRequest.Event> events, QueueRequest request) {
     Map<String, List<StoredCall>> byQueue = new LinkedHashMap<>();
-    for (QueueReader.Event event : events) {
+    for (QueueRequest.Event event : events) {
       StoredCall call = StoredCall.of(event.partition(), event.item());
       byQueue
           .computeIfAbsent(
@@ -161,14 +153,14 @@ record CallsRoute(RouteDependencies shared, StepGate gate) {
     List<CompletionStage<List<JsonWriter>>> parts = new ArrayList<>();
     for (List<StoredCall> calls : byQueue.values())
       parts.add(
-          askHost(Repairs.SHOW_CALLS, calls, reader, RequestOptions.of(PATIENCE))
+          askHost(Repairs.SHOW_CALLS, calls, request, RequestOptions.of(PATIENCE))
               .thenApply(answer -> written(calls, answer)));
-    return QueueReader.all(parts).thenApply(all -> all.stream().flatMap(List::stream).toList());
+    return QueueRequest.all(parts).thenApply(all -> all.stream().flatMap(List::stream).toList());
   }
 
   /** Its result is empty if no node has the type. The calls must be of one queue. */
   private CompletionStage<Optional<Answer>> askHost(
-      String command, List<StoredCall> calls, QueueReader reader, RequestOptions options) {
+      String command, List<StoredCall> calls, QueueRequest request, RequestOptions options) {
     String type = calls.get(0).entity().type();
     if (!shared.behind().entityTypes().get().containsKey(type))
       return CompletableFuture.completedFuture(Optional.empty());
@@ -181,7 +173,7 @@ record CallsRoute(RouteDependencies shared, StepGate gate) {
             shared.wallMillis());
     return shared
         .submitter()
-        .submit(reader.groups().get(calls.get(0).partition()).id(), ask, options)
+        .submit(request.groups().get(calls.get(0).partition()).id(), ask, options)
         .thenApply(Optional::of);
   }
 
@@ -227,94 +219,81 @@ record CallsRoute(RouteDependencies shared, StepGate gate) {
   }
 
   /** Begins the next attempt of a call at once, or ends its attempts. */
-  CompletionStage<HttpResponse> change(RequestInfo request, String id, boolean isRetry)
+  CompletionStage<HttpResponse> change(RequestInfo info, String id, boolean isRetry)
       throws BadRequest {
-    ServiceQuery query = new ServiceQuery(request.target().parameters());
-    query.allow();
-    if (request.idempotencyKey().isPresent())
-      throw BadRequest.bad(
-              "Idempotency-Key is not offered here: the id of a call is never used again",
-              "not_offered")
-          .ofIdempotencyKey();
-    QueueReader reader = reader(request, query);
+    QueueRequest request =
+        QueueRequest.toChange(shared, info, "the id of a call is never used again");
     Matcher parts = ID.matcher(id);
-    if (!parts.matches() || Integer.parseInt(parts.group(1)) >= reader.groups().size())
+    if (!parts.matches() || Integer.parseInt(parts.group(1)) >= request.groups().size())
       throw notFound();
     int partition = Integer.parseInt(parts.group(1));
     String key = StreamKeys.event(EntityKeys.calls(parts.group(3)), Long.parseLong(parts.group(2)));
     return gate.require(
         isRetry ? 0 : Format.ASK_AND_INDEX.level(),
-        request,
-        reader.options().timeout(),
+        info,
+        request.timeout(),
         passed ->
-            reader.respond(
-                reader
+            request.respond(
+                request
                     .read(partition, key)
                     .thenCompose(
                         item ->
                             item.map(found -> StoredCall.of(partition, found))
                                 .filter(call -> call.call().idempotencyKey().equals(parts.group(4)))
-                                .map(call -> isRetry ? retry(call, reader) : cancel(call, reader))
-                                .orElseGet(() -> refusal(request, notFound())))));
+                                .map(call -> isRetry ? retry(call, request) : cancel(call, request))
+                                .orElseGet(() -> request.refusal(notFound())))));
   }
 
-  private CompletionStage<HttpResponse> retry(StoredCall call, QueueReader reader) {
-    RequestInfo request = reader.request();
-    return askHost(Repairs.RETRY_CALLS, List.of(call), reader, reader.options())
+  private CompletionStage<HttpResponse> retry(StoredCall call, QueueRequest request) {
+    return askHost(Repairs.RETRY_CALLS, List.of(call), request, request.options())
         .thenCompose(
             answer -> {
               if (answer.isEmpty())
-                return refusal(
-                    request,
+                return request.refusal(
                     new BadRequest(
                         503,
                         EntityRefusals.noHost("no node that answers runs " + call.entity().type()),
                         "no_entity_host"));
               if (EntityRoute.isOfOlderHost(answer.get()))
-                return refusal(request, EntityRoute.olderHost());
-              byte[] told = QueueReader.reply(answer.get(), ClientReply.EntityAnswer.class).json();
+                return request.refusal(EntityRoute.olderHost());
+              byte[] told = QueueRequest.reply(answer.get(), ClientReply.EntityAnswer.class).json();
               Repairs.Status before = Repairs.Status.decode(told).get(0);
               JsonWriter body = new JsonWriter(80).field("success", true);
               if (!before.isWaiting()) body.field("waitsFor", before.waitsFor());
-              return CompletableFuture.completedFuture(shared.responses().json(request, 200, body));
+              return request.answer(200, body);
             });
   }
 
   /**
    * A host that misses the news finds the call gone at its next attempt. An older one would not.
    */
-  private CompletionStage<HttpResponse> cancel(StoredCall call, QueueReader reader) {
+  private CompletionStage<HttpResponse> cancel(StoredCall call, QueueRequest request) {
     RequestOptions briefly = RequestOptions.of(PATIENCE);
-    return askHost(Repairs.SHOW_CALLS, List.of(call), reader, briefly)
+    return askHost(Repairs.SHOW_CALLS, List.of(call), request, briefly)
         .thenCompose(
             answer ->
                 answer.filter(EntityRoute::isOfOlderHost).isPresent()
-                    ? refusal(reader.request(), EntityRoute.olderHost())
-                    : commit(call, statuses(answer).stream().findFirst(), reader));
+                    ? request.refusal(EntityRoute.olderHost())
+                    : commit(call, statuses(answer).stream().findFirst(), request));
   }
 
   private CompletionStage<HttpResponse> commit(
-      StoredCall call, Optional<Repairs.Status> status, QueueReader reader) {
+      StoredCall call, Optional<Repairs.Status> status, QueueRequest request) {
     String lastError = status.map(Repairs.Status::lastError).orElse("");
-    RequestInfo request = reader.request();
     Operation cancellation =
         new Operation.Transact(
             CallRule.STANDARD.cancel(call.due(), call.call(), lastError),
             new WriteConcern.Majority());
     JsonWriter done = new JsonWriter(20).field("success", true);
-    return reader
+    return request
         .submit(call.partition(), cancellation, ClientReply.Ran.class)
         .thenCompose(
             ran ->
                 ran.succeeded()
                     ? askHost(
-                            Repairs.STOP_CALLS, List.of(call), reader, RequestOptions.of(PATIENCE))
-                        .thenApply(any -> shared.responses().json(request, 200, done))
-                    : refusal(request, notFound()));
-  }
-
-  private CompletionStage<HttpResponse> refusal(RequestInfo request, BadRequest refusal) {
-    return CompletableFuture.completedFuture(shared.responses().refusal(request, refusal));
+                            Repairs.STOP_CALLS, List.of(call), request, RequestOptions.of(PATIENCE))
+                        .thenCompose(any -> request.answer(200, done))
+                    : request.refusal(notFound()));
   }
 
   private static BadRequest notFound() {

@@ -8,6 +8,7 @@ import folkmoot.gateway.routes.common.Body;
 import folkmoot.gateway.routes.common.JsonFields;
 import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.RouteDependencies;
+import folkmoot.gateway.routes.common.RouteRequest;
 import folkmoot.gateway.routes.common.ServiceQuery;
 import folkmoot.gateway.routes.common.StepGate;
 import folkmoot.protocol.Format;
@@ -22,37 +23,38 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
  * Holds a request about a feed, a pause or a pin, and turns the callback that ends it into its
  * response. Each is safe to repeat, so an idempotency key is not stored.
  */
-final class ControlRequest {
+final class ControlRequest extends RouteRequest {
   private static final int BODY_BYTES = 4096;
 
-  final RouteDependencies shared;
   final StepGate gate;
-  final RequestInfo info;
   final Keyspace keyspace;
-  final ServiceQuery query;
-  final RequestOptions options;
-  private final CompletableFuture<Supplier<HttpResponse>> response = new CompletableFuture<>();
+  private final RequestOptions options;
+  private final CompletableFuture<Supplier<CompletionStage<HttpResponse>>> response =
+      new CompletableFuture<>();
 
   ControlRequest(RouteDependencies shared, StepGate gate, RequestInfo info) throws BadRequest {
-
-    this.shared = shared;
+    super(shared, info, new ServiceQuery(info.target().parameters()));
     this.gate = gate;
-    this.info = info;
     this.keyspace = info.keyspace().orElseThrow();
-    this.query = new ServiceQuery(info.target().parameters());
-    this.options = shared.submitter().options(info, query.timeout(shared.settings().waits()));
+    this.options = super.options();
   }
 
+  /** Refuses nothing, since the constructor has checked the headers. */
+  @Override
+  public RequestOptions options() {
+    return options;
+  }
+
+  /** Reads a small body. An empty one has no fields. */
   JsonFields fields(Body body, String code, String... known) throws BadRequest {
     byte[] sent = body.bytes(BODY_BYTES, "Body");
-    int depth = shared.settings().limits().maxJsonDepth();
-    return JsonFields.of(sent.length == 0 ? new byte[] {'{', '}'} : sent, code, depth, known);
+    return fields(sent.length == 0 ? new byte[] {'{', '}'} : sent, code, known);
   }
 
   /** Begins work that ends with one of the methods below. The gateway's thread writes no JSON. */
   CompletionStage<HttpResponse> run(Runnable work) {
     work.run();
-    return response.thenApplyAsync(Supplier::get, shared.system().executionContext());
+    return after(response, Supplier::get);
   }
 
   /** Does the same for work that stores what older releases do not know. */
@@ -60,22 +62,22 @@ final class ControlRequest {
     return gate.require(Format.ENTITY_CONTROLS.level(), info, options.timeout(), any -> run(work));
   }
 
-  void answer(Supplier<JsonWriter> body) {
-    response.complete(() -> shared.responses().json(info, 200, body.get()));
+  void succeedWith(Supplier<JsonWriter> body) {
+    response.complete(() -> answer(200, body.get()));
   }
 
   void succeed() {
-    answer(() -> new JsonWriter(20).field("success", true));
+    succeedWith(() -> new JsonWriter(20).field("success", true));
   }
 
   Consumer<Boolean> succeedOr(BadRequest refusal) {
     return isDone -> {
       if (isDone) succeed();
-      else response.complete(() -> shared.responses().refusal(info, refusal));
+      else response.complete(() -> refusal(refusal));
     };
   }
 
   void fail(Answer answer) {
-    response.complete(() -> shared.answers().failure(info, answer));
+    response.complete(() -> failure(answer));
   }
 }

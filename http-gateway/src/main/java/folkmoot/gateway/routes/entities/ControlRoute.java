@@ -33,11 +33,11 @@ record ControlRoute(ControlRequest request) {
   private static final String INVALID_PIN = "invalid_pin";
 
   CompletionStage<HttpResponse> pause() throws BadRequest {
-    request.query.allow();
-    StoreClient store = request.shared.behind().store();
+    request.query().allow();
+    StoreClient store = request.shared().behind().store();
     EntitySuspension pause =
-        new EntitySuspension(store, request.keyspace, request.options, request::fail);
-    return switch (request.info.method()) {
+        new EntitySuspension(store, request.keyspace, request.options(), request::fail);
+    return switch (request.info().method()) {
       case "POST" -> request.runInNewFormat(() -> pause.set(true, request::succeed));
       case "DELETE" -> request.run(() -> pause.set(false, request::succeed));
       default -> request.run(() -> pause.read(this::answer));
@@ -46,7 +46,7 @@ record ControlRoute(ControlRequest request) {
 
   private void answer(List<Boolean> paused) {
     JsonWriter body = new JsonWriter(64).field("paused", paused.contains(true));
-    request.answer(() -> body.raw("partitions", partitions(paused.size(), paused::get)));
+    request.succeedWith(() -> body.raw("partitions", partitions(paused.size(), paused::get)));
   }
 
   /** Returns those that fit as a JSON list. */
@@ -57,20 +57,20 @@ record ControlRoute(ControlRequest request) {
   }
 
   CompletionStage<HttpResponse> pin(String type, Body body) throws BadRequest {
-    request.query.allow();
+    request.query().allow();
     Keyspace keyspace = request.keyspace;
     // Where members may lie, each node hosts for itself.
-    EngineTypes types = request.shared.behind().keyspaces().types();
+    EngineTypes types = request.shared().behind().keyspaces().types();
     if (types.of(keyspace).filter(EngineType::needsKeys).isPresent())
       throw BadRequest.notOfferedBy("A version pin", keyspace.settings().strategy(), List.of());
     Optional<VersionPin> pin =
-        request.info.method().equals("PUT") ? Optional.of(pinOf(body)) : Optional.empty();
+        request.info().method().equals("PUT") ? Optional.of(pinOf(body)) : Optional.empty();
     Collection<OfferedCode> offered =
-        request.shared.behind().entityTypes().get().getOrDefault(type, new TreeMap<>()).values();
+        request.shared().behind().entityTypes().get().getOrDefault(type, new TreeMap<>()).values();
     if (offered.isEmpty() && !keyspace.pins().containsKey(type))
       throw new BadRequest(404, "No node has the entity type " + type, EntityRefusals.UNKNOWN_TYPE);
     if (pin.isPresent()) requireCode(type, pin.get(), offered);
-    Duration timeout = request.options.timeout();
+    Duration timeout = request.timeout();
     return request
         .gate
         .catalog()
@@ -107,13 +107,13 @@ record ControlRoute(ControlRequest request) {
   }
 
   private HttpResponse response(CatalogReply reply) {
-    Responses responses = request.shared.responses();
+    Responses responses = request.shared().responses();
     if (reply instanceof CatalogReply.Altered)
-      return responses.json(request.info, 200, new JsonWriter(20).field("success", true));
+      return responses.json(request.info(), 200, new JsonWriter(20).field("success", true));
     if (reply instanceof CatalogReply.NoKeyspace gone)
-      return responses.noKeyspace(request.info, gone.name());
+      return responses.noKeyspace(request.info(), gone.name());
     return reply instanceof CatalogReply.Refused no
-        ? responses.refusal(request.info, BadRequest.bad("A pin " + no.reason(), INVALID_PIN))
-        : request.gate.refusal(request.info, reply);
+        ? responses.refusal(request.info(), BadRequest.bad("A pin " + no.reason(), INVALID_PIN))
+        : request.gate.refusal(request.info(), reply);
   }
 }

@@ -1,6 +1,5 @@
 package folkmoot.gateway.routes.entities;
 
-import folkmoot.gateway.client.RequestOptions;
 import folkmoot.gateway.json.JsonWriter;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.DataAnswers;
@@ -21,7 +20,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
@@ -32,30 +30,28 @@ record EntityDetails(RouteDependencies shared, CallsRoute calls, IndexHistory hi
 
   /** Holds the timers, open calls and parked commands of an entity. */
   private record Waiting(
-      List<JsonWriter> timers, CallsRoute.Listed calls, QueueReader.Page parked) {}
+      List<JsonWriter> timers, CallsRoute.Listed calls, QueueRequest.Page parked) {}
 
-  CompletionStage<HttpResponse> serve(RequestInfo request, EntityId entity) throws BadRequest {
-    ServiceQuery query = new ServiceQuery(request.target().parameters());
+  CompletionStage<HttpResponse> serve(RequestInfo info, EntityId entity) throws BadRequest {
+    ServiceQuery query = new ServiceQuery(info.target().parameters());
     query.allow("details");
-    RequestOptions options =
-        shared.submitter().options(request, query.timeout(shared.settings().waits()));
-    QueueReader reader = new QueueReader(shared, request, options);
-    String group = EntityRoute.groupOf(request, entity);
+    QueueRequest request = new QueueRequest(shared, info, query);
+    String group = EntityRoute.groupOf(info, entity);
     int partition = EntityKeys.partitionOf(group);
-    return reader.respond(
-        reader
+    return request.respond(
+        request
             .read(partition, EntityKeys.record(entity))
             .thenCompose(
                 record ->
-                    waiting(reader, partition, entity, stored(record))
+                    waiting(request, partition, entity, stored(record))
                         .thenCompose(
                             waiting ->
                                 history.respond(
-                                    request,
+                                    info,
                                     group,
                                     entity.type(),
                                     ReadLevel.STRONG,
-                                    options,
+                                    request.options(),
                                     hadIndex ->
                                         response(request, entity, record, hadIndex, waiting)))));
   }
@@ -65,40 +61,40 @@ record EntityDetails(RouteDependencies shared, CallsRoute calls, IndexHistory hi
   }
 
   private CompletionStage<Waiting> waiting(
-      QueueReader reader, int partition, EntityId entity, StoredEntity stored) {
-    QueueReader.Search ofParked =
-        new QueueReader.Search(
+      QueueRequest request, int partition, EntityId entity, StoredEntity stored) {
+    QueueRequest.Search ofParked =
+        new QueueRequest.Search(
             StreamKeys.events(EntityKeys.PARKED),
             partition,
             MAX_LISTED,
             item -> Parked.decode(StreamEvent.of(item).data()).message().to().equals(entity));
-    return timers(reader, partition, entity, stored)
+    return timers(request, partition, entity, stored)
         .thenCompose(
             timers ->
                 calls
                     .list(
-                        reader,
+                        request,
                         Optional.of(entity.type()),
                         Optional.of(entity.id()),
                         Optional.empty(),
                         MAX_LISTED)
                     .thenCombine(
-                        reader.search(ofParked, new QueueReader.Place(partition, "")),
+                        request.search(ofParked, new QueueRequest.Place(partition, "")),
                         (open, parked) -> new Waiting(timers, open, parked)));
   }
 
   /** A timer that has fired since the record was read is left out. */
   private static CompletionStage<List<JsonWriter>> timers(
-      QueueReader reader, int partition, EntityId entity, StoredEntity stored) {
+      QueueRequest request, int partition, EntityId entity, StoredEntity stored) {
     List<CompletionStage<Optional<ScanRange.Item>>> reads = new ArrayList<>();
     stored
         .timers()
         .forEach(
             (name, dueMillis) -> {
               if (!EntityKeys.isDeadline(name))
-                reads.add(reader.read(partition, EntityKeys.timer(entity, name, dueMillis)));
+                reads.add(request.read(partition, EntityKeys.timer(entity, name, dueMillis)));
             });
-    return QueueReader.all(reads)
+    return QueueRequest.all(reads)
         .thenApply(
             items ->
                 items.stream()
@@ -116,7 +112,7 @@ record EntityDetails(RouteDependencies shared, CallsRoute calls, IndexHistory hi
   }
 
   private CompletionStage<HttpResponse> response(
-      RequestInfo request,
+      QueueRequest request,
       EntityId entity,
       Optional<ScanRange.Item> record,
       boolean hadIndex,
@@ -127,10 +123,7 @@ record EntityDetails(RouteDependencies shared, CallsRoute calls, IndexHistory hi
         && waiting.calls().calls().isEmpty()
         && waiting.parked().events().isEmpty()
         && !isCutOff)
-      return CompletableFuture.completedFuture(
-          shared
-              .responses()
-              .json(request, 404, Responses.error("Entity not found", "entity_not_found")));
+      return request.answer(404, Responses.error("Entity not found", "entity_not_found"));
     JsonWriter body =
         stored.hasState()
             ? StateAnswer.of(entity.type(), stored, hadIndex, shared.behind().entityTypes())
@@ -155,6 +148,6 @@ record EntityDetails(RouteDependencies shared, CallsRoute calls, IndexHistory hi
     if (isCutOff) body.field("more", true);
     HttpHeader[] etag =
         record.stream().map(item -> DataAnswers.etag(item.version())).toArray(HttpHeader[]::new);
-    return CompletableFuture.completedFuture(shared.responses().json(request, 200, body, etag));
+    return request.answer(200, body, etag);
   }
 }

@@ -19,45 +19,46 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 /** Serves the events of the entities of a type, and their consumers. */
 record FeedRoute(ControlRequest request, EntityFeed feed) {
   static FeedRoute of(ControlRequest request, String type) {
-    StoreClient store = request.shared.behind().store();
+    StoreClient store = request.shared().behind().store();
     return new FeedRoute(
         request,
         new EntityFeed(
-            FeedRule.STANDARD, store, request.keyspace, type, request.options, request::fail));
+            FeedRule.STANDARD, store, request.keyspace, type, request.options(), request::fail));
   }
 
   CompletionStage<HttpResponse> events(String id) throws BadRequest {
-    request.query.allow("after", "limit");
-    long after = request.query.number("after", 0, ServiceQuery.MAX_NUMBER, 0);
+    request.query().allow("after", "limit");
+    long after = request.query().number("after", 0, ServiceQuery.MAX_NUMBER, 0);
     int limit = limit();
     return request.run(
-        () -> feed.events(id, after, limit, page -> request.answer(() -> StateAnswer.of(page))));
+        () ->
+            feed.events(id, after, limit, page -> request.succeedWith(() -> StateAnswer.of(page))));
   }
 
   CompletionStage<HttpResponse> consumers() throws BadRequest {
-    request.query.allow();
-    long now = request.shared.wallMillis();
-    return request.run(() -> feed.lags(now, lags -> request.answer(() -> written(lags))));
+    request.query().allow();
+    long now = request.shared().wallMillis();
+    return request.run(() -> feed.lags(now, lags -> request.succeedWith(() -> written(lags))));
   }
 
   CompletionStage<HttpResponse> consumer(String name, Body body) throws BadRequest {
-    if (!request.info.writes()) return read(name);
-    if (request.info.method().equals("PUT")) return put(name, body);
-    request.query.allow();
+    if (!request.info().writes()) return read(name);
+    if (request.info().method().equals("PUT")) return put(name, body);
+    request.query().allow();
     BadRequest absent = new BadRequest(404, "No consumer has this name", EntityFeed.NO_CONSUMER);
     return request.run(() -> feed.delete(name, request.succeedOr(absent)));
   }
 
   private CompletionStage<HttpResponse> read(String name) throws BadRequest {
-    request.query.allow("partition", "limit");
+    request.query().allow("partition", "limit");
     int partitions = request.keyspace.groups().size();
-    int partition = (int) request.query.number("partition", 0, partitions - 1, 0);
+    int partition = (int) request.query().number("partition", 0, partitions - 1, 0);
     int limit = limit();
     return request.run(() -> feed.read(name, partition, limit, this::answer));
   }
 
   private void answer(EntityFeed.Page page, EntityFeed.Token token) {
-    request.answer(
+    request.succeedWith(
         () ->
             StateAnswer.of(page)
                 .field("token", token.text())
@@ -66,9 +67,9 @@ record FeedRoute(ControlRequest request, EntityFeed feed) {
   }
 
   private CompletionStage<HttpResponse> put(String name, Body body) throws BadRequest {
-    request.query.allow("token");
+    request.query().allow("token");
     JsonFields fields = request.fields(body, "invalid_token", "token");
-    Optional<String> inQuery = request.query.text("token");
+    Optional<String> inQuery = request.query().text("token");
     if (!fields.has("token") && inQuery.isEmpty())
       return request.runInNewFormat(() -> feed.create(name, request::succeed));
     if (fields.has("token") && inQuery.isPresent())
@@ -85,8 +86,8 @@ record FeedRoute(ControlRequest request, EntityFeed feed) {
   }
 
   private int limit() throws BadRequest {
-    int usual = request.shared.settings().limits().scans().defaultKeys();
-    return (int) request.query.number("limit", 1, EntityFeed.MAX_LIMIT, usual);
+    int usual = request.shared().settings().limits().scans().defaultKeys();
+    return (int) request.query().number("limit", 1, EntityFeed.MAX_LIMIT, usual);
   }
 
   private static JsonWriter written(SortedMap<String, Long> lags) {

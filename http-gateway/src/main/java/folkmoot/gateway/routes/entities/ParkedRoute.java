@@ -1,7 +1,5 @@
 package folkmoot.gateway.routes.entities;
 
-import folkmoot.gateway.Answer;
-import folkmoot.gateway.client.RequestOptions;
 import folkmoot.gateway.json.JsonWriter;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.RequestInfo;
@@ -28,7 +26,6 @@ import folkmoot.protocol.stream.StreamKeys;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -43,16 +40,13 @@ record ParkedRoute(RouteDependencies shared) {
 
   /** A place in the stream of one partition. */
   private record Place(int partition, long number) {
-    static Optional<Place> parse(RequestInfo request, String id) {
+    static Optional<Place> parse(RequestInfo info, String id) {
+      int partitions = info.keyspace().orElseThrow().groups().size();
       Matcher parts = ID.matcher(id);
       return parts.matches()
           ? Optional.of(new Place(Integer.parseInt(parts.group(1)), Long.parseLong(parts.group(2))))
-              .filter(place -> place.partition() < groups(request).size())
+              .filter(place -> place.partition() < partitions)
           : Optional.empty();
-    }
-
-    String group(RequestInfo request) {
-      return groups(request).get(partition).id();
     }
 
     @Override
@@ -61,42 +55,33 @@ record ParkedRoute(RouteDependencies shared) {
     }
   }
 
-  private static List<Keyspace.Group> groups(RequestInfo request) {
-    return request.keyspace().orElseThrow().groups();
-  }
-
-  CompletionStage<HttpResponse> list(RequestInfo request) throws BadRequest {
-    ServiceQuery query = new ServiceQuery(request.target().parameters());
+  CompletionStage<HttpResponse> list(RequestInfo info) throws BadRequest {
+    ServiceQuery query = new ServiceQuery(info.target().parameters());
     query.allow("cursor", "limit");
     Place after =
-        Place.parse(request, query.text("cursor").orElse("0-0"))
+        Place.parse(info, query.text("cursor").orElse("0-0"))
             .orElseThrow(
                 () ->
                     BadRequest.bad("cursor is not one that this list has told", "invalid_cursor"));
-    return list(
-        request,
-        after,
-        query.limit(shared.settings().limits().scans()),
-        shared.submitter().options(request, query.timeout(shared.settings().waits())));
+    int limit = query.limit(shared.settings().limits().scans());
+    QueueRequest request = new QueueRequest(shared, info, query);
+    return request.respond(list(request, after, limit));
   }
 
   /** A page has the commands of one partition: the first one that has any. */
-  private CompletionStage<HttpResponse> list(
-      RequestInfo request, Place after, int limit, RequestOptions options) {
+  private static CompletionStage<HttpResponse> list(QueueRequest request, Place after, int limit) {
     ScanRange range =
         StreamKeys.after(StreamKeys.events(EntityKeys.PARKED), after.number(), limit, 1 << 20);
-    return shared
-        .submitter()
-        .submit(after.group(request), new Operation.Scan(range, ReadLevel.STRONG), options)
+    return request
+        .submit(
+            after.partition(), new Operation.Scan(range, ReadLevel.STRONG), ClientReply.Page.class)
         .thenCompose(
-            answer -> {
-              if (!(answer.clientReply().orElse(null) instanceof ClientReply.Page page))
-                return failure(request, answer);
+            page -> {
               Optional<Place> following =
                   Optional.of(new Place(after.partition() + 1, 0))
-                      .filter(place -> place.partition() < groups(request).size());
+                      .filter(place -> place.partition() < request.groups().size());
               if (page.items().isEmpty() && following.isPresent())
-                return list(request, following.get(), limit, options);
+                return list(request, following.get(), limit);
               List<StreamEvent> events = page.items().stream().map(StreamEvent::of).toList();
               Optional<Place> next =
                   page.more()
@@ -109,7 +94,7 @@ record ParkedRoute(RouteDependencies shared) {
                           "parked",
                           events.stream().map(event -> written(after.partition(), event)).toList())
                       .field("cursor", next.map(Place::toString).orElse(null));
-              return CompletableFuture.completedFuture(shared.responses().json(request, 200, body));
+              return request.answer(200, body);
             });
   }
 
@@ -134,45 +119,32 @@ record ParkedRoute(RouteDependencies shared) {
    * Deletes a command. A retry puts it at the end of the inbox or the calls of its type, in the
    * same transaction.
    */
-  CompletionStage<HttpResponse> remove(RequestInfo request, String id, boolean isRetry)
+  CompletionStage<HttpResponse> remove(RequestInfo info, String id, boolean isRetry)
       throws BadRequest {
-    ServiceQuery query = new ServiceQuery(request.target().parameters());
-    query.allow();
-    if (request.idempotencyKey().isPresent())
-      throw BadRequest.bad(
-              "Idempotency-Key is not offered here: a parked command is removed only once",
-              "not_offered")
-          .ofIdempotencyKey();
-    RequestOptions options =
-        shared.submitter().options(request, query.timeout(shared.settings().waits()));
-    Place place = Place.parse(request, id).orElseThrow(ParkedRoute::notFound);
-    String key = StreamKeys.event(EntityKeys.PARKED, place.number());
-    return shared
-        .submitter()
-        .submit(place.group(request), new Operation.Read(key, ReadLevel.STRONG, 0), options)
-        .thenCompose(
-            read -> {
-              ClientReply reply = read.clientReply().orElse(null);
-              if (reply instanceof ClientReply.Absent) return removed(request, false, false);
-              if (!(reply instanceof ClientReply.Found found)) return failure(request, read);
-              Parked parked =
-                  Parked.decode(StreamEvent.of(new ScanRange.Item(key, 0, found.value())).data());
-              Due due =
-                  Due.ofEvent(
-                      new ScanRange.Item(key, found.version(), found.value()),
-                      data -> parked.message());
-              Removal removal = new Removal(request, place.group(request), due, options);
-              return isRetry
-                  ? retry(removal, parked)
-                  : commit(removal, onDeletion(removal, parked), false);
-            });
+    QueueRequest request =
+        QueueRequest.toChange(shared, info, "a parked command is removed only once");
+    Place place = Place.parse(info, id).orElseThrow(ParkedRoute::notFound);
+    return request.respond(
+        request
+            .read(place.partition(), StreamKeys.event(EntityKeys.PARKED, place.number()))
+            .thenCompose(
+                item -> {
+                  if (item.isEmpty()) return request.refusal(notFound());
+                  Parked parked = Parked.decode(StreamEvent.of(item.get()).data());
+                  Due due = Due.ofEvent(item.get(), data -> parked.message());
+                  Removal removal = new Removal(request, place.partition(), due);
+                  return isRetry
+                      ? retry(removal, parked)
+                      : commit(removal, onDeletion(removal, parked), false);
+                }));
   }
 
-  private record Removal(RequestInfo request, String group, Due due, RequestOptions options) {}
+  private record Removal(QueueRequest request, int partition, Due due) {}
 
   /** The notice of a timer would wait for ever if its type was retired. */
   private Optional<Step> onDeletion(Removal removal, Parked parked) {
-    Keyspace keyspace = removal.request().keyspace().orElseThrow();
+    Keyspace keyspace = removal.request().info().keyspace().orElseThrow();
+    String group = keyspace.groups().get(removal.partition()).id();
     return parked
         .onDeletion()
         .filter(
@@ -182,66 +154,44 @@ record ParkedRoute(RouteDependencies shared) {
         .map(
             notice ->
                 TurnBuilder.append(
-                    EntityKeys.streamTo(notice.to(), keyspace, removal.group()), notice.encode()));
+                    EntityKeys.streamTo(notice.to(), keyspace, group), notice.encode()));
   }
 
   /** A timer that was cancelled or replaced is dropped. The host checks that again. */
-  private CompletionStage<HttpResponse> retry(Removal removal, Parked parked) {
+  private static CompletionStage<HttpResponse> retry(Removal removal, Parked parked) {
     Message message = removal.due().message();
     Optional<Attachment.ParkedTimer> timer = message.attached(Attachment.ParkedTimer.class);
     if (timer.isEmpty()) return commit(removal, Optional.of(parked.retry()), false);
-    return shared
-        .submitter()
-        .submit(
-            removal.group(),
-            new Operation.Read(EntityKeys.record(message.to()), ReadLevel.STRONG, 0),
-            removal.options())
+    return removal
+        .request()
+        .read(removal.partition(), EntityKeys.record(message.to()))
         .thenCompose(
-            read -> {
-              ClientReply reply = read.clientReply().orElse(null);
-              if (!(reply instanceof ClientReply.Found) && !(reply instanceof ClientReply.Absent))
-                return failure(removal.request(), read);
+            record -> {
               boolean isWanted =
-                  reply instanceof ClientReply.Found found
-                      && StoredEntity.decode(found.value())
+                  record.isPresent()
+                      && StoredEntity.decode(record.get().value())
                           .hasParked(timer.get().name(), message.nonce());
               return commit(
                   removal, Optional.of(parked.retry()).filter(any -> isWanted), !isWanted);
             });
   }
 
-  private CompletionStage<HttpResponse> commit(
+  private static CompletionStage<HttpResponse> commit(
       Removal removal, Optional<Step> sent, boolean isDropped) {
-    RequestInfo request = removal.request();
+    QueueRequest request = removal.request();
     List<Step> steps = new ArrayList<>(removal.due().deletion());
     sent.ifPresent(steps::add);
     Transaction transaction =
         new Transaction(List.of(removal.due().isThere()), steps, List.of(), 0);
-    return shared
-        .submitter()
+    JsonWriter done = new JsonWriter(40).field("success", true);
+    if (isDropped) done.field("dropped", true);
+    return request
         .submit(
-            removal.group(),
+            removal.partition(),
             new Operation.Transact(transaction, new WriteConcern.Majority()),
-            removal.options())
+            ClientReply.Ran.class)
         .thenCompose(
-            answer ->
-                answer.clientReply().orElse(null) instanceof ClientReply.Ran ran
-                    ? removed(request, ran.succeeded(), isDropped)
-                    : failure(request, answer));
-  }
-
-  private CompletionStage<HttpResponse> removed(
-      RequestInfo request, boolean wasThere, boolean isDropped) {
-    JsonWriter body = new JsonWriter(40).field("success", true);
-    if (isDropped) body.field("dropped", true);
-    return CompletableFuture.completedFuture(
-        wasThere
-            ? shared.responses().json(request, 200, body)
-            : shared.responses().refusal(request, notFound()));
-  }
-
-  private CompletionStage<HttpResponse> failure(RequestInfo request, Answer answer) {
-    return CompletableFuture.completedFuture(shared.answers().failure(request, answer));
+            ran -> ran.succeeded() ? request.answer(200, done) : request.refusal(notFound()));
   }
 
   private static BadRequest notFound() {

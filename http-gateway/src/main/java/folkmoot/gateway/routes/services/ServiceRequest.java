@@ -2,16 +2,15 @@ package folkmoot.gateway.routes.services;
 
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.KeyspaceCache;
-import folkmoot.gateway.client.RequestOptions;
 import folkmoot.gateway.json.JsonWriter;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Continuation;
 import folkmoot.gateway.routes.common.Idempotency;
-import folkmoot.gateway.routes.common.JsonFields;
 import folkmoot.gateway.routes.common.Parameters;
 import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.Responses;
 import folkmoot.gateway.routes.common.RouteDependencies;
+import folkmoot.gateway.routes.common.RouteRequest;
 import folkmoot.gateway.routes.common.ServiceQuery;
 import folkmoot.gateway.routes.common.StepGate;
 import folkmoot.protocol.Format;
@@ -39,15 +38,11 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
  * HTTP request, one operation after the other. An operation that fails ends the request with the
  * usual error. The response has the headers of the last operation.
  */
-final class ServiceRequest {
+final class ServiceRequest extends RouteRequest {
   private static final WriteConcern MAJORITY = new WriteConcern.Majority();
 
-  private final RouteDependencies shared;
   private final StepGate gate;
-  private final RequestInfo info;
   private final Optional<Keyspace> ofStreams;
-  private final ServiceQuery query;
-  private final Duration timeout;
   private final long beganNanos = System.nanoTime();
   private List<HttpHeader> served;
 
@@ -60,12 +55,9 @@ final class ServiceRequest {
   ServiceRequest(
       RouteDependencies shared, StepGate gate, RequestInfo info, Optional<Keyspace> ofStreams)
       throws BadRequest {
+    super(shared, info, new ServiceQuery(info.target().parameters()));
     this.ofStreams = ofStreams;
-    this.shared = shared;
     this.gate = gate;
-    this.info = info;
-    this.query = new ServiceQuery(info.target().parameters());
-    this.timeout = query.timeout(shared.settings().waits());
     this.served = List.of(Responses.header("X-Served-By", shared.responses().self()));
   }
 
@@ -73,16 +65,8 @@ final class ServiceRequest {
     return shared.wallMillis();
   }
 
-  RequestInfo info() {
-    return info;
-  }
-
   Optional<Keyspace.Group> streamsGroup() {
     return ofStreams.map(keyspace -> keyspace.groups().get(0));
-  }
-
-  ServiceQuery query() {
-    return query;
   }
 
   boolean isOlderThan(Duration age) {
@@ -92,10 +76,6 @@ final class ServiceRequest {
   /** Tells whether it is too late to begin another operation. */
   boolean isOverdue() {
     return isOlderThan(timeout);
-  }
-
-  JsonFields fields(byte[] body, String code, String... known) throws BadRequest {
-    return JsonFields.of(body, code, shared.settings().limits().maxJsonDepth(), known);
   }
 
   CompletionStage<HttpResponse> read(
@@ -178,10 +158,6 @@ final class ServiceRequest {
         isInUse -> then.apply(isInUse ? info.traceContext() : Optional.empty()));
   }
 
-  RequestOptions options() throws BadRequest {
-    return shared.submitter().options(info, timeout);
-  }
-
   /**
    * Keeps late attempts from running a transaction that needs no idempotency key, because its own
    * effect keeps other attempts out for so long.
@@ -218,20 +194,15 @@ final class ServiceRequest {
         asked,
         answer -> {
           Optional<List<HttpHeader>> headers = shared.answers().headersOfSuccess(info, answer);
-          if (headers.isEmpty())
-            return CompletableFuture.completedFuture(shared.answers().failure(info, answer));
+          if (headers.isEmpty()) return failure(answer);
           served = headers.get();
           return then.apply(((Answer.Replied) answer).reply());
         });
   }
 
-  /** Goes on in a thread of the pool, so that the gateway actor does not spend its time on it. */
-  <T> CompletionStage<HttpResponse> after(CompletionStage<T> awaited, Continuation<T> then) {
-    return awaited.thenComposeAsync(
-        value -> then.respond(value, info, shared.responses()), shared.system().executionContext());
-  }
-
-  CompletionStage<HttpResponse> answer(int status, JsonWriter body, HttpHeader... more) {
+  /** Adds the headers of the last operation, and the outcome of a write that is refused. */
+  @Override
+  public CompletionStage<HttpResponse> answer(int status, JsonWriter body, HttpHeader... more) {
     if (status >= 400 && info.writes()) body.field("outcome", Responses.NOT_APPLIED);
     return CompletableFuture.completedFuture(
         shared.responses().json(info, status, body, served, more));
@@ -245,10 +216,5 @@ final class ServiceRequest {
             409,
             Responses.error(
                 "This Idempotency-Key was used for another request", "idempotency_key_reused"));
-  }
-
-  /** Answers that a limit is reached. */
-  CompletionStage<HttpResponse> busy(String limit) {
-    return CompletableFuture.completedFuture(shared.answers().busy(info, limit, 1));
   }
 }

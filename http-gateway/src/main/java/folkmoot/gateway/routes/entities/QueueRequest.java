@@ -2,8 +2,11 @@ package folkmoot.gateway.routes.entities;
 
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.client.RequestOptions;
+import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.RouteDependencies;
+import folkmoot.gateway.routes.common.RouteRequest;
+import folkmoot.gateway.routes.common.ServiceQuery;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
@@ -17,13 +20,18 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
-/** Reads stored calls, timers and parked commands for one request. */
-record QueueReader(RouteDependencies shared, RequestInfo request, RequestOptions options) {
+/**
+ * Reads and changes stored calls, timers and parked commands for one request. An operation that a
+ * partition does not serve fails its stage, and {@link #respond} turns that into the usual error.
+ */
+final class QueueRequest extends RouteRequest {
   private static final int PAGE_BYTES = 1 << 20;
   private static final int PAGE_EVENTS = 4096;
 
   /** A search that has read so much ends with a cursor. */
   private static final int SEARCH_BYTES = 16 << 20;
+
+  private final RequestOptions options;
 
   /** Ends the request with the answer of a partition that has not served. */
   private static final class Unserved extends RuntimeException {
@@ -47,8 +55,34 @@ record QueueReader(RouteDependencies shared, RequestInfo request, RequestOptions
   /** Describes a search for events with a prefix, up to a partition. */
   record Search(String prefix, int lastPartition, int limit, Predicate<ScanRange.Item> isWanted) {}
 
+  QueueRequest(RouteDependencies shared, RequestInfo info, ServiceQuery query) throws BadRequest {
+    super(shared, info, query);
+    this.options = super.options();
+  }
+
+  /**
+   * Returns a request to retry or remove an item, which takes no parameter but {@code timeout}.
+   *
+   * @param whyNoKey says why it needs no idempotency key
+   */
+  static QueueRequest toChange(RouteDependencies shared, RequestInfo info, String whyNoKey)
+      throws BadRequest {
+    ServiceQuery query = new ServiceQuery(info.target().parameters());
+    query.allow();
+    if (info.idempotencyKey().isPresent())
+      throw BadRequest.bad("Idempotency-Key is not offered here: " + whyNoKey, "not_offered")
+          .ofIdempotencyKey();
+    return new QueueRequest(shared, info, query);
+  }
+
+  /** Refuses nothing, since the constructor has checked the headers. */
+  @Override
+  public RequestOptions options() {
+    return options;
+  }
+
   List<Keyspace.Group> groups() {
-    return request.keyspace().orElseThrow().groups();
+    return info.keyspace().orElseThrow().groups();
   }
 
   /** Returns the reply of a partition, which must be of the given kind. */
@@ -123,10 +157,9 @@ record QueueReader(RouteDependencies shared, RequestInfo request, RequestOptions
   /** Returns the response, or the usual error if a partition has not served. */
   CompletionStage<HttpResponse> respond(CompletionStage<HttpResponse> response) {
     return response.exceptionallyCompose(
-        failure ->
-            failure.getCause() instanceof Unserved unserved
-                ? CompletableFuture.completedFuture(
-                    shared.answers().failure(request, unserved.answer))
-                : CompletableFuture.failedFuture(failure));
+        thrown ->
+            thrown.getCause() instanceof Unserved unserved
+                ? failure(unserved.answer)
+                : CompletableFuture.failedFuture(thrown));
   }
 }
