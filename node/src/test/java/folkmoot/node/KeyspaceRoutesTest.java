@@ -395,6 +395,8 @@ class KeyspaceRoutesTest {
     assertThat(http.refused(400, "invalid_keyspace", "PATCH " + path, "{'partitions':2}"))
         .contains("only keyspaces of Raft groups can be split");
     http.refused(400, "invalid_keyspace", "PATCH " + path, "{}");
+    assertThat(http.refused(400, "invalid_keyspace", "PATCH " + path, "{'w':'1x'}"))
+        .startsWith("w: ");
     http.refused(400, "invalid_keyspace", "PATCH /v1/keyspaces/default", "{'r':'one'}");
     http.refused(404, "keyspace_not_found", "PATCH /v1/keyspaces/nothing", "{'w':1}");
   }

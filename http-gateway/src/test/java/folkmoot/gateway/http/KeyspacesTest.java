@@ -198,6 +198,8 @@ class KeyspacesTest {
         "{'name':'x','w':0}; invalid_keyspace; w: is majority",
         "{'name':'x','w':null}; invalid_keyspace; w: is majority",
         "{'name':'x','w':'most'}; invalid_keyspace; w: is majority",
+        "{'name':'x','w':'1x'}; invalid_keyspace; w: is majority",
+        "{'name':'x','w':'1e.'}; invalid_keyspace; w: is majority",
         "{'name':'x','w':2,'strategy':'single'}; invalid_keyspace; w: is at most 1",
         "{'name':'x','colour':1}; invalid_keyspace; Unknown field",
         "{'name':'x','replicas':4}; invalid_keyspace; replicas:",

@@ -186,13 +186,18 @@ public final class KeyspaceBody {
   }
 
   private Optional<String> concern() {
-    return Optional.ofNullable(given.get("w"))
-        .map(
-            concern -> {
-              OptionalLong copies =
-                  concern.isEmpty() ? OptionalLong.empty() : WholeNumber.of(concern);
-              return copies.isPresent() ? Long.toString(copies.getAsLong()) : concern;
-            });
+    return Optional.ofNullable(given.get("w")).map(KeyspaceBody::plainNumber);
+  }
+
+  /** Writes a whole number such as 2.0 as 2. Any other text stays, for the strategy to judge. */
+  private static String plainNumber(String text) {
+    try {
+      OptionalLong number = text.isEmpty() ? OptionalLong.empty() : WholeNumber.of(text);
+      return number.isPresent() ? Long.toString(number.getAsLong()) : text;
+    } catch (NumberFormatException | IndexOutOfBoundsException noNumber) {
+      // The text may come from a string such as "1x", which only begins like a number.
+      return text;
+    }
   }
 
   private int count(String field, int absent) throws BadRequest {
