@@ -89,7 +89,10 @@ public final class JsonFields {
     };
   }
 
-  /** Refuses unknown fields. {@code form} sees only fields that are known and not repeated. */
+  /**
+   * Refuses unknown fields, and lets {@code form} check the known ones. It skips a repeated field,
+   * since that is refused as such, whatever its value.
+   */
   public static Check only(List<String> known, Check form) {
     return (fields, name) -> {
       if (!known.contains(name)) throw fields.wrong(ObjectBody.unknownField(name, known));
