@@ -30,7 +30,7 @@ class EntityRequestsTest {
   }
 
   private static HttpResponse<String> send(String request, String... headers) {
-    String[] parts = request.replace("CALL", CALL).split(" ");
+    String[] parts = request.replace("CALL", CALL).split(" ", 2);
     return door.send(parts[0], "/v1/keyspaces/refusing/" + parts[1], "", headers);
   }
 

@@ -21,6 +21,8 @@ public abstract class RouteRequest {
   private final ServiceQuery query;
 
   /**
+   * Reads the timeout. A route that checks other parameters first creates its request after them.
+   *
    * @throws BadRequest if the parameter {@code timeout} is not valid
    */
   protected RouteRequest(RouteDependencies shared, RequestInfo info, ServiceQuery query)
