@@ -22,7 +22,6 @@ import folkmoot.protocol.watch.HistoryBounds;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.apache.pekko.actor.typed.ActorRef;
 
 /**
  * Leads a group for one term: appends entries, replicates and commits them, and confirms reads
@@ -62,15 +61,13 @@ final class Leader extends ReplicaRole {
     this.contact = new QuorumContact(replica, quiescence);
     this.reconfiguration = new Reconfiguration(replica, followers, contact);
     this.pending = replica.pending();
-    this.proposals = new Proposals(replica, term, pending, this::votersHeard);
+    this.proposals = new Proposals(replica, term, pending, contact::votersHeard);
     this.time = new TimeKeeper(replica, proposals);
     this.replicators = new Replicators(replica, term, followers);
     this.heartbeats = new HeartbeatTimer(replica, quiescence, replicators);
-    this.transfer =
-        new LeadershipTransfer(replica, term, followers, contact::answers, this::stepDown);
-    this.rounds =
-        new LeaderRounds(replica, followers, replicators, quiescence, this::configuration);
-    this.writes = new LeaderWrites(replica, followers, proposals, transfer, this::configuration);
+    this.transfer = new LeadershipTransfer(replica, followers, contact, reconfiguration);
+    this.rounds = new LeaderRounds(replica, followers, replicators, quiescence);
+    this.writes = new LeaderWrites(replica, followers, proposals, transfer);
     this.holdDeadlines = new HoldDeadlines(replica, proposals);
     this.snapshotScheduler = new SnapshotScheduler(replica, term, followers, contact::answers);
   }
@@ -102,14 +99,6 @@ final class Leader extends ReplicaRole {
     heartbeats.start();
   }
 
-  private Configuration configuration() {
-    return replica
-        .membership()
-        .rules()
-        .configuration()
-        .counted(replica.configuration(), replica.peers().wanted().members());
-  }
-
   @Override
   void leave() {
     replica.timers().cancel(Replica.Timer.HEARTBEAT);
@@ -120,7 +109,7 @@ final class Leader extends ReplicaRole {
     proposals.refuseAll();
     writes.parked().refuseAll();
     pending.leadershipLost(
-        Configuration.majority(configuration().size()),
+        Configuration.majority(replica.countedConfiguration().size()),
         replica.clock().nanos() + replica.timing().checkQuorum().toNanos());
     transfer.end();
   }
@@ -151,7 +140,7 @@ final class Leader extends ReplicaRole {
   private void reconfigure() {
     if (replica.candidacy().isRemoved()) {
       replica.observer().removed(replica.self());
-      handOver(replica.context().getSystem().ignoreRef(), true, reconfiguration.successor());
+      handOver(transfer.forRemoval());
       return;
     }
     Optional<ConfigurationEntry> next = reconfiguration.next(proposals.adoptionIndex());
@@ -221,7 +210,9 @@ final class Leader extends ReplicaRole {
         && replica.membership().rules().participation().mayRest(reconfiguration.isUnderWay())
         && replica.appliedIndex() == last
         && hasAll.test(replica.self())
-        && configuration().isQuorum(voter -> quiescence.isThere(voter) && hasAll.test(voter))
+        && replica
+            .countedConfiguration()
+            .isQuorum(voter -> quiescence.isThere(voter) && hasAll.test(voter))
         && replicators.peers().stream().allMatch(hasAll.or(peer -> !quiescence.isThere(peer)))
         && rounds.waitingReads() + waitingProposals() + pending.size() == 0
         && replica.holds().state().isEmpty()
@@ -304,11 +295,9 @@ final class Leader extends ReplicaRole {
     followers.forgot(peer, message.lastIndex());
     if (!message.wantsTerm()) {
       replicators.tell(peer, log -> new Replicator.Forgotten(message.lastIndex(), log));
+    } else if (hasCaughtUp) {
+      transfer.forRecovery(peer).ifPresent(this::handOver);
     }
-    if (!message.wantsTerm() || transfer.isUnderWay() || !hasCaughtUp) return;
-    boolean spared =
-        configuration().isQuorum(voter -> !voter.equals(peer) && contact.answers(voter));
-    if (spared) handOver(replica.context().getSystem().ignoreRef(), false);
   }
 
   /** A leader has had its voice all the time. */
@@ -329,7 +318,12 @@ final class Leader extends ReplicaRole {
         replica
             .rules()
             .commit()
-            .committed(configuration(), followers::durable, replica.log().terms(), term, before);
+            .committed(
+                replica.countedConfiguration(),
+                followers::durable,
+                replica.log().terms(),
+                term,
+                before);
     if (committed > before) {
       replica.stats().committed(pending.unappliedIn(before + 1, committed));
       replica.replicatedLog().commit(committed);
@@ -479,14 +473,9 @@ final class Leader extends ReplicaRole {
                     .plus(replica.listing().graceForPauseOf(replica.self())),
                 timing.electionMax(),
                 timing.checkQuorum());
-    if (paused) stepDown("this process was paused");
+    if (paused) replica.transitions().stepDown("this process was paused");
     else if (silentNanos > timing.checkQuorum().toNanos() && !quiescence.grace().isZero())
       replica.observer().wokeAmongMany(replica.self());
-  }
-
-  private void stepDown(String reason) {
-    replica.context().getLog().info("{}: leadership of term {} ends", reason, term);
-    replica.transitions().follower(Optional.empty());
   }
 
   /**
@@ -515,20 +504,8 @@ final class Leader extends ReplicaRole {
     if (replica.split().isCancelled()) onSplit(replica.split().applied().at(SplitStage.REOPENED));
     tellLags();
     contact.noteSilence(now);
-    if (!contact.holds(now)) stepDown("no majority answers");
-    else if (!transfer.isUnderWay() && replica.health().diskHangs() && othersAreFaster()) {
-      replica.context().getLog().warn("the disk is slow: leadership of term {} is given up", term);
-      handOver(replica.context().getSystem().ignoreRef(), true);
-    } else if (transfer.isOfferDue(now)) {
-      handOver(replica.context().getSystem().ignoreRef(), false);
-    }
-  }
-
-  private boolean othersAreFaster() {
-    return replica
-        .rules()
-        .slowDisk()
-        .givesUp(configuration(), replica.self(), followers::durable, replica.log().waitingIndex());
+    if (!contact.holds(now)) replica.transitions().stepDown("no majority answers");
+    else transfer.forHealth(now).ifPresent(this::handOver);
   }
 
   private void tellLags() {
@@ -554,34 +531,19 @@ final class Leader extends ReplicaRole {
 
   @Override
   void onHandOver(RaftReplica.TransferLeadership request) {
-    handOver(request.replyTo(), transfer.stepsDown());
+    handOver(transfer.forRequest(request.replyTo()));
   }
 
   @Override
   void onBalance(String nodeId) {
-    if (transfer.isUnderWay() || reconfiguration.isUnderWay()) return;
-    // Elections have failed lately, and a transfer is one more. But a far node may be their cause.
-    boolean avoidsLeading = replica.facts().avoidingLeadership().contains(replica.self().nodeId());
-    if (replica.timeouts().factor() > 1 && !avoidsLeading) return;
-    Optional<Voter> successor =
-        configuration().voters().stream()
-            .filter(voter -> voter.nodeId().equals(nodeId) && transfer.isClose(voter))
-            .findFirst();
-    if (successor.isPresent())
-      handOver(replica.context().getSystem().ignoreRef(), false, successor);
+    transfer.forBalance(nodeId).ifPresent(this::handOver);
   }
 
-  private void handOver(ActorRef<RaftReplica.LeadershipTransferred> replyTo, boolean stepsDown) {
-    handOver(replyTo, stepsDown, Optional.empty());
-  }
-
-  private void handOver(
-      ActorRef<RaftReplica.LeadershipTransferred> replyTo,
-      boolean stepsDown,
-      Optional<Voter> successor) {
+  /** The successor needs the whole log, with the writes that this leader has already accepted. */
+  private void handOver(TransferAttempt attempt) {
     hurry();
     replicators.useAll();
-    transfer.begin(replyTo, stepsDown, successor);
+    transfer.begin(attempt);
     appendProposals();
     transfer.goOn();
   }

@@ -1,8 +1,5 @@
 package folkmoot.node.raft;
 
-import folkmoot.protocol.raft.Configuration;
-import java.util.function.Supplier;
-
 /**
  * Sends the rounds of a leader, and concludes from the answers which reads may be served and how
  * fresh its state is (thesis §6.4).
@@ -13,7 +10,6 @@ final class LeaderRounds {
   private final FollowerTable followers;
   private final Replicators replicators;
   private final Quiescence quiescence;
-  private final Supplier<Configuration> configuration;
   private final ReadIndexBatches reads;
 
   /** When {@link #keepFresh} last looked at the answers. */
@@ -22,21 +18,13 @@ final class LeaderRounds {
   /** Entries may stand in for the heartbeat that is being sent. */
   private boolean isOptional;
 
-  /**
-   * @param configuration returns the voters whose answers count
-   */
   LeaderRounds(
-      Replica replica,
-      FollowerTable followers,
-      Replicators replicators,
-      Quiescence quiescence,
-      Supplier<Configuration> configuration) {
+      Replica replica, FollowerTable followers, Replicators replicators, Quiescence quiescence) {
     this.replica = replica;
     this.term = replica.term();
     this.followers = followers;
     this.replicators = replicators;
     this.quiescence = quiescence;
-    this.configuration = configuration;
     this.reads = new ReadIndexBatches(replica.rules().readIndex(), term, this::broadcast);
     this.refreshedNanos = replica.clock().nanos();
   }
@@ -93,7 +81,8 @@ final class LeaderRounds {
   }
 
   private boolean confirm() {
-    boolean isConfirmed = reads.confirm(configuration.get(), followers::echoed, replica.term());
+    boolean isConfirmed =
+        reads.confirm(replica.countedConfiguration(), followers::echoed, replica.term());
     if (isConfirmed) replicators.roundConfirmed();
     return isConfirmed;
   }
@@ -107,7 +96,8 @@ final class LeaderRounds {
     if (!replica.rules().readIndex().mayOpen(replica.log().terms(), replica.commitIndex(), term))
       return;
     long now = replica.clock().nanos();
-    long heard = configuration.get().reachedByQuorum(voter -> followers.heard(voter, now));
+    long heard =
+        replica.countedConfiguration().reachedByQuorum(voter -> followers.heard(voter, now));
     replica.staleness().confirmed(replica.commitIndex(), heard, now);
   }
 

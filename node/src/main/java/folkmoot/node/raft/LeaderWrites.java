@@ -10,7 +10,6 @@ import folkmoot.protocol.token.Point;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.SortedSet;
-import java.util.function.Supplier;
 
 /** Decides which writes of clients a leader accepts, and when they have enough copies. */
 final class LeaderWrites {
@@ -20,20 +19,12 @@ final class LeaderWrites {
   private final ParkedWrites parked;
   private final SplitProposals split;
   private final LeadershipTransfer transfer;
-  private final Supplier<Configuration> configuration;
 
   /** The last entry of earlier terms. The holds in the log are known once that is applied. */
   private final long inheritedIndex;
 
-  /**
-   * @param configuration returns the voters whose copies count
-   */
   LeaderWrites(
-      Replica replica,
-      FollowerTable followers,
-      Proposals proposals,
-      LeadershipTransfer transfer,
-      Supplier<Configuration> configuration) {
+      Replica replica, FollowerTable followers, Proposals proposals, LeadershipTransfer transfer) {
     this.inheritedIndex = replica.log().lastIndex();
     this.replica = replica;
     this.followers = followers;
@@ -41,7 +32,6 @@ final class LeaderWrites {
     this.parked = new ParkedWrites(replica, this::propose);
     this.split = new SplitProposals(replica, proposals);
     this.transfer = transfer;
-    this.configuration = configuration;
   }
 
   SplitProposals split() {
@@ -103,7 +93,7 @@ final class LeaderWrites {
 
   /** Returns the nodes that have this entry on disk. */
   List<String> holders(long index) {
-    return configuration.get().voters().stream()
+    return replica.countedConfiguration().voters().stream()
         .filter(voter -> followers.durable(voter) >= index)
         .map(Voter::nodeId)
         .toList();
@@ -119,7 +109,7 @@ final class LeaderWrites {
   /** Returns whose copies count for a write: the voters of its time, and the present ones. */
   private Configuration holdersOf(long index, AckRequirement required) {
     if (required.local()) return Configuration.of(replica.peers().localVoters());
-    Configuration now = configuration.get();
+    Configuration now = replica.countedConfiguration();
     if (!now.isJoint() && index >= replica.configurations().latestIndex()) return now;
     Configuration then = replica.configurations().at(index).orElse(now);
     // Copies that are about to be deleted do not count towards more than a majority.

@@ -9,7 +9,6 @@ import folkmoot.protocol.raft.Voter;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -100,13 +99,6 @@ final class Reconfiguration {
     return voter.equals(replica.self())
         || followers.heard(voter, replica.clock().nanos()) - changedNanos > 0
             && contact.answers(voter);
-  }
-
-  /** Returns the voter to which a removed leader hands over. Several would split the vote. */
-  Optional<Voter> successor() {
-    return replica.configuration().voters().stream()
-        .filter(contact::answers)
-        .max(Comparator.comparingLong(followers::durable));
   }
 
   private void report(Keyspace.Group reached) {

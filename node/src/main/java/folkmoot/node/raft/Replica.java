@@ -422,6 +422,11 @@ final class Replica {
     return configurations.latest().configuration();
   }
 
+  /** Returns the voters whose answers a leader counts, as the rule for configurations says. */
+  Configuration countedConfiguration() {
+    return membership().rules().configuration().counted(configuration(), peers.wanted().members());
+  }
+
   InitialCatchUp initialCatchUp() {
     return initialCatchUp;
   }

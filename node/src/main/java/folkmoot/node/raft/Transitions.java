@@ -68,6 +68,12 @@ final class Transitions {
     become(new Follower(replica, leader));
   }
 
+  /** Ends a leadership in the term it has, and logs why. */
+  void stepDown(String reason) {
+    replica.context().getLog().info("{}: leadership of term {} ends", reason, replica.term());
+    follower(Optional.empty());
+  }
+
   /**
    * Follows nobody, since the process of the leader has ended.
    *
