@@ -21,7 +21,6 @@ import folkmoot.protocol.store.StoreCommandCodec;
 import folkmoot.protocol.watch.HistoryBounds;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /**
  * Leads a group for one term: appends entries, replicates and commits them, and confirms reads
@@ -34,7 +33,6 @@ final class Leader extends ReplicaRole {
   private final TimeKeeper time;
   private final HoldDeadlines holdDeadlines;
   private final FollowerTable followers;
-  private final Quiescence quiescence;
   private final QuorumContact contact;
   private final LeaderRounds rounds;
   private final LeaderWrites writes;
@@ -57,17 +55,16 @@ final class Leader extends ReplicaRole {
             replica.self(),
             replica.clock().nanos(),
             replica.timing().checkQuorum().multipliedBy(16));
-    this.quiescence = new Quiescence(replica, followers);
-    this.contact = new QuorumContact(replica, quiescence);
+    this.replicators = new Replicators(replica, term, followers);
+    this.rounds = new LeaderRounds(replica, followers, replicators);
+    this.heartbeats = new HeartbeatTimer(replica, followers, replicators, rounds);
+    this.contact = new QuorumContact(replica, followers, heartbeats);
     this.reconfiguration = new Reconfiguration(replica, followers, contact);
+    this.transfer = new LeadershipTransfer(replica, followers, contact, reconfiguration);
     this.pending = replica.pending();
     this.proposals = new Proposals(replica, term, pending, contact::votersHeard);
-    this.time = new TimeKeeper(replica, proposals);
-    this.replicators = new Replicators(replica, term, followers);
-    this.heartbeats = new HeartbeatTimer(replica, quiescence, replicators);
-    this.transfer = new LeadershipTransfer(replica, followers, contact, reconfiguration);
-    this.rounds = new LeaderRounds(replica, followers, replicators, quiescence);
     this.writes = new LeaderWrites(replica, followers, proposals, transfer);
+    this.time = new TimeKeeper(replica, proposals);
     this.holdDeadlines = new HoldDeadlines(replica, proposals);
     this.snapshotScheduler = new SnapshotScheduler(replica, term, followers, contact::answers);
   }
@@ -101,7 +98,7 @@ final class Leader extends ReplicaRole {
 
   @Override
   void leave() {
-    replica.timers().cancel(Replica.Timer.HEARTBEAT);
+    heartbeats.stop();
     replica.timeouts().countLeader(-1);
     replica.meters().noFollowers();
     replicators.stopAll();
@@ -120,18 +117,14 @@ final class Leader extends ReplicaRole {
   void onMembers() {
     replicators.adjust();
     reconfiguration.onChange();
-    hurry();
+    heartbeats.hurry();
   }
 
   @Override
   void onHeartbeatTick() {
     onAppendProposals();
-    boolean allIsSaid = allIsSaid();
-    if (!allIsSaid) wakeUp();
-    else if (!quiescence.isOn() && quiescence.begins()) replica.candidacy().demand(false);
-    if (transfer.isUnderWay() || reconfiguration.isUnderWay()) heartbeats.hurry();
-    heartbeats.onHeartbeat();
-    rounds.heartbeatTick();
+    if (transfer.isUnderWay() || reconfiguration.isUnderWay()) heartbeats.suspendSlowPace();
+    heartbeats.onTick(hasWork());
     if (transfer.isUnderWay()) transfer.goOn();
     else reconfigure();
   }
@@ -161,15 +154,11 @@ final class Leader extends ReplicaRole {
     return reconfiguration.progress(snapshotScheduler::awaitsSnapshot);
   }
 
-  /** Anything but what is said also while there is nothing to do. */
+  /** An idle group exchanges only heartbeats and their answers, so all else is a sign of work. */
   @Override
   void onAnyMessage(RaftMessage message) {
-    if (!(message instanceof RaftMessage.AppendEntriesReply reply && reply.success())) hurry();
-  }
-
-  private void hurry() {
-    heartbeats.hurry();
-    wakeUp();
+    if (!(message instanceof RaftMessage.AppendEntriesReply reply && reply.success()))
+      heartbeats.hurry();
   }
 
   @Override
@@ -183,40 +172,18 @@ final class Leader extends ReplicaRole {
     replica.sweepTimer().onSweep();
   }
 
-  /** Keys expire at a sweep, so a group that has such keys sweeps as usual. */
   @Override
   boolean rests() {
-    return quiescence.isOn()
-        && (replica.timeouts().leadsMany() || heartbeats.isAsleep())
-        && replica.storageEvents().nextExpiryMillis() == Long.MAX_VALUE;
+    return heartbeats.maySweepSeldom();
   }
 
-  /** There is something to do, or soon will be: the others are told at once. */
-  private void wakeUp() {
-    if (!quiescence.wakeUp()) return;
-    replica.sweepTimer().speedUp();
-    heartbeats.start();
-    rounds.heartbeat();
-  }
-
-  /**
-   * Everybody who is there has all, on its disk, among them a majority, and nobody waits for
-   * anything. Who comes back is told of what it lacks with the next word.
-   */
-  private boolean allIsSaid() {
-    long last = replica.log().lastIndex();
-    Predicate<Voter> hasAll = peer -> followers.durable(peer) == last;
-    return hasCaughtUp
-        && replica.membership().rules().participation().mayRest(reconfiguration.isUnderWay())
-        && replica.appliedIndex() == last
-        && hasAll.test(replica.self())
-        && replica
-            .countedConfiguration()
-            .isQuorum(voter -> quiescence.isThere(voter) && hasAll.test(voter))
-        && replicators.peers().stream().allMatch(hasAll.or(peer -> !quiescence.isThere(peer)))
-        && rounds.waitingReads() + waitingProposals() + pending.size() == 0
-        && replica.holds().state().isEmpty()
-        && !transfer.isUnderWay();
+  /** Returns true if anything waits for this leader, so that it must not rest. */
+  private boolean hasWork() {
+    return !hasCaughtUp
+        || rounds.waitingReads() + waitingProposals() + pending.size() > 0
+        || !replica.holds().state().isEmpty()
+        || transfer.isUnderWay()
+        || !replica.membership().rules().participation().mayRest(reconfiguration.isUnderWay());
   }
 
   @Override
@@ -227,7 +194,7 @@ final class Leader extends ReplicaRole {
   private void appendProposals() {
     if (proposals.size() == 0) return;
     // A heartbeat after the append would make the replicators read the new entries from the disk.
-    wakeUp();
+    heartbeats.wakeUp();
     boolean needsAll = proposals.needAllFollowers() || transfer.isUnderWay();
     replicators.appended(proposals.append(), needsAll || reconfiguration.isUnderWay());
   }
@@ -239,13 +206,13 @@ final class Leader extends ReplicaRole {
 
   @Override
   void onEntriesWanted(RaftReplica.EntriesWanted wanted) {
-    heartbeats.hurry();
+    heartbeats.suspendSlowPace();
     if (wanted.term() == term) replicators.fetch(wanted);
   }
 
   @Override
   void onLags(RaftReplica.Lags lags) {
-    heartbeats.hurry();
+    heartbeats.suspendSlowPace();
     if (lags.term() == term) snapshotScheduler.lags(lags.peer());
   }
 
@@ -406,13 +373,13 @@ final class Leader extends ReplicaRole {
 
   @Override
   void confirm() {
-    hurry();
+    heartbeats.hurry();
     rounds.noteFreshness();
   }
 
   @Override
   void keepFresh() {
-    wakeUp();
+    heartbeats.wakeUp();
     rounds.keepFresh();
   }
 
@@ -437,7 +404,7 @@ final class Leader extends ReplicaRole {
       waiter.turnAway();
       return;
     }
-    wakeUp();
+    heartbeats.wakeUp();
     rounds.add(waiter);
   }
 
@@ -451,31 +418,7 @@ final class Leader extends ReplicaRole {
   /** Gives up when this process was not running for so long that others may lead by now. */
   @Override
   void onWake(long silentNanos) {
-    RaftSettings.Timing timing = replica.timing();
-    long ofNode = Math.min(silentNanos, replica.listing().takePauseNanos());
-    long pausedNanos = silentNanos;
-    if (quiescence.isOn())
-      pausedNanos =
-          replica
-              .rules()
-              .rest()
-              .pausedNanos(silentNanos - replica.sweepTimer().extraNanos(), ofNode);
-    boolean paused =
-        replica
-            .rules()
-            .pause()
-            .stepsDown(
-                pausedNanos - quiescence.grace().toNanos(),
-                replica
-                    .health()
-                    .health()
-                    .allowance()
-                    .plus(replica.listing().graceForPauseOf(replica.self())),
-                timing.electionMax(),
-                timing.checkQuorum());
-    if (paused) replica.transitions().stepDown("this process was paused");
-    else if (silentNanos > timing.checkQuorum().toNanos() && !quiescence.grace().isZero())
-      replica.observer().wokeAmongMany(replica.self());
+    if (contact.wasPaused(silentNanos)) replica.transitions().stepDown("this process was paused");
   }
 
   /**
@@ -485,18 +428,13 @@ final class Leader extends ReplicaRole {
   @Override
   void onSweep() {
     long now = replica.clock().nanos();
-    if (heartbeats.fallsBack()) {
-      if (quiescence.isOn() && !allIsSaid()) {
-        // The followers must lose their grace before the next sweep can end the leadership.
-        wakeUp();
-        return;
-      }
-      rounds.heartbeat();
-    }
+    boolean hasWoken = heartbeats.speedUpIfUnlisted(hasWork());
+    // The followers must lose their grace before the next sweep can end the leadership.
+    if (hasWoken) return;
     if (replicators.isSlow()) onAppendProposals();
     rounds.expireReads(now);
     // A poll has not woken the group, and its round may be lost.
-    if (quiescence.isOn() && rounds.waitingReads() > 0) wakeUp();
+    if (heartbeats.isResting() && rounds.waitingReads() > 0) heartbeats.wakeUp();
     // Without a state no key expires, and one empty entry would follow the other.
     time.sweep(hasCaughtUp && !replica.rebuild().isStopped());
     writes.parked().resume();
@@ -541,7 +479,7 @@ final class Leader extends ReplicaRole {
 
   /** The successor needs the whole log, with the writes that this leader has already accepted. */
   private void handOver(TransferAttempt attempt) {
-    hurry();
+    heartbeats.hurry();
     replicators.useAll();
     transfer.begin(attempt);
     appendProposals();

@@ -9,7 +9,6 @@ final class LeaderRounds {
   private final long term;
   private final FollowerTable followers;
   private final Replicators replicators;
-  private final Quiescence quiescence;
   private final ReadIndexBatches reads;
 
   /** When {@link #keepFresh} last looked at the answers. */
@@ -18,15 +17,20 @@ final class LeaderRounds {
   /** Entries may stand in for the heartbeat that is being sent. */
   private boolean isOptional;
 
-  LeaderRounds(
-      Replica replica, FollowerTable followers, Replicators replicators, Quiescence quiescence) {
+  private boolean isResting;
+
+  LeaderRounds(Replica replica, FollowerTable followers, Replicators replicators) {
     this.replica = replica;
     this.term = replica.term();
     this.followers = followers;
     this.replicators = replicators;
-    this.quiescence = quiescence;
     this.reads = new ReadIndexBatches(replica.rules().readIndex(), term, this::broadcast);
     this.refreshedNanos = replica.clock().nanos();
+  }
+
+  /** Each round tells the followers whether the group rests. */
+  void setResting(boolean isResting) {
+    this.isResting = isResting;
   }
 
   int waitingReads() {
@@ -48,7 +52,7 @@ final class LeaderRounds {
   void heartbeatTick() {
     isOptional =
         reads.size() == 0
-            && !quiescence.isOn()
+            && !isResting
             && (replicators.isSlow() || replica.replicatedLog().isCrowded());
     heartbeat();
     isOptional = false;
@@ -59,7 +63,7 @@ final class LeaderRounds {
     followers.roundSent(round, replica.clock().nanos());
     replicators.beat(
         new Replicator.Beat(
-            round, replica.log().terms(), replica.commitIndex(), isHeartbeat, quiescence.isOn()),
+            round, replica.log().terms(), replica.commitIndex(), isHeartbeat, isResting),
         isOptional);
   }
 
