@@ -57,6 +57,14 @@ final class Candidacy {
     return replica.health().room() == FreeSpace.AMPLE && !replica.rebuild().isOn();
   }
 
+  /**
+   * Returns how much longer than others this replica waits before it stands. One that could lead,
+   * but not serve clients, should not be the first.
+   */
+  Duration electionDelay() {
+    return isFitToLead() ? Duration.ZERO : replica.timing().electionMax().multipliedBy(2);
+  }
+
   /** Returns whether it stands when a leader asks it to: one with a full or slow disk does not. */
   boolean mayBeAskedToStand() {
     return isVoter()
