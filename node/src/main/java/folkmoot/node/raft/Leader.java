@@ -2,7 +2,6 @@ package folkmoot.node.raft;
 
 import folkmoot.node.statemachine.StateMachine;
 import folkmoot.protocol.Invariants;
-import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.Renewal;
@@ -16,36 +15,36 @@ import folkmoot.protocol.raft.RaftMessage;
 import folkmoot.protocol.raft.Voter;
 import folkmoot.protocol.split.SplitCommand;
 import folkmoot.protocol.split.SplitStage;
-import folkmoot.protocol.store.StoreCommand;
-import folkmoot.protocol.store.StoreCommandCodec;
-import folkmoot.protocol.watch.HistoryBounds;
 import java.util.List;
 import java.util.Optional;
 
 /**
  * Leads a group for one term: appends entries, replicates and commits them, and confirms reads
- * (Raft §5.3, §8).
+ * (Raft Figure 2, "Leaders"; §8).
+ *
+ * <p>A write passes {@link #onWrite}, {@link #appendProposals}, {@link #onAppendEntriesReply},
+ * {@link #advanceCommitIndex} and {@link #onApplied}. The details are in the parts below, of which
+ * each is given only parts that are declared before it.
  */
 final class Leader extends ReplicaRole {
-
   private final long term;
-  private final Reconfiguration reconfiguration;
-  private final TimeKeeper time;
-  private final HoldDeadlines holdDeadlines;
   private final FollowerTable followers;
-  private final QuorumContact contact;
+  private final Replicators replicators;
   private final LeaderRounds rounds;
-  private final LeaderWrites writes;
+  private final HeartbeatTimer heartbeats;
+  private final QuorumContact contact;
+  private final Reconfiguration reconfiguration;
+  private final LeadershipTransfer transfer;
   private final PendingWrites pending;
   private final Proposals proposals;
+  private final LeaderWrites writes;
+  private final TimeKeeper time;
+  private final HistoryKeeper history;
+  private final HoldDeadlines holdDeadlines;
   private final SnapshotScheduler snapshotScheduler;
-  private final Replicators replicators;
-  private final LeadershipTransfer transfer;
-  private final HeartbeatTimer heartbeats;
-  private boolean hasCaughtUp;
 
-  /** The format level for which this leader has last chosen the history. */
-  private int historyLevel;
+  /** An entry of this term has been applied, and so have all entries of earlier terms. */
+  private boolean hasCaughtUp;
 
   Leader(Replica replica) {
     super(replica);
@@ -65,6 +64,7 @@ final class Leader extends ReplicaRole {
     this.proposals = new Proposals(replica, term, pending, contact::votersHeard);
     this.writes = new LeaderWrites(replica, followers, proposals, transfer);
     this.time = new TimeKeeper(replica, proposals);
+    this.history = new HistoryKeeper(replica, writes);
     this.holdDeadlines = new HoldDeadlines(replica, proposals);
     this.snapshotScheduler = new SnapshotScheduler(replica, term, followers, contact::answers);
   }
@@ -84,7 +84,7 @@ final class Leader extends ReplicaRole {
     return true;
   }
 
-  /** The first thing it appends is a no-op, which lets it learn what is committed (Raft §8). */
+  /** Appends a no-op, which lets it learn what is committed (Raft §8), and sends heartbeats. */
   @Override
   void enter() {
     replica.stats().leads();
@@ -111,79 +111,14 @@ final class Leader extends ReplicaRole {
     transfer.end();
   }
 
-  // ---- replication
+  // ---- from a write to its answer (Raft §5.3)
 
   @Override
-  void onMembers() {
-    replicators.adjust();
-    reconfiguration.onChange();
-    heartbeats.hurry();
-  }
-
-  @Override
-  void onHeartbeatTick() {
-    onAppendProposals();
-    if (transfer.isUnderWay() || reconfiguration.isUnderWay()) heartbeats.suspendSlowPace();
-    heartbeats.onTick(hasWork());
-    if (transfer.isUnderWay()) transfer.goOn();
-    else reconfigure();
-  }
-
-  /** Takes the next step of a move. A leader that has removed itself hands over (thesis §4.2.2). */
-  private void reconfigure() {
-    if (replica.candidacy().isRemoved()) {
-      replica.observer().removed(replica.self());
-      handOver(transfer.forRemoval());
-      return;
-    }
-    Optional<ConfigurationEntry> next = reconfiguration.next(proposals.adoptionIndex());
-    if (next.isEmpty()) return;
-    replica
-        .context()
-        .getLog()
-        .info(
-            "{}: the voters become {}",
-            replica.settings().group(),
-            next.get().configuration().majorities());
-    proposals.add(LogEntry.Kind.CONFIGURATION, next.get().command());
-    appendProposals();
-  }
-
-  @Override
-  Optional<EngineReport.Moving> moving() {
-    return reconfiguration.progress(snapshotScheduler::awaitsSnapshot);
-  }
-
-  /** An idle group exchanges only heartbeats and their answers, so all else is a sign of work. */
-  @Override
-  void onAnyMessage(RaftMessage message) {
-    if (!(message instanceof RaftMessage.AppendEntriesReply reply && reply.success()))
-      heartbeats.hurry();
-  }
-
-  @Override
-  boolean fallAsleep() {
-    return heartbeats.isAsleep() && replica.listing().setAlarm();
-  }
-
-  @Override
-  void onAlarm() {
-    replica.observer().alarmed(replica.self());
-    replica.sweepTimer().onSweep();
-  }
-
-  @Override
-  boolean rests() {
-    return heartbeats.maySweepSeldom();
-  }
-
-  /** Returns true if anything waits for this leader, so that it must not rest. */
-  private boolean hasWork() {
-    return !hasCaughtUp
-        || rounds.waitingReads() + waitingProposals() + pending.size() > 0
-        || !replica.holds().state().isEmpty()
-        || transfer.isUnderWay()
-        || !replica.membership().rules().participation().mayRest(reconfiguration.isUnderWay());
+  void onWrite(ClientRequest request, Operation.Write write) {
+    if (hasCaughtUp) history.proposeBoundsIfFormatRose();
+    // The staleness of a held key counts from the last confirmation before its hold.
+    if (write instanceof Operation.Holding) rounds.keepFresh();
+    writes.accept(request, write);
   }
 
   @Override
@@ -198,6 +133,77 @@ final class Leader extends ReplicaRole {
     boolean needsAll = proposals.needAllFollowers() || transfer.isUnderWay();
     replicators.appended(proposals.append(), needsAll || reconfiguration.isUnderWay());
   }
+
+  @Override
+  void onAppendEntriesReply(RaftMessage.AppendEntriesReply reply) {
+    Invariants.check(
+        reply.matchIndex() <= replica.log().lastIndex(),
+        "%s matches at most up to the leader's end %s",
+        reply,
+        replica.log().lastIndex());
+    replica.observer().counted(replica.self(), term, reply);
+    boolean moved = followers.answered(reply);
+    if (reply.success() && reply.matchIndex() >= replica.log().terms().base().index()) {
+      snapshotScheduler.continues(reply.from());
+    }
+    replicators.tell(reply.from(), log -> new Replicator.Replied(reply, log));
+    if (moved) {
+      replica.stats().confirmed(reply.matchIndex());
+      advanceCommitIndex();
+    }
+    rounds.onAnswer();
+    transfer.goOn();
+  }
+
+  @Override
+  void onDurable() {
+    advanceCommitIndex();
+  }
+
+  /**
+   * Commits the entries that a majority has on disk, if the last of them is of this term (Raft
+   * §5.4.2), and tells those who wait for them.
+   */
+  private void advanceCommitIndex() {
+    long before = replica.commitIndex();
+    followers.ownDurable(
+        replica.rules().acknowledge().own(replica.log().lastIndex(), replica.log().durableIndex()));
+    long committed =
+        replica
+            .rules()
+            .commit()
+            .committed(
+                replica.countedConfiguration(),
+                followers::durable,
+                replica.log().terms(),
+                term,
+                before);
+    if (committed > before) {
+      replica.stats().committed(pending.unappliedIn(before + 1, committed));
+      replica.replicatedLog().commit(committed);
+      replicators.committed(committed);
+      if (replicators.isDue(proposals)) appendProposals();
+      else replicators.announceCommit();
+      rounds.open();
+    }
+    writes.answer();
+  }
+
+  @Override
+  void onApplied(StateMachine.Applied applied) {
+    for (StateMachine.Result result : applied.results()) {
+      if (result.term() == term && !hasCaughtUp) {
+        hasCaughtUp = true;
+        replica.startCatchUp().heard(applied.throughIndex());
+        replica.notice(new RaftReplica.Leads(replica.settings().group(), term));
+        history.proposeBounds();
+      }
+    }
+    writes.answer();
+    writes.parked().onApplied();
+  }
+
+  // ---- followers that are behind (Raft §5.3, §7)
 
   @Override
   void onQuorumDue(RaftReplica.QuorumDue due) {
@@ -221,37 +227,6 @@ final class Leader extends ReplicaRole {
     snapshotScheduler.replied(reply);
   }
 
-  @Override
-  long replicatedIndex() {
-    return followers.leastDurable(contact::answers);
-  }
-
-  @Override
-  long held() {
-    return Math.min(snapshotScheduler.held(replica.log().sizes()), replicators.releasedIndex());
-  }
-
-  @Override
-  void onAppendEntriesReply(RaftMessage.AppendEntriesReply reply) {
-    Invariants.check(
-        reply.matchIndex() <= replica.log().lastIndex(),
-        "%s matches at most up to the leader's end %s",
-        reply,
-        replica.log().lastIndex());
-    replica.observer().counted(replica.self(), term, reply);
-    boolean moved = followers.answered(reply);
-    if (reply.success() && reply.matchIndex() >= replica.log().terms().base().index()) {
-      snapshotScheduler.continues(reply.from());
-    }
-    replicators.tell(reply.from(), log -> new Replicator.Replied(reply, log));
-    if (moved) {
-      replica.stats().confirmed(reply.matchIndex());
-      advance();
-    }
-    rounds.onAnswer();
-    transfer.goOn();
-  }
-
   /**
    * What a follower acknowledged before its log was damaged is sent again. One that can become
    * whole only in a later term gets one, if there is a majority without it.
@@ -267,130 +242,22 @@ final class Leader extends ReplicaRole {
     }
   }
 
-  /** A leader has had its voice all the time. */
   @Override
-  void onWhole() {}
-
-  @Override
-  void onDurable() {
-    advance();
-  }
-
-  /** Commits what may be committed, and tells those who wait for it. */
-  private void advance() {
-    long before = replica.commitIndex();
-    followers.ownDurable(
-        replica.rules().acknowledge().own(replica.log().lastIndex(), replica.log().durableIndex()));
-    long committed =
-        replica
-            .rules()
-            .commit()
-            .committed(
-                replica.countedConfiguration(),
-                followers::durable,
-                replica.log().terms(),
-                term,
-                before);
-    if (committed > before) {
-      replica.stats().committed(pending.unappliedIn(before + 1, committed));
-      replica.replicatedLog().commit(committed);
-      replicators.committed(committed);
-
-      if (replicators.isDue(proposals)) appendProposals();
-      else replicators.announceCommit();
-      rounds.open();
-    }
-    writes.answer();
+  long replicatedIndex() {
+    return followers.leastDurable(contact::answers);
   }
 
   @Override
-  void onApplied(StateMachine.Applied applied) {
-    for (StateMachine.Result result : applied.results()) {
-      if (result.term() == term && !hasCaughtUp) {
-        hasCaughtUp = true;
-        replica.startCatchUp().heard(applied.throughIndex());
-        replica.notice(new RaftReplica.Leads(replica.settings().group(), term));
-        keepHistory();
-      }
-    }
-    writes.answer();
-    writes.parked().onApplied();
+  long held() {
+    return Math.min(snapshotScheduler.held(replica.log().sizes()), replicators.releasedIndex());
   }
 
-  @Override
-  void onHolds() {
-    writes.parked().onHolds();
-  }
-
-  @Override
-  void onSplit(SplitCommand command) {
-    if (hasCaughtUp && !transfer.isUnderWay()) writes.split().propose(command);
-  }
-
-  @Override
-  void onRenewal(ClientRequest request, Renewal renewal) {
-    holdDeadlines.renew(request, renewal);
-  }
-
-  @Override
-  void onPeerDown(String nodeId) {
-    holdDeadlines.onPeerDown(nodeId);
-  }
-
-  /** How much is remembered of changes stands in the log: what this leader was told is to go. */
-  private void keepHistory() {
-    historyLevel =
-        Math.max(replica.storageEvents().historyKept().level(), replica.facts().formatLevel());
-    HistoryBounds wanted = replica.settings().memory().history().atLevel(historyLevel);
-    // Nobody watches the catalog, and its old versions would make up most of its snapshots.
-    // References need a log entry anyway, so the logs of lower formats stay as they were.
-    if (wanted.refers() && replica.settings().group().equals(Keyspace.SYSTEM))
-      wanted = new HistoryBounds(1, 1).atLevel(historyLevel);
-    if (!wanted.equals(replica.storageEvents().historyKept()))
-      onPropose(new RaftReplica.Propose(new StoreCommand.KeepHistory(wanted)));
-  }
-
-  @Override
-  List<String> holders(long index) {
-    return writes.holders(index);
-  }
-
-  // ---- clients
-
-  @Override
-  void onWrite(ClientRequest request, Operation.Write write) {
-    if (hasCaughtUp && replica.facts().formatLevel() > historyLevel) keepHistory();
-    // The staleness of a held key counts from the last confirmation before its hold.
-    if (write instanceof Operation.Holding) rounds.keepFresh();
-    writes.accept(request, write);
-  }
+  // ---- reads (thesis §6.4)
 
   @Override
   void onStrongRead(PendingRead read) {
     if (read.isPoll() && !rounds.isFull()) rounds.add(new LocalReadIndex(replica, read));
     else addRead(new LocalReadIndex(replica, read));
-  }
-
-  @Override
-  void confirm() {
-    heartbeats.hurry();
-    rounds.noteFreshness();
-  }
-
-  @Override
-  void keepFresh() {
-    heartbeats.wakeUp();
-    rounds.keepFresh();
-  }
-
-  @Override
-  int waitingReads() {
-    return rounds.waitingReads();
-  }
-
-  @Override
-  int waitingProposals() {
-    return proposals.size() + writes.parked().size();
   }
 
   @Override
@@ -409,21 +276,94 @@ final class Leader extends ReplicaRole {
   }
 
   @Override
-  void onPropose(RaftReplica.Propose propose) {
-    if (!transfer.isUnderWay()) {
-      proposals.add(LogEntry.Kind.COMMAND, StoreCommandCodec.encode(propose.command()));
-    }
+  void confirm() {
+    heartbeats.hurry();
+    rounds.noteFreshness();
   }
 
-  /** Gives up when this process was not running for so long that others may lead by now. */
   @Override
-  void onWake(long silentNanos) {
-    if (contact.wasPaused(silentNanos)) replica.transitions().stepDown("this process was paused");
+  void keepFresh() {
+    heartbeats.wakeUp();
+    rounds.keepFresh();
   }
+
+  // ---- heartbeats (Raft §5.2)
+
+  @Override
+  void onHeartbeatTick() {
+    onAppendProposals();
+    if (transfer.isUnderWay() || reconfiguration.isUnderWay()) heartbeats.suspendSlowPace();
+    heartbeats.onTick(hasWork());
+    if (transfer.isUnderWay()) transfer.goOn();
+    else reconfigure();
+  }
+
+  /** Returns true if anything waits for this leader, so that it must not rest. */
+  private boolean hasWork() {
+    return !hasCaughtUp
+        || rounds.waitingReads() + waitingProposals() + pending.size() > 0
+        || !replica.holds().state().isEmpty()
+        || transfer.isUnderWay()
+        || !replica.membership().rules().participation().mayRest(reconfiguration.isUnderWay());
+  }
+
+  /** An idle group exchanges only heartbeats and their answers, so all else is a sign of work. */
+  @Override
+  void onAnyMessage(RaftMessage message) {
+    if (!(message instanceof RaftMessage.AppendEntriesReply reply && reply.success()))
+      heartbeats.hurry();
+  }
+
+  @Override
+  boolean rests() {
+    return heartbeats.maySweepSeldom();
+  }
+
+  @Override
+  boolean fallAsleep() {
+    return heartbeats.isAsleep() && replica.listing().setAlarm();
+  }
+
+  @Override
+  void onAlarm() {
+    replica.observer().alarmed(replica.self());
+    replica.sweepTimer().onSweep();
+  }
+
+  // ---- changes of the members (Raft §6)
+
+  @Override
+  void onMembers() {
+    replicators.adjust();
+    reconfiguration.onChange();
+    heartbeats.hurry();
+  }
+
+  /** Takes the next step of a move. A leader that has removed itself hands over (thesis §4.2.2). */
+  private void reconfigure() {
+    if (replica.candidacy().isRemoved()) {
+      replica.observer().removed(replica.self());
+      handOver(transfer.forRemoval());
+      return;
+    }
+    Optional<ConfigurationEntry> next = reconfiguration.next(proposals.adoptionIndex());
+    if (next.isEmpty()) return;
+    replica
+        .context()
+        .getLog()
+        .info(
+            "{}: the voters become {}",
+            replica.settings().group(),
+            next.get().configuration().majorities());
+    proposals.add(LogEntry.Kind.CONFIGURATION, next.get().command());
+    appendProposals();
+  }
+
+  // ---- periodic checks, stepping down and handing over (thesis §6.2, §3.10)
 
   /**
-   * Gives up when a majority no longer answers (thesis §6.2), and begins to when the others' disks
-   * are faster than its own.
+   * Does what is due by the clock. Then it steps down if a majority no longer answers (thesis
+   * §6.2), or hands over if another replica would serve the group better.
    */
   @Override
   void onSweep() {
@@ -440,32 +380,17 @@ final class Leader extends ReplicaRole {
     writes.parked().resume();
     if (hasCaughtUp && !transfer.isUnderWay()) holdDeadlines.sweep();
     if (replica.split().isCancelled()) onSplit(replica.split().applied().at(SplitStage.REOPENED));
-    tellLags();
+    reportLags();
     contact.noteSilence(now);
     if (!contact.holds(now)) replica.transitions().stepDown("no majority answers");
     else transfer.forHealth(now).ifPresent(this::handOver);
   }
 
-  private void tellLags() {
-    long last = replica.log().lastIndex();
-    for (Voter peer : replicators.peers()) {
-      replica.meters().followerLag(peer.nodeId(), last - followers.durable(peer));
-    }
-  }
-
+  /** Gives up when this process was not running for so long that others may lead by now. */
   @Override
-  List<ReplicaReport.Peer> followerLags() {
-    return replica
-        .stats()
-        .lags(replicators.peers(), followers::durable, snapshotScheduler::awaitsSnapshot);
+  void onWake(long silentNanos) {
+    if (contact.wasPaused(silentNanos)) replica.transitions().stepDown("this process was paused");
   }
-
-  /** How many voters have answered lately, this one included. */
-  int votersHeard() {
-    return contact.votersHeard();
-  }
-
-  // ---- handing over (thesis §3.10)
 
   @Override
   void onHandOver(RaftReplica.TransferLeadership request) {
@@ -484,6 +409,74 @@ final class Leader extends ReplicaRole {
     transfer.begin(attempt);
     appendProposals();
     transfer.goOn();
+  }
+
+  // ---- commands of the node, splits and transactions
+
+  @Override
+  void onPropose(RaftReplica.Propose propose) {
+    writes.proposeOwn(propose.command());
+  }
+
+  @Override
+  void onSplit(SplitCommand command) {
+    if (hasCaughtUp && !transfer.isUnderWay()) writes.split().propose(command);
+  }
+
+  @Override
+  void onHolds() {
+    writes.parked().onHolds();
+  }
+
+  @Override
+  void onRenewal(ClientRequest request, Renewal renewal) {
+    holdDeadlines.renew(request, renewal);
+  }
+
+  @Override
+  void onPeerDown(String nodeId) {
+    holdDeadlines.onPeerDown(nodeId);
+  }
+
+  // ---- what a leader reports
+
+  private void reportLags() {
+    long last = replica.log().lastIndex();
+    for (Voter peer : replicators.peers()) {
+      replica.meters().followerLag(peer.nodeId(), last - followers.durable(peer));
+    }
+  }
+
+  @Override
+  List<ReplicaReport.Peer> followerLags() {
+    return replica
+        .stats()
+        .lags(replicators.peers(), followers::durable, snapshotScheduler::awaitsSnapshot);
+  }
+
+  @Override
+  Optional<EngineReport.Moving> moving() {
+    return reconfiguration.progress(snapshotScheduler::awaitsSnapshot);
+  }
+
+  @Override
+  List<String> holders(long index) {
+    return writes.holders(index);
+  }
+
+  /** How many voters have answered lately, this one included. */
+  int votersHeard() {
+    return contact.votersHeard();
+  }
+
+  @Override
+  int waitingReads() {
+    return rounds.waitingReads();
+  }
+
+  @Override
+  int waitingProposals() {
+    return proposals.size() + writes.parked().size();
   }
 
   // ---- what a leader does not take
@@ -511,6 +504,10 @@ final class Leader extends ReplicaRole {
   /** An answer to what this replica asked when it followed, in this very term: impossible. */
   @Override
   void onReadIndexReply(RaftMessage.ReadIndexReply reply) {}
+
+  /** A leader has had its voice all the time. */
+  @Override
+  void onWhole() {}
 
   /** Only a follower obeys. */
   @Override

@@ -4,8 +4,11 @@ import folkmoot.node.journal.FreeSpace;
 import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.raft.Configuration;
+import folkmoot.protocol.raft.LogEntry;
 import folkmoot.protocol.raft.Voter;
 import folkmoot.protocol.split.SplitStage;
+import folkmoot.protocol.store.StoreCommand;
+import folkmoot.protocol.store.StoreCommandCodec;
 import folkmoot.protocol.token.Point;
 import java.util.List;
 import java.util.OptionalLong;
@@ -45,6 +48,12 @@ final class LeaderWrites {
   /** Proposes the write, at once or when its keys are free, or tells the client why not. */
   void accept(ClientRequest request, Operation.Write write) {
     if (!proposals.joins(request, write)) parked.add(request, write);
+  }
+
+  /** Proposes a command of the node itself, which no client awaits. A transfer drops it. */
+  void proposeOwn(StoreCommand command) {
+    if (!transfer.isUnderWay())
+      proposals.add(LogEntry.Kind.COMMAND, StoreCommandCodec.encode(command));
   }
 
   private OptionalLong propose(ClientRequest request, Operation.Write write, boolean isFree) {

@@ -68,7 +68,7 @@ final class Transitions {
     become(new Follower(replica, leader));
   }
 
-  /** Ends a leadership in the term it has, and logs why. */
+  /** Turns the leader into a follower of the same term, and logs why. */
   void stepDown(String reason) {
     replica.context().getLog().info("{}: leadership of term {} ends", reason, replica.term());
     follower(Optional.empty());
