@@ -2,7 +2,6 @@ package folkmoot.node.raft;
 
 import folkmoot.node.statemachine.StateMachine;
 import folkmoot.protocol.Invariants;
-import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.Renewal;
@@ -16,39 +15,36 @@ import folkmoot.protocol.raft.RaftMessage;
 import folkmoot.protocol.raft.Voter;
 import folkmoot.protocol.split.SplitCommand;
 import folkmoot.protocol.split.SplitStage;
-import folkmoot.protocol.store.StoreCommand;
-import folkmoot.protocol.store.StoreCommandCodec;
-import folkmoot.protocol.watch.HistoryBounds;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
-import org.apache.pekko.actor.typed.ActorRef;
 
 /**
  * Leads a group for one term: appends entries, replicates and commits them, and confirms reads
- * (Raft §5.3, §8).
+ * (Raft Figure 2, "Leaders"; §8).
+ *
+ * <p>A write passes {@link #onWrite}, {@link #appendProposals}, {@link #onAppendEntriesReply},
+ * {@link #advanceCommitIndex} and {@link #onApplied}. The details are in the parts below, of which
+ * each is given only parts that are declared before it.
  */
 final class Leader extends ReplicaRole {
-
   private final long term;
-  private final Reconfiguration reconfiguration;
-  private final TimeKeeper time;
-  private final HoldDeadlines holdDeadlines;
   private final FollowerTable followers;
-  private final Quiescence quiescence;
-  private final QuorumContact contact;
+  private final Replicators replicators;
   private final LeaderRounds rounds;
-  private final LeaderWrites writes;
+  private final HeartbeatTimer heartbeats;
+  private final QuorumContact contact;
+  private final Reconfiguration reconfiguration;
+  private final LeadershipTransfer transfer;
   private final PendingWrites pending;
   private final Proposals proposals;
+  private final LeaderWrites writes;
+  private final TimeKeeper time;
+  private final HistoryKeeper history;
+  private final HoldDeadlines holdDeadlines;
   private final SnapshotScheduler snapshotScheduler;
-  private final Replicators replicators;
-  private final LeadershipTransfer transfer;
-  private final HeartbeatTimer heartbeats;
-  private boolean hasCaughtUp;
 
-  /** The format level for which this leader has last chosen the history. */
-  private int historyLevel;
+  /** An entry of this term has been applied, and so have all entries of earlier terms. */
+  private boolean hasCaughtUp;
 
   Leader(Replica replica) {
     super(replica);
@@ -58,19 +54,17 @@ final class Leader extends ReplicaRole {
             replica.self(),
             replica.clock().nanos(),
             replica.timing().checkQuorum().multipliedBy(16));
-    this.quiescence = new Quiescence(replica, followers);
-    this.contact = new QuorumContact(replica, quiescence);
-    this.reconfiguration = new Reconfiguration(replica, followers, contact);
-    this.pending = replica.pending();
-    this.proposals = new Proposals(replica, term, pending, this::votersHeard);
-    this.time = new TimeKeeper(replica, proposals);
     this.replicators = new Replicators(replica, term, followers);
-    this.heartbeats = new HeartbeatTimer(replica, quiescence, replicators);
-    this.transfer =
-        new LeadershipTransfer(replica, term, followers, contact::answers, this::stepDown);
-    this.rounds =
-        new LeaderRounds(replica, followers, replicators, quiescence, this::configuration);
-    this.writes = new LeaderWrites(replica, followers, proposals, transfer, this::configuration);
+    this.rounds = new LeaderRounds(replica, followers, replicators);
+    this.heartbeats = new HeartbeatTimer(replica, followers, replicators, rounds);
+    this.contact = new QuorumContact(replica, followers, heartbeats);
+    this.reconfiguration = new Reconfiguration(replica, followers, contact);
+    this.transfer = new LeadershipTransfer(replica, followers, contact, reconfiguration);
+    this.pending = replica.pending();
+    this.proposals = new Proposals(replica, term, pending, contact::votersHeard);
+    this.writes = new LeaderWrites(replica, followers, proposals, transfer);
+    this.time = new TimeKeeper(replica, proposals);
+    this.history = new HistoryKeeper(replica, writes);
     this.holdDeadlines = new HoldDeadlines(replica, proposals);
     this.snapshotScheduler = new SnapshotScheduler(replica, term, followers, contact::answers);
   }
@@ -90,7 +84,7 @@ final class Leader extends ReplicaRole {
     return true;
   }
 
-  /** The first thing it appends is a no-op, which lets it learn what is committed (Raft §8). */
+  /** Appends a no-op, which lets it learn what is committed (Raft §8), and sends heartbeats. */
   @Override
   void enter() {
     replica.stats().leads();
@@ -102,17 +96,9 @@ final class Leader extends ReplicaRole {
     heartbeats.start();
   }
 
-  private Configuration configuration() {
-    return replica
-        .membership()
-        .rules()
-        .configuration()
-        .counted(replica.configuration(), replica.peers().wanted().members());
-  }
-
   @Override
   void leave() {
-    replica.timers().cancel(Replica.Timer.HEARTBEAT);
+    heartbeats.stop();
     replica.timeouts().countLeader(-1);
     replica.meters().noFollowers();
     replicators.stopAll();
@@ -120,112 +106,19 @@ final class Leader extends ReplicaRole {
     proposals.refuseAll();
     writes.parked().refuseAll();
     pending.leadershipLost(
-        Configuration.majority(configuration().size()),
+        Configuration.majority(replica.countedConfiguration().size()),
         replica.clock().nanos() + replica.timing().checkQuorum().toNanos());
     transfer.end();
   }
 
-  // ---- replication
+  // ---- from a write to its answer (Raft §5.3)
 
   @Override
-  void onMembers() {
-    replicators.adjust();
-    reconfiguration.onChange();
-    hurry();
-  }
-
-  @Override
-  void onHeartbeatTick() {
-    onAppendProposals();
-    boolean allIsSaid = allIsSaid();
-    if (!allIsSaid) wakeUp();
-    else if (!quiescence.isOn() && quiescence.begins()) replica.candidacy().demand(false);
-    if (transfer.isUnderWay() || reconfiguration.isUnderWay()) heartbeats.hurry();
-    heartbeats.onHeartbeat();
-    rounds.heartbeatTick();
-    if (transfer.isUnderWay()) transfer.goOn();
-    else reconfigure();
-  }
-
-  /** Takes the next step of a move. A leader that has removed itself hands over (thesis §4.2.2). */
-  private void reconfigure() {
-    if (replica.candidacy().isRemoved()) {
-      replica.observer().removed(replica.self());
-      handOver(replica.context().getSystem().ignoreRef(), true, reconfiguration.successor());
-      return;
-    }
-    Optional<ConfigurationEntry> next = reconfiguration.next(proposals.adoptionIndex());
-    if (next.isEmpty()) return;
-    replica
-        .context()
-        .getLog()
-        .info(
-            "{}: the voters become {}",
-            replica.settings().group(),
-            next.get().configuration().majorities());
-    proposals.add(LogEntry.Kind.CONFIGURATION, next.get().command());
-    appendProposals();
-  }
-
-  @Override
-  Optional<EngineReport.Moving> moving() {
-    return reconfiguration.progress(snapshotScheduler::awaitsSnapshot);
-  }
-
-  /** Anything but what is said also while there is nothing to do. */
-  @Override
-  void onAnyMessage(RaftMessage message) {
-    if (!(message instanceof RaftMessage.AppendEntriesReply reply && reply.success())) hurry();
-  }
-
-  private void hurry() {
-    heartbeats.hurry();
-    wakeUp();
-  }
-
-  @Override
-  boolean fallAsleep() {
-    return heartbeats.isAsleep() && replica.listing().setAlarm();
-  }
-
-  @Override
-  void onAlarm() {
-    replica.observer().alarmed(replica.self());
-    replica.sweepTimer().onSweep();
-  }
-
-  /** Keys expire at a sweep, so a group that has such keys sweeps as usual. */
-  @Override
-  boolean rests() {
-    return quiescence.isOn()
-        && (replica.timeouts().leadsMany() || heartbeats.isAsleep())
-        && replica.storageEvents().nextExpiryMillis() == Long.MAX_VALUE;
-  }
-
-  /** There is something to do, or soon will be: the others are told at once. */
-  private void wakeUp() {
-    if (!quiescence.wakeUp()) return;
-    replica.sweepTimer().speedUp();
-    heartbeats.start();
-    rounds.heartbeat();
-  }
-
-  /**
-   * Everybody who is there has all, on its disk, among them a majority, and nobody waits for
-   * anything. Who comes back is told of what it lacks with the next word.
-   */
-  private boolean allIsSaid() {
-    long last = replica.log().lastIndex();
-    Predicate<Voter> hasAll = peer -> followers.durable(peer) == last;
-    return hasCaughtUp
-        && replica.membership().rules().participation().mayRest(reconfiguration.isUnderWay())
-        && replica.appliedIndex() == last
-        && hasAll.test(replica.self())
-        && configuration().isQuorum(voter -> quiescence.isThere(voter) && hasAll.test(voter))
-        && replicators.peers().stream().allMatch(hasAll.or(peer -> !quiescence.isThere(peer)))
-        && rounds.waitingReads() + waitingProposals() + pending.size() == 0
-        && replica.holds().state().isEmpty()
-        && !transfer.isUnderWay();
+  void onWrite(ClientRequest request, Operation.Write write) {
+    if (hasCaughtUp) history.proposeBoundsIfFormatRose();
+    // The staleness of a held key counts from the last confirmation before its hold.
+    if (write instanceof Operation.Holding) rounds.keepFresh();
+    writes.accept(request, write);
   }
 
   @Override
@@ -236,41 +129,9 @@ final class Leader extends ReplicaRole {
   private void appendProposals() {
     if (proposals.size() == 0) return;
     // A heartbeat after the append would make the replicators read the new entries from the disk.
-    wakeUp();
+    heartbeats.wakeUp();
     boolean needsAll = proposals.needAllFollowers() || transfer.isUnderWay();
     replicators.appended(proposals.append(), needsAll || reconfiguration.isUnderWay());
-  }
-
-  @Override
-  void onQuorumDue(RaftReplica.QuorumDue due) {
-    replicators.onQuorumDue(due, rounds::heartbeat);
-  }
-
-  @Override
-  void onEntriesWanted(RaftReplica.EntriesWanted wanted) {
-    heartbeats.hurry();
-    if (wanted.term() == term) replicators.fetch(wanted);
-  }
-
-  @Override
-  void onLags(RaftReplica.Lags lags) {
-    heartbeats.hurry();
-    if (lags.term() == term) snapshotScheduler.lags(lags.peer());
-  }
-
-  @Override
-  void onInstallSnapshotReply(RaftMessage.InstallSnapshotReply reply) {
-    snapshotScheduler.replied(reply);
-  }
-
-  @Override
-  long replicatedIndex() {
-    return followers.leastDurable(contact::answers);
-  }
-
-  @Override
-  long held() {
-    return Math.min(snapshotScheduler.held(replica.log().sizes()), replicators.releasedIndex());
   }
 
   @Override
@@ -288,40 +149,22 @@ final class Leader extends ReplicaRole {
     replicators.tell(reply.from(), log -> new Replicator.Replied(reply, log));
     if (moved) {
       replica.stats().confirmed(reply.matchIndex());
-      advance();
+      advanceCommitIndex();
     }
     rounds.onAnswer();
     transfer.goOn();
   }
 
-  /**
-   * What a follower acknowledged before its log was damaged is sent again. One that can become
-   * whole only in a later term gets one, if there is a majority without it.
-   */
-  @Override
-  void onRecovering(RaftMessage.Recovering message) {
-    Voter peer = message.from();
-    followers.forgot(peer, message.lastIndex());
-    if (!message.wantsTerm()) {
-      replicators.tell(peer, log -> new Replicator.Forgotten(message.lastIndex(), log));
-    }
-    if (!message.wantsTerm() || transfer.isUnderWay() || !hasCaughtUp) return;
-    boolean spared =
-        configuration().isQuorum(voter -> !voter.equals(peer) && contact.answers(voter));
-    if (spared) handOver(replica.context().getSystem().ignoreRef(), false);
-  }
-
-  /** A leader has had its voice all the time. */
-  @Override
-  void onWhole() {}
-
   @Override
   void onDurable() {
-    advance();
+    advanceCommitIndex();
   }
 
-  /** Commits what may be committed, and tells those who wait for it. */
-  private void advance() {
+  /**
+   * Commits the entries that a majority has on disk, if the last of them is of this term (Raft
+   * §5.4.2), and tells those who wait for them.
+   */
+  private void advanceCommitIndex() {
     long before = replica.commitIndex();
     followers.ownDurable(
         replica.rules().acknowledge().own(replica.log().lastIndex(), replica.log().durableIndex()));
@@ -329,12 +172,16 @@ final class Leader extends ReplicaRole {
         replica
             .rules()
             .commit()
-            .committed(configuration(), followers::durable, replica.log().terms(), term, before);
+            .committed(
+                replica.countedConfiguration(),
+                followers::durable,
+                replica.log().terms(),
+                term,
+                before);
     if (committed > before) {
       replica.stats().committed(pending.unappliedIn(before + 1, committed));
       replica.replicatedLog().commit(committed);
       replicators.committed(committed);
-
       if (replicators.isDue(proposals)) appendProposals();
       else replicators.announceCommit();
       rounds.open();
@@ -349,87 +196,68 @@ final class Leader extends ReplicaRole {
         hasCaughtUp = true;
         replica.startCatchUp().heard(applied.throughIndex());
         replica.notice(new RaftReplica.Leads(replica.settings().group(), term));
-        keepHistory();
+        history.proposeBounds();
       }
     }
     writes.answer();
     writes.parked().onApplied();
   }
 
-  @Override
-  void onHolds() {
-    writes.parked().onHolds();
-  }
+  // ---- followers that are behind (Raft §5.3, §7)
 
   @Override
-  void onSplit(SplitCommand command) {
-    if (hasCaughtUp && !transfer.isUnderWay()) writes.split().propose(command);
+  void onQuorumDue(RaftReplica.QuorumDue due) {
+    replicators.onQuorumDue(due, rounds::heartbeat);
   }
 
   @Override
-  void onRenewal(ClientRequest request, Renewal renewal) {
-    holdDeadlines.renew(request, renewal);
+  void onEntriesWanted(RaftReplica.EntriesWanted wanted) {
+    heartbeats.suspendSlowPace();
+    if (wanted.term() == term) replicators.fetch(wanted);
   }
 
   @Override
-  void onPeerDown(String nodeId) {
-    holdDeadlines.onPeerDown(nodeId);
-  }
-
-  /** How much is remembered of changes stands in the log: what this leader was told is to go. */
-  private void keepHistory() {
-    historyLevel =
-        Math.max(replica.storageEvents().historyKept().level(), replica.facts().formatLevel());
-    HistoryBounds wanted = replica.settings().memory().history().atLevel(historyLevel);
-    // Nobody watches the catalog, and its old versions would make up most of its snapshots.
-    // References need a log entry anyway, so the logs of lower formats stay as they were.
-    if (wanted.refers() && replica.settings().group().equals(Keyspace.SYSTEM))
-      wanted = new HistoryBounds(1, 1).atLevel(historyLevel);
-    if (!wanted.equals(replica.storageEvents().historyKept()))
-      onPropose(new RaftReplica.Propose(new StoreCommand.KeepHistory(wanted)));
+  void onLags(RaftReplica.Lags lags) {
+    heartbeats.suspendSlowPace();
+    if (lags.term() == term) snapshotScheduler.lags(lags.peer());
   }
 
   @Override
-  List<String> holders(long index) {
-    return writes.holders(index);
+  void onInstallSnapshotReply(RaftMessage.InstallSnapshotReply reply) {
+    snapshotScheduler.replied(reply);
   }
 
-  // ---- clients
+  /**
+   * What a follower acknowledged before its log was damaged is sent again. One that can become
+   * whole only in a later term gets one, if there is a majority without it.
+   */
+  @Override
+  void onRecovering(RaftMessage.Recovering message) {
+    Voter peer = message.from();
+    followers.forgot(peer, message.lastIndex());
+    if (!message.wantsTerm()) {
+      replicators.tell(peer, log -> new Replicator.Forgotten(message.lastIndex(), log));
+    } else if (hasCaughtUp) {
+      transfer.forRecovery(peer).ifPresent(this::handOver);
+    }
+  }
 
   @Override
-  void onWrite(ClientRequest request, Operation.Write write) {
-    if (hasCaughtUp && replica.facts().formatLevel() > historyLevel) keepHistory();
-    // The staleness of a held key counts from the last confirmation before its hold.
-    if (write instanceof Operation.Holding) rounds.keepFresh();
-    writes.accept(request, write);
+  long replicatedIndex() {
+    return followers.leastDurable(contact::answers);
   }
+
+  @Override
+  long held() {
+    return Math.min(snapshotScheduler.held(replica.log().sizes()), replicators.releasedIndex());
+  }
+
+  // ---- reads (thesis §6.4)
 
   @Override
   void onStrongRead(PendingRead read) {
     if (read.isPoll() && !rounds.isFull()) rounds.add(new LocalReadIndex(replica, read));
     else addRead(new LocalReadIndex(replica, read));
-  }
-
-  @Override
-  void confirm() {
-    hurry();
-    rounds.noteFreshness();
-  }
-
-  @Override
-  void keepFresh() {
-    wakeUp();
-    rounds.keepFresh();
-  }
-
-  @Override
-  int waitingReads() {
-    return rounds.waitingReads();
-  }
-
-  @Override
-  int waitingProposals() {
-    return proposals.size() + writes.parked().size();
   }
 
   @Override
@@ -443,95 +271,176 @@ final class Leader extends ReplicaRole {
       waiter.turnAway();
       return;
     }
-    wakeUp();
+    heartbeats.wakeUp();
     rounds.add(waiter);
   }
 
   @Override
-  void onPropose(RaftReplica.Propose propose) {
-    if (!transfer.isUnderWay()) {
-      proposals.add(LogEntry.Kind.COMMAND, StoreCommandCodec.encode(propose.command()));
-    }
+  void confirm() {
+    heartbeats.hurry();
+    rounds.noteFreshness();
   }
 
-  /** Gives up when this process was not running for so long that others may lead by now. */
   @Override
-  void onWake(long silentNanos) {
-    RaftSettings.Timing timing = replica.timing();
-    long ofNode = Math.min(silentNanos, replica.listing().takePauseNanos());
-    long pausedNanos = silentNanos;
-    if (quiescence.isOn())
-      pausedNanos =
-          replica
-              .rules()
-              .rest()
-              .pausedNanos(silentNanos - replica.sweepTimer().extraNanos(), ofNode);
-    boolean paused =
-        replica
-            .rules()
-            .pause()
-            .stepsDown(
-                pausedNanos - quiescence.grace().toNanos(),
-                replica
-                    .health()
-                    .health()
-                    .allowance()
-                    .plus(replica.listing().graceForPauseOf(replica.self())),
-                timing.electionMax(),
-                timing.checkQuorum());
-    if (paused) stepDown("this process was paused");
-    else if (silentNanos > timing.checkQuorum().toNanos() && !quiescence.grace().isZero())
-      replica.observer().wokeAmongMany(replica.self());
+  void keepFresh() {
+    heartbeats.wakeUp();
+    rounds.keepFresh();
   }
 
-  private void stepDown(String reason) {
-    replica.context().getLog().info("{}: leadership of term {} ends", reason, term);
-    replica.transitions().follower(Optional.empty());
+  // ---- heartbeats (Raft §5.2)
+
+  @Override
+  void onHeartbeatTick() {
+    onAppendProposals();
+    if (transfer.isUnderWay() || reconfiguration.isUnderWay()) heartbeats.suspendSlowPace();
+    heartbeats.onTick(hasWork());
+    if (transfer.isUnderWay()) transfer.goOn();
+    else reconfigure();
   }
+
+  /** Returns true if anything waits for this leader, so that it must not rest. */
+  private boolean hasWork() {
+    return !hasCaughtUp
+        || rounds.waitingReads() + waitingProposals() + pending.size() > 0
+        || !replica.holds().state().isEmpty()
+        || transfer.isUnderWay()
+        || !replica.membership().rules().participation().mayRest(reconfiguration.isUnderWay());
+  }
+
+  /** An idle group exchanges only heartbeats and their answers, so all else is a sign of work. */
+  @Override
+  void onAnyMessage(RaftMessage message) {
+    if (!(message instanceof RaftMessage.AppendEntriesReply reply && reply.success()))
+      heartbeats.hurry();
+  }
+
+  @Override
+  boolean rests() {
+    return heartbeats.maySweepSeldom();
+  }
+
+  @Override
+  boolean fallAsleep() {
+    return heartbeats.isAsleep() && replica.listing().setAlarm();
+  }
+
+  @Override
+  void onAlarm() {
+    replica.observer().alarmed(replica.self());
+    replica.sweepTimer().onSweep();
+  }
+
+  // ---- changes of the members (Raft §6)
+
+  @Override
+  void onMembers() {
+    replicators.adjust();
+    reconfiguration.onChange();
+    heartbeats.hurry();
+  }
+
+  /** Takes the next step of a move. A leader that has removed itself hands over (thesis §4.2.2). */
+  private void reconfigure() {
+    if (replica.candidacy().isRemoved()) {
+      replica.observer().removed(replica.self());
+      handOver(transfer.forRemoval());
+      return;
+    }
+    Optional<ConfigurationEntry> next = reconfiguration.next(proposals.adoptionIndex());
+    if (next.isEmpty()) return;
+    replica
+        .context()
+        .getLog()
+        .info(
+            "{}: the voters become {}",
+            replica.settings().group(),
+            next.get().configuration().majorities());
+    proposals.add(LogEntry.Kind.CONFIGURATION, next.get().command());
+    appendProposals();
+  }
+
+  // ---- periodic checks, stepping down and handing over (thesis §6.2, §3.10)
 
   /**
-   * Gives up when a majority no longer answers (thesis §6.2), and begins to when the others' disks
-   * are faster than its own.
+   * Does what is due by the clock. Then it steps down if a majority no longer answers (thesis
+   * §6.2), or hands over if another replica would serve the group better.
    */
   @Override
   void onSweep() {
     long now = replica.clock().nanos();
-    if (heartbeats.fallsBack()) {
-      if (quiescence.isOn() && !allIsSaid()) {
-        // The followers must lose their grace before the next sweep can end the leadership.
-        wakeUp();
-        return;
-      }
-      rounds.heartbeat();
-    }
+    boolean hasWoken = heartbeats.speedUpIfUnlisted(hasWork());
+    // The followers must lose their grace before the next sweep can end the leadership.
+    if (hasWoken) return;
     if (replicators.isSlow()) onAppendProposals();
     rounds.expireReads(now);
     // A poll has not woken the group, and its round may be lost.
-    if (quiescence.isOn() && rounds.waitingReads() > 0) wakeUp();
+    if (heartbeats.isResting() && rounds.waitingReads() > 0) heartbeats.wakeUp();
     // Without a state no key expires, and one empty entry would follow the other.
     time.sweep(hasCaughtUp && !replica.rebuild().isStopped());
     writes.parked().resume();
     if (hasCaughtUp && !transfer.isUnderWay()) holdDeadlines.sweep();
     if (replica.split().isCancelled()) onSplit(replica.split().applied().at(SplitStage.REOPENED));
-    tellLags();
+    reportLags();
     contact.noteSilence(now);
-    if (!contact.holds(now)) stepDown("no majority answers");
-    else if (!transfer.isUnderWay() && replica.health().diskHangs() && othersAreFaster()) {
-      replica.context().getLog().warn("the disk is slow: leadership of term {} is given up", term);
-      handOver(replica.context().getSystem().ignoreRef(), true);
-    } else if (transfer.isOfferDue(now)) {
-      handOver(replica.context().getSystem().ignoreRef(), false);
-    }
+    if (!contact.holds(now)) replica.transitions().stepDown("no majority answers");
+    else transfer.forHealth(now).ifPresent(this::handOver);
   }
 
-  private boolean othersAreFaster() {
-    return replica
-        .rules()
-        .slowDisk()
-        .givesUp(configuration(), replica.self(), followers::durable, replica.log().waitingIndex());
+  /** Gives up when this process was not running for so long that others may lead by now. */
+  @Override
+  void onWake(long silentNanos) {
+    if (contact.wasPaused(silentNanos)) replica.transitions().stepDown("this process was paused");
   }
 
-  private void tellLags() {
+  @Override
+  void onHandOver(RaftReplica.TransferLeadership request) {
+    handOver(transfer.forRequest(request.replyTo()));
+  }
+
+  @Override
+  void onBalance(String nodeId) {
+    transfer.forBalance(nodeId).ifPresent(this::handOver);
+  }
+
+  /** The successor needs the whole log, with the writes that this leader has already accepted. */
+  private void handOver(TransferAttempt attempt) {
+    heartbeats.hurry();
+    replicators.useAll();
+    transfer.begin(attempt);
+    appendProposals();
+    transfer.goOn();
+  }
+
+  // ---- commands of the node, splits and transactions
+
+  @Override
+  void onPropose(RaftReplica.Propose propose) {
+    writes.proposeOwn(propose.command());
+  }
+
+  @Override
+  void onSplit(SplitCommand command) {
+    if (hasCaughtUp && !transfer.isUnderWay()) writes.split().propose(command);
+  }
+
+  @Override
+  void onHolds() {
+    writes.parked().onHolds();
+  }
+
+  @Override
+  void onRenewal(ClientRequest request, Renewal renewal) {
+    holdDeadlines.renew(request, renewal);
+  }
+
+  @Override
+  void onPeerDown(String nodeId) {
+    holdDeadlines.onPeerDown(nodeId);
+  }
+
+  // ---- what a leader reports
+
+  private void reportLags() {
     long last = replica.log().lastIndex();
     for (Voter peer : replicators.peers()) {
       replica.meters().followerLag(peer.nodeId(), last - followers.durable(peer));
@@ -545,45 +454,29 @@ final class Leader extends ReplicaRole {
         .lags(replicators.peers(), followers::durable, snapshotScheduler::awaitsSnapshot);
   }
 
+  @Override
+  Optional<EngineReport.Moving> moving() {
+    return reconfiguration.progress(snapshotScheduler::awaitsSnapshot);
+  }
+
+  @Override
+  List<String> holders(long index) {
+    return writes.holders(index);
+  }
+
   /** How many voters have answered lately, this one included. */
   int votersHeard() {
     return contact.votersHeard();
   }
 
-  // ---- handing over (thesis §3.10)
-
   @Override
-  void onHandOver(RaftReplica.TransferLeadership request) {
-    handOver(request.replyTo(), transfer.stepsDown());
+  int waitingReads() {
+    return rounds.waitingReads();
   }
 
   @Override
-  void onBalance(String nodeId) {
-    if (transfer.isUnderWay() || reconfiguration.isUnderWay()) return;
-    // Elections have failed lately, and a transfer is one more. But a far node may be their cause.
-    boolean avoidsLeading = replica.facts().avoidingLeadership().contains(replica.self().nodeId());
-    if (replica.timeouts().factor() > 1 && !avoidsLeading) return;
-    Optional<Voter> successor =
-        configuration().voters().stream()
-            .filter(voter -> voter.nodeId().equals(nodeId) && transfer.isClose(voter))
-            .findFirst();
-    if (successor.isPresent())
-      handOver(replica.context().getSystem().ignoreRef(), false, successor);
-  }
-
-  private void handOver(ActorRef<RaftReplica.LeadershipTransferred> replyTo, boolean stepsDown) {
-    handOver(replyTo, stepsDown, Optional.empty());
-  }
-
-  private void handOver(
-      ActorRef<RaftReplica.LeadershipTransferred> replyTo,
-      boolean stepsDown,
-      Optional<Voter> successor) {
-    hurry();
-    replicators.useAll();
-    transfer.begin(replyTo, stepsDown, successor);
-    appendProposals();
-    transfer.goOn();
+  int waitingProposals() {
+    return proposals.size() + writes.parked().size();
   }
 
   // ---- what a leader does not take
@@ -611,6 +504,10 @@ final class Leader extends ReplicaRole {
   /** An answer to what this replica asked when it followed, in this very term: impossible. */
   @Override
   void onReadIndexReply(RaftMessage.ReadIndexReply reply) {}
+
+  /** A leader has had its voice all the time. */
+  @Override
+  void onWhole() {}
 
   /** Only a follower obeys. */
   @Override

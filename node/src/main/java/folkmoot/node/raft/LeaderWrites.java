@@ -4,13 +4,15 @@ import folkmoot.node.journal.FreeSpace;
 import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.raft.Configuration;
+import folkmoot.protocol.raft.LogEntry;
 import folkmoot.protocol.raft.Voter;
 import folkmoot.protocol.split.SplitStage;
+import folkmoot.protocol.store.StoreCommand;
+import folkmoot.protocol.store.StoreCommandCodec;
 import folkmoot.protocol.token.Point;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.SortedSet;
-import java.util.function.Supplier;
 
 /** Decides which writes of clients a leader accepts, and when they have enough copies. */
 final class LeaderWrites {
@@ -20,20 +22,12 @@ final class LeaderWrites {
   private final ParkedWrites parked;
   private final SplitProposals split;
   private final LeadershipTransfer transfer;
-  private final Supplier<Configuration> configuration;
 
   /** The last entry of earlier terms. The holds in the log are known once that is applied. */
   private final long inheritedIndex;
 
-  /**
-   * @param configuration returns the voters whose copies count
-   */
   LeaderWrites(
-      Replica replica,
-      FollowerTable followers,
-      Proposals proposals,
-      LeadershipTransfer transfer,
-      Supplier<Configuration> configuration) {
+      Replica replica, FollowerTable followers, Proposals proposals, LeadershipTransfer transfer) {
     this.inheritedIndex = replica.log().lastIndex();
     this.replica = replica;
     this.followers = followers;
@@ -41,7 +35,6 @@ final class LeaderWrites {
     this.parked = new ParkedWrites(replica, this::propose);
     this.split = new SplitProposals(replica, proposals);
     this.transfer = transfer;
-    this.configuration = configuration;
   }
 
   SplitProposals split() {
@@ -55,6 +48,12 @@ final class LeaderWrites {
   /** Proposes the write, at once or when its keys are free, or tells the client why not. */
   void accept(ClientRequest request, Operation.Write write) {
     if (!proposals.joins(request, write)) parked.add(request, write);
+  }
+
+  /** Proposes a command of the node itself, which no client awaits. A transfer drops it. */
+  void proposeOwn(StoreCommand command) {
+    if (!transfer.isUnderWay())
+      proposals.add(LogEntry.Kind.COMMAND, StoreCommandCodec.encode(command));
   }
 
   private OptionalLong propose(ClientRequest request, Operation.Write write, boolean isFree) {
@@ -103,7 +102,7 @@ final class LeaderWrites {
 
   /** Returns the nodes that have this entry on disk. */
   List<String> holders(long index) {
-    return configuration.get().voters().stream()
+    return replica.countedConfiguration().voters().stream()
         .filter(voter -> followers.durable(voter) >= index)
         .map(Voter::nodeId)
         .toList();
@@ -119,7 +118,7 @@ final class LeaderWrites {
   /** Returns whose copies count for a write: the voters of its time, and the present ones. */
   private Configuration holdersOf(long index, AckRequirement required) {
     if (required.local()) return Configuration.of(replica.peers().localVoters());
-    Configuration now = configuration.get();
+    Configuration now = replica.countedConfiguration();
     if (!now.isJoint() && index >= replica.configurations().latestIndex()) return now;
     Configuration then = replica.configurations().at(index).orElse(now);
     // Copies that are about to be deleted do not count towards more than a majority.
