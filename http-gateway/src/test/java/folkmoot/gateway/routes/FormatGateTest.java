@@ -43,7 +43,8 @@ class FormatGateTest {
       RequestInfo.of(HttpRequest.POST("/"), new RequestIds("node-1", 0));
   private static final CatalogReply RAISED = new CatalogReply.Shown(List.of());
   private static final CatalogReply REFUSED =
-      new CatalogReply.NotAllUpdated("", new TreeSet<>(List.of("node-2", "node-3")));
+      new CatalogReply.NotAllUpdated(
+          "", new TreeSet<>(List.of("node-2", "node-3")), Optional.empty());
   private static final CatalogReply SILENT = new CatalogReply.Unknown("Nobody has answered");
 
   private final TestProbe<CatalogRequest> catalog = KIT.createTestProbe();

@@ -37,7 +37,7 @@ class HeartbeatTimerTest {
               SETTINGS.memory(),
               SETTINGS.snapshots()),
           WriteLoad.standard(),
-          new StartSupport(Optional.of(SELF.nodeId()), () -> {}));
+          Standalone.start(Optional.of(SELF.nodeId()), () -> {}));
 
   @BeforeEach
   void lead() {
