@@ -13,6 +13,8 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 
 /** An HTTP server in this process that answers as a test says and remembers what it was asked. */
 public final class StubNode implements AutoCloseable {
@@ -36,6 +38,7 @@ public final class StubNode implements AutoCloseable {
   private final List<Asked> asked = new CopyOnWriteArrayList<>();
   private final List<String> keys = new CopyOnWriteArrayList<>();
   private final List<Long> stamps = new CopyOnWriteArrayList<>();
+  private final StringBuffer attempts = new StringBuffer();
   private volatile Script script;
 
   public StubNode(Script script) throws IOException {
@@ -44,6 +47,29 @@ public final class StubNode implements AutoCloseable {
     server.setExecutor(threads);
     server.createContext("/", this::handle);
     server.start();
+  }
+
+  /**
+   * Returns a node that gives these answers in turn, and then repeats the last one: {@code ok},
+   * {@code lost}, or an error as {@code status:code:outcome}. A {@code not_offered} is about the
+   * idempotency key.
+   */
+  public static StubNode answering(String steps) throws IOException {
+    List<Answer> answers = Stream.of(steps.split(" +", -1)).map(StubNode::answer).toList();
+    AtomicInteger given = new AtomicInteger();
+    return new StubNode(
+        asked -> answers.get(Math.min(given.getAndIncrement(), answers.size() - 1)));
+  }
+
+  private static Answer answer(String step) {
+    if (step.equals("ok")) return new Answer(200, "{}");
+    if (step.equals("lost")) return new Answer(0, "");
+    String[] words = step.split(":", -1);
+    String header = words[1].equals("not_offered") ? "Idempotency-Key" : "";
+    return new Answer(
+        Integer.parseInt(words[0]),
+        "{\"code\":\"%s\",\"outcome\":\"%s\",\"header\":\"%s\",\"logTime\":9000}"
+            .formatted(words[1], words[2], header));
   }
 
   public void play(Script next) {
@@ -68,6 +94,11 @@ public final class StubNode implements AutoCloseable {
     return List.copyOf(stamps);
   }
 
+  /** Returns a letter for each request: k for a key, a for a key with an age, and - for neither. */
+  public String attempts() {
+    return attempts.toString();
+  }
+
   /** It as a node of a cluster. */
   public ClusterNode as(String id, Path home) {
     return new ClusterNode(id, port(), port(), home.resolve(id), "region", "dc1");
@@ -88,6 +119,8 @@ public final class StubNode implements AutoCloseable {
       if (key != null) keys.add(key);
       String stamp = exchange.getRequestHeaders().getFirst("X-Call-Stamp");
       if (stamp != null && key != null) stamps.add(Long.parseLong(stamp));
+      boolean hasAge = exchange.getRequestHeaders().containsKey("X-Attempt-Age");
+      attempts.append(hasAge ? 'a' : key != null ? 'k' : '-');
       Answer answer = script.answer(request);
       if (answer.status() == 0) return;
       byte[] bytes = answer.body().getBytes(StandardCharsets.UTF_8);

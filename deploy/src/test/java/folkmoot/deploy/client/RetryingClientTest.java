@@ -11,6 +11,8 @@ import java.util.Iterator;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RetryingClientTest {
   private static final StubNode.Answer LOST = new StubNode.Answer(0, "");
@@ -21,17 +23,64 @@ class RetryingClientTest {
 
   @TempDir Path home;
 
+  /** A delivery is settled if the caller gets the last answer, and open if it gets a failure. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          503:no_leader:not_applied ok                        | OK settled              | kk
+          lost 429:client_rate:not_applied ok                 | OK settled              | kaa
+          504:timeout:unknown ok                              | OK settled              | ka
+          401:unauthorized:not_applied                        | PRECONDITION settled    | k
+          lost 401:unauthorized:not_applied                   | UNKNOWN_OUTCOME open    | ka
+          lost 404:keyspace_not_found:                        | UNKNOWN_OUTCOME open    | ka
+          lost 404:key_not_found:                             | NOT_FOUND settled       | ka
+          lost 412:precondition_failed:not_applied            | PRECONDITION settled    | ka
+          lost 409:lock_held:not_applied                      | PRECONDITION settled    | ka
+          lost 400:invalid_json:not_applied                   | USAGE settled           | ka
+          lost 413:results_too_large:not_applied              | USAGE settled           | ka
+          lost 504:idempotency_key_forgotten:unknown          | UNKNOWN_OUTCOME open    | ka
+          lost 409:not_all_updated:not_applied lost ok        | OK settled              | kakk
+          lost 409:not_all_updated: 409:not_all_updated:      | UNKNOWN_OUTCOME open    | kak
+          409:not_all_updated:not_applied                     | PRECONDITION settled    | k
+          409:stamp_too_old:not_applied ok                    | OK settled              | kk
+          lost 409:stamp_too_old:not_applied                  | UNKNOWN_OUTCOME open    | ka
+          lost 409:stamp_too_new:not_applied ok               | OK settled              | kaa
+          400:not_offered: 503:no_leader:not_applied ok       | OK settled              | k--
+          400:not_offered: 504:timeout:unknown                | UNKNOWN_OUTCOME settled | k-
+          400:not_offered: lost                               | UNKNOWN_OUTCOME open    | k-
+          """)
+  void theOutcomeIsThatOfAllAttempts(String script, String result, String attempts)
+      throws IOException {
+    try (StubNode node = StubNode.answering(script);
+        RetryingClient client = clientOf(node)) {
+      RetryingClient.Delivery delivery = client.deliver("POST", "/v1/sagas", new byte[] {'1'});
+      assertThat(delivery.code() + (delivery.settled() ? " settled" : " open")).isEqualTo(result);
+      assertThat(node.attempts()).isEqualTo(attempts);
+      assertThat(node.keys()).containsOnly(node.keys().get(0));
+    }
+  }
+
+  @Test
+  void aReadHasNoKeyAndGetsItsLastAnswer() throws IOException {
+    try (StubNode node = StubNode.answering("lost 504:timeout: 401:unauthorized:");
+        RetryingClient client = clientOf(node)) {
+      assertThat(client.insist("GET", "/v1/sagas", new byte[0]).status()).isEqualTo(401);
+      assertThat(node.attempts()).isEqualTo("---");
+    }
+  }
+
+  private RetryingClient clientOf(StubNode node) {
+    return new RetryingClient(
+        List.of(node.as("node-1", home)), 0, Duration.ofMinutes(1), "test", perhapsApplied -> {});
+  }
+
   @Test
   void aStampChangesOnlyWhileNoAttemptCanHaveBeenApplied() throws IOException {
     Iterator<StubNode.Answer> answers = List.of(TOO_OLD, LOST, TOO_OLD).iterator();
     try (StubNode node = new StubNode(asked -> answers.next());
-        RetryingClient client =
-            new RetryingClient(
-                List.of(node.as("node-1", home)),
-                0,
-                Duration.ofMinutes(1),
-                "test",
-                perhapsApplied -> {})) {
+        RetryingClient client = clientOf(node)) {
       assertThat(client.deliver("PUT", "/key/a", new byte[] {'1'}).code())
           .isEqualTo(ExitCode.UNKNOWN_OUTCOME);
       List<Long> stamps = node.stamps();

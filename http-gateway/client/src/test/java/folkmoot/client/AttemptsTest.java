@@ -107,12 +107,15 @@ class AttemptsTest {
           401:unauthorized:not_applied                         | unauthorized NOT_APPLIED               | k
           reset 401:unauthorized:not_applied                   | unauthorized UNKNOWN                   | ka
           reset 409:not_all_updated:not_applied                | not_all_updated UNKNOWN                | ka
+          reset 409:lock_held:not_applied                      | lock_held UNKNOWN                      | ka
+          reset 400:invalid_json:not_applied                   | invalid_json UNKNOWN                   | ka
           reset 409:not_an_integer:not_applied                 | not_an_integer NOT_APPLIED             | ka
           reset 504:idempotency_key_forgotten:unknown          | idempotency_key_forgotten UNKNOWN      | ka
           409:stamp_too_old:not_applied ok                     | ok                                     | kk
           reset 409:stamp_too_old:not_applied                  | idempotency_key_forgotten UNKNOWN      | ka
           reset 409:stamp_too_new:not_applied ok               | ok                                     | kaa
           400:not_offered:not_applied refused ok               | ok                                     | k--
+          reset 400:not_offered:not_applied 403:forbidden:     | forbidden NOT_APPLIED                  | ka-
           400:not_offered:not_applied reset                    | no_answer UNKNOWN                      | k-
           """)
   void theOutcomeIsThatOfAllAttempts(String script, String result, String headers) {

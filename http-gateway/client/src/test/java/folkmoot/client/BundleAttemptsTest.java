@@ -189,6 +189,9 @@ class BundleAttemptsTest {
           503:no_leader,504:timeout 404:not_found ,ok | 7 7 | first{} aged{} alone aged{0}
           400:invalid_json,ok                       | invalid_json:NOT_APPLIED 7 | first{}
           reset 400:invalid_json,412:precondition_failed | invalid_json:UNKNOWN precondition_failed:NOT_APPLIED | first{} aged{}
+          409:stamp_too_old,ok                      | 7 7 | first{} alone
+          reset 409:stamp_too_new,ok ok,            | 7 7 | first{} aged{} aged{1}
+          reset 409:stamp_too_old,ok                | idempotency_key_forgotten:UNKNOWN 7 | first{} aged{}
           reset 504:idempotency_key_forgotten,ok    | idempotency_key_forgotten:UNKNOWN 7 | first{} aged{}
           """)
   void eachCallHasTheOutcomeOfAllAttempts(String script, String results, String attempts) {
