@@ -66,10 +66,11 @@ public final class StubNode implements AutoCloseable {
     if (step.equals("lost")) return new Answer(0, "");
     String[] words = step.split(":", -1);
     String header = words[1].equals("not_offered") ? "Idempotency-Key" : "";
+    String outcome = words[2].isEmpty() ? "" : "\"outcome\":\"" + words[2] + "\",";
     return new Answer(
         Integer.parseInt(words[0]),
-        "{\"code\":\"%s\",\"outcome\":\"%s\",\"header\":\"%s\",\"logTime\":9000}"
-            .formatted(words[1], words[2], header));
+        "{\"code\":\"%s\",%s\"header\":\"%s\",\"logTime\":9000}"
+            .formatted(words[1], outcome, header));
   }
 
   public void play(Script next) {

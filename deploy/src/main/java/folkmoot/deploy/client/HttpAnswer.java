@@ -12,6 +12,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
 import folkmoot.client.transport.AnswerCheck;
+import folkmoot.client.transport.AttemptResult;
 import folkmoot.client.transport.Response;
 import folkmoot.client.transport.RetryAfter;
 import folkmoot.deploy.terminal.Terminal;
@@ -57,6 +58,19 @@ public record HttpAnswer(int status, SortedMap<String, String> headers, byte[] b
 
   public String code() {
     return json().path("code").asText();
+  }
+
+  /** Returns what it means for the attempt that has got it. Only the fields of a node count. */
+  public AttemptResult result() {
+    if (ok()) return AttemptResult.SUCCESS;
+    if (!isOfNode()) return AttemptResult.error(status, "", "");
+    ObjectNode error = (ObjectNode) json();
+    // A node that answers 503 has applied nothing, unless it says otherwise.
+    if (status == 503 && !error.has("outcome")) error.put("outcome", AttemptResult.NOT_APPLIED);
+    return code().equals(AnswerCheck.CODE)
+        ? AttemptResult.WRONG_ANSWER
+        : AttemptResult.read(
+            status, name -> error.path(name).asText(""), name -> error.path(name).asLong());
   }
 
   /**

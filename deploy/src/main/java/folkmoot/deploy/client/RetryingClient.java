@@ -1,15 +1,17 @@
 package folkmoot.deploy.client;
 
-import folkmoot.client.transport.AnswerCheck;
+import folkmoot.client.transport.AttemptResult;
 import folkmoot.client.transport.CallStamps;
+import folkmoot.client.transport.CallState;
+import folkmoot.client.transport.CallState.Next;
 import folkmoot.client.transport.LongestWait;
+import folkmoot.client.transport.Repeat;
+import folkmoot.client.transport.RetryRule;
 import folkmoot.deploy.client.ClusterClient.Reply;
 import folkmoot.deploy.cluster.ClusterNode;
 import folkmoot.deploy.cluster.NodeProcess;
 import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Failure;
-import folkmoot.protocol.client.StampRefusals;
-import folkmoot.protocol.once.Keyed;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -18,9 +20,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Supplier;
 
 /**
  * Brings one write after the other over one connection, and tries at one node after the other until
@@ -28,14 +29,10 @@ import java.util.UUID;
  * what is sent again is applied once, and does not undo what others have written meanwhile.
  */
 public final class RetryingClient implements Closeable {
-  private static final String KEY_HEADER = "Idempotency-Key";
-  private static final String AGE_HEADER = "X-Attempt-Age";
+  private static final RetryRule RULE = RetryRule.OF_MOOT;
 
   /** It does not know the partition of a key. */
-  private static final String ANY_PARTITION = "";
-
-  /** So often a write takes a new stamp without a pause. */
-  private static final int QUICK_STAMPS = 3;
+  private static final Supplier<String> ANY_PARTITION = () -> "";
 
   private static final Duration CONNECT = Duration.ofSeconds(1);
 
@@ -95,33 +92,8 @@ public final class RetryingClient implements Closeable {
   }
 
   /** What one attempt came to; its code is of it alone. */
-  private record Attempt(Optional<Reply> answer, ExitCode code, String reason) {
-    boolean isFinal() {
-      return code != ExitCode.UNAVAILABLE && code != ExitCode.UNKNOWN_OUTCOME;
-    }
-
-    /** Tokens and keyspaces may have changed since an earlier attempt got through. */
-    boolean speaksForAll() {
-      HttpAnswer told = answer.orElseThrow().answer();
-      return told.isOfNode()
-          && told.status() != 401
-          && told.status() != 403
-          && !hasCode("keyspace_not_found")
-          && !hasCode("not_all_updated");
-    }
-
-    boolean hasCode(String wanted) {
-      return code != ExitCode.OK
-          && answer
-              .map(Reply::answer)
-              .filter(told -> told.isOfNode() && told.code().equals(wanted))
-              .isPresent();
-    }
-
-    boolean refusesStamp() {
-      return hasCode(StampRefusals.TOO_OLD) || hasCode(StampRefusals.TOO_NEW);
-    }
-
+  private record Attempt(
+      Optional<Reply> answer, AttemptResult result, ExitCode code, String reason) {
     Duration retryAfter(int urls) {
       return answer.map(reply -> reply.answer().retryAfter(urls)).orElse(Duration.ZERO);
     }
@@ -138,11 +110,11 @@ public final class RetryingClient implements Closeable {
   }
 
   /** An attempt that has left at this time, with this stamp, and may have been applied. */
-  public record LostAttempt(long sentNanos, CallStamps.Stamp stamp) {}
+  public record LostAttempt(long sentNanos, long stamp) {}
 
   /** Returns the stamp for a new write. */
-  public CallStamps.Stamp nextStamp() {
-    return stamps.next(() -> ANY_PARTITION);
+  public long nextStamp() {
+    return stamps.next(ANY_PARTITION);
   }
 
   private Delivery deliver(
@@ -152,67 +124,53 @@ public final class RetryingClient implements Closeable {
       Map<String, String> more,
       Optional<LostAttempt> lost) {
     long began = System.nanoTime();
-    CallStamps.Stamp stamp = lost.map(LostAttempt::stamp).orElseGet(this::nextStamp);
-    int refusedStamps = 0;
-    String key = keys + ++shipments;
-    boolean isRead = method.equals("GET");
-    boolean perhapsApplied = lost.isPresent();
-    boolean takesAge = true;
+    long firstSent = lost.map(LostAttempt::sentNanos).orElse(began);
+    CallState call = firstState(method, more.getOrDefault(RetryRule.KEY_HEADER, ""), lost);
     LongestWait<Attempt> waited = new LongestWait<>(began, patience);
-    for (Duration rest = FIRST_REST; ; rest = longer(rest)) {
-      Map<String, String> headers = isRead ? more : headers(key, stamp, more);
-      boolean hasAge = perhapsApplied && takesAge && headers.containsKey(KEY_HEADER);
+    Duration rest = FIRST_REST;
+    while (true) {
+      CallState before = call;
       Attempt attempt =
           attempt(
-              method,
-              path,
-              body,
-              headers,
-              hasAge
-                  ? OptionalLong.of(lost.map(LostAttempt::sentNanos).orElse(began))
-                  : OptionalLong.empty());
-      // Below format 9, the key alone must do.
-      boolean refusesAge = hasAge && attempt.hasCode("not_all_updated");
-      if (refusesAge) {
-        takesAge = false;
-        attempt = attempt(method, path, body, headers, OptionalLong.empty());
-      }
-      if (takesKeys && isAboutKeys(attempt)) {
-        takesKeys = false;
-        attempt = attempt(method, path, body, headers(key, stamp, more), OptionalLong.empty());
-      }
-      if (attempt.refusesStamp()) {
-        HttpAnswer refusal = attempt.answer().orElseThrow().answer();
-        long logMillis = refusal.json().path(CallStamps.LOG_TIME).asLong();
-        if (!stamp.onRefusal(ANY_PARTITION, refusal.code(), logMillis, perhapsApplied))
-          return undelivered(attempt, true);
-        if (!perhapsApplied && ++refusedStamps <= QUICK_STAMPS) continue;
-        attempt = new Attempt(attempt.answer(), ExitCode.UNAVAILABLE, attempt.reason());
-      }
-      if (attempt.hasCode(Keyed.FORGOTTEN) || attempt.hasCode(AnswerCheck.CODE))
-        return undelivered(attempt, !isRead);
-      if (perhapsApplied && !isRead && attempt.isFinal() && !attempt.speaksForAll())
-        return undelivered(attempt, true);
-      if (attempt.isFinal())
-        return new Delivery(attempt.answer(), attempt.code(), Optional.empty());
+              method, path, body, () -> RULE.headers(before, more, System.nanoTime() - firstSent));
+      call = RULE.after(before, attempt.result(), stamps.learn(ANY_PARTITION, attempt.result()));
+      if (call.repeat() != before.repeat()) takesKeys = false;
+      if (call.next() == Next.AT_ONCE) continue;
+      if (call.next() != Next.AGAIN) return end(call, attempt);
       moveOn();
-      boolean unknown = attempt.code() == ExitCode.UNKNOWN_OUTCOME;
-      boolean isRisky = !isRead && !takesKeys && unknown;
-      if (isRisky && attempt.answer().isPresent())
-        return new Delivery(attempt.answer(), attempt.code(), Optional.empty());
-      perhapsApplied |= unknown;
       Duration asked = attempt.retryAfter(nodes.size());
-      if (isRisky) return undelivered(attempt, true);
-      Attempt longest =
-          waited.add(
-              attempt.answer().map(reply -> reply.answer().code()).orElse(""),
-              attempt,
-              rest.plus(asked));
+      Attempt longest = waited.add(attempt.result().code(), attempt, rest.plus(asked));
       if (asked.plusNanos(System.nanoTime() - began).compareTo(patience) >= 0)
-        return undelivered(longest, perhapsApplied);
-      retries.again(unknown);
+        return undelivered(longest, call);
+      retries.again(attempt.result().mayBeApplied());
       NodeProcess.rest(rest.plus(asked));
+      rest = longer(rest);
     }
+  }
+
+  private CallState firstState(String method, String givenKey, Optional<LostAttempt> lost) {
+    if (method.equals("GET")) return CallState.first(Repeat.READ);
+    long stamp = lost.map(LostAttempt::stamp).orElseGet(this::nextStamp);
+    if (!givenKey.isEmpty())
+      return CallState.first(Repeat.WITH_KEY, givenKey, stamp).withMayBeApplied(lost.isPresent());
+    // A new key could not keep an earlier attempt from being applied, too.
+    return takesKeys && lost.isEmpty()
+        ? CallState.first(Repeat.WITH_OPTIONAL_KEY, keys + ++shipments, stamp)
+        : CallState.first(Repeat.NEVER).withMayBeApplied(lost.isPresent());
+  }
+
+  /** The caller gets the last answer as settled if it says what became of the whole call. */
+  private Delivery end(CallState call, Attempt last) {
+    if (last.result().kind() == AttemptResult.Kind.WRONG_ANSWER) return undelivered(last, call);
+    if (call.next() != Next.UNKNOWN)
+      return new Delivery(last.answer(), last.code(), Optional.empty());
+    if (call.repeat() != Repeat.NEVER || !last.result().mayBeApplied())
+      return undelivered(last, call);
+    // A write without a key has ended at its first attempt of unknown outcome.
+    moveOn();
+    return last.answer().isPresent()
+        ? new Delivery(last.answer(), ExitCode.UNKNOWN_OUTCOME, Optional.empty())
+        : undelivered(last, call);
   }
 
   /**
@@ -225,7 +183,7 @@ public final class RetryingClient implements Closeable {
 
   /** Does the same with headers. */
   public Delivery once(String method, String path, byte[] body, Map<String, String> headers) {
-    Attempt attempt = attempt(method, path, body, headers, OptionalLong.empty());
+    Attempt attempt = attempt(method, path, body, () -> headers);
     if (attempt.answer().map(reply -> Verdict.isFailureOfProxy(reply.answer())).orElse(true))
       moveOn();
     Duration asked = attempt.retryAfter(nodes.size());
@@ -233,48 +191,24 @@ public final class RetryingClient implements Closeable {
     return new Delivery(attempt.answer(), attempt.code(), Optional.of(attempt.reason()));
   }
 
-  private Map<String, String> headers(
-      String key, CallStamps.Stamp stamp, Map<String, String> more) {
-    Map<String, String> headers = new TreeMap<>(more);
-    if (takesKeys) headers.putIfAbsent(KEY_HEADER, key);
-    if (headers.containsKey(KEY_HEADER))
-      headers.put(CallStamps.HEADER, Long.toString(stamp.value()));
-    return headers;
-  }
-
-  /** Older nodes name the header only in their sentence. */
-  private static boolean isAboutKeys(Attempt attempt) {
-    return attempt
-        .answer()
-        .map(Reply::answer)
-        .filter(
-            told ->
-                told.status() == 400
-                    && told.json().path("header").asText(told.error()).contains(KEY_HEADER))
-        .isPresent();
-  }
-
-  /** Adds the age of a repetition, if it is given the time of the first attempt. */
+  /** Takes the headers only when it is connected, so that an age includes the wait for that. */
   private Attempt attempt(
-      String method,
-      String path,
-      byte[] body,
-      Map<String, String> headers,
-      OptionalLong firstNanos) {
+      String method, String path, byte[] body, Supplier<Map<String, String>> headers) {
     ClusterNode node = nodes.get(current);
     try {
-      HttpConnection open = connected();
-      Map<String, String> all = new TreeMap<>(headers);
-      firstNanos.ifPresent(
-          first -> all.put(AGE_HEADER, Long.toString(1 + (System.nanoTime() - first) / 1_000_000)));
-      HttpAnswer answer = open.exchange(method, path, body, ANSWER, all);
+      HttpAnswer answer = connected().exchange(method, path, body, ANSWER, headers.get());
       if (!connection.reusable()) close();
       return new Attempt(
-          Optional.of(new Reply(node, answer)), Verdict.of(answer, true), answer.error());
+          Optional.of(new Reply(node, answer)),
+          answer.result(),
+          Verdict.of(answer, true),
+          answer.error());
     } catch (IOException e) {
       String reason = node.id() + " did not answer (" + e.getMessage() + ")";
-      ExitCode code = connection == null ? ExitCode.UNAVAILABLE : ExitCode.UNKNOWN_OUTCOME;
-      return new Attempt(Optional.empty(), code, reason);
+      return connection == null
+          ? new Attempt(Optional.empty(), AttemptResult.NOT_SENT, ExitCode.UNAVAILABLE, reason)
+          : new Attempt(
+              Optional.empty(), AttemptResult.NO_ANSWER, ExitCode.UNKNOWN_OUTCOME, reason);
     }
   }
 
@@ -342,8 +276,8 @@ public final class RetryingClient implements Closeable {
     current = (current + 1) % nodes.size();
   }
 
-  private static Delivery undelivered(Attempt last, boolean perhapsApplied) {
-    ExitCode code = perhapsApplied ? ExitCode.UNKNOWN_OUTCOME : ExitCode.UNAVAILABLE;
+  private static Delivery undelivered(Attempt last, CallState call) {
+    ExitCode code = call.mayBeApplied() ? ExitCode.UNKNOWN_OUTCOME : ExitCode.UNAVAILABLE;
     return new Delivery(last.answer(), code, Optional.of(last.reason()));
   }
 }

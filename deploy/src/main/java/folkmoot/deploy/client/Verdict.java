@@ -1,5 +1,6 @@
 package folkmoot.deploy.client;
 
+import folkmoot.client.transport.AttemptResult;
 import folkmoot.deploy.terminal.ExitCode;
 import java.util.List;
 
@@ -10,18 +11,13 @@ public final class Verdict {
   /** The exit code of a command that got this answer, by status and {@code outcome} (API.md). */
   public static ExitCode of(HttpAnswer answer, boolean write) {
     if (answer.ok()) return ExitCode.OK;
-    String outcome = answer.json().path("outcome").asText("");
-    if (outcome.equals("unknown")) return ExitCode.UNKNOWN_OUTCOME;
-    if (write && isFailureOfProxy(answer)) return ExitCode.UNKNOWN_OUTCOME;
+    AttemptResult result = answer.result();
+    if (write ? result.mayBeApplied() : result.outcome().equals(AttemptResult.UNKNOWN))
+      return ExitCode.UNKNOWN_OUTCOME;
     return switch (answer.status()) {
       case 404 -> ExitCode.NOT_FOUND;
       case 401, 403, 409, 412 -> ExitCode.PRECONDITION;
-      case 408, 429, 503 -> ExitCode.UNAVAILABLE;
-      default -> {
-        if (answer.status() < 500) yield ExitCode.USAGE;
-        // A write that failed without a word of its outcome may be applied.
-        yield write && outcome.isEmpty() ? ExitCode.UNKNOWN_OUTCOME : ExitCode.UNAVAILABLE;
-      }
+      default -> AttemptResult.isTemporary(answer.status()) ? ExitCode.UNAVAILABLE : ExitCode.USAGE;
     };
   }
 

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import folkmoot.client.transport.CallStamps;
+import folkmoot.client.transport.RetryRule;
 import folkmoot.deploy.client.HttpAnswer;
 import folkmoot.deploy.client.RetryingClient;
 import folkmoot.deploy.load.Batch.Shipment;
@@ -25,7 +26,6 @@ import java.util.UUID;
  */
 final class Shipper {
   private static final int MAX_LINES = 256;
-  private static final String KEY_HEADER = "Idempotency-Key";
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final Destination destination;
@@ -43,7 +43,7 @@ final class Shipper {
     BitSet acknowledged = new BitSet();
     BitSet uncertain = new BitSet();
     long began = System.nanoTime();
-    List<CallStamps.Stamp> stamps = parts.stream().map(part -> client.nextStamp()).toList();
+    List<Long> stamps = parts.stream().map(part -> client.nextStamp()).toList();
     for (int first = 0; first + 1 < shipments.size(); first += MAX_LINES)
       sendTogether(
           shipments,
@@ -69,12 +69,12 @@ final class Shipper {
 
   /** Keyspaces without batches have no log, and refuse such a key. */
   private Map<String, String> headers(int id) {
-    return destination.takesBatches() ? Map.of(KEY_HEADER, keys + id) : Map.of();
+    return destination.takesBatches() ? Map.of(RetryRule.KEY_HEADER, keys + id) : Map.of();
   }
 
   private void sendTogether(
       List<Shipment> shipments,
-      List<CallStamps.Stamp> stamps,
+      List<Long> stamps,
       int first,
       int end,
       BitSet acknowledged,
@@ -91,7 +91,7 @@ final class Shipper {
               .put("body", new String(shipment.body(), StandardCharsets.UTF_8));
       headers(id).forEach(line.putObject("headers")::put);
       lines.append(line).append('\n');
-      listed.add(Long.toString(stamps.get(id).value()));
+      listed.add(Long.toString(stamps.get(id)));
     }
     RetryingClient.Delivery delivery =
         client.once(

@@ -4,8 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import folkmoot.client.transport.AttemptResult;
 import folkmoot.client.transport.CallStamps;
+import folkmoot.client.transport.CallState;
+import folkmoot.client.transport.CallState.Next;
 import folkmoot.client.transport.LongestWait;
+import folkmoot.client.transport.Repeat;
+import folkmoot.client.transport.RetryRule;
 import folkmoot.deploy.client.HttpAnswer;
 import folkmoot.deploy.client.HttpConnection;
 import folkmoot.deploy.client.KeyPath;
@@ -17,7 +22,6 @@ import folkmoot.deploy.terminal.Failure;
 import folkmoot.deploy.terminal.Terminal;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +32,7 @@ import java.util.UUID;
  * within the TTL. Safe for use by many threads.
  */
 public final class LockClient {
+  private static final RetryRule RULE = RetryRule.OF_MOOT;
   private static final Duration PAUSE = Duration.ofMillis(50);
   private static final Duration ACQUIRE_TIMEOUT = Duration.ofSeconds(7);
   private static final Duration ACQUIRE_PATIENCE = Duration.ofSeconds(15);
@@ -62,7 +67,7 @@ public final class LockClient {
   public Lease acquire(String owner, Duration wait) {
     long end = System.nanoTime() + wait.toNanos();
     // The same key keeps the place in the queue from round to round.
-    Map<String, String> key = newKey();
+    String key = newKey();
     while (true) {
       long left = Math.max(0, (end - System.nanoTime()) / 1_000_000);
       String body =
@@ -101,12 +106,7 @@ public final class LockClient {
   /** A renewal has no idempotency key: a remembered answer would not have extended the lock now. */
   Optional<Outcome> renew(long token) {
     return send(
-        "POST",
-        path + "/renew",
-        body().put("fencingToken", token).toString(),
-        Map.of(),
-        timeout(),
-        ttl);
+        "POST", path + "/renew", body().put("fencingToken", token).toString(), "", timeout(), ttl);
   }
 
   Optional<Outcome> release(long token) {
@@ -122,59 +122,53 @@ public final class LockClient {
     return JsonNodeFactory.instance.objectNode().put("ttlMs", ttl.toMillis());
   }
 
-  private static Map<String, String> newKey() {
-    return Map.of("Idempotency-Key", "lock-" + UUID.randomUUID());
+  private static String newKey() {
+    return "lock-" + UUID.randomUUID();
   }
 
+  /**
+   * Sends a request until it gets a final answer. Returns nothing if patience ends first, or if the
+   * partition no longer knows what became of an earlier attempt.
+   *
+   * @param key is empty for a request that may be applied twice
+   */
   private Optional<Outcome> send(
-      String method,
-      String target,
-      String body,
-      Map<String, String> key,
-      Duration timeout,
-      Duration patience) {
+      String method, String target, String body, String key, Duration timeout, Duration patience) {
     long begun = System.nanoTime();
     int failures = 0;
-    CallStamps.Stamp stamp = stamps.next(() -> path);
-    boolean mayBeApplied = false;
+    CallState call =
+        key.isEmpty()
+            ? CallState.first(Repeat.FREELY)
+            : CallState.first(Repeat.WITH_KEY, key, stamps.next(() -> path));
     LongestWait<String> waited = new LongestWait<>(begun, patience);
     for (long sent = begun; sent - begun < patience.toNanos(); sent = System.nanoTime()) {
-      Duration asked = Duration.ZERO;
-      String problemCode = "";
+      Optional<HttpAnswer> answer = Optional.empty();
+      AttemptResult result = AttemptResult.NOT_SENT;
       String problem;
-      Map<String, String> headers = new HashMap<>(key);
-      if (!key.isEmpty()) headers.put(CallStamps.HEADER, Long.toString(stamp.value()));
-      if (!key.isEmpty() && mayBeApplied)
-        headers.put("X-Attempt-Age", Long.toString(1 + (sent - begun) / 1_000_000));
-      boolean isSent = false;
       try (HttpConnection connection =
           HttpConnection.open(nodes.get(current).endpoint(), timeout)) {
-        isSent = true;
-        HttpAnswer answer =
-            connection.exchange(method, target, body.getBytes(UTF_8), timeout, headers);
-        ExitCode code = Verdict.of(answer, true);
-        boolean refusesStamp = CallStamps.isRefusal(answer.code());
-        if (refusesStamp) {
-          long logMillis = answer.json().path(CallStamps.LOG_TIME).asLong();
-          if (!stamp.onRefusal(path, answer.code(), logMillis, mayBeApplied)) {
-            longestProblem = answer.error();
-            break;
-          }
-        }
-        mayBeApplied |= code == ExitCode.UNKNOWN_OUTCOME;
-        if (!refusesStamp && code != ExitCode.UNAVAILABLE && code != ExitCode.UNKNOWN_OUTCOME)
-          return Optional.of(new Outcome(answer, sent));
-        problemCode = answer.json().path("code").asText();
-        problem = answer.error();
-        asked = answer.retryAfter(nodes.size());
+        result = AttemptResult.NO_ANSWER;
+        Map<String, String> headers = RULE.headers(call, Map.of(), System.nanoTime() - begun);
+        answer =
+            Optional.of(
+                connection.exchange(method, target, body.getBytes(UTF_8), timeout, headers));
+        result = answer.get().result();
+        problem = answer.get().error();
       } catch (IOException silent) {
-        mayBeApplied |= isSent;
         problem = nodes.get(current).id() + ": " + silent.getMessage();
       }
+      call = RULE.after(call, result, stamps.learn(() -> path, result));
+      if (call.next() == Next.UNKNOWN && (result.refusesStamp() || result.mayBeApplied())) {
+        longestProblem = problem;
+        break;
+      }
+      if (call.next() != Next.AGAIN && call.next() != Next.AT_ONCE)
+        return Optional.of(new Outcome(answer.orElseThrow(), sent));
+      Duration asked = answer.map(told -> told.retryAfter(nodes.size())).orElse(Duration.ZERO);
       current = (current + 1) % nodes.size();
       // A renewal cannot wait for one node while another may serve it.
       Duration pause = ++failures % nodes.size() == 0 ? PAUSE.plus(asked) : PAUSE;
-      longestProblem = waited.add(problemCode, problem, pause);
+      longestProblem = waited.add(result.code(), problem, pause);
       if (pause.plusNanos(System.nanoTime() - begun).compareTo(patience) > 0) break;
       NodeProcess.rest(pause);
     }

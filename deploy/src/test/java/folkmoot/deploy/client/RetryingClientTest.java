@@ -30,6 +30,7 @@ class RetryingClientTest {
       textBlock =
           """
           503:no_leader:not_applied ok                        | OK settled              | kk
+          503:unavailable: ok                                 | OK settled              | kk
           lost 429:client_rate:not_applied ok                 | OK settled              | kaa
           504:timeout:unknown ok                              | OK settled              | ka
           401:unauthorized:not_applied                        | PRECONDITION settled    | k

@@ -435,9 +435,9 @@ class ClientRulesIT {
         new RetryingClient(List.of(node), 0, Poll.PATIENCE, "test", perhapsApplied -> {})) {
       var lost = new RetryingClient.LostAttempt(System.nanoTime(), client.nextStamp());
       client.once("POST", "/v1/multi", new byte[0]);
-      client.insist(
-          "POST", "/v1/keyspaces/default/batch", new byte[0], Map.of(), Optional.of(lost));
-      assertThat(nodes.headers("X-Call-Stamp")).last().isEqualTo("" + lost.stamp().value());
+      Map<String, String> key = Map.of("Idempotency-Key", "line-1");
+      client.insist("POST", "/v1/keyspaces/default/batch", new byte[0], key, Optional.of(lost));
+      assertThat(nodes.headers("X-Call-Stamp")).last().isEqualTo("" + lost.stamp());
     }
     assertThat(Long.parseLong(nodes.headers("X-Attempt-Age").get(1))).isGreaterThan(1000);
   }

@@ -2,30 +2,30 @@ package folkmoot.client;
 
 import folkmoot.client.tracing.Tracing;
 import folkmoot.client.transport.AnswerCheck;
-import folkmoot.client.transport.CallStamps;
+import folkmoot.client.transport.AttemptResult;
+import folkmoot.client.transport.CallState;
+import folkmoot.client.transport.CallState.Next;
 import folkmoot.client.transport.LongestWait;
+import folkmoot.client.transport.Repeat;
 import folkmoot.client.transport.Request;
 import folkmoot.client.transport.Response;
+import folkmoot.client.transport.RetryRule;
 import folkmoot.client.transport.Transport;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
-/**
- * Makes the attempts of one call, one after the other, and keeps track of what may have been
- * applied.
- */
+/** Makes the attempts of one call, one after the other, for as long as {@link RetryRule} says. */
 @SuppressWarnings("FutureReturnValueIgnored") // Each callback goes on or ends the call.
 final class Attempts implements Cluster.Open {
 
   private static final long MAX_NODE_TIMEOUT_MILLIS = 30_000;
 
-  /** So often a call takes a new stamp without a pause. */
-  private static final int QUICK_STAMPS = 8;
+  private static final RetryRule RULE = RetryRule.STANDARD;
 
   private final Cluster cluster;
   private final Call call;
@@ -37,19 +37,12 @@ final class Attempts implements Cluster.Open {
   private final long beganNanos = System.nanoTime();
   private final Backoff backoff = new Backoff();
   private final LongestWait<FolkmootException> waited;
-  private Call.Repeat repeat;
-  private String key = "";
-
-  /** It is null for a call that is never repeated, or changes nothing. */
-  private CallStamps.Stamp stamp;
-
-  private int refusedStamps;
+  private volatile CallState state;
   private int node;
 
-  /** An attempt has ended, and may have been applied. */
-  private volatile boolean isUncertain;
-
+  /** An attempt is open, and may be applied. */
   private volatile boolean isSending;
+
   private boolean isClosed;
 
   /** The size of the last answer that has found no room, or 0. */
@@ -67,7 +60,7 @@ final class Attempts implements Cluster.Open {
     this.limit = limit;
     this.onAnswer = onAnswer;
     this.keyspace = cluster.partitions().of(call.place());
-    this.repeat = call.repeat();
+    this.state = firstState();
     this.waited = new LongestWait<>(beganNanos, limit);
   }
 
@@ -77,15 +70,25 @@ final class Attempts implements Cluster.Open {
   }
 
   CompletableFuture<Response> start() {
-    if (repeat == Call.Repeat.WITH_KEY && !call.headers().containsKey(Call.KEY_HEADER)) {
-      if (keyspace.refusesKeys()) repeat = Call.Repeat.NEVER;
-      else key = cluster.newKey();
-    }
-    if (repeat == Call.Repeat.WITH_KEY || repeat == Call.Repeat.FREELY)
-      stamp = cluster.stamps().next(() -> keyspace.nameOf(call.place()));
     node = cluster.nodes().choose(keyspace.leader(call.place()));
     if (cluster.begin(this)) attempt();
     return result;
+  }
+
+  private CallState firstState() {
+    Repeat repeat = call.repeat();
+    if (repeat == Repeat.READ || repeat == Repeat.NEVER) return CallState.first(repeat);
+    String key = call.headers().getOrDefault(RetryRule.KEY_HEADER, "");
+    boolean needsKey = repeat == Repeat.WITH_KEY && key.isEmpty();
+    if (needsKey && keyspace.refusesKeys()) return CallState.first(Repeat.NEVER);
+    long stamp = cluster.stamps().next(this::partition);
+    return needsKey
+        ? CallState.first(Repeat.WITH_OPTIONAL_KEY, cluster.newKey(), stamp)
+        : CallState.first(repeat, key, stamp);
+  }
+
+  private String partition() {
+    return keyspace.nameOf(call.place());
   }
 
   private Duration left() {
@@ -104,7 +107,7 @@ final class Attempts implements Cluster.Open {
     }
     Duration left = left();
     Duration share = Duration.ofNanos(limit.toNanos() / 5 * 2);
-    Duration patience = repeat == Call.Repeat.NEVER || left.compareTo(share) < 0 ? left : share;
+    Duration patience = state.repeat() == Repeat.NEVER || left.compareTo(share) < 0 ? left : share;
     send(patience)
         .whenComplete(
             (response, failure) -> {
@@ -112,7 +115,7 @@ final class Attempts implements Cluster.Open {
                 if (failure == null) onResponse(response);
                 else onFailure(Calls.cause(failure));
               } catch (RuntimeException broken) {
-                isUncertain = true;
+                note(AttemptResult.WRONG_ANSWER);
                 fail(
                     FolkmootException.refused(
                         "invalid_answer", "The answer is not what a node gives", broken));
@@ -132,15 +135,8 @@ final class Attempts implements Cluster.Open {
   }
 
   private Request request(Duration patience) {
-    Map<String, String> headers = call.headers();
-    if (stamp != null) {
-      headers = new HashMap<>(headers);
-      headers.put(CallStamps.HEADER, Long.toString(stamp.value()));
-      if (!key.isEmpty()) headers.put(Call.KEY_HEADER, key);
-      if (isUncertain && headers.containsKey(Call.KEY_HEADER))
-        headers.put(
-            Call.AGE_HEADER, Long.toString(1 + (System.nanoTime() - beganNanos) / 1_000_000));
-    }
+    Map<String, String> headers =
+        RULE.headers(state, call.headers(), System.nanoTime() - beganNanos);
     long millis = timeoutOfNode(patience);
     String path =
         call.takesTimeout() ? Text.withParameter(call.path(), "timeout", millis) : call.path();
@@ -157,23 +153,22 @@ final class Attempts implements Cluster.Open {
     return pause.plusMillis(Math.min(1000, pause.toMillis())).compareTo(left) <= 0;
   }
 
-  private void onFailure(Throwable failure) {
-    isUncertain |= !(failure instanceof Transport.NotSent);
+  /** Lets the rule decide on the result of an attempt. */
+  private void note(AttemptResult attempt) {
+    state = RULE.after(state, attempt, cluster.stamps().learn(this::partition, attempt));
     isSending = false;
+  }
+
+  private void onFailure(Throwable failure) {
+    note(failure instanceof Transport.NotSent ? AttemptResult.NOT_SENT : AttemptResult.NO_ANSWER);
     cluster.nodes().failed(node);
-    again(FolkmootException.noAnswer(failure), backoff.next());
+    goOn(FolkmootException.noAnswer(failure), backoff::next);
   }
 
   private void onInvalid(int status, AnswerCheck.Problem problem) {
-    isUncertain = true;
-    isSending = false;
-    FolkmootException invalid = FolkmootException.invalidAnswer(status, problem.message());
-    if (problem.isFinal()) {
-      fail(invalid);
-      return;
-    }
-    cluster.nodes().failed(node);
-    again(invalid, backoff.next());
+    note(problem.isFinal() ? AttemptResult.WRONG_ANSWER : AttemptResult.NO_ANSWER);
+    if (!problem.isFinal()) cluster.nodes().failed(node);
+    goOn(FolkmootException.invalidAnswer(status, problem.message()), backoff::next);
   }
 
   private void onResponse(Response response) {
@@ -185,67 +180,46 @@ final class Attempts implements Cluster.Open {
     }
     onAnswer.accept(response);
     keyspace.learn(call.place(), response.header("X-Leader-Id"));
+    if (!response.isOk()) onRefusal(Refusal.of(response));
     // An answer that only repeats the request takes the place of that.
-    if (response.isOk() && waitsForRoom(response.body().length() - call.body().length())) return;
-    Refusal refusal = response.isOk() ? null : Refusal.of(response);
-    if (refusal == null
-        || refusal.error().code().equals("key_not_found")
-        || refusal.error().code().equals("entity_not_found")) {
-      cluster.end(this);
-      result.complete(response);
-      return;
-    }
-    cluster.nodes().refused(node, response);
-    isUncertain |= refusal.isUncertain();
-    if (repeat == Call.Repeat.WITH_KEY && refusal.isRemembered()) isUncertain = false;
-    isSending = false;
-    if (!key.isEmpty() && refusesKeys(refusal.body())) {
-      // No attempt with the key can have been applied.
-      keyspace.noteThatItRefusesKeys();
-      repeat = Call.Repeat.NEVER;
-      key = "";
-      stamp = null;
-      isUncertain = false;
-      attempt();
-    } else if (stamp != null && refusal.isOfStamp()) {
-      onStampRefused(refusal);
-    } else if (refusal.mayPass()) {
-      again(refusal.error(), backoff.next(response, cluster.nodes().count()));
-    } else {
-      fail(refusal.error());
-    }
+    else if (!waitsForRoom(response.body().length() - call.body().length())) succeed(response);
   }
 
-  private void onStampRefused(Refusal refusal) {
-    if (!refusal.corrects(stamp, keyspace.nameOf(call.place()), isUncertain))
-      fail(FolkmootException.forgotten());
-    else if (!isUncertain && ++refusedStamps <= QUICK_STAMPS && left().toMillis() > 0) attempt();
-    else again(refusal.error(), backoff.next());
+  private void onRefusal(Refusal refusal) {
+    Repeat before = state.repeat();
+    note(refusal.result());
+    if (state.next() == Next.DONE) {
+      succeed(refusal.response());
+      return;
+    }
+    cluster.nodes().refused(node, refusal.response());
+    if (state.repeat() != before) keyspace.noteThatItRefusesKeys();
+    goOn(
+        state.next() == Next.UNKNOWN ? refusal.finalError() : refusal.error(),
+        () -> backoff.next(refusal.response(), cluster.nodes().count()));
   }
 
   /** Treats an answer of this size as lost, if too many others wait for their callbacks. */
   private boolean waitsForRoom(int answerBytes) {
     Optional<String> full = cluster.room().limitForAnswer(answerBytes);
     // A call that is never repeated could not get its answer again.
-    if (full.isEmpty() || repeat == Call.Repeat.NEVER) return false;
+    if (full.isEmpty() || state.repeat() == Repeat.NEVER) return false;
     droppedBytes = answerBytes;
-    isUncertain = true;
-    isSending = false;
-    again(FolkmootException.tooManyCalls(full.get()), backoff.next());
+    note(AttemptResult.NO_ANSWER);
+    goOn(FolkmootException.tooManyCalls(full.get()), backoff::next);
     return true;
   }
 
-  /** Older nodes name the header only in their sentence. */
-  private static boolean refusesKeys(Fields refusal) {
-    return refusal.text("code").equals("not_offered")
-        && refusal.text(refusal.has("header") ? "header" : "error").contains(Call.KEY_HEADER);
+  /** Does what the rule has decided after an attempt that has failed. */
+  private void goOn(FolkmootException last, Supplier<Duration> pause) {
+    if (state.next() == Next.AT_ONCE && left().toMillis() > 0) attempt();
+    else if (state.next() == Next.AT_ONCE || state.next() == Next.AGAIN) retry(last, pause.get());
+    else fail(last);
   }
 
-  private void again(FolkmootException last, Duration pause) {
+  private void retry(FolkmootException last, Duration pause) {
     FolkmootException longest = waited.add(last.code(), last, pause);
-    if (isUncertain && repeat == Call.Repeat.NEVER) {
-      fail(last);
-    } else if (hasTime(pause, left())) {
+    if (hasTime(pause, left())) {
       node = cluster.nodes().after(node);
       cluster.threads().after(pause, this::attempt);
     } else {
@@ -253,9 +227,14 @@ final class Attempts implements Cluster.Open {
     }
   }
 
+  private void succeed(Response response) {
+    cluster.end(this);
+    result.complete(response);
+  }
+
   private void fail(FolkmootException last) {
     cluster.end(this);
-    boolean mayBeApplied = (isSending || isUncertain) && call.repeat() != Call.Repeat.READ;
+    boolean mayBeApplied = (isSending && call.repeat() != Repeat.READ) || state.mayBeApplied();
     result.completeExceptionally(mayBeApplied ? last.withUnknownOutcome() : last);
   }
 

@@ -22,9 +22,4 @@ final class Backoff {
     Duration asked = RetryAfter.of(refusal.header("Retry-After"), refusal.status(), urls);
     return next().plus(asked.compareTo(LONGEST) < 0 ? asked : LONGEST);
   }
-
-  /** Tells whether another node, or the same one later, may give another answer. */
-  static boolean mayPass(int status) {
-    return status == 408 || status == 429 || status >= 500;
-  }
 }

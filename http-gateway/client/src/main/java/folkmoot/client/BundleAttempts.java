@@ -1,11 +1,15 @@
 package folkmoot.client;
 
 import folkmoot.client.tracing.TraceContext;
+import folkmoot.client.transport.AttemptResult;
 import folkmoot.client.transport.Bundle;
-import folkmoot.client.transport.CallStamps;
+import folkmoot.client.transport.CallState;
+import folkmoot.client.transport.CallState.Next;
 import folkmoot.client.transport.CallTraces;
 import folkmoot.client.transport.LongestWait;
+import folkmoot.client.transport.Repeat;
 import folkmoot.client.transport.Response;
+import folkmoot.client.transport.RetryRule;
 import folkmoot.client.transport.Transport;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -24,7 +28,7 @@ import java.util.function.IntConsumer;
 
 /**
  * Makes the attempts of one bundle. Each has the same calls, idempotency key and stamp, and names
- * the calls that are done. A call that may have been applied never leaves its bundle.
+ * the calls that are done. {@link RetryRule} decides on each call by itself.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // Each callback goes on or ends the calls.
 final class BundleAttempts implements Cluster.Open {
@@ -35,19 +39,21 @@ final class BundleAttempts implements Cluster.Open {
    */
   static final Duration LATE = Duration.ofMillis(250);
 
+  private static final RetryRule RULE = RetryRule.STANDARD;
+
   private final Cluster cluster;
   private final Bundle bundle;
   private final List<BundledCall<?>> calls;
   private final Runnable onEnd;
   private final Partitions.Keyspace keyspace;
-  private final String key;
-  private final CallStamps.Stamp stamp;
+
+  /** All calls begin in this state. Reads have neither a key nor a stamp. */
+  private final CallState first;
+
+  private final CallState[] states;
   private final Map<Integer, String> traces = new HashMap<>();
   private final Backoff backoff = new Backoff();
   private final BitSet done = new BitSet();
-
-  /** An attempt that has ended may have applied these calls. */
-  private final BitSet uncertain = new BitSet();
 
   /** The open attempt may apply these calls. */
   private final BitSet unanswered = new BitSet();
@@ -79,8 +85,13 @@ final class BundleAttempts implements Cluster.Open {
     this.calls = calls;
     this.onEnd = onEnd;
     this.keyspace = cluster.partitions().of(calls.get(0).place());
-    this.key = to.kind() == Bundle.Kind.READS ? "" : cluster.newKey();
-    this.stamp = cluster.stamps().next(() -> keyspace.nameOf(calls.get(0).place()));
+    this.first =
+        to.kind() == Bundle.Kind.READS
+            ? CallState.first(Repeat.READ)
+            : CallState.first(
+                Repeat.IN_BUNDLE, cluster.newKey(), cluster.stamps().next(() -> partitionOf(0)));
+    this.states = new CallState[calls.size()];
+    Arrays.fill(states, first);
     this.lastFailures = new FolkmootException[calls.size()];
     this.node = to.node();
   }
@@ -108,6 +119,10 @@ final class BundleAttempts implements Cluster.Open {
     return done.cardinality() == calls.size();
   }
 
+  private String partitionOf(int at) {
+    return keyspace.nameOf(calls.get(at).place());
+  }
+
   private Duration left() {
     return calls.get(0).left();
   }
@@ -121,13 +136,15 @@ final class BundleAttempts implements Cluster.Open {
       return;
     }
     Duration patience = Collections.min(List.of(left, cluster.attemptTimeout()));
-    long age = uncertain.isEmpty() ? 0 : 1 + cluster.timeout().minus(left).toMillis();
+    long elapsedNanos = cluster.timeout().minus(left).toNanos();
+    long age = 0;
+    for (CallState state : states) age = Math.max(age, RULE.ageMillis(state, elapsedNanos));
     Bundle.Attempt attempt =
         new Bundle.Attempt(
             bundle,
-            key,
+            first.key(),
             age,
-            key.isEmpty() ? 0 : stamp.value(),
+            first.stamp(),
             Attempts.timeoutOfNode(patience),
             (BitSet) done.clone(),
             traces);
@@ -142,7 +159,8 @@ final class BundleAttempts implements Cluster.Open {
   private void dropCancelled() {
     BitSet cancelled = new BitSet();
     forEachOpen(at -> cancelled.set(at, calls.get(at).result().isCancelled()));
-    if (cancelled.cardinality() + done.cardinality() < calls.size()) cancelled.andNot(uncertain);
+    if (cancelled.cardinality() + done.cardinality() < calls.size())
+      forEachOpen(at -> cancelled.set(at, cancelled.get(at) && !states[at].mayBeApplied()));
     cancelled.stream().forEach(at -> finish(at, BundledCall::drop));
   }
 
@@ -171,11 +189,10 @@ final class BundleAttempts implements Cluster.Open {
       if (result.status() == 200 || (result.status() == 404 && result.body().length == 0)) {
         onSuccess(at, result);
       } else if (result.status() == Bundle.Result.SEND_ALONE) {
-        // The stored answer of the bundle keeps every attempt from taking this call.
         // A held key, a slow entity or a pause of its host does not end the bundles of the others.
-        if (key.isEmpty() || ++leftOut > part.results().size() / 2)
+        if (bundle.kind() == Bundle.Kind.READS || ++leftOut > part.results().size() / 2)
           keyspace.pauseBundles(calls.get(at).place());
-        sendAlone(at);
+        decide(at, AttemptResult.LEFT_OUT);
       } else {
         Map<String, String> headers = Map.of("Retry-After", Long.toString(result.number()));
         String body = new String(result.body(), StandardCharsets.UTF_8);
@@ -193,37 +210,40 @@ final class BundleAttempts implements Cluster.Open {
     if (full.isEmpty()) {
       finish(at, call -> call.succeed(result));
     } else {
-      mayBeApplied(at);
       lastFailures[at] = FolkmootException.tooManyCalls(full.get());
-    }
-  }
-
-  /** Other calls of the bundle may be applied, so its stamp stays. */
-  private void onStampRefused(int at, Refusal refusal) {
-    boolean mayPass = refusal.corrects(stamp, keyspace.nameOf(calls.get(at).place()), true);
-    lastFailures[at] = mayPass ? refusal.error() : FolkmootException.forgotten();
-    if (!uncertain.get(at)) {
-      keyspace.pauseBundles(calls.get(at).place());
-      sendAlone(at);
-    } else if (!mayPass) {
-      fail(at);
+      decide(at, AttemptResult.NO_ANSWER);
     }
   }
 
   private void onRefusal(int at, Refusal refusal) {
-    if (refusal.isOfStamp()) {
-      onStampRefused(at, refusal);
-      return;
-    }
-    if (refusal.isUncertain()) mayBeApplied(at);
-    if (refusal.isRemembered()) uncertain.clear(at);
-    lastFailures[at] = refusal.error();
-    if (refusal.mayPass()) lastRefusal = Optional.of(refusal.response());
-    else fail(at);
+    Next next = note(at, refusal.result());
+    lastFailures[at] = next == Next.UNKNOWN ? refusal.finalError() : refusal.error();
+    if (next == Next.AGAIN) lastRefusal = Optional.of(refusal.response());
+    // The stamp of the next bundle may not fit this partition either.
+    if (next == Next.ALONE) keyspace.pauseBundles(calls.get(at).place());
+    goOn(at);
   }
 
-  private void mayBeApplied(int at) {
-    if (!key.isEmpty()) uncertain.set(at);
+  private void decide(int at, AttemptResult result) {
+    note(at, result);
+    goOn(at);
+  }
+
+  /** Lets the rule decide on what an attempt has brought for one call. */
+  private Next note(int at, AttemptResult result) {
+    long newStamp = cluster.stamps().learn(() -> partitionOf(at), result);
+    states[at] = RULE.after(states[at], result, newStamp);
+    return states[at].next();
+  }
+
+  /** Does what the rule has decided. A call that is sent again waits for the next attempt. */
+  private void goOn(int at) {
+    switch (states[at].next()) {
+      case ALONE -> finish(at, call -> call.sendAlone(() -> {}));
+      // A bundle reports what is absent without an error, so no error is the result of a call.
+      case DONE, FAILED, UNKNOWN -> fail(at);
+      case AGAIN, AT_ONCE -> {}
+    }
   }
 
   private void onAttemptEnded(Response response, Throwable failure) {
@@ -259,8 +279,7 @@ final class BundleAttempts implements Cluster.Open {
 
   private FolkmootException longestFailure(int at, Duration pause) {
     return waited
-        .computeIfAbsent(
-            at, first -> new LongestWait<>(calls.get(0).beganNanos(), cluster.timeout()))
+        .computeIfAbsent(at, any -> new LongestWait<>(calls.get(0).beganNanos(), cluster.timeout()))
         .add(lastFailures[at].code(), lastFailures[at], pause);
   }
 
@@ -269,16 +288,14 @@ final class BundleAttempts implements Cluster.Open {
     cluster.nodes().failed(node);
     FolkmootException failure =
         cause instanceof FolkmootException invalid ? invalid : FolkmootException.noAnswer(cause);
+    AttemptResult result =
+        cause instanceof Transport.NotSent ? AttemptResult.NOT_SENT : AttemptResult.NO_ANSWER;
     for (int at : unanswered.stream().toArray()) {
       lastFailures[at] = failure;
-      if (!(cause instanceof Transport.NotSent)) mayBeApplied(at);
+      decide(at, result);
     }
   }
 
-  /**
-   * An older node, a held format, another engine or a proxy takes no bundles. Calls that no attempt
-   * can have applied go alone, and the others try the next node.
-   */
   private void onBundleRefused(Refusal refusal) {
     cluster.nodes().refused(node, refusal.response());
     boolean isBusy = refusal.response().status() == 429;
@@ -287,19 +304,14 @@ final class BundleAttempts implements Cluster.Open {
     forEachOpen(
         at -> {
           lastFailures[at] = refusal.error();
-          if (refusal.isUncertain()) mayBeApplied(at);
-          if (!isBusy && !uncertain.get(at)) sendAlone(at);
+          decide(at, refusal.result().ofBundle());
         });
-  }
-
-  private void sendAlone(int at) {
-    finish(at, call -> call.sendAlone(() -> {}));
   }
 
   private void fail(int at) {
     FolkmootException last =
         lastFailures[at] == null ? FolkmootException.notSentInTime() : lastFailures[at];
-    FolkmootException failure = uncertain.get(at) ? last.withUnknownOutcome() : last;
+    FolkmootException failure = states[at].mayBeApplied() ? last.withUnknownOutcome() : last;
     finish(at, call -> call.fail(failure));
   }
 
@@ -319,7 +331,7 @@ final class BundleAttempts implements Cluster.Open {
   public void onClose() {
     locked(
         () -> {
-          unanswered.stream().forEach(this::mayBeApplied);
+          unanswered.stream().forEach(at -> note(at, AttemptResult.NO_ANSWER));
           unanswered.clear();
           Arrays.fill(lastFailures, FolkmootException.closed());
           forEachOpen(this::fail);

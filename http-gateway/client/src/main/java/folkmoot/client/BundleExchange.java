@@ -7,6 +7,7 @@ import folkmoot.client.transport.CallStamps;
 import folkmoot.client.transport.CallTraces;
 import folkmoot.client.transport.Request;
 import folkmoot.client.transport.Response;
+import folkmoot.client.transport.RetryRule;
 import folkmoot.client.transport.Transport;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
@@ -51,8 +52,9 @@ final class BundleExchange {
       path =
           Text.withParameter(path, "done", HexFormat.of().formatHex(attempt.done().toByteArray()));
     Map<String, String> headers = new HashMap<>();
-    if (!attempt.key().isEmpty()) headers.put(Call.KEY_HEADER, attempt.key());
-    if (attempt.ageMillis() > 0) headers.put(Call.AGE_HEADER, Long.toString(attempt.ageMillis()));
+    if (!attempt.key().isEmpty()) headers.put(RetryRule.KEY_HEADER, attempt.key());
+    if (attempt.ageMillis() > 0)
+      headers.put(RetryRule.AGE_HEADER, Long.toString(attempt.ageMillis()));
     if (attempt.stamp() > 0) headers.put(CallStamps.HEADER, Long.toString(attempt.stamp()));
     if (!attempt.traces().isEmpty())
       headers.put(CallTraces.HEADER, CallTraces.write(attempt.traces()));

@@ -1,6 +1,7 @@
 package folkmoot.client;
 
 import folkmoot.client.transport.AnswerCheck;
+import folkmoot.client.transport.AttemptResult;
 import folkmoot.client.transport.Bundle;
 import folkmoot.client.transport.Response;
 import java.time.Duration;
@@ -54,7 +55,7 @@ final class BundleOffer {
   }
 
   void onRefusal(int status) {
-    boolean mayPass = Backoff.mayPass(status);
+    boolean mayPass = AttemptResult.isTemporary(status);
     if (!mayPass) isConfirmed = false;
     fromNanos = System.nanoTime() + (mayPass ? SHORT_PAUSE_NANOS : LONG_PAUSE_NANOS);
   }

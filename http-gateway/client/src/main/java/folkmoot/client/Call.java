@@ -2,6 +2,7 @@ package folkmoot.client;
 
 import folkmoot.client.tracing.TraceContext;
 import folkmoot.client.tracing.Tracing;
+import folkmoot.client.transport.Repeat;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.HashMap;
@@ -14,6 +15,7 @@ import java.util.regex.Pattern;
 /**
  * Describes what a call asks, for all its attempts.
  *
+ * @param repeat if it is {@code WITH_KEY} and the headers have no key, the client makes one
  * @param place the data that it is about; such a call may be a line of a multi request
  * @param takesTimeout true if the client adds the parameter {@code timeout}
  */
@@ -37,22 +39,9 @@ record Call(
     this(method, path, headers, body, repeat, place, takesTimeout, Tracing.Span.NONE);
   }
 
-  /** Says how a call is repeated after an attempt of unknown outcome. */
-  enum Repeat {
-    /** It changes nothing. */
-    READ,
-    /** A second attempt does no harm. */
-    FREELY,
-    /** It has an idempotency key, if its keyspace takes one. */
-    WITH_KEY,
-    NEVER
-  }
-
   /** Names a keyspace, and a key in it if the call is about one partition. */
   record Place(String keyspace, Optional<String> key) {}
 
-  static final String KEY_HEADER = "Idempotency-Key";
-  static final String AGE_HEADER = "X-Attempt-Age";
   static final Optional<Place> SERVICES = Optional.of(new Place("_services", Optional.empty()));
 
   private static final List<String> METHODS = List.of("GET", "PUT", "POST", "PATCH", "DELETE");

@@ -1,5 +1,6 @@
 package folkmoot.client;
 
+import folkmoot.client.transport.Repeat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +29,7 @@ record CrdtKey(
           body.put("op", op);
           Call call = route.apply("POST", "/ops");
           return Call.of("POST", call.path(), Values.plain(body), call.place())
-              .repeated(Call.Repeat.NEVER)
+              .repeated(Repeat.NEVER)
               .withParameter("w", nodes);
         },
         response -> null);

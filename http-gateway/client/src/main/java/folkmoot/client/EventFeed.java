@@ -2,6 +2,7 @@ package folkmoot.client;
 
 import folkmoot.client.tracing.Tracing;
 import folkmoot.client.transport.AnswerCheck;
+import folkmoot.client.transport.AttemptResult;
 import folkmoot.client.transport.LongestWait;
 import folkmoot.client.transport.Request;
 import folkmoot.client.transport.Response;
@@ -175,7 +176,7 @@ final class EventFeed implements Pages<EventFeed.Event>, Cluster.Open {
     if (problem.isPresent()) {
       cluster.nodes().failed(node);
       resume(FolkmootException.invalidAnswer(response.status(), problem.get().message()));
-    } else if (Backoff.mayPass(response.status())) {
+    } else if (AttemptResult.isTemporary(response.status())) {
       cluster.nodes().refused(node, response);
       resume(FolkmootException.of(response), backoff.next(response, cluster.nodes().count()));
     } else {

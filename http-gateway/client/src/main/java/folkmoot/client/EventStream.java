@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonNode;
 import folkmoot.client.transport.Bundle;
+import folkmoot.client.transport.Repeat;
 import folkmoot.client.transport.Response;
 import java.time.Instant;
 import java.util.List;
@@ -113,7 +114,7 @@ public final class EventStream {
         append(
             body,
             (alone, call) ->
-                alone.ask(() -> call.get().repeated(Call.Repeat.FREELY), EventStream::versionIn));
+                alone.ask(() -> call.get().repeated(Repeat.FREELY), EventStream::versionIn));
     return Calls.cancelling(
         appended,
         appended.exceptionallyCompose(
@@ -234,8 +235,7 @@ public final class EventStream {
     CompletableFuture<Long> deletion =
         calls.deleteAll(
             () ->
-                Call.of("DELETE", pathInKeyspace("An erasure"), "", place)
-                    .repeated(Call.Repeat.FREELY));
+                Call.of("DELETE", pathInKeyspace("An erasure"), "", place).repeated(Repeat.FREELY));
     return Calls.cancelling(deletion, deletion.thenApply(deleted -> null));
   }
 

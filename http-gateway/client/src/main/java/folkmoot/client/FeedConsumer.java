@@ -1,5 +1,6 @@
 package folkmoot.client;
 
+import folkmoot.client.transport.Repeat;
 import folkmoot.client.transport.Response;
 import folkmoot.entity.EntityEvent;
 import folkmoot.entity.EntityType;
@@ -135,7 +136,7 @@ final class FeedConsumer implements AutoCloseable, Cluster.Open {
 
   private CompletableFuture<Response> put(Map<String, String> body) {
     Call call = Call.of("PUT", path, Values.plain(body), Optional.empty());
-    return calls.run(() -> call.repeated(Call.Repeat.FREELY));
+    return calls.run(() -> call.repeated(Repeat.FREELY));
   }
 
   private static boolean hasCode(CompletionException failed, String code) {

@@ -1,5 +1,6 @@
 package folkmoot.client;
 
+import folkmoot.client.transport.Repeat;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
@@ -77,7 +78,7 @@ public final class HeldLock {
         .run(
             () ->
                 Call.of("DELETE", path + "?fencingToken=" + token, "", Call.SERVICES)
-                    .repeated(Call.Repeat.FREELY));
+                    .repeated(Repeat.FREELY));
   }
 
   /** Begins to renew. A grant that has taken long is renewed first. */
@@ -133,7 +134,7 @@ public final class HeldLock {
     return calls
         .cluster()
         .run(
-            Call.of("POST", path + "/renew", body, Call.SERVICES).repeated(Call.Repeat.FREELY),
+            Call.of("POST", path + "/renew", body, Call.SERVICES).repeated(Repeat.FREELY),
             limit,
             response -> {})
         .thenAccept(

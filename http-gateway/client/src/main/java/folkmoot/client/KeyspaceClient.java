@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import folkmoot.client.transport.Bundle;
+import folkmoot.client.transport.Repeat;
 import folkmoot.client.transport.Response;
 import folkmoot.entity.EntityEvent;
 import folkmoot.entity.EntityRef;
@@ -176,7 +177,7 @@ public final class KeyspaceClient {
   /** Runs a transaction. In a Raft keyspace its keys may be in any partitions. */
   public CompletableFuture<TxnResult> transact(Txn txn) {
     // An idempotency key would make the nodes store all that it reads.
-    Call.Repeat repeat = txn.mayWrite() ? Call.Repeat.WITH_KEY : Call.Repeat.READ;
+    Repeat repeat = txn.mayWrite() ? Repeat.WITH_KEY : Repeat.READ;
     return calls.ask(
         () ->
             Call.of("POST", path() + "/txn", txn.body(calls.values()), place(txn.anyKey()))

@@ -1,5 +1,7 @@
 package folkmoot.client;
 
+import folkmoot.client.transport.Repeat;
+import folkmoot.client.transport.RetryRule;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -80,8 +82,8 @@ final class LockAttempt {
         .run(
             () ->
                 Call.of("PUT", path(), body, Call.SERVICES)
-                    .withHeader(Call.KEY_HEADER, key)
-                    .repeated(Call.Repeat.FREELY))
+                    .withHeader(RetryRule.KEY_HEADER, key)
+                    .repeated(Repeat.FREELY))
         .thenApply(
             grant -> {
               // An earlier attempt has got the lock, and its time has run since.

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import folkmoot.client.transport.CallStamps;
 import folkmoot.client.transport.Request;
 import folkmoot.client.transport.Response;
+import folkmoot.client.transport.RetryRule;
 import folkmoot.client.transport.Transport;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -58,11 +59,11 @@ final class MultiRequest {
   record Line(Request request, Answer answer, long queuedNanos) {
     /** A repetition has grown older in the queue. */
     Request requestNow() {
-      String age = request.headers().get(Call.AGE_HEADER);
+      String age = request.headers().get(RetryRule.AGE_HEADER);
       if (age == null) return request;
       Map<String, String> headers = new HashMap<>(request.headers());
       headers.put(
-          Call.AGE_HEADER,
+          RetryRule.AGE_HEADER,
           Long.toString(Long.parseLong(age) + (System.nanoTime() - queuedNanos) / 1_000_000));
       return new Request(request.method(), request.path(), headers, request.body(), true);
     }

@@ -3,6 +3,7 @@ package folkmoot.client;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import folkmoot.client.transport.Bundle;
+import folkmoot.client.transport.RetryRule;
 import folkmoot.entity.EntityEvent;
 import folkmoot.entity.EntityRef;
 import folkmoot.entity.EntityType;
@@ -45,7 +46,7 @@ record RemoteEntity<C, S, R>(Calls calls, String keyspace, EntityType<C, S, R> t
 
   @Override
   public CompletableFuture<R> ask(C command, String idempotencyKey) {
-    return ask(command, call -> call.withHeader(Call.KEY_HEADER, idempotencyKey));
+    return ask(command, call -> call.withHeader(RetryRule.KEY_HEADER, idempotencyKey));
   }
 
   @Override
@@ -53,7 +54,7 @@ record RemoteEntity<C, S, R>(Calls calls, String keyspace, EntityType<C, S, R> t
     return ask(
         command,
         call ->
-            call.withHeader(Call.KEY_HEADER, idempotencyKey)
+            call.withHeader(RetryRule.KEY_HEADER, idempotencyKey)
                 .withParameter("remember", TimeUnit.MILLISECONDS.convert(remember)));
   }
 

@@ -1,5 +1,6 @@
 package folkmoot.client;
 
+import folkmoot.client.transport.AttemptResult;
 import folkmoot.client.transport.Response;
 import folkmoot.entity.EntityType;
 import java.time.Duration;
@@ -116,7 +117,7 @@ final class StateWait<S> implements Cluster.Open {
   }
 
   private static boolean mayPass(FolkmootException refusal) {
-    return Backoff.mayPass(refusal.status())
+    return AttemptResult.isTemporary(refusal.status())
         || refusal.code().equals("no_answer")
         || refusal.code().equals(FolkmootException.TOO_MANY_CALLS);
   }

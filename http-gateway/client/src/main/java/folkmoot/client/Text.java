@@ -1,5 +1,6 @@
 package folkmoot.client;
 
+import folkmoot.client.transport.RetryRule;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.Optional;
@@ -59,7 +60,7 @@ final class Text {
               + " has "
               + value.length()
               + " characters, and at most "
-              + (name.equals(Call.KEY_HEADER) ? 255 : 8192)
+              + (name.equals(RetryRule.KEY_HEADER) ? 255 : 8192)
               + " are allowed",
           null);
     return value;

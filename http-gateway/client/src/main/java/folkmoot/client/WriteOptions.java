@@ -1,6 +1,7 @@
 package folkmoot.client;
 
 import folkmoot.client.transport.Bundle;
+import folkmoot.client.transport.RetryRule;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
@@ -40,7 +41,7 @@ public final class WriteOptions {
    * Names the write, so that a later call with the same key gets its answer and changes nothing.
    */
   public static WriteOptions idempotencyKey(String key) {
-    return header(Call.KEY_HEADER, key);
+    return header(RetryRule.KEY_HEADER, key);
   }
 
   /** Replaces exactly the {@link Siblings} that came with this context. */

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import folkmoot.client.transport.CallStamps;
 import folkmoot.client.transport.Request;
 import folkmoot.client.transport.Response;
+import folkmoot.client.transport.RetryRule;
 import folkmoot.client.transport.Transport;
 import java.io.IOException;
 import java.time.Duration;
@@ -144,9 +145,9 @@ class AttemptsTest {
                     .map(Request::headers)
                     .map(
                         each ->
-                            each.containsKey(Call.AGE_HEADER)
+                            each.containsKey(RetryRule.AGE_HEADER)
                                 ? "a"
-                                : each.containsKey(Call.KEY_HEADER) ? "k" : "-")
+                                : each.containsKey(RetryRule.KEY_HEADER) ? "k" : "-")
                     .toList()))
         .isEqualTo(headers);
     for (int attempt = 1; attempt < headers.length(); attempt++)
@@ -157,7 +158,7 @@ class AttemptsTest {
                 CallStamps.HEADER, sent.get(attempt - 1).headers().get(CallStamps.HEADER));
     assertThat(
             sent.stream()
-                .map(request -> request.headers().get(Call.KEY_HEADER))
+                .map(request -> request.headers().get(RetryRule.KEY_HEADER))
                 .filter(key -> key != null)
                 .distinct())
         .hasSize(1);
@@ -181,7 +182,7 @@ class AttemptsTest {
           .hasMessageEndingWith(writes ? "(unauthorized, outcome unknown)" : "(unauthorized)");
     }
     assertThat(sent)
-        .extracting(request -> request.headers().containsKey(Call.KEY_HEADER))
+        .extracting(request -> request.headers().containsKey(RetryRule.KEY_HEADER))
         .containsExactly(writes, writes);
   }
 

@@ -14,11 +14,8 @@ import java.util.function.Supplier;
 public final class CallStamps {
   public static final String HEADER = "X-Call-Stamp";
 
-  /** A refusal has the time of its partition in this field, in milliseconds. */
-  public static final String LOG_TIME = "logTime";
-
-  private static final String TOO_OLD = "stamp_too_old";
-  private static final String TOO_NEW = "stamp_too_new";
+  /** Stands for a stamp that a call does not have. */
+  public static final long NONE = 0;
 
   /** The wall clock may be so far ahead of the partition without causing a refusal. */
   private static final long WALL_MARGIN_MICROS = 1_000_000;
@@ -51,50 +48,34 @@ public final class CallStamps {
     return now.getEpochSecond() * 1_000_000 + now.getNano() / 1000;
   }
 
-  /** Tells whether an error code refuses a stamp. */
-  public static boolean isRefusal(String code) {
-    return code.equals(TOO_OLD) || code.equals(TOO_NEW);
-  }
-
   /** Returns the stamp of a new call. Its partition may have any name that others do not have. */
-  public Stamp next(Supplier<String> partition) {
+  public long next(Supplier<String> partition) {
     Long latest = latestOffset;
-    return new Stamp(
+    return Math.max(
+        1,
         latest == null
             ? wallMicros.getAsLong() - WALL_MARGIN_MICROS
             : micros() + offsets.getOrDefault(partition.get(), latest));
   }
 
-  private long micros() {
-    return nanos.getAsLong() / 1000;
+  /**
+   * Learns the time of a partition that has refused a stamp, and returns a stamp that fits it.
+   * Returns {@link #NONE} for any other result.
+   */
+  public long learn(Supplier<String> partition, AttemptResult result) {
+    if (!result.refusesStamp()) return NONE;
+    boolean isTooNew = result.isStampTooNew();
+    long told = result.logMillis() * 1000 - micros() - (isTooNew ? DRIFT_MARGIN_MICROS : 0);
+    if (offsets.size() > MAX_PARTITIONS) offsets.clear();
+    // A refusal that was long under way tells an older time than one that came before it.
+    long offset =
+        offsets.merge(
+            partition.get(), told, (known, any) -> isTooNew ? told : Math.max(known, told));
+    latestOffset = offset;
+    return Math.max(1, micros() + offset);
   }
 
-  /** The stamp of one call. Only one thread at a time may use it. */
-  public final class Stamp {
-    private long value;
-
-    private Stamp(long value) {
-      this.value = value;
-    }
-
-    public long value() {
-      return Math.max(1, value);
-    }
-
-    /**
-     * Learns from a refusal, and tells whether another attempt can succeed. The stamp changes only
-     * while no attempt can have been applied.
-     */
-    public boolean onRefusal(String partition, String code, long logMillis, boolean mayBeApplied) {
-      boolean isTooNew = code.equals(TOO_NEW);
-      long told = logMillis * 1000 - micros() - (isTooNew ? DRIFT_MARGIN_MICROS : 0);
-      if (offsets.size() > MAX_PARTITIONS) offsets.clear();
-      // A refusal that was long under way tells an older time than one that came before it.
-      long offset =
-          offsets.merge(partition, told, (known, any) -> isTooNew ? told : Math.max(known, told));
-      latestOffset = offset;
-      if (!mayBeApplied) value = micros() + offset;
-      return !mayBeApplied || isTooNew;
-    }
+  private long micros() {
+    return nanos.getAsLong() / 1000;
   }
 }

@@ -10,35 +10,39 @@ class CallStampsTest {
   private long nanos;
   private final CallStamps stamps = new CallStamps(() -> WALL_MICROS, () -> nanos);
 
-  private CallStamps.Stamp next(String partition) {
+  private long next(String partition) {
     return stamps.next(() -> partition);
   }
 
+  private long learn(String partition, String code, long logMillis) {
+    return stamps.learn(
+        () -> partition,
+        new AttemptResult(AttemptResult.Kind.ERROR, 409, code, "not_applied", logMillis));
+  }
+
   @Test
-  void aStampChangesOnlyWhileNoAttemptCanHaveBeenApplied() {
-    CallStamps.Stamp stamp = next("a");
-    assertThat(stamp.value()).isEqualTo(WALL_MICROS - 1_000_000);
-    assertThat(stamp.onRefusal("a", "stamp_too_new", 5000, false)).isTrue();
-    assertThat(stamp.value()).isEqualTo(4_900_000);
-    assertThat(stamp.onRefusal("a", "stamp_too_new", 4000, true)).as("time may reach it").isTrue();
-    assertThat(stamp.onRefusal("a", "stamp_too_old", 7000, true)).isFalse();
-    assertThat(stamp.value()).isEqualTo(4_900_000);
+  void aStampFollowsTheWallClockUntilOneIsRefused() {
+    assertThat(learn("a", "lock_held", 5000)).isEqualTo(CallStamps.NONE);
+    assertThat(next("a")).isEqualTo(WALL_MICROS - 1_000_000);
+    assertThat(learn("a", "stamp_too_new", 5000)).isEqualTo(4_900_000);
+    assertThat(next("a")).isEqualTo(4_900_000);
+    assertThat(learn("a", "stamp_too_new", 4000)).isEqualTo(3_900_000);
   }
 
   @Test
   void eachPartitionHasItsOwnTimeAndOthersTakeTheLatest() {
-    next("a").onRefusal("a", "stamp_too_old", 5000, false);
-    next("b").onRefusal("b", "stamp_too_old", 80_000, false);
+    learn("a", "stamp_too_old", 5000);
+    learn("b", "stamp_too_old", 80_000);
     nanos += 2_000_000;
-    assertThat(next("a").value()).isEqualTo(5_002_000);
-    assertThat(next("b").value()).isEqualTo(80_002_000);
-    assertThat(next("c").value()).isEqualTo(80_002_000);
+    assertThat(next("a")).isEqualTo(5_002_000);
+    assertThat(next("b")).isEqualTo(80_002_000);
+    assertThat(next("c")).isEqualTo(80_002_000);
   }
 
   @Test
   void aDelayedRefusalDoesNotSetTheTimeBack() {
-    next("a").onRefusal("a", "stamp_too_old", 5000, false);
-    next("a").onRefusal("a", "stamp_too_old", 4000, false);
-    assertThat(next("a").value()).isEqualTo(5_000_000);
+    learn("a", "stamp_too_old", 5000);
+    learn("a", "stamp_too_old", 4000);
+    assertThat(next("a")).isEqualTo(5_000_000);
   }
 }

@@ -2,7 +2,10 @@ package folkmoot.node.simulation;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import folkmoot.client.transport.AttemptResult;
 import folkmoot.client.transport.CallStamps;
+import folkmoot.client.transport.CallState.Next;
+import folkmoot.client.transport.Repeat;
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.client.BundlePart;
 import folkmoot.gateway.client.BundleRule;
@@ -146,14 +149,31 @@ final class BundleJudge {
   private static final class Call {
     final String key;
     final Operation.Write write;
+    final SimulatedCall attempts;
     boolean isDone;
+
+    /** The judge sees this in the answers, without the rule of the client. */
     boolean isUncertain;
+
     int timeouts;
     Optional<ClientReply> reply = Optional.empty();
 
-    Call(String key, Operation.Write write) {
+    Call(String key, Operation.Write write, SimulatedCall attempts) {
       this.key = key;
       this.write = write;
+      this.attempts = attempts;
+    }
+
+    /**
+     * The client would send a call alone that leaves its bundle, so the bundle must not apply it.
+     */
+    void onResult(AttemptResult result) {
+      Next next = attempts.after(result);
+      isDone = next != Next.AGAIN && next != Next.AT_ONCE;
+    }
+
+    boolean mayBeApplied() {
+      return isUncertain && (attempts.next() == Next.UNKNOWN || attempts.next() == Next.AGAIN);
     }
   }
 
@@ -161,15 +181,12 @@ final class BundleJudge {
   private final class Run {
     private final long number;
     private final Optional<CallStamps> stamps;
-    private final Optional<CallStamps.Stamp> stamp;
-    private final long beganMillis = world.nowMillis();
     private final List<Call> calls = new ArrayList<>();
     private boolean wasRefusedInPart;
     private boolean wasSplit;
 
     Run(long number, Optional<CallStamps> stamps) {
       this.stamps = stamps;
-      this.stamp = stamps.map(all -> all.next(() -> KEYSPACE));
       this.number = number;
       for (int position = 0; position < CALLS; position++) calls.add(draw(position));
     }
@@ -179,11 +196,15 @@ final class BundleJudge {
     }
 
     private Call draw(int position) {
+      // The calls begin at the same time, so they get the same stamp.
+      SimulatedCall attempts =
+          new SimulatedCall(world.cluster(), Repeat.IN_BUNDLE, counter(0), stamps, () -> KEYSPACE);
       int which = world.chance().nextInt(COUNTERS + 2);
       if (which < COUNTERS)
         return new Call(
             counter(which),
-            new Operation.Increment(counter(which), 1L << (DIGIT_BITS * position), MAJORITY));
+            new Operation.Increment(counter(which), 1L << (DIGIT_BITS * position), MAJORITY),
+            attempts);
       String key = number + (which == COUNTERS ? "/first" : "/absent");
       Operation.Put put =
           new Operation.Put(key, Integer.toString(position).getBytes(UTF_8), MAJORITY);
@@ -191,7 +212,8 @@ final class BundleJudge {
           key,
           which == COUNTERS
               ? new Operation.Conditional(Precondition.absent(), put)
-              : new Operation.Delete(key, MAJORITY));
+              : new Operation.Delete(key, MAJORITY),
+          attempts);
     }
 
     void attempt() {
@@ -202,7 +224,8 @@ final class BundleJudge {
     private List<BundlePart> writes(Keyspace keyspace) {
       // A node with lower limits refuses a call that another one may have taken.
       if (world.chance().nextInt(6) == 0) {
-        calls.get(world.chance().nextInt(CALLS)).isDone = true;
+        Call refused = calls.get(world.chance().nextInt(CALLS));
+        if (!refused.isDone) refused.onResult(SimulatedCall.notApplied(413, "too_large"));
         wasRefusedInPart = true;
       }
       BundleSplit split = newSplit(keyspace);
@@ -213,12 +236,16 @@ final class BundleJudge {
             call.key,
             call.write instanceof Operation.Delete,
             call.isDone ? Optional.empty() : Optional.of(call.write));
+      // The gateway adds the timeout to the age.
       Optional<Long> age =
-          Optional.of(1 + world.nowMillis() - beganMillis + TIMEOUT.toMillis())
-              .filter(any -> calls.stream().anyMatch(call -> call.isUncertain));
-      Digest name = Digest.of(counter(0).getBytes(UTF_8));
-      return split.writes(
-          new IdempotencyKey(name, name, age, stamp.map(CallStamps.Stamp::value)), MAJORITY);
+          calls.stream()
+              .flatMap(call -> call.attempts.ageMillis().stream())
+              .max(Long::compare)
+              .map(millis -> millis + TIMEOUT.toMillis());
+      SimulatedCall shared =
+          calls.stream().filter(call -> !call.isDone).findFirst().orElse(calls.get(0)).attempts;
+      Digest name = Digest.of(shared.key().getBytes(UTF_8));
+      return split.writes(new IdempotencyKey(name, name, age, shared.stamp()), MAJORITY);
     }
 
     private void onWritten(BundlePart part, Optional<Answer> sent) {
@@ -230,14 +257,8 @@ final class BundleJudge {
         world.log().check(false, "bundle %d: calls get the outcomes of others", number);
         return;
       }
-      Optional<ClientReply.Conflict> refusal = answer.flatMap(LateCalls::refusal);
-      if (refusal.isPresent()) {
-        // The client would send these calls alone, so they must stay unapplied if they seem so.
-        world.count(refusal.get().code());
-        stamp
-            .orElseThrow()
-            .onRefusal(KEYSPACE, refusal.get().code(), refusal.get().logTime().orElseThrow(), true);
-      } else if (whole instanceof ClientReply.Conflict conflict)
+      AttemptResult result = answer.map(SimulatedCall::resultOf).orElse(AttemptResult.NO_ANSWER);
+      if (whole instanceof ClientReply.Conflict conflict && !result.refusesStamp())
         world
             .log()
             .check(
@@ -250,13 +271,13 @@ final class BundleJudge {
         world.count("bundle_repeated");
       for (int at = 0; at < positions.length; at++) {
         Call call = calls.get(positions[at]);
-        call.isDone = replies.isPresent() || whole instanceof ClientReply.Conflict;
+        call.onResult(result);
         if (replies.isPresent()) call.reply = Optional.of(replies.get().get(at));
         else call.isUncertain |= mayBeApplied(answer);
         // No child can answer for an entry that its parent had with other calls, so the user gives
         // up.
         if (wasSplit && answer.orElse(null) instanceof Answer.Timeout)
-          call.isDone = ++call.timeouts == MOST_TIMEOUTS;
+          call.isDone |= ++call.timeouts == MOST_TIMEOUTS;
         wasRefusedInPart |= call.timeouts == MOST_TIMEOUTS;
       }
     }
@@ -333,7 +354,7 @@ final class BundleJudge {
           isIncrement
               ? digit(value.orElse(0L), position)
               : value.filter(first -> first == position).stream().count();
-      if (reply == null) return times <= (call.isUncertain ? 1 : 0);
+      if (reply == null) return times <= (call.mayBeApplied() ? 1 : 0);
       if (reply instanceof ClientReply.Counted counted)
         return isIncrement && times == 1 && digit(counted.value(), position) == 1;
       if (reply instanceof ClientReply.Written) return !isIncrement && times == 1;

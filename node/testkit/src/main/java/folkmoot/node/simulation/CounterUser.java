@@ -2,7 +2,10 @@ package folkmoot.node.simulation;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import folkmoot.client.transport.AttemptResult;
 import folkmoot.client.transport.CallStamps;
+import folkmoot.client.transport.CallState.Next;
+import folkmoot.client.transport.Repeat;
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.client.BundlePart;
 import folkmoot.gateway.client.RequestOptions;
@@ -34,7 +37,7 @@ import java.util.function.Consumer;
 
 /**
  * Increments and reads counters in all ways that a client has: by transactions across partitions,
- * alone, in bundles and in scans. It repeats a write with its idempotency key until it is answered.
+ * alone, in bundles and in scans. It repeats a write for as long as the rule of the clients says.
  */
 final class CounterUser {
   /** Names the version that an increment has given to a counter. */
@@ -93,7 +96,8 @@ final class CounterUser {
     List<String> chosen = new ArrayList<>(counters);
     Collections.shuffle(chosen, world.chance());
     switch (world.chance().nextInt(13)) {
-      case 12 -> incrementOnce(chosen.get(0));
+      case 12 ->
+          increment(new SimulatedCall(world.cluster(), Repeat.NEVER), chosen.get(0), this::next);
       case 0 -> incrementAlone(chosen.get(0), this::next);
       case 1, 2 ->
           read(new Operation.Read(chosen.get(0), ReadLevel.STRONG, 0), chosen.subList(0, 1));
@@ -137,6 +141,7 @@ final class CounterUser {
     Transaction transaction = new Transaction(compare, steps, otherwise, 1 << 10);
     long invoked = cross.nowNanos();
     insist(
+        newCall(Repeat.WITH_KEY),
         (options, answer) ->
             cross.execute(
                 new Operation.Transact(transaction, CrossWorld.MAJORITY), options, answer),
@@ -182,8 +187,14 @@ final class CounterUser {
   }
 
   private void incrementAlone(String counter, Runnable then) {
+    increment(newCall(Repeat.WITH_KEY), counter, then);
+  }
+
+  /** A call without an idempotency key is repeated after a refusal, so that must be true. */
+  private void increment(SimulatedCall call, String counter, Runnable then) {
     long invoked = cross.nowNanos();
     insist(
+        call,
         (options, answer) ->
             cross.execute(
                 new Operation.Increment(counter, 1, CrossWorld.MAJORITY), options, answer),
@@ -192,20 +203,6 @@ final class CounterUser {
         answer -> {
           noteIncrement(counter, invoked, answer.reply());
           then.run();
-        });
-  }
-
-  /** Makes one attempt without an idempotency key, so a refusal must be the last word. */
-  private void incrementOnce(String counter) {
-    long invoked = cross.nowNanos();
-    cross.execute(
-        new Operation.Increment(counter, 1, CrossWorld.MAJORITY),
-        RequestOptions.of(Duration.ofMillis(500)),
-        answer -> {
-          if (answer.clientReply().orElse(null) instanceof ClientReply.Counted counted)
-            noteIncrement(counter, invoked, counted);
-          else if (CrossWorld.mayBeApplied(answer)) order.unknown(counter);
-          next();
         });
   }
 
@@ -223,7 +220,9 @@ final class CounterUser {
                 .toList(),
             CrossWorld.MAJORITY);
     long invoked = cross.nowNanos();
+    SimulatedCall call = newCall(Repeat.IN_BUNDLE);
     insist(
+        call,
         (options, answer) ->
             submit(
                 keys.get(0),
@@ -235,7 +234,7 @@ final class CounterUser {
                   else answer.accept(told);
                 }),
         keys,
-        this::next,
+        () -> incrementEachAlone(call.next() == Next.ALONE ? keys : List.of()),
         answer -> {
           Iterator<ClientReply> replies = BundlePart.replies(answer).orElseThrow().iterator();
           List<String> left = new ArrayList<>();
@@ -313,66 +312,65 @@ final class CounterUser {
         accesses);
   }
 
+  private SimulatedCall newCall(Repeat repeat) {
+    return new SimulatedCall(
+        world.cluster(), repeat, user + "#" + ++requests, stamps, () -> KEYSPACE);
+  }
+
   /**
-   * Repeats a write until it is answered, and loses some answers on purpose.
+   * Repeats a write until the rule ends it, and loses some answers on purpose.
    *
-   * @param onUnknown runs instead if the idempotency key may have been forgotten
+   * @param withoutAnswer runs instead if the call ends in any other way
    */
   private void insist(
+      SimulatedCall call,
       BiConsumer<RequestOptions, Consumer<Answer>> send,
       List<String> incremented,
-      Runnable onUnknown,
+      Runnable withoutAnswer,
       Consumer<Answer.Replied> onAnswer) {
-    Digest name = Digest.of((user + "#" + ++requests).getBytes(UTF_8));
-    long beganMillis = world.nowMillis();
-    Optional<CallStamps.Stamp> stamp = stamps.map(all -> all.next(() -> KEYSPACE));
     new Runnable() {
-      private boolean isUncertain;
-
       @Override
       public void run() {
-        Optional<Long> age =
-            Optional.of(1 + world.nowMillis() - beganMillis).filter(any -> isUncertain);
         Duration timeout =
             world.chance().nextBoolean() ? CrossWorld.TIMEOUT : Duration.ofMillis(250);
-        IdempotencyKey key =
-            new IdempotencyKey(name, name, age, stamp.map(CallStamps.Stamp::value));
-        RequestOptions options = RequestOptions.of(timeout).withKey(Optional.of(key));
+        RequestOptions options = RequestOptions.of(timeout).withKey(keyOf(call));
         if (late.isPresent() && late.get().holdsBack(() -> send.accept(options, unheard -> {})))
           onAttempt(new Answer.Timeout());
         else send.accept(options, this::onAttempt);
       }
 
       private void onAttempt(Answer answer) {
-        ClientReply reply = answer.clientReply().orElse(null);
-        boolean isAnswer = reply instanceof ClientReply.Ran || reply instanceof ClientReply.Counted;
-        Optional<ClientReply.Conflict> refusal = LateCalls.refusal(answer);
-        refusal.ifPresent(
-            told -> {
-              world.count(told.code());
-              stamp
-                  .orElseThrow()
-                  .onRefusal(KEYSPACE, told.code(), told.logTime().orElseThrow(), isUncertain);
-            });
-        if (refusal.isPresent() && !isUncertain) {
-          world.within(5, this);
-        } else if (reply instanceof ClientReply.Conflict conflict) {
-          world
-              .log()
-              .check(
-                  refusal.isPresent() || conflict.code().equals(Keyed.FORGOTTEN),
-                  "transactions: %s is told %s",
-                  user,
-                  reply);
-          incremented.forEach(order::unknown);
-          onUnknown.run();
-        } else if (isAnswer && world.chance().nextInt(8) > 0) {
-          onAnswer.accept((Answer.Replied) answer);
-        } else {
-          isUncertain |= CrossWorld.mayBeApplied(answer);
-          world.within(30, this);
+        AttemptResult result = SimulatedCall.resultOf(answer);
+        boolean isLost = result.equals(AttemptResult.SUCCESS) && world.chance().nextInt(8) == 0;
+        switch (call.after(isLost ? AttemptResult.NO_ANSWER : result)) {
+          case DONE -> onAnswer.accept((Answer.Replied) answer);
+          case AGAIN -> world.within(30, this);
+          case AT_ONCE -> world.within(5, this);
+          case ALONE, FAILED, UNKNOWN -> {
+            checkReason(call, result);
+            if (call.next() == Next.UNKNOWN) incremented.forEach(order::unknown);
+            withoutAnswer.run();
+          }
         }
       }
     }.run();
+  }
+
+  private static Optional<IdempotencyKey> keyOf(SimulatedCall call) {
+    return Optional.of(call.key())
+        .filter(key -> !key.isEmpty())
+        .map(key -> Digest.of(key.getBytes(UTF_8)))
+        .map(name -> new IdempotencyKey(name, name, call.ageMillis(), call.stamp()));
+  }
+
+  /** A call with an idempotency key gets its answer, unless its key or its stamp is too old. */
+  private void checkReason(SimulatedCall call, AttemptResult last) {
+    world
+        .log()
+        .check(
+            call.key().isEmpty() || last.refusesStamp() || last.code().equals(Keyed.FORGOTTEN),
+            "transactions: %s is told %s",
+            user,
+            last);
   }
 }

@@ -1,6 +1,9 @@
 package folkmoot.node.simulation;
 
+import folkmoot.client.transport.AttemptResult;
 import folkmoot.client.transport.CallStamps;
+import folkmoot.client.transport.CallState.Next;
+import folkmoot.client.transport.Repeat;
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.client.BundlePart;
 import folkmoot.gateway.client.CommandSplit;
@@ -19,7 +22,6 @@ import folkmoot.protocol.entity.EntityId;
 import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.entity.EntityLimits;
 import folkmoot.protocol.once.Digest;
-import folkmoot.protocol.once.Keyed;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,10 +34,10 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** Asks simulated nodes as the Java client does: any of them, again and again, with one key. */
+/** Asks simulated nodes as the Java client does: any of them, and again by the same rule. */
 final class EntityCalls {
   private static final Duration ATTEMPT = Duration.ofSeconds(2);
-  private static final long PATIENCE_NANOS = Duration.ofSeconds(20).toNanos();
+  private static final Duration PATIENCE = Duration.ofSeconds(20);
 
   private final EntityNodes nodes;
   private final Random chance;
@@ -91,6 +93,7 @@ final class EntityCalls {
     long invoked = nowNanos();
     new Attempts(
             entity,
+            newCall(Repeat.WITH_KEY, key, entity),
             (firstSentMillis, stamp) ->
                 new Operation.Ask(
                     entity.type(),
@@ -112,6 +115,11 @@ final class EntityCalls {
         .next();
   }
 
+  private SimulatedCall newCall(Repeat repeat, IdempotencyKey key, EntityId entity) {
+    return new SimulatedCall(
+        nodes.cluster, repeat, key.name().toString(), stamps, () -> nodes.groupOf(entity));
+  }
+
   /** One command of a bundle, and who is told how it has ended. */
   @SuppressWarnings("ArrayRecordComponent") // Nobody calls equals.
   record Bundled(EntityId entity, String command, byte[] body, Consumer<Result> then) {}
@@ -121,16 +129,20 @@ final class EntityCalls {
     IdempotencyKey key = new IdempotencyKey(new Digest(1, ++numbers), new Digest(1, numbers));
     long invoked = nowNanos();
     for (BundlePart part : divide(calls, nodes.created()).parts(key, 0)) {
+      SimulatedCall bundle =
+          newCall(Repeat.IN_BUNDLE, key, calls.get(part.positions()[0]).entity());
       Attempts attempts =
           new Attempts(
-              calls.get(part.positions()[0]).entity(),
+              bundle,
               (keyspace, firstSentMillis, stamp) ->
                   divide(calls, keyspace).parts(key.stamped(stamp), firstSentMillis).stream()
                       .filter(piece -> has(part, piece.positions()[0]))
                       .toList(),
               result -> {
                 for (int position : part.positions())
-                  onBundled(part, position, calls.get(position), invoked, result, count);
+                  if (bundle.next() == Next.ALONE)
+                    sendAlone(calls.get(position), receiptKey(part, position), invoked);
+                  else onBundled(part, position, calls.get(position), invoked, result, count);
               });
       // A proxy may repeat a request, and a copy may be delayed.
       if (chance.nextInt(4) == 0)
@@ -157,6 +169,25 @@ final class EntityCalls {
     return Arrays.binarySearch(part.positions(), position) >= 0;
   }
 
+  private static String receiptKey(BundlePart part, int position) {
+    Operation.Ask ask = (Operation.Ask) part.operation();
+    return CommandBundle.isBundle(ask)
+        ? AskedBundle.of(ask).commands().stream()
+            .filter(entry -> entry.position() == position)
+            .findFirst()
+            .orElseThrow()
+            .input()
+            .key()
+        : Asked.of(ask).key();
+  }
+
+  /** The judge then requires that the bundle has not applied the command. */
+  private void sendAlone(Bundled call, String keyInBundle, long invoked) {
+    nodes.judge.told(
+        new EntityJudge.Told(keyInBundle, invoked, nowNanos(), Optional.empty(), false));
+    ask(call.entity(), call.command(), call.body(), Optional.empty(), call.then());
+  }
+
   private void onBundled(
       BundlePart part,
       int position,
@@ -164,16 +195,7 @@ final class EntityCalls {
       long invoked,
       Result result,
       Consumer<String> count) {
-    Operation.Ask ask = (Operation.Ask) part.operation();
-    String key =
-        CommandBundle.isBundle(ask)
-            ? AskedBundle.of(ask).commands().stream()
-                .filter(entry -> entry.position() == position)
-                .findFirst()
-                .orElseThrow()
-                .input()
-                .key()
-            : Asked.of(ask).key();
+    String key = receiptKey(part, position);
     if (!(result.last().clientReply().orElse(null) instanceof ClientReply.EntityAnswer whole)) {
       tell(call.command() + " of " + call.entity(), key, invoked, result);
       call.then().accept(result);
@@ -185,11 +207,10 @@ final class EntityCalls {
             .findFirst();
     if (own.isEmpty()) {
       count.accept("left_out");
-      nodes.judge.told(new EntityJudge.Told(key, invoked, nowNanos(), Optional.empty(), false));
-      ask(call.entity(), call.command(), call.body(), Optional.empty(), call.then());
+      sendAlone(call, key, invoked);
       return;
     }
-    if (CommandBundle.isBundle(ask))
+    if (CommandBundle.isBundle((Operation.Ask) part.operation()))
       count.accept(whole.repeated() ? "bundled_repeated" : "bundled");
     ClientReply reply =
         new ClientReply.EntityAnswer(
@@ -223,6 +244,7 @@ final class EntityCalls {
   void read(EntityId entity, ReadLevel level, Consumer<Result> then) {
     new Attempts(
             entity,
+            new SimulatedCall(nodes.cluster, Repeat.READ),
             (firstSentMillis, stamp) -> new Operation.Read(EntityKeys.record(entity), level, 0),
             then)
         .next();
@@ -240,20 +262,18 @@ final class EntityCalls {
   }
 
   private final class Attempts {
-    private final EntityId entity;
+    private final SimulatedCall call;
     private final Pieces pieces;
     private final Consumer<Result> then;
-    private final long beganNanos = nowNanos();
-    private final Optional<CallStamps.Stamp> stamp;
     private int number;
-    private boolean isUncertain;
 
     Attempts(
         EntityId entity,
+        SimulatedCall call,
         BiFunction<Long, Optional<Long>, Operation> operation,
         Consumer<Result> then) {
       this(
-          entity,
+          call,
           (keyspace, firstSentMillis, stamp) ->
               List.of(
                   new BundlePart(
@@ -264,30 +284,30 @@ final class EntityCalls {
           then);
     }
 
-    Attempts(EntityId entity, Pieces pieces, Consumer<Result> then) {
-      this.entity = entity;
+    Attempts(SimulatedCall call, Pieces pieces, Consumer<Result> then) {
+      this.call = call;
       this.pieces = pieces;
       this.then = then;
-      this.stamp = stamps.map(all -> all.next(() -> nodes.groupOf(entity)));
     }
 
     /** Sends one more attempt after some time, whose answer nobody hears. */
     void duplicate(int delayMillis) {
-      isUncertain = true;
-      nodes.world.after(delayMillis, () -> send(-1, ageMillis()));
+      call.after(AttemptResult.NO_ANSWER);
+      nodes.world.after(delayMillis, () -> send(-1, ageMillis(), call.stamp()));
     }
 
     void next() {
       long ageMillis = ageMillis();
-      if (holdsBack.test(() -> send(-1, ageMillis))) onAnswer(number, new Answer.Timeout());
-      else send(number, ageMillis);
+      Optional<Long> stamp = call.stamp();
+      if (holdsBack.test(() -> send(-1, ageMillis, stamp))) onAnswer(number, new Answer.Timeout());
+      else send(number, ageMillis, stamp);
     }
 
     private long ageMillis() {
-      return (nowNanos() - beganNanos) / 1_000_000;
+      return call.ageMillis().orElse(0L);
     }
 
-    private void send(int attempt, long ageMillis) {
+    private void send(int attempt, long ageMillis, Optional<Long> stamp) {
       SimulatedMachine machine =
           nodes.cluster.members().get(chance.nextInt(nodes.cluster.members().size()));
       Optional<NodeActors> node = nodes.cluster.node(machine).map(running -> running.actors);
@@ -297,9 +317,7 @@ final class EntityCalls {
         nodes.world.after(1, () -> onAnswer(attempt, new Answer.Stopped()));
         return;
       }
-      List<BundlePart> sent =
-          pieces.of(
-              keyspace.get(), machine.wallMillis() - ageMillis, stamp.map(CallStamps.Stamp::value));
+      List<BundlePart> sent = pieces.of(keyspace.get(), machine.wallMillis() - ageMillis, stamp);
       List<Map.Entry<BundlePart, Answer>> answers = new ArrayList<>();
       for (BundlePart piece : sent)
         piece.submit(
@@ -316,7 +334,8 @@ final class EntityCalls {
     }
 
     /**
-     * Returns the answers of all pieces as one, or else a failure, after which all are repeated.
+     * Returns the answers of all pieces as one, or else a failure, after which all are repeated. A
+     * refusal of one piece says nothing of another that may be applied.
      */
     private Answer join(List<Map.Entry<BundlePart, Answer>> answers) {
       List<CommandBundle.Answer> all = new ArrayList<>();
@@ -324,9 +343,9 @@ final class EntityCalls {
       for (var each : answers) {
         if (!(each.getValue().clientReply().orElse(null)
             instanceof ClientReply.EntityAnswer told)) {
-          isUncertain |=
-              answers.stream().map(Map.Entry::getValue).anyMatch(CrossWorld::mayBeApplied);
-          return each.getValue();
+          return answers.stream().map(Map.Entry::getValue).anyMatch(CrossWorld::mayBeApplied)
+              ? new Answer.Timeout()
+              : each.getValue();
         }
         for (CommandBundle.Answer own : CommandSplit.answers(each.getKey(), told))
           if (has(each.getKey(), own.position())) all.add(own);
@@ -346,25 +365,11 @@ final class EntityCalls {
     private void onAnswer(int attempt, Answer answer) {
       if (attempt != number) return;
       number++;
-      ClientReply reply = answer.clientReply().orElse(null);
-      isUncertain |=
-          answer instanceof Answer.Timeout
-              || (reply instanceof ClientReply.Conflict conflict
-                  && conflict.code().equals(Keyed.FORGOTTEN));
-      boolean mayPass = reply == null || reply instanceof ClientReply.Overloaded;
-      Optional<ClientReply.Conflict> refusal = LateCalls.refusal(answer);
-      if (refusal.isPresent()) {
-        ClientReply.Conflict told = refusal.get();
-        nodes.cluster.machines().count(told.code());
-        mayPass =
-            stamp
-                .orElseThrow()
-                .onRefusal(
-                    nodes.groupOf(entity), told.code(), told.logTime().orElseThrow(), isUncertain);
-      }
-      if (mayPass && nowNanos() - beganNanos < PATIENCE_NANOS)
-        nodes.world.after(20 + chance.nextInt(200), this::next);
-      else then.accept(new Result(answer, isUncertain));
+      Next step = call.after(answer);
+      boolean isRepeated = step == Next.AGAIN || step == Next.AT_ONCE;
+      if (isRepeated && call.elapsed().compareTo(PATIENCE) < 0)
+        nodes.world.after(step == Next.AT_ONCE ? 1 : 20 + chance.nextInt(200), this::next);
+      else then.accept(new Result(answer, step != Next.DONE && call.mayBeApplied()));
     }
   }
 }

@@ -204,6 +204,7 @@ public final class GroupsSimulation extends SimulationDriver {
             RaftCluster.withBackOff(plan.nodes(), mostFactor())
                 .with(Archives.ruleOf(this, plan.nodes().archive())),
             Optional.of(hosting));
+    cluster.retries = plan.services().retries();
     cluster.hasManyGroups = plan.has(WorkloadKind.MANY_GROUPS);
     if (plan.has(REPAIRS)) cluster.offerRepairs(DiskLosses.drawOffer(random));
     faults = new RaftFaults(world, cluster, conditions, plan.selection(), RaftFault::strike);

@@ -1,11 +1,8 @@
 package folkmoot.node.simulation;
 
 import folkmoot.client.transport.CallStamps;
-import folkmoot.gateway.Answer;
 import folkmoot.gateway.client.StoreClient;
 import folkmoot.protocol.Format;
-import folkmoot.protocol.client.ClientReply;
-import java.util.Optional;
 import java.util.Random;
 
 /**
@@ -36,14 +33,6 @@ final class LateCalls {
   /** Stamps keep their promise only at nodes that know of their format. */
   static boolean knowsStamps(StoreClient node) {
     return node.keyspaces().level() >= Format.STAMPS.level();
-  }
-
-  /** Returns the refusal of a stamp, if the answer is one. */
-  static Optional<ClientReply.Conflict> refusal(Answer answer) {
-    return answer.clientReply().orElse(null) instanceof ClientReply.Conflict conflict
-            && conflict.logTime().isPresent()
-        ? Optional.of(conflict)
-        : Optional.empty();
   }
 
   /**

@@ -1,5 +1,6 @@
 package folkmoot.node.simulation;
 
+import folkmoot.client.transport.RetryRule;
 import folkmoot.gateway.client.BundleRule;
 import folkmoot.protocol.entity.EntityRules;
 import folkmoot.protocol.lock.LockRule;
@@ -14,7 +15,8 @@ public record ServiceRules(
     LockRule locks,
     StreamRule streams,
     SubscriptionRule subscriptions,
-    QueueRule queues) {
+    QueueRule queues,
+    RetryRule retries) {
   public static final ServiceRules STANDARD =
       new ServiceRules(
           BundleRule.STANDARD,
@@ -22,5 +24,6 @@ public record ServiceRules(
           LockRule.STANDARD,
           StreamRule.STANDARD,
           SubscriptionRule.STANDARD,
-          QueueRule.STANDARD);
+          QueueRule.STANDARD,
+          RetryRule.STANDARD);
 }

@@ -1,5 +1,6 @@
 package folkmoot.node.simulation;
 
+import folkmoot.client.transport.RetryRule;
 import folkmoot.node.catalog.CatalogCodec;
 import folkmoot.node.catalog.Keyspaces;
 import folkmoot.node.engine.Engine;
@@ -32,6 +33,9 @@ abstract class SimulatedCluster implements Machines.Processes, AutoCloseable {
   final Machines.World world;
   Optional<EntityNodes> entities = Optional.empty();
   Consumer<SimulatedEnvironment> onEnvironment = environment -> {};
+
+  /** The rule by which the clients of this cluster send a call again. */
+  RetryRule retries = RetryRule.STANDARD;
 
   /** The setting {@code max-format} of the nodes that start from now on. */
   Optional<Integer> maxFormat = Optional.empty();

@@ -222,7 +222,7 @@ public final class LateCommands implements AutoCloseable {
     world
         .findings()
         .check(
-            answers.stream().anyMatch(answer -> LateCalls.refusal(answer).isEmpty()),
+            answers.stream().anyMatch(answer -> !SimulatedCall.resultOf(answer).refusesStamp()),
             "not applied: the command was refused, and committed");
     return world.findings().violations();
   }

@@ -1,6 +1,10 @@
 package folkmoot.node.simulation;
 
+import folkmoot.client.transport.AttemptResult;
 import folkmoot.client.transport.CallStamps;
+import folkmoot.client.transport.CallState.Next;
+import folkmoot.client.transport.Repeat;
+import folkmoot.client.transport.RetryRule;
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.client.RangeDeletion;
 import folkmoot.gateway.client.RequestOptions;
@@ -38,18 +42,9 @@ import java.util.stream.IntStream;
  * that this attempt must not have changed.
  */
 public final class LateServiceCalls implements AutoCloseable {
-  /** Tells whether a client repeats a call whose stamp is refused. */
-  public interface ClientRule {
-    boolean repeats(CallStamps.Stamp stamp, ClientReply.Conflict refusal, boolean mayBeApplied);
-  }
-
-  public record Rules(LateCallRule calls, GrantRule grants, ClientRule client) {
+  public record Rules(LateCallRule calls, GrantRule grants, RetryRule client) {
     static final Rules STANDARD =
-        new Rules(
-            LateCallRule.STANDARD,
-            GrantRule.STANDARD,
-            (stamp, refusal, mayBeApplied) ->
-                stamp.onRefusal("", refusal.code(), refusal.logTime().orElseThrow(), mayBeApplied));
+        new Rules(LateCallRule.STANDARD, GrantRule.STANDARD, RetryRule.STANDARD);
   }
 
   enum Story {
@@ -202,11 +197,15 @@ public final class LateServiceCalls implements AutoCloseable {
 
   /** The answer to the first attempt is lost, and the client tries again a day later. */
   private void retryForgottenKey() {
-    CallStamps.Stamp ofCall =
-        new CallStamps(() -> 1000 * nodes.wallMillis(), world.time()::nowNanos).next(() -> "");
+    nodes.cluster.retries = rules.client();
+    CallStamps stamps = new CallStamps(() -> 1000 * nodes.wallMillis(), world.time()::nowNanos);
+    SimulatedCall call =
+        new SimulatedCall(nodes.cluster, Repeat.WITH_KEY, NAME, Optional.of(stamps), () -> "");
     Transaction increment = steps(new Step.Increment(NAME, 1));
-    Supplier<Answer> attempt = () -> submit(0, increment, keyed(Optional.empty(), ofCall.value()));
+    Supplier<Answer> attempt =
+        () -> submit(0, increment, keyed(Optional.empty(), call.stamp().orElseThrow()));
     requireSuccess(attempt.get());
+    call.after(AttemptResult.NO_ANSWER);
     skip(Duration.ofDays(1));
     // A new key drops those that have expired.
     IdempotencyKey other = new IdempotencyKey(new Digest(2, 2), KEY);
@@ -214,8 +213,9 @@ public final class LateServiceCalls implements AutoCloseable {
     expectNoChange(
         NAME,
         () -> {
-          ClientReply.Conflict refusal = LateCalls.refusal(attempt.get()).orElseThrow();
-          if (rules.client().repeats(ofCall, refusal, true)) requireSuccess(attempt.get());
+          AttemptResult refusal = SimulatedCall.resultOf(attempt.get());
+          if (!refusal.refusesStamp()) throw new AssertionError("The stamp is taken: " + refusal);
+          if (call.after(refusal) != Next.UNKNOWN) requireSuccess(attempt.get());
         });
   }
 

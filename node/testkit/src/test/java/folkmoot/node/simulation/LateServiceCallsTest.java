@@ -92,8 +92,7 @@ class LateServiceCallsTest {
         hunt(
             Story.RETRY_OF_A_FORGOTTEN_KEY,
             "a client takes a new stamp although an attempt may be applied",
-            (LateServiceCalls.ClientRule)
-                (stamp, refusal, mayBeApplied) -> SOUND.client().repeats(stamp, refusal, false)));
+            RetryMutantsTest.TAKES_NEW_STAMP));
   }
 
   @ParameterizedTest(name = "{0}")

@@ -21,6 +21,7 @@ import java.util.stream.LongStream;
  *   <li><b>{@code locks}, {@code merge}:</b> {@code StoreWorkloadsTest}.
  *   <li><b>bundles, transactions, entities:</b> {@code BundleSimulationTest}, {@code
  *       TransactionSimulationTest}, {@code EntitySimulationTest}.
+ *   <li><b>the retries of clients:</b> {@code RetryMutantsTest}.
  *   <li><b>restores, rollouts, events and erasures of entities:</b> {@code ControlMutantsTest}.
  *   <li><b>late attempts, played step by step:</b> {@code LateWritesTest}, {@code
  *       StampSimulationTest}, {@code LateServiceCallsTest}.

@@ -35,6 +35,7 @@ class MutantSeedsTest {
             StoreWorkloadsTest.hunts(),
             BundleSimulationTest.hunts(),
             TransactionSimulationTest.hunts(),
+            RetryMutantsTest.hunts(),
             LateWritesTest.hunts(),
             KeptPromisesTest.hunts(),
             StagedLoadsTest.hunts(),
