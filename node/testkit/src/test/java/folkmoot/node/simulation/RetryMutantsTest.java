@@ -5,6 +5,7 @@ import folkmoot.client.transport.CallState;
 import folkmoot.client.transport.CallState.Next;
 import folkmoot.client.transport.Repeat;
 import folkmoot.client.transport.RetryRule;
+import java.util.EnumSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,9 +20,8 @@ class RetryMutantsTest {
   static final RetryRule TAKES_NEW_STAMP =
       deciding(
           (call, result, newStamp) ->
-              result.refusesStamp() && call.repeat() == Repeat.WITH_KEY
-                  ? call.withStamp(newStamp).then(Next.AT_ONCE)
-                  : SOUND.after(call, result, newStamp));
+              SOUND.after(
+                  result.refusesStamp() ? call.withMayBeApplied(false) : call, result, newStamp));
 
   private static final RetryRule TRUSTS_SILENCE =
       deciding(
@@ -48,10 +48,9 @@ class RetryMutantsTest {
     return CallState.first(repeat, key, call.stamp()).withMayBeApplied(call.mayBeApplied());
   }
 
-  private static MutationTarget<GroupsSimulation.Plan> target(WorkloadKind... users) {
+  private static MutationTarget<GroupsSimulation.Plan> target(GroupsSimulation.Plan plan) {
     return new MutationTarget<>(
-        GroupsSimulation.Plan.of(1, 10, users),
-        (seed, plan) -> GroupsSimulation.run(seed, plan).violations());
+        plan, (seed, broken) -> GroupsSimulation.run(seed, broken).violations());
   }
 
   private static boolean hasStamps(long seed) {
@@ -59,15 +58,15 @@ class RetryMutantsTest {
   }
 
   static Stream<MutantHunt> hunts() {
-    var counters = target(WorkloadKind.TRANSACTIONS);
-    var bundles = target(WorkloadKind.BUNDLES);
-    // Only beside bundles or transactions do the commands of some seeds have stamps.
-    var entities = target(WorkloadKind.ENTITIES, WorkloadKind.BUNDLES);
+    var counters = target(GroupsSimulation.Plan.of(1, 10, WorkloadKind.TRANSACTIONS));
+    var bundles = target(GroupsSimulation.Plan.of(1, 10, WorkloadKind.BUNDLES));
+    var entities =
+        target(
+            GroupsSimulation.Plan.combined(
+                EnumSet.of(WorkloadKind.ENTITIES, WorkloadKind.CLOCK_JUMPS), Selection.ALL));
     return Stream.of(
         counters.hunt("retry: a write without an answer counts as not sent", TRUSTS_SILENCE),
-        entities
-            .on(RetryMutantsTest::hasStamps)
-            .hunt("retry: a command without an answer counts as not sent", TRUSTS_SILENCE),
+        entities.hunt("retry: a command without an answer counts as not sent", TRUSTS_SILENCE),
         counters
             .on(RetryMutantsTest::hasStamps)
             .hunt("retry: a write that may be applied takes a new stamp", TAKES_NEW_STAMP),
