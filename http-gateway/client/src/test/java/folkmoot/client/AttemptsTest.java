@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import folkmoot.client.transport.CallStamps;
 import folkmoot.client.transport.Request;
 import folkmoot.client.transport.Response;
+import folkmoot.client.transport.RetryRule;
 import folkmoot.client.transport.Transport;
 import java.io.IOException;
 import java.time.Duration;
@@ -107,12 +108,15 @@ class AttemptsTest {
           401:unauthorized:not_applied                         | unauthorized NOT_APPLIED               | k
           reset 401:unauthorized:not_applied                   | unauthorized UNKNOWN                   | ka
           reset 409:not_all_updated:not_applied                | not_all_updated UNKNOWN                | ka
+          reset 409:lock_held:not_applied                      | lock_held UNKNOWN                      | ka
+          reset 400:invalid_json:not_applied                   | invalid_json UNKNOWN                   | ka
           reset 409:not_an_integer:not_applied                 | not_an_integer NOT_APPLIED             | ka
           reset 504:idempotency_key_forgotten:unknown          | idempotency_key_forgotten UNKNOWN      | ka
           409:stamp_too_old:not_applied ok                     | ok                                     | kk
           reset 409:stamp_too_old:not_applied                  | idempotency_key_forgotten UNKNOWN      | ka
           reset 409:stamp_too_new:not_applied ok               | ok                                     | kaa
           400:not_offered:not_applied refused ok               | ok                                     | k--
+          reset 400:not_offered:not_applied 403:forbidden:     | forbidden NOT_APPLIED                  | ka-
           400:not_offered:not_applied reset                    | no_answer UNKNOWN                      | k-
           """)
   void theOutcomeIsThatOfAllAttempts(String script, String result, String headers) {
@@ -141,9 +145,9 @@ class AttemptsTest {
                     .map(Request::headers)
                     .map(
                         each ->
-                            each.containsKey(Call.AGE_HEADER)
+                            each.containsKey(RetryRule.AGE_HEADER)
                                 ? "a"
-                                : each.containsKey(Call.KEY_HEADER) ? "k" : "-")
+                                : each.containsKey(RetryRule.KEY_HEADER) ? "k" : "-")
                     .toList()))
         .isEqualTo(headers);
     for (int attempt = 1; attempt < headers.length(); attempt++)
@@ -154,7 +158,7 @@ class AttemptsTest {
                 CallStamps.HEADER, sent.get(attempt - 1).headers().get(CallStamps.HEADER));
     assertThat(
             sent.stream()
-                .map(request -> request.headers().get(Call.KEY_HEADER))
+                .map(request -> request.headers().get(RetryRule.KEY_HEADER))
                 .filter(key -> key != null)
                 .distinct())
         .hasSize(1);
@@ -178,7 +182,7 @@ class AttemptsTest {
           .hasMessageEndingWith(writes ? "(unauthorized, outcome unknown)" : "(unauthorized)");
     }
     assertThat(sent)
-        .extracting(request -> request.headers().containsKey(Call.KEY_HEADER))
+        .extracting(request -> request.headers().containsKey(RetryRule.KEY_HEADER))
         .containsExactly(writes, writes);
   }
 
