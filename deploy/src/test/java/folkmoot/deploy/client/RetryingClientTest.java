@@ -36,6 +36,7 @@ class RetryingClientTest {
           401:unauthorized:not_applied                        | PRECONDITION settled    | k
           lost 401:unauthorized:not_applied                   | UNKNOWN_OUTCOME open    | ka
           lost 404:keyspace_not_found:                        | UNKNOWN_OUTCOME open    | ka
+          lost 404:not_found:                                 | UNKNOWN_OUTCOME open    | ka
           lost 404:key_not_found:                             | NOT_FOUND settled       | ka
           lost 412:precondition_failed:not_applied            | PRECONDITION settled    | ka
           lost 409:lock_held:not_applied                      | PRECONDITION settled    | ka

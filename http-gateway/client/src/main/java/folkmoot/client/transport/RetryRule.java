@@ -65,13 +65,15 @@ public interface RetryRule {
         /**
          * Its commands go on after errors that the log does not store, such as a lock that is held
          * or an invalid line of a file. But tokens and keyspaces may have changed since an earlier
-         * attempt got through, and the error of a proxy has no code.
+         * attempt got through, an older node may lack the route, and the error of a proxy has no
+         * code.
          */
         @Override
         public boolean holdsForAllAttempts(AttemptResult error) {
           return error.status() != 401
               && error.status() != 403
-              && !Set.of("", "keyspace_not_found", "not_all_updated").contains(error.code());
+              && !Set.of("", "not_found", "keyspace_not_found", "not_all_updated")
+                  .contains(error.code());
         }
       };
 

@@ -5,6 +5,7 @@ import folkmoot.client.transport.CallState;
 import folkmoot.client.transport.CallState.Next;
 import folkmoot.client.transport.Repeat;
 import folkmoot.client.transport.RetryRule;
+import folkmoot.node.simulation.machine.SeededRandom;
 import java.util.EnumSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
