@@ -38,6 +38,8 @@ public final class FaultBody {
   }
 
   /**
+   * Reads the order from the body of a request.
+   *
    * @throws BadRequest if {@code text} is no JSON, or a field is unknown or not of its form
    */
   public static FaultOrder parse(byte[] text, int maxDepth) throws BadRequest {
