@@ -118,7 +118,7 @@ final class Proposals {
         new WriteCommands(
             replica.settings().group(),
             replica.self().nodeId(),
-            memory.sessions(),
+            replica.rules().session().keeping(memory.sessions()),
             memory.idempotencyKeys().atLevel(replica.facts().formatLevel()));
     return StoreCommandCodec.encode(commands.command(mark, write, copies));
   }

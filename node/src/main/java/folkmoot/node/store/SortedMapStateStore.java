@@ -80,6 +80,15 @@ public final class SortedMapStateStore extends RecordStateStore {
 
     private Function<String, Medium> others = group -> new Medium();
     private Consumer<List<String>> deleteOthers = groups -> {};
+    private Runnable onWrite = () -> {};
+    private Runnable onSync = () -> {};
+
+    /** Tells of each use for which a store on a real disk waits: a write of a page, or a sync. */
+    @Internal
+    public void onUse(Runnable write, Runnable sync) {
+      onWrite = write;
+      onSync = sync;
+    }
 
     /** Puts it on a disk with other media, by their groups. The children of its state go there. */
     @Internal
@@ -111,6 +120,7 @@ public final class SortedMapStateStore extends RecordStateStore {
     void stage(PersistentTree records, Progress progress) {
       staged = Optional.of(new State(records, progress));
       isStagedBySplit = true;
+      onSync.run();
     }
 
     /** Tells whether the staged state is a finished child of a split, and no fetched snapshot. */
@@ -361,6 +371,7 @@ public final class SortedMapStateStore extends RecordStateStore {
   public void flush() {
     checkOpen();
     requireRoom("flush");
+    medium.onSync.run();
     keep();
   }
 
@@ -374,12 +385,12 @@ public final class SortedMapStateStore extends RecordStateStore {
   /** Mostly does the whole of it: "already durable" is one of the things that may happen. */
   @Override
   public void startFlush() {
-    if (!medium.late || medium.writer != this) {
-      flush();
-      return;
-    }
     checkOpen();
     requireRoom("flush");
+    if (!medium.late || medium.writer != this) {
+      keep();
+      return;
+    }
     medium.begun.ifPresent(this::keep);
     medium.begun = Optional.of(state);
   }
@@ -424,6 +435,7 @@ public final class SortedMapStateStore extends RecordStateStore {
   @Override
   protected Progress replaceByStaged() {
     requireRoom("install a snapshot");
+    medium.onSync.run();
     state = medium.staged.orElseThrow();
     unstage();
     keep();
@@ -442,7 +454,10 @@ public final class SortedMapStateStore extends RecordStateStore {
         groups,
         rule,
         group -> medium.writer == this ? medium.others.apply(group) : new Medium(),
-        () -> requireRoom("fill a new partition"));
+        () -> {
+          requireRoom("fill a new partition");
+          medium.onWrite.run();
+        });
   }
 
   @Override
@@ -459,11 +474,14 @@ public final class SortedMapStateStore extends RecordStateStore {
     }
 
     @Override
-    protected void pieceEnds() {}
+    protected void pieceEnds() {
+      medium.onWrite.run();
+    }
 
     @Override
     protected void complete(Progress all) {
       requireRoom("take in a snapshot");
+      medium.onSync.run();
       if (medium.writer == SortedMapStateStore.this) {
         medium.staged = Optional.of(new State(records, all));
         medium.isStagedBySplit = false;

@@ -1,5 +1,6 @@
 package folkmoot.protocol.once;
 
+import folkmoot.protocol.Internal;
 import java.util.Optional;
 
 /** Decides whether a write of a session is applied: at most once (thesis §6.3). */
@@ -54,6 +55,12 @@ public interface SessionRule {
    */
   default boolean makesRoom(Optional<String> owner, Optional<String> opening) {
     return owner.equals(opening);
+  }
+
+  /** Returns the limits that a leader writes into the entry that opens a session. */
+  @Internal
+  default Keeping keeping(Keeping configured) {
+    return configured;
   }
 
   /** As the thesis has it; and an unknown session applies nothing. */

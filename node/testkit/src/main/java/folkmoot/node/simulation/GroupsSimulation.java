@@ -183,7 +183,7 @@ public final class GroupsSimulation extends SimulationDriver {
     int founders =
         scene.map(each -> each.fewestNodes() + random.nextInt(3)).orElse(conditions.nodes());
     IntFunction<RaftInvariants> ofVoters =
-        voters -> new RaftInvariants(log, voters, conditions.applied(), mostFactor());
+        voters -> new RaftInvariants(log, voters, conditions.applied(), TimeoutFactors.MOST);
     invariants.add(Keyspace.SYSTEM, ofVoters.apply(founders));
     catalogs = new CatalogJudge(log, invariants, ofVoters);
     hosting =
@@ -202,7 +202,7 @@ public final class GroupsSimulation extends SimulationDriver {
             world,
             conditions,
             invariants,
-            RaftCluster.withBackOff(plan.nodes(), mostFactor())
+            RealTimes.afterFaults(plan.nodes(), backsOff(), this::isCalm)
                 .with(Archives.ruleOf(this, plan.nodes().archive())),
             Optional.of(hosting));
     cluster.retries = plan.services().retries();
@@ -402,8 +402,12 @@ public final class GroupsSimulation extends SimulationDriver {
   }
 
   /** A vote on a slow disk can outlast every fixed timeout, so there the nodes always back off. */
-  private int mostFactor() {
-    return plan.has(SLOW_DISK) ? TimeoutFactors.MOST : RaftCluster.mostFactor(lots);
+  private boolean backsOff() {
+    return plan.has(SLOW_DISK) || RaftCluster.mostFactor(lots) > 1;
+  }
+
+  private boolean isCalm() {
+    return cluster.machines().isCalm;
   }
 
   private boolean movesCopies() {
@@ -420,7 +424,7 @@ public final class GroupsSimulation extends SimulationDriver {
     }
     if (!plan.isCombined()) go(Duration.ofSeconds(5));
     // After a back-off a damaged copy may be repaired only now, and its term deposes a leader.
-    boolean backsOff = mostFactor() > 1;
+    boolean backsOff = backsOff();
     if (backsOff || plan.isCombined()) awaited.add(settled::recovering);
     if (movesCopies() || plan.isCombined()) awaited.add(settled::unfinished);
     if (plan.isCombined()) awaited.add(() -> unserved().stream().map(Object::toString).toList());

@@ -203,6 +203,11 @@ public final class ScriptedCluster implements AutoCloseable {
     cluster.machines().slowDisk(member(node), (int) span.toMillis());
   }
 
+  /** From now on each sync of the disk takes so long. */
+  void slowSyncs(int node, Duration each) {
+    member(node).disk().staySlow((int) (each.toNanos() / 1000));
+  }
+
   /** Nothing that is asked of the disk from now on is done before that time is over. */
   public void hangDisk(int node, Duration span) {
     cluster.machines().hangDisk(member(node), (int) span.toMillis());

@@ -43,6 +43,7 @@ public final class MachineDisk {
   private long hangsUntilNanos;
   private long shownAtMost = Long.MAX_VALUE;
   private int lastingDelayMicros;
+  private final DiskUse use = new DiskUse();
 
   /**
    * @param owner the node's id
@@ -70,6 +71,7 @@ public final class MachineDisk {
     SortedMapStateStore.Medium medium = new SortedMapStateStore.Medium();
     medium.full(fullUntilNanos > time.nowNanos());
     if (late) medium.flushesLate();
+    medium.onUse(use::access, use::sync);
     medium.beside(this::medium, groups -> forget(groups::contains));
     media.put(group, medium);
     return medium;
@@ -125,6 +127,7 @@ public final class MachineDisk {
   /** A node is about to be started on it: it syncs again, and has the room that it has by now. */
   void starts() {
     files.showAtMost(shownAtMost);
+    files.countIn(use);
     fails = false;
     if (fullUntilNanos > time.nowNanos()) takeRoom();
     else giveRoom();
@@ -140,16 +143,23 @@ public final class MachineDisk {
     lastingDelayMicros = 0;
   }
 
-  /** Whoever writes to it waits for it: mostly a little, at times long. */
+  /**
+   * An actor that uses it waits for its thread before each step: mostly a little, at times long.
+   */
   long delayNanos() {
     long hangs = hangsUntilNanos - time.nowNanos();
     if (hangs > 0) return hangs + chance.nextInt(1_000_000);
     if (slowUntilNanos > time.nowNanos()) return (20 + chance.nextInt(480)) * 1_000_000L;
     long micros = chance.nextInt(20) == 0 ? chance.nextInt(30_000) : 1 + chance.nextInt(1_000);
-    return (lastingDelayMicros + micros) * 1000;
+    return micros * 1000;
   }
 
-  /** Each operation takes so much longer, until the disk is healed. */
+  /** Returns how long it takes for all that was asked of it since the last call. */
+  long takeUseNanos() {
+    return use.takeMicros(lastingDelayMicros) * 1000;
+  }
+
+  /** Each sync takes so long, until the disk is healed. See {@link DiskUse} for other uses. */
   public void staySlow(int micros) {
     log.note("the disk of %s stays slow by %s µs", owner, micros);
     lastingDelayMicros = micros;

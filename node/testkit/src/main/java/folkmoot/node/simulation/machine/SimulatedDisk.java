@@ -34,6 +34,7 @@ public final class SimulatedDisk implements Disk {
   private boolean nextSyncFails;
   private boolean stopped;
   private long operationsLeft = Long.MAX_VALUE;
+  private DiskUse use = new DiskUse();
 
   /** An empty disk. */
   public SimulatedDisk() {
@@ -112,6 +113,11 @@ public final class SimulatedDisk implements Disk {
   @Override
   public long usableBytes() {
     return full ? 0 : Math.min(usable, shownAtMost);
+  }
+
+  /** From now on it counts its syncs and reads there. */
+  void countIn(DiskUse counter) {
+    use = counter;
   }
 
   /** Tells of no more free space than this, however much is written. */
@@ -197,6 +203,7 @@ public final class SimulatedDisk implements Disk {
   @Override
   public void syncFolder() throws IOException {
     beginSync();
+    use.sync();
     for (FolderChange change : unsynced) change.applyTo(durable);
     unsynced.clear();
   }
@@ -266,6 +273,7 @@ public final class SimulatedDisk implements Disk {
     @Override
     public void read(long position, ByteBuffer into) throws IOException {
       requireOpen();
+      use.access();
       file.read(position, into);
     }
 
@@ -274,6 +282,8 @@ public final class SimulatedDisk implements Disk {
       requireOpen();
       if (full) writeApart(position, from);
       grow(position + from.remaining() - file.size());
+      // A step takes no time, so the sync must be paid before the step that reports it.
+      if (file.isSynced()) use.sync();
       file.write(position, from);
       count();
     }

@@ -115,6 +115,10 @@ final class SimulatedFile {
     sectors.set(sector, image);
   }
 
+  boolean isSynced() {
+    return unsynced.isEmpty();
+  }
+
   void sync() {
     synced.synced();
     unsynced.clear();

@@ -109,7 +109,7 @@ public final class SimulatedMachine implements Clock {
     disk.starts();
     life = time.lifeOf(voter.nodeId() + "-life-" + incarnation);
     life.pace(pace);
-    life.onDisk(disk::delayNanos);
+    life.onDisk(disk::delayNanos, disk::takeUseNanos);
   }
 
   /** Its process has started. */

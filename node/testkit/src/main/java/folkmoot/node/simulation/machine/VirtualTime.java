@@ -25,6 +25,7 @@ public final class VirtualTime {
     private long heldUntil = Long.MIN_VALUE / 2;
     private double pace = 1;
     private LongSupplier diskDelayNanos = () -> 0;
+    private LongSupplier diskUseNanos = () -> 0;
 
     private Life(String name) {
       this.name = name;
@@ -49,9 +50,15 @@ public final class VirtualTime {
       pace = next;
     }
 
-    /** How long the disk takes for what an actor of it does next that uses the disk. */
-    void onDisk(LongSupplier delayNanos) {
+    /**
+     * Sets the times of its actors that use the disk.
+     *
+     * @param delayNanos how long such an actor waits before a step
+     * @param useNanos how long the disk takes for all that was asked of it since the last call
+     */
+    void onDisk(LongSupplier delayNanos, LongSupplier useNanos) {
       diskDelayNanos = delayNanos;
+      diskUseNanos = useNanos;
     }
 
     /** True if it does not run now, or ran again only since {@code nanos} ago. */
@@ -84,6 +91,9 @@ public final class VirtualTime {
 
     /** 0 until the first step. */
     private long number;
+
+    /** The actor takes no step before the disk has done what its last step has asked for. */
+    private long busyUntil;
 
     /**
      * @param usesDisk true if each step of the actor waits for the disk of its life
@@ -251,13 +261,15 @@ public final class VirtualTime {
     ready.remove(ready.size() - 1);
     Life life = task.place().life;
     if (life.ended) return;
-    if (life.heldUntil > nowNanos) {
-      at(life.heldUntil, life, () -> ready.add(task));
+    long notBefore = Math.max(life.heldUntil, task.place().busyUntil);
+    if (notBefore > nowNanos) {
+      at(notBefore, life, () -> ready.add(task));
       return;
     }
     steps++;
     trace(task.place());
     run(life, task.action());
+    if (task.place().usesDisk) task.place().busyUntil = nowNanos + life.diskUseNanos.getAsLong();
   }
 
   private void trace(Place place) {
