@@ -48,14 +48,10 @@ final class QuorumContact {
             .health()
             .allowance()
             .plus(replica.listing().graceForPauseOf(replica.self()));
-    boolean wasPaused =
-        replica
-            .rules()
-            .pause()
-            .stepsDown(pausedNanos, allowance, timing.electionMax(), timing.checkQuorum());
-    if (!wasPaused && silentNanos > timing.checkQuorum().toNanos() && !grace.isZero())
-      replica.observer().wokeAmongMany(replica.self());
-    return wasPaused;
+    return replica
+        .rules()
+        .pause()
+        .stepsDown(pausedNanos, allowance, timing.electionMax(), timing.checkQuorum());
   }
 
   /** A resting leader has few timers, so the wait for its next sweep is no sign of a pause. */

@@ -83,9 +83,6 @@ public interface ReplicaObserver {
   /** The replica uses timeouts that are longer by this factor. */
   default void backedOff(Voter self, int factor) {}
 
-  /** The leader runs again, and its group rests among many, so its followers have waited longer. */
-  default void wokeAmongMany(Voter self) {}
-
   /** The replica, which leads, sends its heartbeats at this interval from now on. */
   default void beatsEvery(Voter self, Duration interval) {}
 

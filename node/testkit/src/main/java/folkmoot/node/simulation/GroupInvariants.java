@@ -35,6 +35,8 @@ final class GroupInvariants {
   void add(String group, RaftInvariants invariants) {
     groups.put(group, invariants);
     invariants.inGroup = TraceFormatter.inGroup(group);
+    invariants.countReplicasBy(
+        disk -> groups.values().stream().mapToInt(each -> each.replicasOn(disk)).sum());
     listen(group, invariants);
     rotten.forEach(invariants::rots);
     stateRotten.forEach(invariants::stateRots);

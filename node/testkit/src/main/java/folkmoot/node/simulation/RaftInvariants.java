@@ -28,6 +28,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.ToIntFunction;
 
 /**
  * What must hold after every step of every replica (Raft Figure 3): election safety, and that term
@@ -199,6 +200,16 @@ final class RaftInvariants implements ReplicaObserver {
     onWhole = listener;
   }
 
+  /** From now on this counts the replicas of all groups on a disk. */
+  void countReplicasBy(ToIntFunction<Voter> replicasOn) {
+    pausedLeaderInvariant.replicasOn = replicasOn;
+  }
+
+  /** Counts the copies on a disk that have a role. */
+  int replicasOn(Voter disk) {
+    return (int) roles.keySet().stream().filter(copy -> copy.disk().equals(disk)).count();
+  }
+
   /** The node does not run for so long. */
   void paused(Voter self, Duration span) {
     roleOf(self)
@@ -349,6 +360,7 @@ final class RaftInvariants implements ReplicaObserver {
   @Override
   public void log(Voter self, long truncateFrom, List<LogEntry> added) {
     logs.changed(self, termOf(self), truncateFrom, added);
+    pausedLeaderInvariant.appended(self);
     for (LogEntry entry : added) changes.ifPresent(each -> each.appended(self, entry));
   }
 
@@ -416,11 +428,6 @@ final class RaftInvariants implements ReplicaObserver {
   @Override
   public void backedOff(Voter self, int factor) {
     factors.used(self, factor);
-  }
-
-  @Override
-  public void wokeAmongMany(Voter self) {
-    pausedLeaderInvariant.wokeAmongMany(self);
   }
 
   @Override
