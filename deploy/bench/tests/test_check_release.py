@@ -25,7 +25,10 @@ touch deploy/target/failsafe-reports/failsafe-summary.xml
 echo "<testsuite><testcase>$inner</testcase></testsuite>" >"deploy/target/failsafe-reports/TEST-a.$name.xml"
 [ -z "$NESTED" ] || echo "$NESTED" >"deploy/target/failsafe-reports/TEST-a.$name\\$Inner.xml"
 """,
+    "deploy/failed-seeds.txt": "# A comment\n--seeds 42 --strategy combined\n\n--seeds 91 --strategy pbft\n",
     "deploy/moot": """#!/bin/sh
+echo "$*" >>.check-release/calls
+[ "$2 $3" != "--seeds $FAILS_AGAIN" ] || exit 7
 [ "$2" != --seeds ] || exit "${AGAIN:-0}"
 [ "$3" != "$BROKEN" ] || { failure='{"violation":"lost","again":"deploy/moot simulate --seeds 5 --trace"}' SIMULATE=7; }
 one="{\\"seeds\\":$((${5#*..} - ${5%..*} + 1 - ${UNFINISHED:-0})),\\"failures\\":[$failure]}"
@@ -114,11 +117,29 @@ class CheckRelease(unittest.TestCase):
 
     def test_failures_of_seeds_and_soak_are_no_passes(self):
         self.assertEqual(self.check("seeds soak", 1, SIMULATE="7", SOAK="7").count(" FAILED: "), 2)
-        self.assertNotIn("passed:", self.check("seeds", 1, UNFINISHED="1"))
+        self.assertIn("passed: 0 seeds", self.check("seeds", 1, UNFINISHED="1"))
+
+    def test_each_listed_seed_must_pass_at_each_commit(self):
+        self.assertRegex(self.check("seeds --seeds 3", 1, FAILS_AGAIN="91"),
+                         "passed: 7 seeds.* 1 listed seeds; FAILED: deploy/moot simulate --seeds 91 --strategy pbft")
+        self.assertEqual(re.findall("== seeds: (.*)", self.check("seeds --seeds 3", 0)),
+                         ["deploy/moot simulate --seeds 91 --strategy pbft"])
+        with (self.root / "deploy/failed-seeds.txt").open("a") as listed:
+            listed.write("--seeds 7\n")
+        self.commit()
+        self.check("seeds --seeds 3 --since HEAD~ --status", 1)
+        self.assertEqual(self.check("seeds --seeds 3", 0).count("== seeds: deploy/moot simulate"), 3)
+
+    def test_only_combined_seeds_favor_a_slow_disk_with_splits(self):
+        self.check("seeds --seeds 3", 0)
+        calls = (self.root / ".check-release/calls").read_text().splitlines()
+        self.assertEqual({(call.split()[2], call.endswith(" --favor slow_disk,splits"))
+                          for call in calls if "--json" in call},
+                         {("all", False), ("pbft", False), ("quorum", False), ("combined", True)})
 
     def test_after_a_fix_only_the_failed_seed_runs_again(self):
         self.assertRegex(self.check("seeds --seeds 1000", 1, BROKEN="combined"),
-                         "passed: 999 seeds.*FAILED: deploy/moot simulate --seeds 5")
+                         "(?s)add this line to deploy/failed-seeds.txt: --seeds 5\n.*passed: 999 seeds.*FAILED: deploy/moot simulate --seeds 5")
         (self.root / "fix").write_text("a")
         self.commit()
         self.check("seeds --seeds 1000 --since HEAD~", 1, AGAIN="7")

@@ -90,6 +90,12 @@ final class SimulateCommand extends MootCommand {
       description = "With combined: these, such as entities,repairs (drawn).")
   String workloads;
 
+  @Option(
+      names = "--favor",
+      paramLabel = "NAMES",
+      description = "With combined: every third seed also has these workloads.")
+  String favor;
+
   private final BiFunction<Asked, Terminal, ExitCode> run;
 
   SimulateCommand(Dependencies dependencies) {
@@ -119,6 +125,7 @@ final class SimulateCommand extends MootCommand {
             faults,
             operations,
             workloads,
+            favor,
             time,
             firstSeed,
             surroundings.installation().commit());

@@ -24,6 +24,7 @@ public record Asked(
     String faults,
     String operations,
     String workloads,
+    String favor,
     String time,
     String firstSeed,
     String commit) {
@@ -42,6 +43,7 @@ public record Asked(
         faults,
         operations,
         workloads,
+        favor,
         time,
         firstSeed,
         commit);
@@ -51,6 +53,7 @@ public record Asked(
   List<String> options() {
     List<String> words = planOptions();
     add(words, "--workloads", workloads);
+    add(words, "--favor", favor);
     add(words, "--faults", faults);
     add(words, "--operations", operations);
     return words;

@@ -30,9 +30,13 @@ final class Coverage {
   private final boolean isDrawn;
   private int seeds;
 
-  /** Creates one for these workloads, or for those that each seed draws. */
-  Coverage(Optional<Set<WorkloadKind>> chosen) {
-    workloads = seed -> chosen.orElseGet(() -> WorkloadKind.drawnBy(seed));
+  /**
+   * Creates one for the workloads that each seed has.
+   *
+   * @param chosen is empty if the seeds draw them
+   */
+  Coverage(Optional<Set<WorkloadKind>> chosen, LongFunction<Set<WorkloadKind>> workloads) {
+    this.workloads = workloads;
     isDrawn = chosen.isEmpty();
     Set<WorkloadKind> all = chosen.orElse(EnumSet.allOf(WorkloadKind.class));
     pairs(all).forEach(pair -> met.put(pair, 0));

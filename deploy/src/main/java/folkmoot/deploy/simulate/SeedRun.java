@@ -36,6 +36,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -83,6 +84,8 @@ public final class SeedRun {
       throw Failure.usage("--first-seed: only with --for; otherwise use --seeds");
     if (asked.workloads() != null && !isCombined())
       throw Failure.usage("--workloads: only with --strategy combined");
+    if (asked.favor() != null && (!isCombined() || asked.workloads() != null))
+      throw Failure.usage("--favor: only with --strategy combined, and not with --workloads");
     if (asked.time() != null || isAll()) return runCampaign(terminal, clock);
     SeedRange range = range();
     requireOne(range, "--trace", asked.trace());
@@ -273,12 +276,9 @@ public final class SeedRun {
     requireRaft("--nodes", asked.nodes() != null);
     requireRaft("--seconds", asked.seconds() != null);
     Selection selection = selection();
-    Optional<Set<WorkloadKind>> chosen = workloads();
+    LongFunction<Set<WorkloadKind>> workloads = workloadsOfSeeds();
     return (seed, trace) ->
-        GroupsSimulation.run(
-            seed,
-            combinedPlan(chosen.orElseGet(() -> WorkloadKind.drawnBy(seed)), selection),
-            trace);
+        GroupsSimulation.run(seed, combinedPlan(workloads.apply(seed), selection), trace);
   }
 
   private GroupsSimulation.Plan combinedPlan(Set<WorkloadKind> workloads, Selection selection) {
@@ -293,8 +293,21 @@ public final class SeedRun {
     }
   }
 
+  private LongFunction<Set<WorkloadKind>> workloadsOfSeeds() {
+    Optional<Set<WorkloadKind>> chosen = workloads();
+    try {
+      Set<WorkloadKind> favored =
+          asked.favor() == null ? Set.of() : WorkloadKind.parseFavored(asked.favor());
+      return seed -> chosen.orElseGet(() -> WorkloadKind.drawnBy(seed, favored));
+    } catch (IllegalArgumentException wrong) {
+      throw Failure.usage("--favor: " + wrong.getMessage());
+    }
+  }
+
   private Optional<Coverage> coverage() {
-    return isCombined() ? Optional.of(new Coverage(workloads())) : Optional.empty();
+    return isCombined()
+        ? Optional.of(new Coverage(workloads(), workloadsOfSeeds()))
+        : Optional.empty();
   }
 
   /** Returns a simulation whose seed decides everything. */
@@ -386,7 +399,7 @@ public final class SeedRun {
           isCombined()
               ? Shrinker.shrink(
                   failed,
-                  workloads().orElseGet(() -> WorkloadKind.drawnBy(failed.seed())),
+                  workloadsOfSeeds().apply(failed.seed()),
                   selection(),
                   (kinds, selected) ->
                       GroupsSimulation.run(failed.seed(), combinedPlan(kinds, selected)),

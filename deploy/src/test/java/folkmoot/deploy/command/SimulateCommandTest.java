@@ -10,6 +10,7 @@ import folkmoot.deploy.simulate.Asked;
 import folkmoot.deploy.simulate.SeedRun;
 import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Terminal;
+import folkmoot.node.simulation.WorkloadKind;
 import folkmoot.protocol.pbft.CommittedRule;
 import folkmoot.protocol.pbft.PbftRules;
 import folkmoot.protocol.raft.CommitRule;
@@ -28,6 +29,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -201,6 +203,21 @@ class SimulateCommandTest {
   }
 
   @Test
+  void aFavoredWorkloadIsPartOfTheSeedAndOfItsCommand() throws IOException {
+    long seed =
+        LongStream.iterate(3, each -> each + 3)
+            .filter(each -> WorkloadKind.drawnBy(each).size() <= 4)
+            .filter(each -> !WorkloadKind.drawnBy(each).contains(WorkloadKind.SLOW_DISK))
+            .findFirst()
+            .orElseThrow();
+    String options = "--seeds " + seed + " --strategy combined --favor slow_disk";
+    assertThat(broken((options + " --json").split(" ", -1))).isEqualTo(7);
+    assertThat(lastLine().at("/failures/0/again").asText()).endsWith(options + " --trace");
+    assertThat(broken((options + " --trace").split(" ", -1))).isEqualTo(7);
+    assertThat(out.toString(StandardCharsets.UTF_8)).contains("SLOW_DISK");
+  }
+
+  @Test
   void whatIsLeftAfterShrinkingCanBeRepeated() throws IOException {
     assertThat(broken("--seeds", "1..6", "--short", "--shrink")).isEqualTo(7);
     String said = out.toString(StandardCharsets.UTF_8);
@@ -222,6 +239,10 @@ class SimulateCommandTest {
     "--seeds x, --seeds",
     "--workloads keys, only with --strategy combined",
     "--strategy combined --workloads key, is none of pinned_format",
+    "--favor splits, --favor: only with --strategy combined",
+    "--strategy combined --favor splits --workloads keys, not with --workloads",
+    "--strategy combined --favor split, is none of pinned_format",
+    "--strategy combined --favor subscriptions, needs entities",
     "--strategy combined --nodes 3, --nodes: not with --strategy combined",
     "--seeds 5..1, --seeds",
     "--nodes 4, '3, 5 or 7'",

@@ -135,8 +135,8 @@ class CampaignTest {
   void allMeansTheBuiltInStrategiesAndThoseOfPlugIns() {
     Asked asked =
         new Asked(
-            "all", null, null, null, null, false, null, false, false, null, null, null, "1m", null,
-            "");
+            "all", null, null, null, null, false, null, false, false, null, null, null, null, "1m",
+            null, "");
     SeedRun all = new SeedRun(asked, RaftRules.paper(), PbftRules.paper());
     Plugin plugin = Plugin.of("test", new ProofOfWork(), ConfigFactory.load());
 

@@ -21,7 +21,9 @@ class CoverageTest {
     for (WorkloadKind kind : WorkloadKind.values())
       kind.probes().forEach(probe -> counts.put(probe, 1));
     counts.put(missingProbe, 0);
-    Summary summary = Summary.of(List.of()).with(Optional.of(new Coverage(Optional.empty())));
+    Summary summary =
+        Summary.of(List.of())
+            .with(Optional.of(new Coverage(Optional.empty(), WorkloadKind::drawnBy)));
     for (long seed = 1; seed <= seeds; seed++)
       summary.add(
           new Simulation.Report(

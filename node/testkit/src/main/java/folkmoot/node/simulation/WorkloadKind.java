@@ -85,6 +85,19 @@ public enum WorkloadKind {
 
   /** Reads labels with commas between them, or throws an exception that names the allowed ones. */
   public static Set<WorkloadKind> parse(String words) {
+    return runnable(named(words));
+  }
+
+  /** Does the same for workloads that are added to drawn ones, of which one has a keyspace. */
+  public static Set<WorkloadKind> parseFavored(String words) {
+    Set<WorkloadKind> kinds = named(words);
+    Set<WorkloadKind> withKeyspace = EnumSet.of(BUNDLES);
+    withKeyspace.addAll(kinds);
+    runnable(withKeyspace);
+    return kinds;
+  }
+
+  private static Set<WorkloadKind> named(String words) {
     Set<WorkloadKind> all = EnumSet.allOf(WorkloadKind.class);
     Set<WorkloadKind> kinds = EnumSet.noneOf(WorkloadKind.class);
     for (String word : words.split(",", -1))
@@ -94,6 +107,10 @@ public enum WorkloadKind {
               .findFirst()
               .orElseThrow(
                   () -> new IllegalArgumentException("'" + word + "' is none of " + words(all))));
+    return kinds;
+  }
+
+  private static Set<WorkloadKind> runnable(Set<WorkloadKind> kinds) {
     if (!canRun(kinds))
       throw new IllegalArgumentException(
           lacksBank(kinds)
@@ -115,6 +132,13 @@ public enum WorkloadKind {
   /** A recovery ends the verdicts of the other workloads, and many groups cost time. */
   private int oneIn() {
     return this == RECOVERY || this == MANY_GROUPS ? 5 : 3;
+  }
+
+  /** Returns the workloads that a seed draws, and on every third seed also the favored ones. */
+  public static Set<WorkloadKind> drawnBy(long seed, Set<WorkloadKind> favored) {
+    Set<WorkloadKind> drawn = drawnBy(seed);
+    if (seed % 3 == 0) drawn.addAll(favored);
+    return drawn;
   }
 
   /** Returns the workloads of a combined seed. A new kind leaves the draws of the others alone. */

@@ -16,6 +16,7 @@ import folkmoot.protocol.split.SplitCommand;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -54,6 +55,16 @@ class CombinedSimulationTest {
           kind -> drawn.contains(kind) && report.faults().containsKey(kind.probes().get(0)));
     }
     assertThat(left).isEmpty();
+  }
+
+  @Test
+  void everyThirdSeedAddsTheFavoredWorkloadsToItsOwn() {
+    Set<WorkloadKind> favored = WorkloadKind.parseFavored("slow_disk,splits");
+    for (long seed = 1; seed <= 30; seed++) {
+      Set<WorkloadKind> expected = WorkloadKind.drawnBy(seed);
+      if (seed % 3 == 0) expected.addAll(List.of(SLOW_DISK, SPLITS));
+      assertThat(WorkloadKind.drawnBy(seed, favored)).isEqualTo(expected);
+    }
   }
 
   @Test
