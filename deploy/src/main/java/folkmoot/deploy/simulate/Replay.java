@@ -20,6 +20,7 @@ import java.util.List;
  *   <li>{@code r1}: with {@code pbft} and {@code combined}, a damaged disk
  *   <li>{@code m4}: with {@code pbft}, step 4 of the operator who changes the members; with {@code
  *       combined}, a fault after a step of a move or a transaction
+ *   <li>{@code d1}: with {@code combined}, a node that stays down after the other faults
  *   <li>{@code n1}: the first narrow links
  *   <li>{@code p4}: the fault after step 4 of a split
  *   <li>{@code 3.17}, {@code 3.17-19}: operation 17 of client 3; its operations 17 to 19

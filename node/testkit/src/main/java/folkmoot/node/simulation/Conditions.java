@@ -82,6 +82,10 @@ record Conditions(
 
   private static final int[] RATES = {20, 50, 100};
 
+  private static final RaftSettings.Limits ROOMY_LIMITS =
+      new RaftSettings.Limits(16 << 10, 8, 1 << 20, 1 << 20, 1000, 1 << 20, 64 << 10, 1000);
+  private static final JournalSettings ROOMY_JOURNAL = new JournalSettings(64 << 10, 16 << 10);
+
   /**
    * @param lots where what a seed decides is drawn from
    */
@@ -131,11 +135,8 @@ record Conditions(
     return new Conditions(
         nodes,
         seed.sometimes("frames", true, false),
-        seed.sometimes(
-            "small messages",
-            limits,
-            new RaftSettings.Limits(16 << 10, 8, 1 << 20, 1 << 20, 1000, 1 << 20, 64 << 10, 1000)),
-        seed.sometimes("small batches", journal, new JournalSettings(64 << 10, 16 << 10)),
+        seed.sometimes("small messages", limits, ROOMY_LIMITS),
+        seed.sometimes("small batches", journal, ROOMY_JOURNAL),
         seed.sometimes("small chunks", snapshots, largeChunks),
         workload,
         rate,
@@ -157,6 +158,34 @@ record Conditions(
   private static SimulatedConnections.Kind drawConnections(Random chance) {
     SimulatedConnections.Kind[] kinds = SimulatedConnections.Kind.values();
     return kinds[chance.nextInt(kinds.length)];
+  }
+
+  /**
+   * Returns the same with messages, chunks and batches that have room for all that is written
+   * during one slow sync, as the defaults of a node have.
+   */
+  Conditions withRoomFor(Duration sync) {
+    return new Conditions(
+        nodes,
+        frames,
+        ROOMY_LIMITS,
+        sync.toMillis() < 30 ? ROOMY_JOURNAL : new JournalSettings(512 << 10, 512 << 10),
+        inLargeChunks(snapshots),
+        workload,
+        rate,
+        clientPauseMillis,
+        faultPauseMillis,
+        maxDrift,
+        wallSkewMillis,
+        rots,
+        mood,
+        memory,
+        tasks,
+        watchers,
+        asks,
+        batchMillis,
+        gateways,
+        connections);
   }
 
   Conditions withRetention(long bytes) {

@@ -61,7 +61,9 @@ public final class EntitySimulation extends SimulationDriver {
     late.ifPresent(calls -> workloads.add(() -> calls.beginJumps(false)));
     workloads.add(setup.faults()::begin);
     workloads.add(
-        isSplit ? new SplitOperator(this, EntityNodes.KEYSPACE, growth) : () -> go(FAULTY));
+        isSplit
+            ? new SplitOperator(this, new BackgroundWork(this), EntityNodes.KEYSPACE, growth)
+            : () -> go(FAULTY));
   }
 
   /** Runs one seed, and gives {@code trace} a line for each event. */

@@ -24,11 +24,13 @@ import static folkmoot.node.simulation.WorkloadKind.TRANSACTIONS;
 import folkmoot.node.NodeRules;
 import folkmoot.node.raft.RaftSettings;
 import folkmoot.node.simulation.machine.Machines;
+import folkmoot.node.simulation.machine.SimulatedMachine;
 import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.PlacementSettings;
 import folkmoot.protocol.hold.HoldRules;
 import folkmoot.protocol.once.Keeping;
+import folkmoot.protocol.raft.Voter;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
@@ -65,6 +67,9 @@ public final class GroupsSimulation extends SimulationDriver {
   /** A throttled snapshot takes longer than so little log lasts. */
   private static final RaftSettings.Snapshots LITTLE_LOG =
       new RaftSettings.Snapshots(0, 1, 1024, 256, 1, 2, Duration.ofSeconds(2));
+
+  /** This much retained log lasts for any snapshot of a simulated state. */
+  private static final int ENOUGH_LOG_BYTES = 1 << 20;
 
   /**
    * Describes a run.
@@ -158,6 +163,7 @@ public final class GroupsSimulation extends SimulationDriver {
   final RaftCluster cluster;
   final RaftFaults faults;
   final GroupsSettled settled;
+  final BackgroundWork work;
   Optional<Backups> backups = Optional.empty();
   private Optional<Archives> archives = Optional.empty();
   private final RaftCluster.Hosting hosting;
@@ -218,6 +224,9 @@ public final class GroupsSimulation extends SimulationDriver {
         && !scene.equals(Optional.of(SimulatedOperator.Scene.DAMAGE))
         && (movesCopies() || (split.isPresent() && founders > 3))) cluster.spareDisks();
     if (movesCopies()) catalogs.onStep(faults::onStep);
+    work = new BackgroundWork(this);
+    work.demandsMoves = conditions.snapshots().heldBytes() >= ENOUGH_LOG_BYTES;
+    if (plan.isCombined()) work.others.add(() -> work.repairsOf(cluster.memberDisks()));
     addUsers();
     addFaults();
   }
@@ -318,6 +327,7 @@ public final class GroupsSimulation extends SimulationDriver {
     split.map(this::splitsOf).ifPresent(workloads::add);
     if (plan.has(RECOVERY)) workloads.add(new LostMajority(this));
     else if (split.isEmpty()) workloads.add(this::bearFaults);
+    if (plan.isCombined() && !plan.has(RECOVERY)) workloads.add(this::finishWorkUnderLoad);
   }
 
   /** Draws the group at whose elections and snapshots some faults are aimed. */
@@ -332,7 +342,32 @@ public final class GroupsSimulation extends SimulationDriver {
     go(plan.faulty());
     if (!plan.isCombined()) return;
     faults.calmDown();
-    go(Duration.ofSeconds(plan.has(BACKUPS) ? 4 : 2));
+    work.follow();
+    if (keepsNodeDown()) keepMemberDown();
+    go(Duration.ofSeconds(keepsNodeDown() || plan.has(BACKUPS) ? 4 : 2));
+  }
+
+  /** A split needs all replicas, so only seeds without one keep a node down. */
+  boolean keepsNodeDown() {
+    return split.isEmpty() && lots.sometimes("minority", true, false);
+  }
+
+  private void keepMemberDown() {
+    Random chance = lots.of("minority", 1);
+    List<Voter> members =
+        cluster.memberDisks().stream().filter(disk -> !cluster.isGone(disk)).toList();
+    SimulatedMachine machine = cluster.member(members.get(chance.nextInt(members.size())));
+    if (!faults.isSelected("d1")) return;
+    faults.tell("d1", "stays_down", machine + " stays down while the load goes on");
+    cluster.machines().keepDown(machine);
+  }
+
+  /** The load and a slow disk last until all moves and repairs have ended. */
+  private void finishWorkUnderLoad() {
+    faults.calmDown();
+    // A slow move may begin again under each new leader.
+    cluster.machines().endWrongReports();
+    work.await(work::hasEnded);
   }
 
   private void countWritesAfterFaults() {
@@ -365,15 +400,20 @@ public final class GroupsSimulation extends SimulationDriver {
   }
 
   private Workload splitsOf(WorkloadKind kind) {
-    SplitOperator operator = new SplitOperator(this, keyspaceOf(kind), growth(kind, 0));
+    SplitOperator operator = new SplitOperator(this, work, keyspaceOf(kind), growth(kind, 0));
     if (plan.isCombined()) operator.bearAllFaults(plan.faulty());
     return plan.has(RECOVERY) ? operator::begin : operator;
   }
 
   private void slowDownOneDisk() {
-    Random chance = lots.of("slow disk", 0);
     cluster.machines().count("lasting_slow_disk");
-    cluster.members().get(chance.nextInt(3)).disk().staySlow(1000 << chance.nextInt(5));
+    SimulatedMachine machine = cluster.members().get(lots.of("slow disk", 0).nextInt(3));
+    machine.disk().staySlow((int) (slowSync().toNanos() / 1000));
+  }
+
+  /** Returns the time of each sync of the slow disk: 500 ms, or half of that, down to 1 ms. */
+  Duration slowSync() {
+    return Duration.ofMillis(500).dividedBy(1L << lots.of("slow sync", 0).nextInt(10));
   }
 
   /** Draws one of the workloads that have a keyspace of their own. */
@@ -476,9 +516,9 @@ public final class GroupsSimulation extends SimulationDriver {
     Conditions drawn = Conditions.draw(lots, Simulation.Plan.small().withNodes(nodes));
     if (plan.has(MEMBERSHIP, REPAIRS) && lots.of("held log", 0).nextInt(3) == 0)
       drawn = drawn.with(LITTLE_LOG);
-    // The load goes on until a split ends, and that waits for moves. A new copy catches up only if
-    // the retained log lasts for its snapshot: see "Speed of moves" in docs/operations.md.
-    if (plan.has(SPLITS) && movesCopies()) drawn = drawn.withRetention(1 << 20);
+    // Under load, a new copy catches up only if the retained log lasts for its snapshot, and if the
+    // disks keep up with the writes: see "Speed of moves" in docs/operations.md.
+    if (plan.has(SPLITS) && movesCopies()) drawn = drawn.withRetention(ENOUGH_LOG_BYTES);
     if (hasLateCalls()) {
       RaftSettings.Memory memory = drawn.memory();
       Keeping threeKeys = new Keeping(3, memory.idempotencyKeys().millis());
@@ -487,7 +527,13 @@ public final class GroupsSimulation extends SimulationDriver {
               drawn.snapshots(),
               new RaftSettings.Memory(threeKeys, memory.sessions(), memory.history()));
     }
-    return plan.isCombined() ? drawn.withSomeLimits(lots, plan.has(DAMAGE)) : drawn;
+    if (!plan.isCombined()) return drawn;
+    drawn = drawn.withSomeLimits(lots, plan.has(DAMAGE));
+    // After a split, the partitions of five nodes are spread anew.
+    boolean mayMove = movesCopies() || (plan.has(SPLITS) && nodes > 3);
+    return plan.has(SLOW_DISK) && mayMove
+        ? drawn.withRoomFor(slowSync()).withRetention(ENOUGH_LOG_BYTES)
+        : drawn;
   }
 
   /**

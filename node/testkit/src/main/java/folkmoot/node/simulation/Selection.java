@@ -54,11 +54,11 @@ public record Selection(
   }
 
   private static List<String> range(String word) {
-    if (!word.matches("(f|t|s|v|r|m|n|p|[0-9]{1,4}\\.)[0-9]{1,9}(-[0-9]{1,9})?")) {
+    if (!word.matches("(f|t|s|v|r|m|n|p|d|[0-9]{1,4}\\.)[0-9]{1,9}(-[0-9]{1,9})?")) {
       throw new IllegalArgumentException(
           "'"
               + word
-              + "' is none of f1, t5, s2, v3, r1, m4, n1, 3.17, nor a range such as 3.17-19");
+              + "' is none of f1, t5, s2, v3, r1, m4, n1, p4, d1, 3.17, nor a range such as 3.17-19");
     }
     int begin = word.indexOf('.') < 0 ? 1 : word.indexOf('.') + 1;
     String[] ends = word.substring(begin).split("-");

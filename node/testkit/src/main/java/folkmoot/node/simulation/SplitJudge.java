@@ -18,11 +18,14 @@ import folkmoot.protocol.placement.PlacementRule;
 import folkmoot.protocol.raft.Voter;
 import folkmoot.protocol.split.Division;
 import folkmoot.protocol.split.SplitCommand;
+import folkmoot.protocol.split.SplitFailure;
 import folkmoot.protocol.split.SplitProgress;
 import folkmoot.protocol.split.SplitRules;
 import folkmoot.protocol.split.SplitStage;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -32,6 +35,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
@@ -40,6 +44,11 @@ import java.util.stream.Collectors;
 final class SplitJudge {
   private static final ScanRange ALL =
       new ScanRange("", Optional.empty(), Integer.MAX_VALUE, Integer.MAX_VALUE);
+
+  private static final Duration MOST_SEALED = Duration.ofSeconds(15);
+
+  /** A fault may still make a split fail that begins so much later. */
+  private static final Duration AFTERMATH = Duration.ofSeconds(5);
 
   private record Item(String key, long version, ByteBuffer value) {}
 
@@ -55,7 +64,12 @@ final class SplitJudge {
   private final Map<String, Set<Voter>> finishers = new HashMap<>();
 
   private long layout;
-  private final Map<String, Integer> bestPercents = new HashMap<>();
+
+  /** The number of the running split, or 0, and since when that has been so. */
+  private long running;
+
+  private long beganNanos;
+  private long servedNanos;
 
   /** Creates one that tells {@code onStep} of each step of a split, and who has taken it first. */
   SplitJudge(
@@ -81,12 +95,64 @@ final class SplitJudge {
     layout = latest.number();
   }
 
-  /** Adds up the best percentages that the replicas have reached in one split. */
-  int filled(long split) {
-    return bestPercents.entrySet().stream()
-        .filter(best -> best.getKey().startsWith(split + " "))
-        .mapToInt(Map.Entry::getValue)
-        .sum();
+  /** Returns the stage and the percentage that each replica has reached in one split. */
+  Map<String, Long> marks(long split) {
+    Map<String, Long> marks = new TreeMap<>();
+    for (SimulatedMachine machine : cluster.members())
+      for (Keyspace.Group group : cluster.latestCatalog().find(name).orElseThrow().groups())
+        storeOf(machine, group)
+            .map(StateStore::split)
+            .filter(now -> now.command().number() == split)
+            .ifPresent(
+                now -> {
+                  String copy = group.id() + " at " + machine;
+                  marks.put(copy, (long) now.percent());
+                  marks.put(copy + " is " + now.command().stage() + " and " + now.fill(), 1L);
+                });
+    return marks;
+  }
+
+  /** Only a fault may make a split fail, or keep a keyspace sealed for long. */
+  void checkFailureAndSeal(Keyspace latest, long faultNanos) {
+    long now = log.nowNanos();
+    if (running != 0 && running != latest.splits().runningNumber())
+      latest
+          .splits()
+          .failure()
+          .filter(cause -> cause != SplitFailure.CANCELLED)
+          .ifPresent(
+              cause ->
+                  log.check(
+                      faultNanos >= beganNanos - AFTERMATH.toNanos(),
+                      "progress: a split of %s has failed without a fault: %s",
+                      name,
+                      cause.reason()));
+    if (running != latest.splits().runningNumber()) beganNanos = now;
+    running = latest.splits().runningNumber();
+    if (latest.groups().stream().noneMatch(this::isSealed)) servedNanos = now;
+    log.check(
+        now - Math.max(servedNanos, faultNanos) <= MOST_SEALED.toNanos(),
+        "progress: %s has been sealed for %s s without a fault: %s",
+        name,
+        MOST_SEALED.toSeconds(),
+        latest);
+  }
+
+  /** A child serves nothing either, until it has applied an entry of its own. */
+  private boolean isSealed(Keyspace.Group group) {
+    return cluster.members().stream()
+        .flatMap(machine -> storeOf(machine, group).stream())
+        .max(Comparator.comparingLong(StateStore::appliedIndex))
+        .filter(
+            store ->
+                store.split().command().stage() == SplitStage.SEALED
+                    || (group.parentSeal().index() > 0
+                        && store.appliedIndex() <= group.parentSeal().index()))
+        .isPresent();
+  }
+
+  private Optional<StateStore> storeOf(SimulatedMachine machine, Keyspace.Group group) {
+    return cluster.node(machine).flatMap(node -> node.openStore(group.id()));
   }
 
   private void judgeSwap(Keyspace.Group child) {
@@ -145,8 +211,6 @@ final class SplitJudge {
           Objects.requireNonNullElse(progress.put(store, now), SplitProgress.NONE);
       if (now.equals(before)) continue;
       log.note("%s has %s", node.machine, now);
-      bestPercents.merge(
-          now.command().number() + " " + node.machine + " " + group.id(), now.percent(), Math::max);
       judgeStage(before.command(), now.command(), latest);
       if (now.command().stage() == SplitStage.SEALED && !node.machine.disk().stateIsRotten())
         judgeSealed(store, node.machine);

@@ -1,5 +1,7 @@
 package folkmoot.node.simulation;
 
+import folkmoot.node.simulation.ProgressJudge.Job;
+import folkmoot.node.simulation.ProgressJudge.State;
 import folkmoot.node.simulation.machine.Machines;
 import folkmoot.node.simulation.machine.SeededRandom;
 import folkmoot.node.simulation.machine.SimulatedMachine;
@@ -11,6 +13,7 @@ import folkmoot.protocol.split.SplitCommand;
 import folkmoot.protocol.split.SplitStage;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
@@ -24,8 +27,6 @@ final class SplitOperator implements Workload {
       List.of(List.of(1, 2, 4), List.of(1, 3, 6), List.of(2, 4, 8));
   private static final Duration STEP = Duration.ofMillis(100);
   private static final int FAULTY_STEPS = 50;
-  private static final int CALM_STEPS = 900;
-  private static final int GRACE_STEPS = 300;
   private static final int WRONG_REPORT_STEPS = 200;
   private static final int MOST_AIMED_STEPS = 40;
 
@@ -37,13 +38,13 @@ final class SplitOperator implements Workload {
   private final Random chance;
   private final SplitJudge judge;
   private final SimulationDriver driver;
+  private final BackgroundWork work;
   private Optional<Duration> allFaults = Optional.empty();
   private int steps;
 
-  /** The last split that this operator has cancelled, or whose disk it has filled. */
-  private long spoiledSplit = -1;
-
-  SplitOperator(SimulationDriver driver, String keyspace, List<Integer> growth) {
+  SplitOperator(
+      SimulationDriver driver, BackgroundWork work, String keyspace, List<Integer> growth) {
+    this.work = work;
     this.driver = driver;
     this.cluster = driver.setup().cluster();
     this.machines = cluster.machines();
@@ -71,6 +72,8 @@ final class SplitOperator implements Workload {
   @Override
   public void start() {
     begin();
+    work.others.add(this::jobs);
+    work.follow();
     allFaults.ifPresentOrElse(driver::go, () -> driver.goUntil(this::isDone, STEP, FAULTY_STEPS));
     if (!isDone()) {
       faults.calmDown();
@@ -79,49 +82,29 @@ final class SplitOperator implements Workload {
     if (!isDone()) {
       // A split waits for moves, and a slow move may begin again under each new leader.
       machines.endWrongReports();
-      awaitEnd();
+      work.await(this::isDone);
     }
-    if (driver.log.none())
-      driver.log.check(
-          isDone(), "liveness: the splits of %s do not end", cluster.latestCatalog().find(name));
     driver.go(Duration.ofMillis(700));
   }
 
-  /** A second split waits for the moves of the first, so it has a time limit of its own. */
-  private void awaitEnd() {
-    int ended = endedSplits();
-    for (int taken = WRONG_REPORT_STEPS; taken < CALM_STEPS && !isDone(); taken += FAULTY_STEPS) {
-      speedUpDisksOfMoves();
-      driver.goUntil(this::isDone, STEP, FAULTY_STEPS);
-    }
-    // A slow replica gets more time as long as its fill passes its best percentage.
-    long split = runningSplit();
-    for (int filled = 0; !isDone() && judge.filled(split) > filled; ) {
-      filled = judge.filled(split);
-      driver.goUntil(this::isDone, STEP, GRACE_STEPS);
-    }
-    // An attempt that this operator has spoiled is followed by one with a limit of its own.
-    if (!isDone()
-        && (endedSplits() > ended
-            || (split > 0 && spoiledSplit >= split && runningSplit() != split))) awaitEnd();
-  }
-
-  private long runningSplit() {
-    return cluster.latestCatalog().find(name).map(now -> now.splits().runningNumber()).orElse(0L);
-  }
-
-  private int endedSplits() {
-    return cluster.latestCatalog().find(name).map(now -> now.splits().former().size()).orElse(0);
-  }
-
-  /** A move needs disks that keep up with the load: see "Speed of moves" in docs/operations.md. */
-  private void speedUpDisksOfMoves() {
-    cluster.latestCatalog().groups().stream()
-        .filter(group -> group.move().isPresent())
-        .flatMap(group -> group.copies().stream())
-        .map(machines::member)
-        .distinct()
-        .forEach(machine -> machine.disk().halveLastingDelay());
+  /** The wanted split may wait for moves. Each attempt has a limit of its own. */
+  private List<Job> jobs() {
+    Keyspace now = cluster.latestCatalog().find(name).orElse(null);
+    if (now != null) judge.checkFailureAndSeal(now, work.faultNanos());
+    if (isDone()) return List.of();
+    Object details = now == null ? "there is no such keyspace" : now;
+    int ended = now == null ? 0 : now.splits().former().size();
+    Job wanted = new Job("split " + (ended + 1) + " of " + name, State.WAITING, Map.of(), details);
+    if (now == null || now.splits().running().isEmpty()) return List.of(wanted);
+    long number = now.splits().runningNumber();
+    Map<String, Long> marks = judge.marks(number);
+    return List.of(
+        wanted,
+        new Job(
+            "the split of " + name + " into " + name + "." + number,
+            State.RUNNING,
+            marks,
+            List.of(marks, now)));
   }
 
   /** Asks for the splits, and does not wait for them. */
@@ -186,12 +169,8 @@ final class SplitOperator implements Workload {
       }
       case 3 -> fault.crashAll();
       case 4, 5 -> fault.partitions.cutOff(any(), 300 + chance.nextInt(1500));
-      case 6 -> {
-        now.splits().running().ifPresent(split -> spoiledSplit = split.number());
-        fault.later(0, 30, () -> ask(now.groups().size()));
-      }
+      case 6 -> fault.later(0, 30, () -> ask(now.groups().size()));
       case 7 -> {
-        now.splits().running().ifPresent(split -> spoiledSplit = split.number());
         machines.count("full_disk");
         machines.fillDisk(any(), 100 + chance.nextInt(1000), OptionalLong.of(chance.nextInt(4096)));
       }

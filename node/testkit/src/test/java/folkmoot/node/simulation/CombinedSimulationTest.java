@@ -13,7 +13,6 @@ import folkmoot.node.store.DiskBudget;
 import folkmoot.protocol.Rules;
 import folkmoot.protocol.archive.ArchiveRule;
 import folkmoot.protocol.split.SplitCommand;
-import java.time.Duration;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
@@ -85,18 +84,11 @@ class CombinedSimulationTest {
         hunt(
             "a repair does not know that a spare is full",
             Set.of(REPAIRS, FULL_DISKS),
-            plan -> plan,
             run -> run.cluster.announcesRoom = false),
         hunt(
             "a snapshot is taken without room for it",
             Set.of(MEMBERSHIP, FULL_DISKS),
-            plan -> plan,
-            CombinedSimulationTest::liftLimitsOfRoom),
-        hunt(
-            "a split waits for a replica that keeps needing snapshots",
-            Set.of(SPLITS, SLOW_DISK),
-            plan -> Rules.replace(plan, new WaitsForAll()),
-            run -> {}));
+            CombinedSimulationTest::liftLimitsOfRoom));
   }
 
   private static MutantHunt withoutCuts(WorkloadKind user, Object broken) {
@@ -104,18 +96,6 @@ class CombinedSimulationTest {
     return new MutationTarget<>(
             plan, (seed, rules) -> GroupsSimulation.run(seed, rules).violations())
         .hunt("combined: an archive of " + user.label() + " takes no cuts", broken);
-  }
-
-  private static final class WaitsForAll extends SmallPages {
-    @Override
-    public boolean keepsLog(SplitCommand applied) {
-      return false;
-    }
-
-    @Override
-    public boolean mayClose(int filled, int replicas, Duration stalled, Duration waited) {
-      return filled == replicas;
-    }
   }
 
   private static void liftLimitsOfRoom(GroupsSimulation run) {
@@ -143,7 +123,6 @@ class CombinedSimulationTest {
   private static MutantHunt hunt(
       String mistake,
       Set<WorkloadKind> needed,
-      UnaryOperator<Plan> breakRules,
       Consumer<GroupsSimulation> breakNodes) {
     return new MutantHunt(
         "combined: " + mistake,
@@ -153,7 +132,7 @@ class CombinedSimulationTest {
                 && cheapPlan(seed).workloads().size() <= 5,
         seed -> {
           GroupsSimulation run =
-              new GroupsSimulation(seed, breakRules.apply(cheapPlan(seed)), Optional.empty());
+              new GroupsSimulation(seed, cheapPlan(seed), Optional.empty());
           run.workloads.add(0, () -> breakNodes.accept(run));
           return run.runSeed().violations();
         },
@@ -163,6 +142,6 @@ class CombinedSimulationTest {
   @ParameterizedTest(name = "{0}")
   @MethodSource("hunts")
   void theSimulationFindsIt(MutantHunt hunt) {
-    assertThat(hunt.run().violation()).matches("(?s)(archive:|room:|liveness: the splits) .*");
+    assertThat(hunt.run().violation()).matches("(?s)(archive:|room:) .*");
   }
 }

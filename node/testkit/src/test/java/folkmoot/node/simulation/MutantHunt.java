@@ -34,6 +34,7 @@ import java.util.stream.LongStream;
  *   <li><b>the log archive, played step by step:</b> {@code ArchiveStoriesTest}.
  *   <li><b>lists in the heartbeats of nodes:</b> {@code HeartbeatStoriesTest}.
  *   <li><b>faults that need several workloads:</b> {@code CombinedSimulationTest}.
+ *   <li><b>splits and moves that do not get on:</b> {@code ProgressMutantsTest}.
  *   <li><b>flow control and late answers:</b> {@code FlowMutantsTest}, {@code SmallLinksTest}.
  *   <li><b>a wiped founder, which must rejoin its former cluster:</b> {@code
  *       FounderSimulationTest}.

@@ -43,6 +43,7 @@ class MutantSeedsTest {
             ControlMutantsTest.hunts(),
             SplitSeedsTest.hunts(),
             CombinedSimulationTest.hunts(),
+            ProgressMutantsTest.hunts(),
             RepairSimulationTest.hunts(),
             StampSimulationTest.hunts(),
             LateServiceCallsTest.hunts(),

@@ -43,6 +43,7 @@ public final class MachineDisk {
   private long hangsUntilNanos;
   private long shownAtMost = Long.MAX_VALUE;
   private int lastingDelayMicros;
+  private long writtenPages;
   private final DiskUse use = new DiskUse();
 
   /**
@@ -71,7 +72,7 @@ public final class MachineDisk {
     SortedMapStateStore.Medium medium = new SortedMapStateStore.Medium();
     medium.full(fullUntilNanos > time.nowNanos());
     if (late) medium.flushesLate();
-    medium.onUse(use::access, use::sync);
+    medium.onUse(this::onPage, use::sync);
     medium.beside(this::medium, groups -> forget(groups::contains));
     media.put(group, medium);
     return medium;
@@ -165,9 +166,19 @@ public final class MachineDisk {
     lastingDelayMicros = micros;
   }
 
-  /** A disk that was made slow keeps a delay of at least a millisecond. */
-  public void halveLastingDelay() {
-    if (lastingDelayMicros >= 2000) staySlow(lastingDelayMicros / 2);
+  /** Tells whether it was full, hung or stalled at any moment since then. */
+  boolean hasFaultSince(long nanos) {
+    return Math.max(fullUntilNanos, Math.max(slowUntilNanos, hangsUntilNanos)) > nanos;
+  }
+
+  /** Counts the pages of snapshots and of fills that its states have written. */
+  public long writtenPages() {
+    return writtenPages;
+  }
+
+  private void onPage() {
+    writtenPages++;
+    use.access();
   }
 
   /**

@@ -101,6 +101,7 @@ public final class Machines {
   private final SortedSet<Voter> voters = new TreeSet<>();
   private final List<SimulatedMachine> members = new ArrayList<>();
   private final SortedMap<String, Integer> counts = new TreeMap<>();
+  private final List<SimulatedMachine> keptDown = new ArrayList<>();
   private boolean healed;
 
   /**
@@ -185,6 +186,32 @@ public final class Machines {
     isCalm = true;
     connections.heal();
     for (SimulatedMachine machine : members) machine.disk().heal();
+    while (!keptDown.isEmpty()) start(keptDown.remove(0));
+  }
+
+  /** The machine stops, and does not start before all is healed. */
+  public void keepDown(SimulatedMachine machine) {
+    keptDown.add(machine);
+    crash(machine);
+  }
+
+  public boolean isKeptDown(SimulatedMachine machine) {
+    return keptDown.contains(machine);
+  }
+
+  /** Tells whether a fault has begun or lasted since then. A machine that stays down is none. */
+  public boolean hasFaultSince(long nanos) {
+    return !isCalm || members.stream().anyMatch(machine -> hasFaultSince(machine, nanos));
+  }
+
+  private boolean hasFaultSince(SimulatedMachine machine, long nanos) {
+    if (machine.endedNanos() > nanos) return true;
+    if (machine.isLost() || isKeptDown(machine)) return false;
+    return !machine.isAlive()
+        || machine.isClosing()
+        || machine.life().wasHeldWithin(time.nowNanos() - nanos)
+        || machine.disk().hasFaultSince(nanos)
+        || members.stream().anyMatch(other -> !network.reaches(machine.address(), other.address()));
   }
 
   /** Stops telling nodes that a running process has ended. */
@@ -198,7 +225,7 @@ public final class Machines {
 
   /** Starts a machine that is down, with what its disk has. */
   public void start(SimulatedMachine machine) {
-    if (machine.isAlive() || machine.isLost()) return;
+    if (machine.isAlive() || machine.isLost() || isKeptDown(machine)) return;
     machine.begin();
     network.listen(machine.address(), processes.start(machine));
     machine.lives();
