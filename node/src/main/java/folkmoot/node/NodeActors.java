@@ -1,4 +1,5 @@
 package folkmoot.node;
+import folkmoot.node.health.NodeHealth;
 
 import folkmoot.gateway.AttemptAges;
 import folkmoot.gateway.Gateway;
@@ -99,6 +100,7 @@ public final class NodeActors {
   public final StoreClient client;
   public final RepairStatus repair;
   public final DiskBudget disk;
+  public final NodeHealth health;
   final PeerDirectory peers;
   final HeartbeatTable heartbeatTable;
   final ActorRef<Gateway.Command> gateway;
@@ -142,6 +144,7 @@ public final class NodeActors {
             heartbeatTable,
             this::notReady,
             environment.maxFormat());
+    health = peers.health();
     disk = DiskReserve.of(environment).newBudget();
     peers.readDiskUseFrom(disk::use);
     peers.readAvoidLeadingFrom(environment::avoidsLeading);

@@ -1,4 +1,5 @@
 package folkmoot.node;
+import folkmoot.node.health.NodeHealth;
 
 import folkmoot.crdt.ReplicaId;
 import folkmoot.gateway.PeerLocations;
@@ -42,6 +43,7 @@ final class PeerDirectory implements RaftReplica.NodeFacts, PeerLocations, Keysp
   private final ConcurrentSkipListMap<String, Life> lives = new ConcurrentSkipListMap<>();
   private final ConcurrentSkipListMap<String, Speaks> spoken = new ConcurrentSkipListMap<>();
   private final ConcurrentSkipListMap<String, String> places = new ConcurrentSkipListMap<>();
+  private final NodeHealth health = new NodeHealth();
   private final HeartbeatTable pulses;
   private final Optional<Speaks.Hold> ownHold;
   private final Supplier<String> notReady;
@@ -250,6 +252,11 @@ final class PeerDirectory implements RaftReplica.NodeFacts, PeerLocations, Keysp
   @Override
   public String notReady() {
     return notReady.get();
+  }
+
+  @Override
+  public NodeHealth health() {
+    return health;
   }
 
   void networkErrors(long count) {

@@ -1,4 +1,5 @@
 package folkmoot.node.raft;
+import folkmoot.node.health.NodeHealth;
 
 import folkmoot.node.heartbeat.HeartbeatTable;
 import folkmoot.node.heartbeat.PeerLiveness;
@@ -210,6 +211,11 @@ public final class RaftReplica {
     /** Whose node was heard: what a replica goes by while its group rests. */
     default PeerLiveness heartbeats() {
       return PeerLiveness.NONE;
+    }
+
+    /** Returns the health of the node. Without a node, each call returns a new one. */
+    default NodeHealth health() {
+      return new NodeHealth();
     }
 
     /** Is empty for a replica without a node around it. */

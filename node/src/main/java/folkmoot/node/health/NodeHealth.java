@@ -1,0 +1,62 @@
+package folkmoot.node.health;
+
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Holds what the parts of one node have found out about its health. It decides nothing itself. Any
+ * thread may call it, and no call waits or touches the disk.
+ */
+public final class NodeHealth {
+  private final Set<String> stalledGroups = ConcurrentHashMap.newKeySet();
+  private volatile boolean isSlow;
+  private volatile boolean refusesWrites;
+  private volatile Optional<String> hangingCall = Optional.empty();
+
+  /** Records whether the log of this node lags behind the majority. */
+  public void setSlow(boolean isSlow) {
+    this.isSlow = isSlow;
+  }
+
+  /** Tells whether the log of this node lags behind the majority. Such a node still serves. */
+  public boolean isSlow() {
+    return isSlow;
+  }
+
+  /**
+   * Records whether the state of a group applies nothing, although it has committed entries. A
+   * replica that stops must take its group back.
+   */
+  public void setStalled(String group, boolean isStalled) {
+    if (isStalled) stalledGroups.add(group);
+    else stalledGroups.remove(group);
+  }
+
+  /** Returns the groups whose states apply nothing. */
+  public SortedSet<String> stalledGroups() {
+    return new TreeSet<>(stalledGroups);
+  }
+
+  /** Records which call to the disk hangs, such as "a sync of the log", or that none does. */
+  public void setHangingCall(Optional<String> call) {
+    hangingCall = call;
+  }
+
+  /** Returns the call to the disk that hangs. */
+  public Optional<String> hangingCall() {
+    return hangingCall;
+  }
+
+  /** Records whether the disk refuses writes, because it is full or a quota is used up. */
+  public void setRefusesWrites(boolean refusesWrites) {
+    this.refusesWrites = refusesWrites;
+  }
+
+  /** Tells whether a call to the disk hangs, or the disk refuses writes. */
+  public boolean cannotServe() {
+    return refusesWrites || hangingCall.isPresent();
+  }
+}
