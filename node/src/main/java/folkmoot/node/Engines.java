@@ -65,6 +65,7 @@ public final class Engines {
                 rules.membership(),
                 rules.failover(),
                 rules.backOff(),
+                rules.fitness(),
                 rules.holds(),
                 rules.splits()),
             host,
@@ -74,6 +75,7 @@ public final class Engines {
             environment.settings().placement(),
             environment.stateMachine(),
             environment.writeLoad(),
+            environment::processorNanos,
             environment.hasGrown()));
   }
 

@@ -1,4 +1,5 @@
 package folkmoot.node;
+import folkmoot.protocol.raft.Fitness;
 import folkmoot.node.health.NodeHealth;
 
 import folkmoot.gateway.AttemptAges;
@@ -221,6 +222,11 @@ public final class NodeActors {
 
   private <T> ActorRef<T> start(Behavior<T> behavior, String name) {
     return guardian.spawn(behavior, name, Props.empty());
+  }
+
+  /** Returns the fitness that this node announces. Any thread may ask. */
+  public Fitness fitness() {
+    return Fitness.of(environment.avoidsLeading(), health.isSlow(), health.cannotServe());
   }
 
   private String self() {

@@ -182,6 +182,11 @@ public interface NodeEnvironment {
     return () -> false;
   }
 
+  /** Returns the processor time that this process has used. A simulated one uses none. */
+  default long processorNanos() {
+    return 0;
+  }
+
   default long pbftKeptBytes() {
     return PbftEngine.KEPT_BYTES;
   }

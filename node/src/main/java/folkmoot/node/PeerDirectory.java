@@ -1,4 +1,5 @@
 package folkmoot.node;
+import folkmoot.protocol.raft.Fitness;
 import folkmoot.node.health.NodeHealth;
 
 import folkmoot.crdt.ReplicaId;
@@ -142,6 +143,17 @@ final class PeerDirectory implements RaftReplica.NodeFacts, PeerLocations, Keysp
     }
     if (avoidsLeading.getAsBoolean()) avoiding.add(self);
     return avoiding;
+  }
+
+  @Override
+  public Fitness fitnessOf(String nodeId) {
+    Speaks speaks = spoken.get(nodeId);
+    return speaks == null ? Fitness.WELL : speaks.fitness();
+  }
+
+  @Override
+  public boolean knowsRanks(String nodeId) {
+    return Optional.ofNullable(spoken.get(nodeId)).flatMap(Speaks::fitnessRank).isPresent();
   }
 
   Speaks withOwnHold(Speaks speaks) {

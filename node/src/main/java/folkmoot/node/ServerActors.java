@@ -204,8 +204,7 @@ final class ServerActors implements NodeActors.Guardian {
                 pluginStrategies,
                 entities().table()::own,
                 entities().table()::ownDetails,
-                speaks -> node.peers.withOwnHold(speaks).withDisk(node.disk.use()),
-                environment.avoidsLeading(),
+                speaks -> node.peers.withOwnHold(speaks).withDisk(node.disk.use()).withFitness(node.fitness()),
                 environment.repairOffer()),
             data.identity(),
             node.transport,
@@ -373,6 +372,7 @@ final class ServerActors implements NodeActors.Guardian {
       tellMonitor(
           new Monitor.LeaderChanged(
               changed.group(), changed.view().term(), changed.view().leaderId()));
+    if (notice instanceof RaftReplica.FitnessChanged) bootstrap.tell(new Bootstrap.Announce());
     if (notice instanceof RaftReplica.FormationApplied applied)
       tellMembership(new Membership.Applied(applied.formation()));
     return Behaviors.same();

@@ -1,4 +1,6 @@
 package folkmoot.node;
+import java.lang.management.ManagementFactory;
+import com.sun.management.OperatingSystemMXBean;
 
 import folkmoot.gateway.GatewaySettings;
 import folkmoot.gateway.metrics.PrometheusMeters;
@@ -157,6 +159,16 @@ record ServerEnvironment(
   @Override
   public BooleanSupplier pauseForecast() {
     return PauseForecast.ofThisJvm();
+  }
+
+  /** A JVM that does not tell it counts as using a whole core, so it is never called starved. */
+  @Override
+  public long processorNanos() {
+    long used =
+        ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system
+            ? system.getProcessCpuTime()
+            : -1;
+    return used < 0 ? clock().nanos() : used;
   }
 
   @Override

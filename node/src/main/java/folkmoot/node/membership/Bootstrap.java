@@ -54,6 +54,9 @@ public final class Bootstrap {
   /** The process of another node has ended. */
   public record PeerDown(String nodeId) implements Command {}
 
+  /** What this node says of itself has changed, and the others must not wait for the next round. */
+  public record Announce() implements Command {}
+
   private record Heard(Transport.Received received) implements Command {}
 
   private record SayHello() implements Command {}
@@ -200,6 +203,7 @@ public final class Bootstrap {
         .onMessage(Heard.class, heard -> hearSettled(heard, founding))
         .onMessage(Members.class, this::onMembers)
         .onMessage(PeerDown.class, this::onPeerDown)
+        .onMessage(Announce.class, news -> announce())
         .onMessage(SayHello.class, this::sayHello)
         .onMessage(InFormation.class, this::enterFormation)
         .onMessage(Knows.class, this::know)
@@ -388,6 +392,11 @@ public final class Bootstrap {
     reason = newReason;
     context.getLog().info("not in a cluster yet: {}", reason);
     parent.tell(new Waiting(reason));
+  }
+
+  private Behavior<Command> announce() {
+    hellos.sendToAll(knownPeers, true);
+    return Behaviors.same();
   }
 
   private Behavior<Command> enterFormation(InFormation formation) {

@@ -33,7 +33,8 @@ import java.util.function.UnaryOperator;
  * @param plugins the strategies that plug-ins add to this node
  * @param entities gives the versions of the types of entities at this node
  * @param entityDetails of those types
- * @param hold adds to what this node says that it holds the format, if it does, and its free space
+ * @param hold adds to what this node says that it holds the format, if it does, its free space and
+ *     its fitness
  */
 public record BootstrapSettings(
     String address,
@@ -52,7 +53,6 @@ public record BootstrapSettings(
     Supplier<SortedMap<String, Integer>> entities,
     Supplier<SortedMap<String, TypeDetails>> entityDetails,
     UnaryOperator<Speaks> hold,
-    boolean avoidsLeading,
     RepairOffer repair) {
   public BootstrapSettings {
     configured = Collections.unmodifiableSortedSet(new TreeSet<>(configured));

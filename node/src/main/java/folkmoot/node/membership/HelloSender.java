@@ -129,8 +129,8 @@ final class HelloSender {
                 Optional.of(settings.entities().get()),
                 Optional.empty(),
                 Optional.of(settings.entityDetails().get()),
-                Optional.of(settings.avoidsLeading()),
-                Optional.of(settings.repair()),
+                Optional.empty(),
+                Optional.of(settings.repair()), Optional.empty(),
                 Optional.empty()));
   }
 

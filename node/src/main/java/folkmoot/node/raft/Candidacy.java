@@ -1,4 +1,6 @@
 package folkmoot.node.raft;
+import folkmoot.protocol.raft.RaftMessage;
+import folkmoot.protocol.raft.Fitness;
 
 import folkmoot.node.journal.FreeSpace;
 import folkmoot.protocol.catalog.Keyspace;
@@ -52,23 +54,37 @@ final class Candidacy {
         .isPresent();
   }
 
-  /** Returns false if it could lead, but not serve clients: another had better do it. */
-  boolean isFitToLead() {
-    return replica.health().room() == FreeSpace.AMPLE && !replica.rebuild().isOn();
+  /** Returns the fitness of its node, unless this replica has a reason of its own not to lead. */
+  Fitness fitness() {
+    return canServe() ? replica.node().get() : Fitness.UNABLE;
   }
 
-  /**
-   * Returns how much longer than others this replica waits before it stands. One that could lead,
-   * but not serve clients, should not be the first.
-   */
+  /** Returns false if it could lead, but its log or its state could not serve clients. */
+  boolean canServe() {
+    return replica.health().room() == FreeSpace.AMPLE
+        && !replica.rebuild().isOn()
+        && !replica.stall().isStalled();
+  }
+
+  /** Returns how much longer than a well replica this one waits before it stands. */
   Duration electionDelay() {
-    return isFitToLead() ? Duration.ZERO : replica.timing().electionMax().multipliedBy(2);
+    Fitness own = fitness();
+    if (own == Fitness.WELL) return Duration.ZERO;
+    return replica.fitnessRules().ranking().electionDelay(own, replica.timing().electionMax());
   }
 
-  /** Returns whether it stands when a leader asks it to: one with a full or slow disk does not. */
-  boolean mayBeAskedToStand() {
+  /** Returns whether it stands when its leader asks it to. */
+  boolean obeys(RaftMessage.TimeoutNow request) {
+    Fitness leader = replica.facts().fitnessOf(request.from().nodeId());
+    return mayStandAtOnce(
+        request.worstRank().orElse(replica.fitnessRules().ranking().worstRankUnlessNamed(leader)));
+  }
+
+  /** Returns whether it stands without a timeout, where no worse rank than this one is wanted. */
+  boolean mayStandAtOnce(int worstRank) {
+    Fitness own = replica.stall().declines() ? Fitness.UNABLE : fitness();
     return isVoter()
-        && isFitToLead()
+        && replica.fitnessRules().ranking().takesOver(own, worstRank)
         && replica.rules().slowDisk().mayStand(replica.health().diskIsSlow());
   }
 

@@ -151,6 +151,13 @@ final class DurableLog {
     return outstanding.isEmpty() ? 0 : nowNanos - outstanding.peek().sinceNanos();
   }
 
+  /** Returns how long the entry after an index has waited for the disk; 0 if it does not wait. */
+  long waitedNanosAfter(long index, long nowNanos) {
+    for (Outstanding write : outstanding)
+      if (write.lastIndex() > index) return nowNanos - write.sinceNanos();
+    return 0;
+  }
+
   /** Where the log ended at the oldest write that the disk has not reported, or ends now. */
   long waitingIndex() {
     return outstanding.isEmpty() ? lastIndex() : outstanding.peek().lastIndex();

@@ -1,4 +1,5 @@
 package folkmoot.node.raft;
+import folkmoot.protocol.raft.Fitness;
 
 import folkmoot.protocol.Invariants;
 import folkmoot.protocol.catalog.Keyspace;
@@ -119,6 +120,7 @@ final class Follower extends NonLeaderRole {
     }
     if (!fresh.isEmpty() || accept.truncateFrom() > 0)
       replica.replicatedLog().append(accept.truncateFrom(), List.copyOf(fresh));
+    if (!fresh.isEmpty()) replica.lag().onEntries(accept.matchedIndex(), message.commitIndex());
     long committed =
         replica
             .rules()
@@ -247,7 +249,7 @@ final class Follower extends NonLeaderRole {
   /** Stands at once: the leader itself asks for it (thesis §3.10). */
   @Override
   void onTimeoutNow(RaftMessage.TimeoutNow message) {
-    if (replica.candidacy().mayBeAskedToStand()) replica.transitions().candidate(true);
+    if (replica.candidacy().obeys(message)) replica.transitions().candidate(true);
   }
 
   /**
@@ -286,7 +288,7 @@ final class Follower extends NonLeaderRole {
     else if (!granted
         && waitsForTurn()
         && replica.votes().compareLogWith(request) > 0
-        && replica.candidacy().mayBeAskedToStand()) replica.transitions().preCandidate(true);
+        && replica.candidacy().mayStandAtOnce(Fitness.SLOW.rank())) replica.transitions().preCandidate(true);
   }
 
   private boolean waitsForTurn() {

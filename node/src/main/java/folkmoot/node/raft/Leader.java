@@ -321,7 +321,7 @@ final class Leader extends ReplicaRole {
 
   @Override
   boolean fallAsleep() {
-    return heartbeats.isAsleep() && replica.listing().setAlarm();
+    return heartbeats.isAsleep() && !transfer.hasFitterVoter() && replica.listing().setAlarm();
   }
 
   @Override

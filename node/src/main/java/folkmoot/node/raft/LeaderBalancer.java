@@ -7,14 +7,12 @@ import folkmoot.protocol.placement.LeaderPlan;
 import folkmoot.protocol.raft.Voter;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** Chooses the group that this node should hand over next, by the {@link LeaderPlan}. */
 public final class LeaderBalancer {
@@ -68,30 +66,15 @@ public final class LeaderBalancer {
         plan.surplus(engine.self().nodeId(), led).stream()
             .filter(
                 group -> engine.directory().group(group).flatMap(Keyspace.Group::move).isEmpty())
-            .flatMap(
-                group ->
-                    successor(plan, group, now).map(node -> new Transfer(group, node)).stream())
+            .map(group -> new Transfer(group, plan.leaders().get(group)))
+.filter(transfer -> isSteady(transfer.nodeId(), now))
             .limit(Math.min(MOST_AT_ONCE, plan.excess(engine.self().nodeId(), led)))
             .toList();
     return last;
   }
 
-  /** A node that avoids leading waits neither long, nor for a planned leader that is down. */
-  private Optional<String> successor(LeaderPlan plan, String group, long now) {
-    String planned = plan.leaders().get(group);
-    if (!plan.avoided().contains(engine.self().nodeId()))
-      return Optional.of(planned).filter(node -> isSteady(node, after, now));
-    Stream<String> members =
-        engine.directory().group(group).stream()
-            .flatMap(known -> known.nodes().stream())
-            .filter(node -> !plan.avoided().contains(node));
-    return Stream.concat(Stream.of(planned), members)
-        .filter(node -> isSteady(node, INTERVAL, now))
-        .findFirst();
-  }
-
-  private boolean isSteady(String nodeId, Duration time, long now) {
-    return steady.containsKey(nodeId) && now - steady.get(nodeId).sinceNanos() >= time.toNanos();
+  private boolean isSteady(String nodeId, long now) {
+    return steady.containsKey(nodeId) && now - steady.get(nodeId).sinceNanos() >= after.toNanos();
   }
 
   private void observe(SortedSet<Voter> others, long now) {

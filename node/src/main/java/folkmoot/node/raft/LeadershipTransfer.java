@@ -1,17 +1,16 @@
 package folkmoot.node.raft;
 
+import folkmoot.protocol.raft.Fitness;
+import folkmoot.protocol.raft.FitnessRule;
 import folkmoot.protocol.raft.RaftMessage;
 import folkmoot.protocol.raft.Voter;
-import java.time.Duration;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
-import java.util.SortedSet;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
- * Decides when a leader hands its group over, and asks the followers to stand (thesis §3.10). It
- * asks those that answer and have the whole log, one after the other.
+ * Decides when a leader hands its group over, and asks the followers to stand (thesis §3.10), one
+ * after the other. {@link Successors} chooses them.
  *
  * <p>Each reason has a method that returns the attempt to make. The leader then {@linkplain #begin
  * begins} it, and appends the writes that it has already accepted.
@@ -23,30 +22,30 @@ import org.apache.pekko.actor.typed.ActorRef;
  *     <td>it goes on leading</td></tr>
  * <tr><td>The leader is no voter any more</td><td>{@link #forRemoval}</td>
  *     <td>the voter with the longest log</td><td>it steps down</td></tr>
- * <tr><td>Another node should lead</td><td>{@link #forBalance}</td><td>the voter at that node</td>
- *     <td>it goes on leading</td></tr>
+ * <tr><td>Another node should lead</td><td>{@link #forBalance}</td>
+ *     <td>the voter at that node, if it is as fit</td><td>it goes on leading</td></tr>
  * <tr><td>A follower with a damaged log needs a later term</td><td>{@link #forRecovery}</td>
- *     <td>any voter</td><td>it goes on leading</td></tr>
+ *     <td>any voter that can serve</td><td>it goes on leading</td></tr>
  * <tr><td>The leader's disk hangs</td><td>{@link #forHealth}</td><td>any voter</td>
  *     <td>it steps down</td></tr>
- * <tr><td>The leader cannot serve clients</td><td>{@link #forHealth}</td><td>any voter</td>
- *     <td>it goes on leading, and tries again</td></tr>
+ * <tr><td>Another voter has a better {@link Fitness}</td><td>{@link #forHealth}</td>
+ *     <td>such a voter</td><td>it goes on leading, and tries again</td></tr>
  * </table>
  */
 final class LeadershipTransfer {
-  /** How often a leader that cannot serve asks others to lead. */
-  private static final Duration OFFER = Duration.ofSeconds(2);
-
-  /** A follower that lacks more entries would hold up writes for too long. */
-  private static final int MAX_LAG = 1000;
-
   private final Replica replica;
   private final long term;
+  private final FitnessRule ranking;
   private final FollowerTable followers;
   private final QuorumContact contact;
   private final Reconfiguration reconfiguration;
+  private final Successors successors;
   private Optional<TransferAttempt> underWay = Optional.empty();
-  private int askedToStand;
+
+  /** The fitness for which it has made offers, how many, and when the next one is due. */
+  private Fitness offeredAs = Fitness.WELL;
+
+  private int offers;
   private long nextOfferNanos;
 
   LeadershipTransfer(
@@ -56,68 +55,89 @@ final class LeadershipTransfer {
       Reconfiguration reconfiguration) {
     this.replica = replica;
     this.term = replica.term();
+    this.ranking = replica.fitnessRules().ranking();
     this.followers = followers;
     this.contact = contact;
     this.reconfiguration = reconfiguration;
-    this.nextOfferNanos = replica.clock().nanos();
+    this.successors = new Successors(replica, followers, contact);
   }
 
   // ---- the reasons
 
   /** A request replaces the attempt under way, but does not cancel a decision to step down. */
   TransferAttempt forRequest(ActorRef<RaftReplica.LeadershipTransferred> replyTo) {
-    boolean stepsDown = underWay.filter(TransferAttempt::stepsDown).isPresent();
-    return new TransferAttempt(replyTo, deadlineNanos(), stepsDown, Optional.empty());
+    return new TransferAttempt(
+        replyTo, deadlineNanos(), stepsDown(), Optional.empty(), ranking.worstRankForStop());
   }
 
   /** A removed leader asks only one voter, since several would split the vote (thesis §4.2.2). */
   TransferAttempt forRemoval() {
     return stepDownFor(
-        replica.configuration().voters().stream()
-            .filter(contact::answers)
+        successors.upTo(ranking.worstRankForStop()).stream()
             .max(Comparator.comparingLong(followers::durable)));
   }
 
   /** Returns an attempt if the voter at this node can take over after a short wait. */
   Optional<TransferAttempt> forBalance(String nodeId) {
     if (isUnderWay() || reconfiguration.isUnderWay()) return Optional.empty();
-    // Elections have failed lately, and a transfer is one more. But a far node may be their cause.
-    boolean avoidsLeading = replica.facts().avoidingLeadership().contains(replica.self().nodeId());
-    if (replica.timeouts().factor() > 1 && !avoidsLeading) return Optional.empty();
-    return replica.countedConfiguration().voters().stream()
-        .filter(voter -> voter.nodeId().equals(nodeId) && isClose(voter))
+    // Elections have failed lately, and a transfer is one more.
+    if (replica.timeouts().factor() > 1) return Optional.empty();
+    int worstRank = ranking.worstRankForBalance(replica.candidacy().fitness());
+    return successors.upTo(worstRank).stream()
+        .filter(voter -> voter.nodeId().equals(nodeId) && successors.isClose(voter))
         .findFirst()
-        .map(voter -> offerTo(Optional.of(voter)));
-  }
-
-  private boolean isClose(Voter voter) {
-    return contact.answers(voter)
-        && followers.durable(voter) > Math.max(0, replica.commitIndex() - MAX_LAG);
+        .map(voter -> offerTo(Optional.of(voter), worstRank));
   }
 
   /** Returns an attempt if a majority answers without this follower, which cannot vote yet. */
   Optional<TransferAttempt> forRecovery(Voter follower) {
-    if (isUnderWay()) return Optional.empty();
-    boolean othersCanElect =
-        replica
-            .countedConfiguration()
-            .isQuorum(voter -> !voter.equals(follower) && contact.answers(voter));
-    return othersCanElect ? Optional.of(offerTo(Optional.empty())) : Optional.empty();
+    if (isUnderWay() || !successors.canElectWithout(follower)) return Optional.empty();
+    return Optional.of(offerTo(Optional.empty(), Fitness.SLOW.rank()));
   }
 
   /**
-   * Returns an attempt if another replica may serve the group better: it may have a faster disk,
-   * room, or a state. The leader asks at each sweep.
+   * Returns an attempt if another replica would serve the group better. The leader asks at each
+   * sweep.
    */
   Optional<TransferAttempt> forHealth(long now) {
-    if (isUnderWay()) return Optional.empty();
-    if (replica.health().diskHangs() && othersAreFaster()) {
+    if (!stepsDown() && replica.health().diskHangs() && othersAreFaster()) {
       replica.context().getLog().warn("the disk is slow: leadership of term {} is given up", term);
-      return Optional.of(stepDownFor(Optional.empty()));
+      if (!isUnderWay()) return Optional.of(stepDownFor(Optional.empty()));
+      underWay = underWay.map(TransferAttempt::steppingDown);
     }
-    if (replica.candidacy().isFitToLead() || now - nextOfferNanos < 0) return Optional.empty();
-    nextOfferNanos = now + OFFER.toNanos();
-    return Optional.of(offerTo(Optional.empty()));
+    return isUnderWay() ? Optional.empty() : forFitness(now);
+  }
+
+  private Optional<TransferAttempt> forFitness(long now) {
+    Fitness own = replica.candidacy().fitness();
+    if (own != offeredAs) offers = 0;
+    offeredAs = own;
+    if ((offers > 0 && now - nextOfferNanos < 0) || !hasFitterVoter()) return Optional.empty();
+    // A leader that still serves can wait, and hundreds of elections at once would not end.
+    if (own != Fitness.UNABLE && !replica.candidacy().hasTurn()) return Optional.empty();
+    nextOfferNanos = now + ranking.pauseAfter(own, ++offers).toNanos();
+    replica.node().countOffer();
+    if (offers == 1)
+      replica
+          .context()
+          .getLog()
+          .info("{}: the leader is {}, and offers the group", replica.settings().group(), why(own));
+    return Optional.of(offerTo(Optional.empty(), ranking.worstRankForOffer(own)));
+  }
+
+  private String why(Fitness own) {
+    if (own == Fitness.AVOIDING) return "set to avoid leading";
+    if (own == Fitness.SLOW) return "slow";
+    return replica.stall().isStalled() ? "unable to apply its log" : "unable to serve";
+  }
+
+  /** Returns true if a voter is worth an offer. Only a leader that cannot serve waits for any. */
+  boolean hasFitterVoter() {
+    Fitness own = replica.candidacy().fitness();
+    return own != Fitness.WELL
+        && ranking.mayOffer(own, successors.canElectWithout(replica.self()))
+        && successors.upTo(ranking.worstRankForOffer(own)).stream()
+            .anyMatch(voter -> own == Fitness.UNABLE || successors.isClose(voter));
   }
 
   private boolean othersAreFaster() {
@@ -131,12 +151,12 @@ final class LeadershipTransfer {
             replica.log().waitingIndex());
   }
 
-  private TransferAttempt offerTo(Optional<Voter> successor) {
-    return new TransferAttempt(nobody(), deadlineNanos(), false, successor);
+  private TransferAttempt offerTo(Optional<Voter> successor, int worstRank) {
+    return new TransferAttempt(nobody(), deadlineNanos(), false, successor, worstRank);
   }
 
   private TransferAttempt stepDownFor(Optional<Voter> successor) {
-    return new TransferAttempt(nobody(), deadlineNanos(), true, successor);
+    return offerTo(successor, ranking.worstRankForStop()).steppingDown();
   }
 
   private ActorRef<RaftReplica.LeadershipTransferred> nobody() {
@@ -154,47 +174,47 @@ final class LeadershipTransfer {
     return underWay.isPresent();
   }
 
+  private boolean stepsDown() {
+    return underWay.filter(TransferAttempt::stepsDown).isPresent();
+  }
+
+  /** An attempt counts among the elections of the node, since it causes one. */
   void begin(TransferAttempt attempt) {
     end();
     underWay = Optional.of(attempt);
+    replica.timeouts().countElection(1);
+    successors.beginAttempt();
   }
 
   /** Ends the attempt under way, and answers whoever has requested it. */
   void end() {
-    underWay.ifPresent(TransferAttempt::done);
+    if (underWay.isEmpty()) return;
+    replica.timeouts().countElection(-1);
+    underWay.get().done();
     underWay = Optional.empty();
   }
 
-  /**
-   * Asks a voter that answers and whose log is complete to stand, each time another; gives up when
-   * its time is over.
-   */
+  /** Asks a voter to stand, or gives up when the time of the attempt is over. */
   void goOn() {
     if (underWay.isEmpty()) return;
-    SortedSet<Voter> voters = replica.configuration().voters();
-    TransferAttempt asked = underWay.get();
-    if (asked.isOver(replica.clock().nanos()) || voters.stream().allMatch(replica.self()::equals)) {
+    TransferAttempt attempt = underWay.get();
+    boolean isAlone = replica.configuration().voters().stream().allMatch(replica.self()::equals);
+    if (attempt.isOver(replica.clock().nanos()) || isAlone) {
       end();
-      if (asked.stepsDown()) replica.transitions().stepDown("nobody could be asked to lead");
+      if (attempt.stepsDown()) replica.transitions().stepDown("nobody could be asked to lead");
       return;
     }
-    List<Voter> may =
-        voters.stream()
-            .filter(this::mayStand)
-            .filter(voter -> asked.successor().orElse(voter).equals(voter))
-            .toList();
-    if (may.isEmpty()) return;
-    Voter next = may.get(askedToStand++ % may.size());
-    RaftMessage timeoutNow =
-        new RaftMessage.TimeoutNow(replica.settings().group(), term, replica.self());
-    replica.peers().send(next, timeoutNow);
+    successors.next(attempt).ifPresent(voter -> askToStand(voter, attempt.worstRank()));
   }
 
-  private boolean mayStand(Voter voter) {
-    return !voter.equals(replica.self())
-        && replica
-            .rules()
-            .handOver()
-            .mayStand(followers.durable(voter), replica.log().lastIndex(), contact.answers(voter));
+  /** The first release refuses a message with a field that it does not know. */
+  private void askToStand(Voter voter, int worstRank) {
+    Optional<Integer> named =
+        Optional.of(worstRank).filter(any -> replica.facts().knowsRanks(voter.nodeId()));
+    replica
+        .peers()
+        .send(
+            voter,
+            new RaftMessage.TimeoutNow(replica.settings().group(), term, replica.self(), named));
   }
 }

@@ -51,7 +51,8 @@ final class QuorumContact {
     return replica
         .rules()
         .pause()
-        .stepsDown(pausedNanos, allowance, timing.electionMax(), timing.checkQuorum());
+        .stepsDown(pausedNanos, allowance, timing.electionMax(), timing.checkQuorum())
+        && replica.fitnessRules().ranking().mayBeReplaced(replica.configuration(), replica.self());
   }
 
   /** A resting leader has few timers, so the wait for its next sweep is no sign of a pause. */

@@ -1,4 +1,7 @@
 package folkmoot.node.raft;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import java.util.function.LongSupplier;
+import folkmoot.protocol.raft.FitnessRules;
 
 import folkmoot.node.engine.Engine;
 import folkmoot.node.engine.EngineContext;
@@ -56,6 +59,7 @@ public final class RaftEngine implements Engine, KeepsStates {
       MembershipRules membership,
       FailoverRule failover,
       BackOffRule backOff,
+      FitnessRules fitness,
       HoldRules holds,
       SplitRules splits) {}
 
@@ -63,6 +67,7 @@ public final class RaftEngine implements Engine, KeepsStates {
    * @param node is told who leads the groups, and what becomes of the catalog
    * @param observers gives the observer of a replica that is about to start
    * @param load counts the writes of all groups
+   * @param processorNanos returns the processor time that this process has used
    * @param hasGrown the disk knows that the members of the cluster have changed
    */
   public record Dependencies(
@@ -75,12 +80,14 @@ public final class RaftEngine implements Engine, KeepsStates {
       PlacementSettings placement,
       StateMachineSettings stateMachine,
       WriteLoad load,
+      LongSupplier processorNanos,
       boolean hasGrown) {}
 
   /** Holds what the replicas of a node share. */
   private record Shared(
       SnapshotThrottle throttle,
       Timeouts timeouts,
+      NodeFitness fitness,
       PlannedLeaders leaders,
       CatchUpPlaces catchUps) {}
 
@@ -128,9 +135,10 @@ public final class RaftEngine implements Engine, KeepsStates {
         new Shared(
             throttle,
             timeouts,
+            new NodeFitness(dependencies.rules().fitness(), context.meters()),
             new PlannedLeaders(context.directory(), dependencies.facts()::avoidingLeadership),
             new CatchUpPlaces(dependencies.host().heap()));
-    return RaftGroups.create(
+    Behavior<Command> groups = RaftGroups.create(
         context,
         new RaftGroups.Dependencies(
             (group, notices) -> replica(context, group, shared, notices),
@@ -148,6 +156,23 @@ public final class RaftEngine implements Engine, KeepsStates {
                             dependencies.facts()::avoidingLeadership)),
             () -> timing.electionMax().multipliedBy(4L * timeouts.factor()),
             upToDate));
+    return Behaviors.setup(
+        parent -> {
+          startMonitor(context, shared.fitness(), parent);
+          return groups;
+        });
+  }
+
+  private void startMonitor(
+      EngineContext context, NodeFitness fitness, ActorContext<Command> parent) {
+    ActorRef<Command> groups = parent.getSelf();
+    FitnessMonitor.Dependencies monitor =
+        new FitnessMonitor.Dependencies(
+            fitness,
+            dependencies.facts(),
+            dependencies.processorNanos(),
+            () -> groups.tell(new RaftGroups.FitnessChanged()));
+    parent.watch(parent.spawn(FitnessMonitor.create(context, monitor), "fitness"));
   }
 
   private RaftGroups.Absent absent(EngineContext context) {
@@ -227,6 +252,7 @@ public final class RaftEngine implements Engine, KeepsStates {
                 dependencies.host().disk().roomOf(group.id())),
             dependencies.load(),
             Optional.of(shared.timeouts()),
+            shared.fitness(),
             new StartSupport(
                 Optional.ofNullable(shared.leaders().plan().leaders().get(group.id())),
                 () -> notices.tell(new RaftReplica.UpToDate(group.id())),

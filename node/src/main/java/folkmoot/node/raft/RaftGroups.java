@@ -48,6 +48,9 @@ public final class RaftGroups {
   /** The node itself wants a command committed; only a leader of the group does it. */
   public record Propose(String group, StoreCommand command) implements Engine.Command {}
 
+  /** The {@link FitnessMonitor} has found the node fitter to lead, or less fit. */
+  record FitnessChanged() implements Engine.Command {}
+
   private record Noticed(RaftReplica.Notice notice) implements Engine.Command {}
 
   private record StartMore() implements Engine.Command {}
@@ -160,6 +163,7 @@ public final class RaftGroups {
         .onMessage(Engine.PeerDown.class, this::onPeerDown)
         .onMessage(StartMore.class, due -> startMore())
         .onMessage(Balance.class, due -> onBalance())
+        .onMessage(FitnessChanged.class, changed -> onFitnessChanged())
         .onMessage(Propose.class, this::onPropose)
         .onMessage(Engine.PrepareStop.class, this::onPrepareStop)
         .onMessage(HandedOver.class, this::onHandedOver)
@@ -365,6 +369,13 @@ public final class RaftGroups {
                     .get(transfer.group())
                     .replica()
                     .tell(new RaftReplica.Balance(transfer.nodeId())));
+    return Behaviors.same();
+  }
+
+  /** A leader offers its group at a sweep, and one that sleeps has hardly any. */
+  private Behavior<Engine.Command> onFitnessChanged() {
+    dependencies.node().tell(new RaftReplica.FitnessChanged());
+    groups.values().forEach(localGroup -> localGroup.replica().tell(new RaftReplica.Sweep()));
     return Behaviors.same();
   }
 

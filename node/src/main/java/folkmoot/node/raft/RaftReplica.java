@@ -1,4 +1,5 @@
 package folkmoot.node.raft;
+import folkmoot.protocol.raft.Fitness;
 import folkmoot.node.health.NodeHealth;
 
 import folkmoot.node.heartbeat.HeartbeatTable;
@@ -159,6 +160,7 @@ public final class RaftReplica {
       MembershipSupport membership,
       WriteLoad load,
       Optional<Timeouts> timeouts,
+      NodeFitness fitness,
       StartSupport start,
       HoldRules holds,
       CatchUpPlaces catchUps,
@@ -208,6 +210,16 @@ public final class RaftReplica {
       return new TreeSet<>();
     }
 
+    /** Returns how fit to lead another node has last said it is. */
+    default Fitness fitnessOf(String nodeId) {
+      return Fitness.WELL;
+    }
+
+    /** Returns true if the release of another node reads the rank in a request to stand. */
+    default boolean knowsRanks(String nodeId) {
+      return false;
+    }
+
     /** Whose node was heard: what a replica goes by while its group rests. */
     default PeerLiveness heartbeats() {
       return PeerLiveness.NONE;
@@ -239,6 +251,9 @@ public final class RaftReplica {
 
   /** This replica leads, and has applied everything of the terms before its own. */
   public record Leads(String group, long term) implements Notice {}
+
+  /** The node has become fitter to lead, or less fit. */
+  public record FitnessChanged() implements Notice {}
 
   /** A formation of the Pekko Cluster was applied. */
   public record FormationApplied(StoreCommand.FormCluster formation) implements Notice {}

@@ -1,4 +1,5 @@
 package folkmoot.node.raft;
+import folkmoot.protocol.raft.FitnessRules;
 
 import folkmoot.node.journal.Journal;
 import folkmoot.node.raft.RaftReplica.Command;
@@ -63,6 +64,8 @@ final class Replica {
   private final Transitions transitions;
   private final SnapshotInstaller intake;
   private final ReplicaHealth health;
+  private final LagDetector lag;
+  private final StallDetector stall;
   private final Recovery recovery;
   private final StateRebuild rebuild;
   private final CatalogCatchUp catalogCatchUp;
@@ -111,6 +114,8 @@ final class Replica {
     this.termTracker = new TermTracker(timeouts, clock(), log.term());
     this.startCatchUp = new StartCatchUp(this, dependencies.start().upToDate());
     this.health = new ReplicaHealth(clock(), log, rules.slowDisk(), () -> timing().diskPatience());
+    this.lag = new LagDetector(this);
+    this.stall = new StallDetector(this);
     this.recovery = new Recovery(this, opened.damage());
     this.configurations =
         new Configurations(
@@ -238,6 +243,7 @@ final class Replica {
 
   private void releaseMemory() {
     listing.close();
+    stall.close();
     log.close();
     applier.close();
     loads.close();
@@ -391,6 +397,22 @@ final class Replica {
 
   ReplicaHealth health() {
     return health;
+  }
+
+  LagDetector lag() {
+    return lag;
+  }
+
+  StallDetector stall() {
+    return stall;
+  }
+
+  NodeFitness node() {
+    return dependencies.fitness();
+  }
+
+  FitnessRules fitnessRules() {
+    return node().rules();
   }
 
   Recovery recovery() {

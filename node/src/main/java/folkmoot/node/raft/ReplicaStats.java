@@ -116,6 +116,11 @@ final class ReplicaStats {
     commits.note(index, replica.clock().nanos());
   }
 
+  /** Returns when this replica learned that an unapplied entry is committed, or else the fallback. */
+  long committedNanos(long index, long fallback) {
+    return commits.when(index, fallback);
+  }
+
   /** The state machine has applied what is after {@code before}, up to an index. */
   void applied(long before, long throughIndex) {
     long now = replica.clock().nanos();

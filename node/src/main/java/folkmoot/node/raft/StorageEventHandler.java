@@ -31,6 +31,7 @@ final class StorageEventHandler {
 
   void onJournal(Journal.Event event) {
     if (event instanceof Journal.Persisted persisted) {
+      replica.lag().onPersisted();
       replica.log().persisted(persisted.sequence());
       replica.role().onDurable();
       replica.replicatedLog().apply();

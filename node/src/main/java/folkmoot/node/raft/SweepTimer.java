@@ -48,6 +48,8 @@ final class SweepTimer {
     replica.pending().expire(now, replica.role()::holders);
     replica.replicatedLog().applyPostponed();
     replica.rebuild().sweep(now);
+    replica.lag().onSweep(now);
+    replica.stall().onSweep(now, interval);
     replica.role().onSweep();
     replica.startCatchUp().look();
     replica.split().look();
@@ -64,7 +66,8 @@ final class SweepTimer {
 
   /** No message reports the changes that these parts wait for. */
   private boolean awaitsChange() {
-    return !replica.candidacy().isFitToLead()
+    return !replica.candidacy().canServe()
+        || replica.stall().isWaiting()
         || replica.split().applied().isRunning()
         || compaction.isOverdue();
   }

@@ -11,14 +11,21 @@ import org.apache.pekko.actor.typed.ActorRef;
  * @param untilNanos until when it is tried
  * @param stepsDown true if it leads no more even if nobody could be asked to stand
  * @param successor who is to lead; empty for any voter
+ * @param worstRank a voter with a worse fitness is not to lead
  */
 record TransferAttempt(
     ActorRef<RaftReplica.LeadershipTransferred> replyTo,
     long untilNanos,
     boolean stepsDown,
-    Optional<Voter> successor) {
+    Optional<Voter> successor,
+    int worstRank) {
+
   boolean isOver(long nowNanos) {
     return untilNanos - nowNanos < 0;
+  }
+
+  TransferAttempt steppingDown() {
+    return new TransferAttempt(replyTo, untilNanos, true, successor, worstRank);
   }
 
   void done() {

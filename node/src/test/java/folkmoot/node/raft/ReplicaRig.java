@@ -1,4 +1,5 @@
 package folkmoot.node.raft;
+import folkmoot.protocol.raft.FitnessRules;
 
 import static folkmoot.node.Poll.PATIENCE;
 
@@ -68,6 +69,7 @@ final class ReplicaRig implements AutoCloseable {
   final TestProbe<RaftReplica.Notice> notices = kit.createTestProbe();
   final TestProbe<ClientReply> client = kit.createTestProbe();
   private final TestProbe<ClientReply> steps = kit.createTestProbe();
+  final NodeFitness fitness = new NodeFitness(FitnessRules.STANDARD, Meters.NONE);
   final Heap heap = CountedHeap.smallest();
   final ActorRef<RaftReplica.Command> replica;
 
@@ -178,6 +180,7 @@ final class ReplicaRig implements AutoCloseable {
         Standalone.membership(),
         load,
         timeouts,
+        fitness,
         start,
         HoldRules.STANDARD,
         new CatchUpPlaces(heap),

@@ -1,4 +1,5 @@
 package folkmoot.node.raft;
+import folkmoot.protocol.raft.FitnessRules;
 
 import folkmoot.gateway.CountedHeap;
 import folkmoot.node.journal.Journal;
@@ -83,6 +84,7 @@ final class Standalone {
         membership(),
         WriteLoad.standard(),
         Optional.empty(),
+        new NodeFitness(FitnessRules.STANDARD, Meters.NONE),
         START,
         HoldRules.STANDARD,
         new CatchUpPlaces(heap),

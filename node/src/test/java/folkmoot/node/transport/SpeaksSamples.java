@@ -43,6 +43,6 @@ public final class SpeaksSamples {
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(), Optional.empty());
   }
 }

@@ -132,7 +132,8 @@ final class WireSamples {
             Optional.of(new TreeMap<>(Map.of("account", new TypeDetails(1, List.of("owner"))))),
             Optional.of(true),
             Optional.of(new RepairOffer(Optional.of(30_000L), Optional.empty())),
-            Optional.of(new DiskUse(1 << 20, 3 << 20, true, new TreeSet<>(List.of("k.1.0"))))));
+            Optional.of(new DiskUse(1 << 20, 3 << 20, true, new TreeSet<>(List.of("k.1.0")))), Optional.of(2)));
+    all.add(new RaftMessage.TimeoutNow("default", 3, N1, Optional.of(1)));
     operations().forEach(it -> all.add(request(it)));
     faults().forEach(all::add);
     all.add(nodeReport());

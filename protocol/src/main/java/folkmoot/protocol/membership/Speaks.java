@@ -1,4 +1,5 @@
 package folkmoot.protocol.membership;
+import folkmoot.protocol.raft.Fitness;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import folkmoot.protocol.DiskUse;
@@ -27,9 +28,10 @@ import java.util.regex.Pattern;
  *     are stuck
  * @param hold is present if the sender holds the format
  * @param entityDetails of its types of entities, by their names
- * @param avoidsLeading is true if the sender has the setting {@code avoid-leading}
+ * @param avoidsLeading is true if the sender has the setting {@code avoid-leading}, or is sick
  * @param repair says whose place the sender offers to take
  * @param disk says how much room the sender has
+ * @param fitnessRank says how fit the sender is to lead, see {@link Fitness#rank}
  */
 public record Speaks(
     String diskId,
@@ -46,7 +48,8 @@ public record Speaks(
     Optional<SortedMap<String, TypeDetails>> entityDetails,
     Optional<Boolean> avoidsLeading,
     Optional<RepairOffer> repair,
-    Optional<DiskUse> disk)
+    Optional<DiskUse> disk,
+ Optional<Integer> fitnessRank)
     implements WireMessage {
   /** The channel on which a node expects it. */
   public static final String CHANNEL = "speaks";
@@ -95,7 +98,7 @@ public record Speaks(
         entityDetails,
         avoidsLeading,
         repair,
-        disk);
+        disk, fitnessRank);
   }
 
   /** Returns this as a node says it that holds the format. */
@@ -115,7 +118,7 @@ public record Speaks(
         entityDetails,
         avoidsLeading,
         repair,
-        disk);
+        disk, fitnessRank);
   }
 
   public Speaks withDisk(DiskUse use) {
@@ -134,7 +137,21 @@ public record Speaks(
         entityDetails,
         avoidsLeading,
         repair,
-        Optional.of(use));
+        Optional.of(use), fitnessRank);
+  }
+
+  /** Returns this with the fitness of the sender. Older releases read only that it avoids leading. */
+  public Speaks withFitness(Fitness fitness) {
+    return new Speaks(diskId, incarnation, level, release, publicKey, httpPort, startId, heard, plugins, entities, hold, entityDetails,
+        Optional.of(fitness != Fitness.WELL), repair, disk, Optional.of(fitness.rank()));
+  }
+
+  /** Returns how fit the sender is to lead, as far as its release says that. */
+  public Fitness fitness() {
+    if (disk.filter(DiskUse::full).isPresent()) return Fitness.UNABLE;
+    return fitnessRank
+        .map(Fitness::ofRank)
+        .orElse(avoidsLeading.orElse(false) ? Fitness.AVOIDING : Fitness.WELL);
   }
 
   /** Returns the level of the messages that the sender reads. A hold does not lower it. */

@@ -203,6 +203,20 @@ public sealed interface RaftMessage extends WireMessage {
   record Recovering(String group, long term, Voter from, long lastIndex, boolean wantsTerm)
       implements RaftMessage {}
 
-  /** The leader hands over: stand for election at once (thesis §3.10). */
-  record TimeoutNow(String group, long term, Voter from) implements RaftMessage {}
+  /**
+   * The leader hands over: stand for election at once (thesis §3.10).
+   *
+   * @param worstRank a receiver whose fitness has a higher rank does not stand; empty if the sender
+   *     or the receiver knows no ranks
+   */
+  record TimeoutNow(
+      String group,
+      long term,
+      Voter from,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Integer> worstRank)
+      implements RaftMessage {
+    public TimeoutNow(String group, long term, Voter from) {
+      this(group, term, from, Optional.empty());
+    }
+  }
 }

@@ -24,7 +24,7 @@ class SpeaksTest {
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(), Optional.empty());
   }
 
   /** Every node would read it from the catalog. */

@@ -1,4 +1,8 @@
 package folkmoot.node.simulation;
+import java.util.TreeSet;
+import java.util.SortedSet;
+import java.util.Set;
+import folkmoot.protocol.raft.Configuration;
 
 import folkmoot.node.simulation.machine.ViolationLog;
 import folkmoot.protocol.raft.Voter;
@@ -37,6 +41,9 @@ final class PausedLeaderInvariant {
   private final SortedMap<Voter, Pause> pauses = new TreeMap<>();
   private final SortedMap<Voter, Long> appendedNanos = new TreeMap<>();
 
+  /** Nobody can take the place of a leader that is the only voter of its group. */
+  private final SortedSet<Voter> onlyVoters = new TreeSet<>();
+
   /** Counts the replicas of all groups on a disk. */
   ToIntFunction<Voter> replicasOn = disk -> 1;
 
@@ -51,12 +58,17 @@ final class PausedLeaderInvariant {
 
   /** From now on, for so long, the node does not run; it leads this term if it leads at all. */
   void paused(Voter self, long term, Duration span) {
-    if (span.compareTo(SURELY_LONG) < 0) return;
+    if (span.compareTo(SURELY_LONG) < 0 || onlyVoters.contains(self)) return;
     long now = log.nowNanos();
     boolean isIdle = now - appendedNanos.getOrDefault(self, 0L) >= LEAST_IDLE.toNanos();
     pauses.put(
         self,
         new Pause(term, span, now + span.toNanos(), isIdle, replicasOn.applyAsInt(self.disk())));
+  }
+
+  void configured(Voter self, Configuration configuration) {
+    if (configuration.voters().equals(Set.of(self))) onlyVoters.add(self);
+    else onlyVoters.remove(self);
   }
 
   void appended(Voter self) {

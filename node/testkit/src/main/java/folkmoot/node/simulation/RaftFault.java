@@ -14,6 +14,7 @@ final class RaftFault extends Fault {
       new WeightedChoice<Consumer<RaftFault>>()
           .with(6, Fault::slowDisk)
           .with(3, Fault::hangDisk)
+          .with(2, RaftFault::hangStates)
           .with(2, Fault::failDisk)
           .with(4, Fault::crash)
           .with(2, Fault::crashAfterSending)
@@ -41,6 +42,7 @@ final class RaftFault extends Fault {
       new WeightedChoice<Consumer<RaftFault>>()
           .with(6, Fault::slowDisk)
           .with(3, Fault::hangDisk)
+          .with(2, RaftFault::hangStates)
           .with(2, Fault::failDisk)
           .with(3, RaftFault::rot)
           .with(4, RaftFault::rotState)
@@ -180,6 +182,14 @@ final class RaftFault extends Fault {
   }
 
   // ---- damage
+
+  /** The store of the states hangs, while the journal works. */
+  private void hangStates() {
+    SimulatedMachine machine = victim();
+    int forMillis = 1000 + chance.nextInt(3000);
+    tell("hanging_state", "the states of %s hang for %s ms", machine, forMillis);
+    machine.life().holdStates(forMillis * 1_000_000L);
+  }
 
   /** A bit turns around in what was durable; mostly the node is soon started again and finds it. */
   void rot() {

@@ -515,6 +515,7 @@ final class RaftInvariants implements ReplicaObserver {
   @Override
   public void configured(Voter self, Configuration configuration) {
     changes.ifPresent(each -> each.configured(self, configuration));
+    pausedLeaderInvariant.configured(self, configuration);
   }
 
   @Override

@@ -1,4 +1,5 @@
 package folkmoot.node.simulation;
+import java.util.function.BooleanSupplier;
 
 import folkmoot.gateway.CountedHeap;
 import folkmoot.gateway.Exposure;
@@ -102,6 +103,11 @@ class SimulatedEnvironment implements NodeEnvironment {
   Optional<EntityNodes> entityNodes = Optional.empty();
   Optional<Integer> maxFormat = Optional.empty();
   Optional<Archive.Setup> archive = Optional.empty();
+  BooleanSupplier avoidsLeading = () -> false;
+
+  /** Without this, the node announces no fitness, as one of release 1.0.0. */
+  boolean knowsRanks = true;
+
   Predicate<Gateway.Submit> passesGateway = submit -> true;
 
   /** The stores that this start has opened, by the ids of their groups. */
@@ -167,6 +173,11 @@ class SimulatedEnvironment implements NodeEnvironment {
   @Override
   public Optional<Integer> maxFormat() {
     return maxFormat;
+  }
+
+  @Override
+  public boolean avoidsLeading() {
+    return avoidsLeading.getAsBoolean();
   }
 
   @Override
@@ -269,9 +280,8 @@ class SimulatedEnvironment implements NodeEnvironment {
 
   @Override
   public Props threads(Pool pool) {
-    return pool == Pool.JOURNAL || pool == Pool.STATE_MACHINE
-        ? SeededExecutor.USES_DISK
-        : Props.empty();
+    if (pool == Pool.STATE_MACHINE) return SeededExecutor.USES_STATES;
+    return pool == Pool.JOURNAL ? SeededExecutor.USES_DISK : Props.empty();
   }
 
   @Override

@@ -121,7 +121,7 @@ final class SimulatedNode implements NodeActors.Guardian {
   }
 
   private Speaks speaks() {
-    Speaks unpinned =
+    Speaks plain =
         new Speaks(
             machine.voter.diskId(),
             machine.incarnation(),
@@ -137,7 +137,8 @@ final class SimulatedNode implements NodeActors.Guardian {
             actors.entities().map(entities -> entities.table().ownDetails()),
             Optional.of(environment.avoidsLeading()),
             Optional.of(environment.repairOffer()),
-            Optional.of(actors.disk.use()).filter(any -> cluster.announcesRoom));
+            Optional.of(actors.disk.use()).filter(any -> cluster.announcesRoom), Optional.empty());
+    Speaks unpinned = environment.knowsRanks ? plain.withFitness(actors.fitness()) : plain;
     return environment
         .maxFormat()
         .map(pin -> unpinned.holding(new Speaks.Hold(pin, Release.LEVEL), actors.keyspaces.level()))

@@ -100,7 +100,6 @@ final class BootstrapFixture {
               TreeMap::new,
               TreeMap::new,
               speaks -> speaks,
-              false,
               RepairOffer.NONE);
       bootstrap =
           testKit.spawn(

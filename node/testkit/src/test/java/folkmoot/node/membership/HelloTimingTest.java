@@ -61,7 +61,6 @@ class HelloTimingTest {
             TreeMap::new,
             TreeMap::new,
             speaks -> speaks,
-            false,
             RepairOffer.NONE);
     testKit.spawn(
         Bootstrap.create(

@@ -186,7 +186,6 @@ class FounderSimulationTest {
               TreeMap::new,
               TreeMap::new,
               speaks -> speaks,
-              false,
               RepairOffer.NONE);
       String name = id + "-" + ++starts;
       system.spawn(

@@ -18,7 +18,7 @@ enum HeartbeatStory {
   KILLED_NODE(HeartbeatStories::killedNode, 120, 180, 120),
   FROZEN_NODE(HeartbeatStories::frozenNode, 500, 1900, 400),
   FREEZE_IN_A_GAP(HeartbeatStories::freezeInAGap, -1, 400, -1),
-  LOAD_AFTER_A_REST(HeartbeatStories::loadAfterARest, 900, -1, -1),
+  LOAD_AFTER_A_REST(HeartbeatStories::loadAfterARest, 900, 900, -1),
   WRITE_AFTER_A_FREEZE(HeartbeatStories::writeAfterAFreeze, 300, 1800, 300),
   QUICK_RESTART(HeartbeatStories::quickRestart, 350, 950, 400),
   STOPPED_LEADER(HeartbeatStories::stoppedLeader, 2800, 4300, 300),

@@ -22,9 +22,13 @@ import org.apache.pekko.dispatch.Mailbox;
  */
 public final class SeededExecutor extends ExecutorServiceConfigurator {
   private static final String DISK = "disk";
+  private static final String STATES = "states";
 
   /** Of an actor that writes to the disk of its node: each of its steps waits for that disk. */
   public static final Props USES_DISK = ActorTags.create(DISK);
+
+  /** The same for an actor that also stops while the store of the states hangs. */
+  public static final Props USES_STATES = ActorTags.create(DISK, STATES);
 
   private final VirtualTime time;
   private final Place nowhere;
@@ -85,6 +89,7 @@ public final class SeededExecutor extends ExecutorServiceConfigurator {
     String path = mailbox.actor().self().path().toStringWithoutAddress();
     boolean usesDisk = mailbox.actor().props().deploy().tags().contains(DISK);
     Place place = new Place(time.lifeOf(SimulatedSystem.ownerOf(path)), usesDisk);
+    place.usesStates = mailbox.actor().props().deploy().tags().contains(STATES);
     places.put(mailbox, place);
     return place;
   }

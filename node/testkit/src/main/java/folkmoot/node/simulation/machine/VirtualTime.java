@@ -23,6 +23,7 @@ public final class VirtualTime {
     private final String name;
     private boolean ended;
     private long heldUntil = Long.MIN_VALUE / 2;
+    private long statesHeldUntil = Long.MIN_VALUE / 2;
     private double pace = 1;
     private LongSupplier diskDelayNanos = () -> 0;
     private LongSupplier diskUseNanos = () -> 0;
@@ -43,6 +44,11 @@ public final class VirtualTime {
     /** This life does not run for a time; what is due meanwhile is due then. */
     void hold(long nanos) {
       heldUntil = Math.max(heldUntil, nowNanos + nanos);
+    }
+
+    /** Its state machines do not run for a time, as if their store hung. Its journal works. */
+    public void holdStates(long nanos) {
+      statesHeldUntil = nowNanos + nanos;
     }
 
     /** Its timers run at this pace; 1 is right. */
@@ -88,6 +94,9 @@ public final class VirtualTime {
   static final class Place {
     private final Life life;
     private final boolean usesDisk;
+
+    /** The actor reads or writes the store of the states. */
+    boolean usesStates;
 
     /** 0 until the first step. */
     private long number;
@@ -262,6 +271,7 @@ public final class VirtualTime {
     Life life = task.place().life;
     if (life.ended) return;
     long notBefore = Math.max(life.heldUntil, task.place().busyUntil);
+    if (task.place().usesStates) notBefore = Math.max(notBefore, life.statesHeldUntil);
     if (notBefore > nowNanos) {
       at(notBefore, life, () -> ready.add(task));
       return;
