@@ -1,4 +1,6 @@
 package folkmoot.node;
+import folkmoot.protocol.raft.Fitness;
+import folkmoot.node.health.NodeHealth;
 
 import folkmoot.gateway.AttemptAges;
 import folkmoot.gateway.Gateway;
@@ -99,6 +101,7 @@ public final class NodeActors {
   public final StoreClient client;
   public final RepairStatus repair;
   public final DiskBudget disk;
+  public final NodeHealth health;
   final PeerDirectory peers;
   final HeartbeatTable heartbeatTable;
   final ActorRef<Gateway.Command> gateway;
@@ -142,6 +145,7 @@ public final class NodeActors {
             heartbeatTable,
             this::notReady,
             environment.maxFormat());
+    health = peers.health();
     disk = DiskReserve.of(environment).newBudget();
     peers.readDiskUseFrom(disk::use);
     peers.readAvoidLeadingFrom(environment::avoidsLeading);
@@ -218,6 +222,11 @@ public final class NodeActors {
 
   private <T> ActorRef<T> start(Behavior<T> behavior, String name) {
     return guardian.spawn(behavior, name, Props.empty());
+  }
+
+  /** Returns the fitness that this node announces. Any thread may ask. */
+  public Fitness fitness() {
+    return Fitness.of(environment.avoidsLeading(), health.isSlow(), health.cannotServe());
   }
 
   private String self() {

@@ -1,4 +1,6 @@
 package folkmoot.node;
+import folkmoot.protocol.raft.Fitness;
+import folkmoot.node.health.NodeHealth;
 
 import folkmoot.crdt.ReplicaId;
 import folkmoot.gateway.PeerLocations;
@@ -42,6 +44,7 @@ final class PeerDirectory implements RaftReplica.NodeFacts, PeerLocations, Keysp
   private final ConcurrentSkipListMap<String, Life> lives = new ConcurrentSkipListMap<>();
   private final ConcurrentSkipListMap<String, Speaks> spoken = new ConcurrentSkipListMap<>();
   private final ConcurrentSkipListMap<String, String> places = new ConcurrentSkipListMap<>();
+  private final NodeHealth health = new NodeHealth();
   private final HeartbeatTable pulses;
   private final Optional<Speaks.Hold> ownHold;
   private final Supplier<String> notReady;
@@ -140,6 +143,17 @@ final class PeerDirectory implements RaftReplica.NodeFacts, PeerLocations, Keysp
     }
     if (avoidsLeading.getAsBoolean()) avoiding.add(self);
     return avoiding;
+  }
+
+  @Override
+  public Fitness fitnessOf(String nodeId) {
+    Speaks speaks = spoken.get(nodeId);
+    return speaks == null ? Fitness.WELL : speaks.fitness();
+  }
+
+  @Override
+  public boolean knowsRanks(String nodeId) {
+    return Optional.ofNullable(spoken.get(nodeId)).flatMap(Speaks::fitnessRank).isPresent();
   }
 
   Speaks withOwnHold(Speaks speaks) {
@@ -250,6 +264,11 @@ final class PeerDirectory implements RaftReplica.NodeFacts, PeerLocations, Keysp
   @Override
   public String notReady() {
     return notReady.get();
+  }
+
+  @Override
+  public NodeHealth health() {
+    return health;
   }
 
   void networkErrors(long count) {
