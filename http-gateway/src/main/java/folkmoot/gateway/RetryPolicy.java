@@ -18,6 +18,7 @@ import folkmoot.protocol.client.Role;
 import folkmoot.protocol.client.WriteConcern;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.entity.EntityRefusals;
+import folkmoot.protocol.health.HangingDisk;
 import folkmoot.protocol.hold.HoldReplies;
 import java.time.Duration;
 import java.util.Optional;
@@ -165,6 +166,10 @@ final class RetryPolicy {
       return new NextAction.Finish(new Answer.NotTheLeader(by));
     boolean isDamaged = reason != null && DamagedCopy.isCauseOf(reason);
     if (isDamaged && (hint.isEmpty() || !state.mayForward()))
+      return new NextAction.Finish(gaveUp(state));
+    // The client can turn to another node at once, while this one would only ask its disk again.
+    boolean hangsHere = here && reason != null && HangingDisk.isCauseOf(reason);
+    if (hangsHere && !state.uncertain() && (hint.isEmpty() || !state.mayForward()))
       return new NextAction.Finish(gaveUp(state));
     if (hint.isPresent() && state.tries().hops() < waits.maxHops() && now - giveUp < 0) {
       if (hint.get().equals(self)) return askHere(state, now);

@@ -5,6 +5,7 @@ import folkmoot.node.crdt.CrdtDisk;
 import folkmoot.node.crypto.NodeKeyFile;
 import folkmoot.node.crypto.Signatures;
 import folkmoot.node.engine.EngineData;
+import folkmoot.node.health.DiskCalls;
 import folkmoot.node.journal.DurableFiles;
 import folkmoot.node.journal.FileDisk;
 import folkmoot.node.membership.Identity;
@@ -71,6 +72,7 @@ import org.slf4j.LoggerFactory;
  *   <li>{@code state/to-rebuild}: the names of the states that the next start drops and rebuilds
  *   <li>{@code state.replaced/}: a state that differed from the other copies; the operator removes
  *       it
+ *   <li>{@code journal/room.probe}: zeros that measure the room under a quota; removed at once
  *   <li>{@code journal/old-copy}: marks the folder as an old copy
  *   <li>{@code join}: the addresses of the real cluster, if the node founded one of its own by
  *       mistake; with this file it founds none
@@ -84,7 +86,8 @@ record DataDirectory(
     RocksStores stores,
     CrdtDisk crdt,
     EngineData quorum,
-    PluginData plugins)
+    PluginData plugins,
+    DiskCalls calls)
     implements AutoCloseable {
   static final String JOURNAL = "journal";
   static final String STATE = "state";
@@ -119,14 +122,18 @@ record DataDirectory(
       crdt = CrdtDisk.open(folder.resolve(CRDT), identity.voter(), identity.incarnation());
       // RocksDB syncs the files of a database, but not the name of its folder.
       DurableFiles.syncFolder(folder);
+      DiskCalls calls = new DiskCalls();
+      stores.watch(calls);
+      crdt.watch(calls);
       return new DataDirectory(
           journal,
           identity,
           signatures,
           stores,
           crdt,
-          new EngineData(folder, QUORUM),
-          new PluginData(folder));
+          new EngineData(folder, QUORUM, calls),
+          new PluginData(folder, calls),
+          calls);
     } catch (IOException | RuntimeException failed) {
       if (stores != null) stores.close();
       if (crdt != null) crdt.close();

@@ -1,5 +1,4 @@
 package folkmoot.node;
-import folkmoot.node.health.NodeHealth;
 
 import folkmoot.gateway.AttemptAges;
 import folkmoot.gateway.Gateway;
@@ -21,6 +20,8 @@ import folkmoot.node.engine.UnavailableEngine;
 import folkmoot.node.entity.Entities;
 import folkmoot.node.forwarding.Forwarder;
 import folkmoot.node.forwarding.ForwarderSettings;
+import folkmoot.node.health.DiskWatch;
+import folkmoot.node.health.NodeHealth;
 import folkmoot.node.heartbeat.HeartbeatSender;
 import folkmoot.node.heartbeat.HeartbeatTable;
 import folkmoot.node.heartbeat.HeartbeatTargets;
@@ -45,6 +46,7 @@ import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.Forward;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.Role;
+import folkmoot.protocol.health.HangingDisk;
 import folkmoot.protocol.heap.HeapAccount;
 import folkmoot.protocol.heap.HeapShares;
 import folkmoot.protocol.heap.Share;
@@ -107,6 +109,7 @@ public final class NodeActors {
   final SagaMeters sagaMeters;
 
   private final Guardian guardian;
+  private final HangingDiskGuard hangingDisk;
   private final HoldResolver resolver;
   private final NodeEnvironment environment;
   private final ActorRef<HeartbeatSender.Command> heartbeats;
@@ -115,6 +118,7 @@ public final class NodeActors {
   private final ActorRef<SagaCoordinator.Leads> sagas;
   private volatile Optional<Entities> entities = Optional.empty();
   private volatile Optional<Archive> archive = Optional.empty();
+  private volatile Runnable announceDisk = () -> {};
   private volatile Set<String> founderIds = Set.of();
   private volatile Optional<ActorRef<Keyspaces.Command>> catalog = Optional.empty();
 
@@ -190,6 +194,8 @@ public final class NodeActors {
     keyspaces = new KeyspaceCache(peers, Engines.typesOf(all));
     peers.readFormatLevelFrom(keyspaces::level);
     engines = startEngines(all);
+    hangingDisk = new HangingDiskGuard(self(), health, keyspaces, engines);
+    startDiskWatch();
     storage =
         guardian.spawn(
             GroupStorage.create(journal, environment.stateOwner()),
@@ -233,9 +239,37 @@ public final class NodeActors {
 
   /** Says what keeps the node from being ready; empty text if nothing does. Any thread may ask. */
   public String notReady() {
+    Optional<String> hanging = health.hangingCall();
+    if (hanging.isPresent()) return HangingDisk.reason(hanging.get());
     if (repair.isSpare()) return "";
     String notCounting = repair.notCounting();
     return notCounting.isEmpty() ? engines.notReady() : notCounting;
+  }
+
+  private void startDiskWatch() {
+    start(
+        DiskWatch.create(
+            new DiskWatch.Dependencies(
+                health,
+                environment::openCalls,
+                environment.rules().hangingDisk(),
+                environment.settings().raft().timing().diskPatience(),
+                peers::heardDisks,
+                () -> announceDisk.run(),
+                environment.clock(),
+                environment.meters())),
+        "disk-watch");
+  }
+
+  /** Sets how the node tells the others of a change of {@link #diskUse} before its next Hello. */
+  void announceDiskBy(Runnable announce) {
+    announceDisk = announce;
+  }
+
+  /** Returns what this node tells the others of its disk. Any thread may ask. */
+  public DiskUse diskUse() {
+    DiskUse use = disk.use();
+    return health.wasLate() ? use.with(new DiskUse.Delay(health.hangingCall().isPresent())) : use;
   }
 
   private EngineRouter startEngines(List<Engine> all) {
@@ -300,10 +334,10 @@ public final class NodeActors {
    */
   private void execute(ClientRequest request) {
     if (archive.isPresent() && archive.get().takes(request)) return;
-    if (!(request.operation() instanceof Operation.Ask)) engines.accept(request);
-    else
+    if (request.operation() instanceof Operation.Ask)
       entities.ifPresentOrElse(
           hosts -> hosts.accept(request), () -> guardian.starting().answer(request));
+    else if (!hangingDisk.refuses(request)) engines.accept(request);
   }
 
   private Entities startEntities(Entities.Setup setup, Participants participants) {
@@ -468,6 +502,7 @@ public final class NodeActors {
 
   private void onLeader(String group, Optional<String> leader) {
     heartbeatTargets.onLeader(group, leader);
+    hangingDisk.onLeader(group, leader);
     entities.ifPresent(hosts -> hosts.onLeader(group, leader));
   }
 

@@ -6,6 +6,7 @@ import folkmoot.node.archive.Archive;
 import folkmoot.node.crypto.Signatures;
 import folkmoot.node.engine.GroupStorage;
 import folkmoot.node.entity.Entities;
+import folkmoot.node.health.OpenCall;
 import folkmoot.node.journal.Disk;
 import folkmoot.node.journal.JournalSettings;
 import folkmoot.node.pbft.Adversary;
@@ -35,6 +36,7 @@ import folkmoot.protocol.pbft.Members;
 import folkmoot.protocol.raft.Voter;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -108,6 +110,9 @@ public interface NodeEnvironment {
 
   /** Returns the disk of the journal. */
   Disk disk();
+
+  /** Returns the calls to the disk that have not returned yet. It must not wait for the disk. */
+  List<OpenCall> openCalls();
 
   /** Returns the states of Raft and PBFT groups. */
   StateStores states();

@@ -4,6 +4,7 @@ import folkmoot.node.journal.JournalRule;
 import folkmoot.protocol.Rules;
 import folkmoot.protocol.archive.ArchiveRule;
 import folkmoot.protocol.catalog.CatalogRule;
+import folkmoot.protocol.health.HangingDiskRule;
 import folkmoot.protocol.hold.HoldRules;
 import folkmoot.protocol.load.LoadRule;
 import folkmoot.protocol.pbft.PbftRules;
@@ -33,7 +34,8 @@ public record NodeRules(
     SplitRules splits,
     LoadRule loads,
     DiskRepairRule repair,
-    ArchiveRule archive) {
+    ArchiveRule archive,
+    HangingDiskRule hangingDisk) {
   public static final NodeRules STANDARD =
       new NodeRules(
           RaftRules.paper(),
@@ -50,7 +52,8 @@ public record NodeRules(
           SplitRules.STANDARD,
           LoadRule.STANDARD,
           DiskRepairRule.STRICT,
-          ArchiveRule.STANDARD);
+          ArchiveRule.STANDARD,
+          HangingDiskRule.STANDARD);
 
   /** Returns these rules with one component replaced; its type says which. */
   public NodeRules with(Object rules) {

@@ -1,11 +1,11 @@
 package folkmoot.node;
-import folkmoot.node.health.NodeHealth;
 
 import folkmoot.crdt.ReplicaId;
 import folkmoot.gateway.PeerLocations;
 import folkmoot.node.archive.Archive;
 import folkmoot.node.catalog.Keyspaces;
 import folkmoot.node.crdt.CrdtDisk;
+import folkmoot.node.health.NodeHealth;
 import folkmoot.node.heartbeat.HeartbeatTable;
 import folkmoot.node.heartbeat.PeerLiveness;
 import folkmoot.node.membership.Membership;
@@ -289,6 +289,14 @@ final class PeerDirectory implements RaftReplica.NodeFacts, PeerLocations, Keysp
   public DiskUse diskOf(String nodeId) {
     if (nodeId.equals(self)) return ownDisk.get();
     return Optional.ofNullable(spoken.get(nodeId)).flatMap(Speaks::disk).orElse(DiskUse.UNKNOWN);
+  }
+
+  /** Returns what the other nodes that were heard lately have said of their disks. */
+  SortedMap<String, DiskUse> heardDisks() {
+    SortedMap<String, DiskUse> disks = new TreeMap<>();
+    for (Voter peer : votersHeard())
+      if (!peer.nodeId().equals(self)) disks.put(peer.nodeId(), diskOf(peer.nodeId()));
+    return disks;
   }
 
   void readFormatLevelFrom(IntSupplier source) {

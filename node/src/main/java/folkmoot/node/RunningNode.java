@@ -16,7 +16,9 @@ import folkmoot.node.archive.ArchiveTargets;
 import folkmoot.node.engine.Engine;
 import folkmoot.node.entity.Entities;
 import folkmoot.node.journal.MeteredDisk;
+import folkmoot.node.journal.QuotaDisk;
 import folkmoot.node.journal.SyncRefusedException;
+import folkmoot.node.journal.WatchedDisk;
 import folkmoot.node.logs.StandardStreams;
 import folkmoot.node.pbft.FaultyMember;
 import folkmoot.node.plugin.Plugins;
@@ -179,12 +181,14 @@ public final class RunningNode {
           "the node has {}, {}",
           resources,
           settings.eventLoop() ? "actors on the event loop" : "actors on a thread pool");
+      QuotaDisk quota = new QuotaDisk(data.journal(), settings.journal().reserveBytes());
       ServerEnvironment environment =
           new ServerEnvironment(
               settings,
               gateway,
               data,
-              new MeteredDisk(data.journal(), Clock.system(), meters),
+              new MeteredDisk(new WatchedDisk(quota, data.calls()), Clock.system(), meters),
+              quota,
               rules,
               meters,
               new CountedHeap(resources.heap()),

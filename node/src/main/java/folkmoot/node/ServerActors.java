@@ -91,8 +91,10 @@ final class ServerActors implements NodeActors.Guardian {
     connections = startProcessMonitor();
     faults = settings.faults() ? Optional.of(startFaultInjector()) : Optional.empty();
     bootstrap = startBootstrap();
+    node.announceDiskBy(() -> bootstrap.tell(new Bootstrap.Announce()));
     monitor = settings.monitor().map(this::startMonitor);
     startScrubber();
+    startQuotaWatch();
     spawn(
         FolderSize.create(settings.dataDir(), node.disk::setStoredBytes),
         "folder-size",
@@ -204,7 +206,7 @@ final class ServerActors implements NodeActors.Guardian {
                 pluginStrategies,
                 entities().table()::own,
                 entities().table()::ownDetails,
-                speaks -> node.peers.withOwnHold(speaks).withDisk(node.disk.use()),
+                speaks -> node.peers.withOwnHold(speaks).withDisk(node.diskUse()),
                 environment.avoidsLeading(),
                 environment.repairOffer()),
             data.identity(),
@@ -248,6 +250,18 @@ final class ServerActors implements NodeActors.Guardian {
                 environment.meters())),
         "monitor",
         Props.empty());
+  }
+
+  private void startQuotaWatch() {
+    ActorRef<Node.Command> guardian = context.getSelf();
+    String reason = "the states take no write since a quota was used up, and there is room again";
+    QuotaWatch watch =
+        new QuotaWatch(
+            environment.quota(),
+            environment.data().calls(),
+            node.health,
+            () -> guardian.tell(new Node.Repair(reason, new ExitReason.Restart(reason))));
+    spawn(watch.behavior(), "quota-watch", DispatcherSelector.blocking());
   }
 
   private void startScrubber() {

@@ -10,8 +10,10 @@ import folkmoot.node.entity.ActivityPool;
 import folkmoot.node.entity.Entities;
 import folkmoot.node.entity.EntityObserver;
 import folkmoot.node.entity.HandlerPool;
+import folkmoot.node.health.OpenCall;
 import folkmoot.node.heartbeat.PauseForecast;
 import folkmoot.node.journal.MeteredDisk;
+import folkmoot.node.journal.QuotaDisk;
 import folkmoot.node.pbft.Adversary;
 import folkmoot.node.pbft.FaultyMember;
 import folkmoot.node.plugin.Plugins;
@@ -31,6 +33,7 @@ import folkmoot.protocol.heap.Heap;
 import folkmoot.protocol.membership.RepairOffer;
 import java.nio.file.Path;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -46,6 +49,7 @@ import org.apache.pekko.actor.typed.Props;
  * The environment of a real node: its data directory, Pekko remoting, and the configured threads.
  *
  * @param disk the journal of {@code data}, with metrics
+ * @param quota lies under {@code disk}
  * @param faultyMember makes this node lie in PBFT groups, if faults may be injected
  */
 record ServerEnvironment(
@@ -53,6 +57,7 @@ record ServerEnvironment(
     GatewaySettings gateway,
     DataDirectory data,
     MeteredDisk disk,
+    QuotaDisk quota,
     NodeRules rules,
     PrometheusMeters meters,
     Heap heap,
@@ -117,6 +122,11 @@ record ServerEnvironment(
   public Props threads(Pool pool) {
     String name = pool.name().toLowerCase(Locale.ROOT).replace('_', '-');
     return DispatcherSelector.fromConfig("folkmoot." + name + "-dispatcher");
+  }
+
+  @Override
+  public List<OpenCall> openCalls() {
+    return data.calls().open();
   }
 
   @Override

@@ -5,8 +5,10 @@ import folkmoot.crdt.MalformedValueException;
 import folkmoot.crdt.ReplicaId;
 import folkmoot.crdt.ValueReader;
 import folkmoot.crdt.ValueWriter;
+import folkmoot.node.health.DiskCalls;
 import folkmoot.node.store.rocks.SyncedRocks;
 import folkmoot.node.store.rocks.TableFiles;
+import folkmoot.protocol.health.DiskCall;
 import folkmoot.protocol.membership.DiskAssignments;
 import folkmoot.protocol.raft.Voter;
 import java.io.IOException;
@@ -195,6 +197,11 @@ public final class CrdtDisk implements AutoCloseable {
     decided.byNode().forEach((node, disk) -> bytes.text(node).text(disk));
     write(DISKS, bytes.bytes());
     disks = decided;
+  }
+
+  /** Makes all further writes known to the node. */
+  public void watch(DiskCalls calls) {
+    database.watch(calls, DiskCall.CRDT_WRITE);
   }
 
   public TableFiles tables() {

@@ -1,5 +1,6 @@
 package folkmoot.node.engine;
 
+import folkmoot.node.health.DiskCalls;
 import folkmoot.node.journal.DurableFiles;
 import folkmoot.node.store.RowStore;
 import folkmoot.node.store.StoreFailedException;
@@ -16,6 +17,7 @@ import java.util.Optional;
 public final class EngineData implements AutoCloseable {
   private final String engine;
   private final Path folder;
+  private final DiskCalls calls;
 
   /** Says that there were data: without them the node must not go on under its name. */
   private final Path mark;
@@ -26,7 +28,8 @@ public final class EngineData implements AutoCloseable {
   /**
    * @param parent gets the files of {@link #fileNames}
    */
-  public EngineData(Path parent, String engine) {
+  public EngineData(Path parent, String engine, DiskCalls calls) {
+    this.calls = calls;
     this.engine = engine;
     this.folder = parent.resolve(engine);
     this.mark = parent.resolve(markOf(engine));
@@ -76,7 +79,9 @@ public final class EngineData implements AutoCloseable {
     } catch (IOException failed) {
       throw new UncheckedIOException("cannot create " + folder, failed);
     }
-    return new RocksRowStore(folder, found -> damage = Optional.of(found));
+    RocksRowStore rows = new RocksRowStore(folder, found -> damage = Optional.of(found));
+    rows.watch(calls);
+    return rows;
   }
 
   /** The folder is durable before the mark, since a mark without it means that data are lost. */

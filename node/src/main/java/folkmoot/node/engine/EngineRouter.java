@@ -24,7 +24,7 @@ public final class EngineRouter implements Consumer<ClientRequest> {
   private final KeyspaceCache keyspaces;
   private final List<Started> engines;
   private final AwaitedCopies awaited;
-  private final SortedMap<String, ActorRef<Engine.Command>> byStrategy = new TreeMap<>();
+  private final SortedMap<String, Started> byStrategy = new TreeMap<>();
 
   /**
    * @param engines the first one answers for groups that are not known here
@@ -34,18 +34,23 @@ public final class EngineRouter implements Consumer<ClientRequest> {
     this.engines = List.copyOf(engines);
     this.awaited = new AwaitedCopies(keyspaces, engines.stream().map(Started::engine).toList());
     for (Started each : engines) {
-      for (EngineType type : each.engine().types()) byStrategy.put(type.strategy(), each.actor());
+      for (EngineType type : each.engine().types()) byStrategy.put(type.strategy(), each);
     }
   }
 
   /** Hands a client's request to the engine that keeps its group. */
   @Override
   public void accept(ClientRequest request) {
-    keyspaces
-        .strategy(request.group())
-        .map(byStrategy::get)
-        .orElse(engines.get(0).actor())
-        .tell(new Engine.Execute(request));
+    startedFor(request.group()).actor().tell(new Engine.Execute(request));
+  }
+
+  /** Returns the engine that gets the requests for a group. */
+  public Engine engineOf(String group) {
+    return startedFor(group).engine();
+  }
+
+  private Started startedFor(String group) {
+    return keyspaces.strategy(group).map(byStrategy::get).orElse(engines.get(0));
   }
 
   /** All engines, in the order in which they were registered. */

@@ -1,5 +1,6 @@
 package folkmoot.node.health;
 
+import java.util.Collections;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
@@ -15,6 +16,9 @@ public final class NodeHealth {
   private volatile boolean isSlow;
   private volatile boolean refusesWrites;
   private volatile Optional<String> hangingCall = Optional.empty();
+  private volatile boolean isLate;
+  private volatile boolean wasLate;
+  private volatile SortedSet<String> hangingPeers = Collections.emptySortedSet();
 
   /** Records whether the log of this node lags behind the majority. */
   public void setSlow(boolean isSlow) {
@@ -50,7 +54,31 @@ public final class NodeHealth {
     return hangingCall;
   }
 
-  /** Records whether the disk refuses writes, because it is full or a quota is used up. */
+  void setLate(boolean isLate, boolean wasLate) {
+    this.isLate = isLate;
+    this.wasLate = wasLate;
+  }
+
+  /** Tells whether a call waits for the disk unusually long, whether or not it hangs. */
+  public boolean isLate() {
+    return isLate;
+  }
+
+  /** Tells whether a call was late within the last seconds. */
+  public boolean wasLate() {
+    return wasLate;
+  }
+
+  void setHangingPeers(SortedSet<String> nodeIds) {
+    hangingPeers = Collections.unmodifiableSortedSet(nodeIds);
+  }
+
+  /** Returns the other nodes that say that their disks hang. */
+  public SortedSet<String> hangingPeers() {
+    return hangingPeers;
+  }
+
+  /** Records whether the disk refuses writes, although the file system shows room. */
   public void setRefusesWrites(boolean refusesWrites) {
     this.refusesWrites = refusesWrites;
   }

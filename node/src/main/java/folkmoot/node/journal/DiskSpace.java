@@ -1,5 +1,6 @@
 package folkmoot.node.journal;
 
+import folkmoot.node.health.Quota;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -64,7 +65,10 @@ final class DiskSpace {
    */
   IOException explain(IOException failure) throws IOException {
     String message = String.valueOf(failure.getMessage());
-    boolean isShort = text.filter(message::contains).isPresent() || usableBytes() < FULL_BELOW;
+    boolean isShort =
+        text.filter(message::contains).isPresent()
+            || Quota.isExceededIn(message)
+            || usableBytes() < FULL_BELOW;
     return isShort ? new DiskFullException(failure) : failure;
   }
 }

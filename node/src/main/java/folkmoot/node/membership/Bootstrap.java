@@ -54,6 +54,9 @@ public final class Bootstrap {
   /** The process of another node has ended. */
   public record PeerDown(String nodeId) implements Command {}
 
+  /** This node has news that must not wait for its next Hello. */
+  public record Announce() implements Command {}
+
   private record Heard(Transport.Received received) implements Command {}
 
   private record SayHello() implements Command {}
@@ -189,6 +192,7 @@ public final class Bootstrap {
     return Behaviors.receive(Command.class)
         .onMessage(Heard.class, this::hearAlone)
         .onMessage(SayHello.class, this::sayHello)
+        .onMessage(Announce.class, announce -> onAnnounce())
         .onMessage(InFormation.class, this::enterFormation)
         .onMessage(Knows.class, this::know)
         .onMessage(HeardAs.class, this::stopOnAnOldCopy)
@@ -201,6 +205,7 @@ public final class Bootstrap {
         .onMessage(Members.class, this::onMembers)
         .onMessage(PeerDown.class, this::onPeerDown)
         .onMessage(SayHello.class, this::sayHello)
+        .onMessage(Announce.class, announce -> onAnnounce())
         .onMessage(InFormation.class, this::enterFormation)
         .onMessage(Knows.class, this::know)
         .onMessage(HeardAs.class, this::stopOnAnOldCopy)
@@ -392,6 +397,11 @@ public final class Bootstrap {
 
   private Behavior<Command> enterFormation(InFormation formation) {
     if (hellos.setFormation(formation.epoch())) hellos.sendToAll(knownPeers, true);
+    return Behaviors.same();
+  }
+
+  private Behavior<Command> onAnnounce() {
+    hellos.sendToAll(knownPeers, true);
     return Behaviors.same();
   }
 

@@ -2,11 +2,13 @@ package folkmoot.node.pbft;
 
 import folkmoot.node.engine.Engine;
 import folkmoot.node.engine.EngineContext;
+import folkmoot.node.engine.ServesWithoutDisk;
 import folkmoot.node.engine.UnavailableEngine;
 import folkmoot.node.statemachine.StateMachine;
 import folkmoot.node.store.DiskBudget;
 import folkmoot.node.store.ReadBudget;
 import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.engine.pbft.PbftStrategy;
 import folkmoot.protocol.heap.Heap;
 import folkmoot.protocol.pbft.PbftRules;
@@ -23,7 +25,7 @@ import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 
 /** Serves PBFT keyspaces: they stay correct while some of their nodes lie. */
-public final class PbftEngine implements Engine {
+public final class PbftEngine implements ServesWithoutDisk, Engine {
   /** Starts the state machine of a group as a child of its replica. */
   @FunctionalInterface
   public interface StateMachineStarter {
@@ -78,6 +80,12 @@ public final class PbftEngine implements Engine {
 
   public PbftEngine(Dependencies dependencies) {
     this.dependencies = dependencies;
+  }
+
+  /** The client at this node needs only the answers of the other members. */
+  @Override
+  public boolean servesWithoutDisk(Operation operation) {
+    return !PbftGroups.isForOneReplica(operation);
   }
 
   @Override

@@ -116,7 +116,7 @@ final class PbftGroups {
     return Behaviors.same();
   }
 
-  private static boolean isForOneReplica(Operation operation) {
+  static boolean isForOneReplica(Operation operation) {
     return operation instanceof Operation.Describe
         || operation instanceof Operation.Query query && query.level() == ReadLevel.EVENTUAL;
   }

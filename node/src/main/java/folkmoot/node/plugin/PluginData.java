@@ -2,6 +2,7 @@ package folkmoot.node.plugin;
 
 import folkmoot.node.engine.EngineData;
 import folkmoot.node.engine.LostDataException;
+import folkmoot.node.health.DiskCalls;
 import folkmoot.node.journal.DurableFiles;
 import folkmoot.node.store.RowStore;
 import folkmoot.node.store.StoreFailedException;
@@ -21,9 +22,11 @@ public final class PluginData implements AutoCloseable {
   public static final String FOLDER = "plugins";
 
   private final Path dataDir;
+  private final DiskCalls calls;
   private final SortedMap<String, EngineData> byEngine = new TreeMap<>();
 
-  public PluginData(Path dataDir) {
+  public PluginData(Path dataDir, DiskCalls calls) {
+    this.calls = calls;
     this.dataDir = dataDir;
   }
 
@@ -60,7 +63,7 @@ public final class PluginData implements AutoCloseable {
   }
 
   private synchronized EngineData of(String engine) {
-    return byEngine.computeIfAbsent(engine, name -> new EngineData(folder(name), name));
+    return byEngine.computeIfAbsent(engine, name -> new EngineData(folder(name), name, calls));
   }
 
   @Override

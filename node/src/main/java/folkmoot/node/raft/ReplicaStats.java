@@ -10,6 +10,7 @@ import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.NodeStatus;
 import folkmoot.protocol.client.NodeStatus.Percentiles;
 import folkmoot.protocol.client.Role;
+import folkmoot.protocol.health.HangingDisk;
 import folkmoot.protocol.metrics.Distribution;
 import folkmoot.protocol.monitor.EngineReport;
 import folkmoot.protocol.monitor.LagClock;
@@ -19,10 +20,13 @@ import folkmoot.protocol.monitor.ReplicaReport;
 import folkmoot.protocol.raft.Configuration;
 import folkmoot.protocol.raft.TermStart;
 import folkmoot.protocol.raft.Voter;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -36,11 +40,16 @@ final class ReplicaStats {
   private static final double NANOS_PER_MILLI = 1e6;
   private static final int TERMS_REPORTED = 5;
 
+  /** A status waits so long for the state machine, which is half the time of a readiness probe. */
+  private static final long SUMMARY_NANOS = Duration.ofMillis(500).toNanos();
+
+  private record Asked(ClientRequest request, boolean wantsKeys, long sinceNanos) {}
+
   private final Replica replica;
   private final StateMachineRef stateMachine;
   private final RaftReplica.NodeFacts facts;
   private final RaftMeters meters;
-  private final SortedMap<Long, ClientRequest> asked = new TreeMap<>();
+  private final SortedMap<Long, Asked> asked = new TreeMap<>();
 
   /** When a leader appended, and when this replica learned of commits. */
   private final IndexTimes appends = new IndexTimes();
@@ -56,6 +65,7 @@ final class ReplicaStats {
   private Optional<String> leaderId = Optional.empty();
   private long firstOwnIndex;
   private long token;
+  private long lastSize;
 
   ReplicaStats(Replica replica, StateMachineRef stateMachine, RaftReplica.NodeFacts facts) {
     this.replica = replica;
@@ -127,6 +137,7 @@ final class ReplicaStats {
 
   /** Tells what goes up and down. */
   void sample(long unappliedBytes) {
+    if (isAsked()) answerOverdue();
     DurableLog log = replica.log();
     PendingWrites pending = replica.pending();
     meters.role(replica.role().shown());
@@ -205,13 +216,45 @@ final class ReplicaStats {
   }
 
   void describe(ClientRequest request, int keys) {
+    if (facts.health().hangingCall().isPresent()) {
+      answerFromMemory(request);
+      return;
+    }
     token++;
-    asked.put(token, request);
+    asked.put(token, new Asked(request, keys > 0, replica.clock().nanos()));
     stateMachine.summarize(token, keys);
   }
 
+  boolean isAsked() {
+    return !asked.isEmpty();
+  }
+
+  /** A state machine that is busy, as in a write stall, does not make its node unready. */
+  private void answerOverdue() {
+    long now = replica.clock().nanos();
+    for (Iterator<Asked> all = asked.values().iterator(); all.hasNext(); ) {
+      Asked each = all.next();
+      if (now - each.sinceNanos() < SUMMARY_NANOS) return;
+      if (each.wantsKeys() && !facts.health().isLate()) continue;
+      all.remove();
+      answerFromMemory(each.request());
+    }
+  }
+
+  private void answerFromMemory(ClientRequest request) {
+    answer(
+        request,
+        new StateMachine.Summary(
+            0, lastSize, List.of(), replica.appliedIndex(), OptionalLong.empty()));
+  }
+
   void summarized(StateMachine.Summary summary) {
-    ClientRequest request = asked.remove(summary.token());
+    lastSize = summary.size();
+    Asked waiting = asked.remove(summary.token());
+    if (waiting != null) answer(waiting.request(), summary);
+  }
+
+  private void answer(ClientRequest request, StateMachine.Summary summary) {
     ReplicaView view = replica.transitions().view();
     String notReady = notReady(view);
     request
@@ -248,6 +291,8 @@ final class ReplicaStats {
   }
 
   private String notReady(ReplicaView view) {
+    Optional<String> hanging = facts.health().hangingCall();
+    if (hanging.isPresent()) return HangingDisk.reason(hanging.get());
     if (replica.health().room() != FreeSpace.AMPLE) return ClientReply.DiskFull.REASON;
     if (replica.recovery().isUnderWay()) {
       return "the log on this disk was damaged: the node has no vote until it has all of it again";

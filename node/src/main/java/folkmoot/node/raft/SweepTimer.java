@@ -53,7 +53,8 @@ final class SweepTimer {
     replica.split().look();
     compaction.compact();
     replica.stats().sample(applier.handedBytes());
-    boolean hasDeadlines = replica.reads().size() + replica.pending().size() > 0;
+    boolean hasDeadlines =
+        replica.reads().size() + replica.pending().size() > 0 || replica.stats().isAsked();
     boolean rests = replica.role().rests() && !hasDeadlines;
     boolean sleeps = rests && !awaitsChange() && replica.role().fallAsleep();
     if (sleeps) sweepEvery(replica.settings().timing().sleep());

@@ -2,6 +2,7 @@ package folkmoot.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import folkmoot.node.health.DiskCalls;
 import folkmoot.node.plugin.EnginePlugin;
 import folkmoot.node.plugin.PlainRequests;
 import folkmoot.node.plugin.Plugin;
@@ -79,7 +80,7 @@ public abstract class PluginContract extends EngineContract {
   /** Looks for a row whose key contains the id of the group. Override it for other storage. */
   @Override
   protected boolean hasData(String group) throws IOException {
-    try (PluginData data = new PluginData(folder.resolve("node-1"))) {
+    try (PluginData data = new PluginData(folder.resolve("node-1"), new DiskCalls())) {
       AtomicBoolean found = new AtomicBoolean();
       data.rows(plugin().name())
           .forEach(

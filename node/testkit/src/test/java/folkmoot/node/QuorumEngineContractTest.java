@@ -3,6 +3,7 @@ package folkmoot.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.node.engine.EngineData;
+import folkmoot.node.health.DiskCalls;
 import folkmoot.node.store.RowStore;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
@@ -73,7 +74,7 @@ class QuorumEngineContractTest extends EngineContract {
 
   @Override
   protected boolean hasData(String group) {
-    try (EngineData data = new EngineData(folder.resolve("node-1"), "quorum")) {
+    try (EngineData data = new EngineData(folder.resolve("node-1"), "quorum", new DiskCalls())) {
       boolean[] has = {false};
       RowStore store = data.open();
       byte[] from = (group + '\0').getBytes(StandardCharsets.UTF_8);

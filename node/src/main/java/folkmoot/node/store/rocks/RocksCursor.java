@@ -11,6 +11,7 @@ import org.rocksdb.RocksIterator;
 /** The records of a column family as they were when its iterator was made. */
 final class RocksCursor implements RecordCursor {
   private final RocksIterator records;
+  private final RocksCalls calls;
   private final boolean descends;
   private final BiFunction<String, RocksDBException, StoreFailedException> failure;
   private List<AbstractNativeReference> alsoClosed = List.of();
@@ -18,10 +19,12 @@ final class RocksCursor implements RecordCursor {
 
   /** Takes the iterator over, and closes it. */
   RocksCursor(
+      RocksCalls calls,
       RocksIterator records,
       byte[] from,
       boolean descends,
       BiFunction<String, RocksDBException, StoreFailedException> failure) {
+    this.calls = calls;
     this.failure = failure;
     this.records = records;
     this.descends = descends;
@@ -36,15 +39,15 @@ final class RocksCursor implements RecordCursor {
 
   @Override
   public void seek(byte[] from) {
-    if (descends) records.seekForPrev(from);
-    else records.seek(from);
+    if (descends) calls.move(() -> records.seekForPrev(from));
+    else calls.move(() -> records.seek(from));
     begun = false;
   }
 
   @Override
   public boolean next() {
-    if (begun && descends) records.prev();
-    else if (begun) records.next();
+    if (begun && descends) calls.move(records::prev);
+    else if (begun) calls.move(records::next);
     begun = true;
     if (records.isValid()) return true;
     try {

@@ -1,5 +1,6 @@
 package folkmoot.node.store.rocks;
 
+import folkmoot.node.health.Quota;
 import folkmoot.node.store.StoreFailedException;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
@@ -9,7 +10,8 @@ import org.rocksdb.Status;
  * each record of its manifest, and at the opening the size of each file; a checksum that is wrong
  * is a {@code Corruption}, a file that is gone mostly an {@code IOError}.
  *
- * <p>The texts of the operating system are not looked at, since they are in its language.
+ * <p>The texts of the operating system are in its language, so they serve only to recognise a
+ * quota.
  */
 final class RocksFailure {
   private RocksFailure() {}
@@ -49,9 +51,18 @@ final class RocksFailure {
         && status.getSubCode() == Status.SubCode.Undefined;
   }
 
-  /** RocksDB takes its background error back by itself when there is room again. */
-  private static boolean isWantOfRoom(RocksDBException cause) {
+  /**
+   * RocksDB takes its background error back by itself when there is room again, but for a quota.
+   */
+  static boolean isWantOfRoom(RocksDBException cause) {
     Status status = cause.getStatus();
-    return status != null && status.getSubCode() == Status.SubCode.NoSpace;
+    return (status != null && status.getSubCode() == Status.SubCode.NoSpace) || isQuota(cause);
+  }
+
+  static boolean isQuota(RocksDBException cause) {
+    Status status = cause.getStatus();
+    return status != null
+        && status.getCode() == Status.Code.IOError
+        && Quota.isExceededIn(String.valueOf(status.getState()));
   }
 }

@@ -1,7 +1,9 @@
 package folkmoot.node.store.rocks;
 
+import folkmoot.node.health.DiskCalls;
 import folkmoot.node.store.RowStore;
 import folkmoot.node.store.StoreFailedException;
+import folkmoot.protocol.health.DiskCall;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -28,6 +30,11 @@ public final class RocksRowStore implements RowStore {
     } catch (RocksDBException failed) {
       throw noted(RocksFailure.of("cannot open the data in " + folder, failed));
     }
+  }
+
+  /** Makes all further calls known to the node. */
+  public void watch(DiskCalls calls) {
+    rocks.watch(calls, DiskCall.ROW_WRITE);
   }
 
   @Override

@@ -54,6 +54,7 @@ final class RocksStateStore extends RecordStateStore {
   private final String group;
   private final RocksStores stores;
   private final RocksDB database;
+  private final RocksCalls calls;
   private final RocksFamilies families;
   private final WriteOptions unlogged = new WriteOptions().setDisableWAL(true);
   private final ReadOptions reading = new ReadOptions().setVerifyChecksums(true);
@@ -97,6 +98,7 @@ final class RocksStateStore extends RecordStateStore {
     this.group = group;
     this.stores = stores;
     this.database = database;
+    this.calls = stores.calls();
     this.families = families;
     this.stagedFiles = stores.sortedFiles().staged(group, rules.loads());
     use(families.current(group));
@@ -197,9 +199,15 @@ final class RocksStateStore extends RecordStateStore {
     writeToMemtable(new LinkedHashMap<>());
     stores.damage().requireRoomToWait();
     try {
-      stores
-          .sortedFiles()
-          .ingest(family, buffer.sortedWith(changed), (key, record) -> record, stagedFiles.files());
+      calls.write(
+          () ->
+              stores
+                  .sortedFiles()
+                  .ingest(
+                      family,
+                      buffer.sortedWith(changed),
+                      (key, record) -> record,
+                      stagedFiles.files()));
     } catch (RocksDBException failed) {
       if (RocksFailure.of("cannot adopt", failed).isForDamage()) stagedFiles.requireAgain(content);
       throw failed;
@@ -285,7 +293,8 @@ final class RocksStateStore extends RecordStateStore {
       Map<ByteBuffer, Optional<byte[]>> changed, BinaryOperator<byte[]> complete)
       throws RocksDBException {
     stores.damage().requireRoomToWait();
-    stores.sortedFiles().ingest(family, buffer.sortedWith(changed), complete, List.of());
+    calls.write(
+        () -> stores.sortedFiles().ingest(family, buffer.sortedWith(changed), complete, List.of()));
     empty.clear();
     clearBuffer();
   }
@@ -295,7 +304,7 @@ final class RocksStateStore extends RecordStateStore {
       for (var record : buffer.records().entrySet())
         if (changed.isEmpty() || !changed.containsKey(record.getKey())) add(record, batch);
       for (var record : changed.entrySet()) add(record, batch);
-      database.write(unlogged, batch);
+      calls.write(() -> database.write(unlogged, batch));
     }
     clearBuffer();
   }
@@ -318,7 +327,7 @@ final class RocksStateStore extends RecordStateStore {
     byte[] kept = kept(key);
     if (kept != null) return kept;
     try {
-      byte[] found = database.get(family, reading, key);
+      byte[] found = calls.get(() -> database.get(family, reading, key));
       if (found == null || !RecordLayout.isUserKey(key)) return found;
       if (found.length >= HistoryBounds.LARGE_VALUE_BYTES) known.add(key, found.length);
       else small.add(key, found);
@@ -347,7 +356,7 @@ final class RocksStateStore extends RecordStateStore {
     byte[] kept = kept(key);
     if (kept != null) return kept;
     try {
-      int found = database.get(family, reading, key, firstBytes);
+      int found = calls.get(() -> database.get(family, reading, key, firstBytes));
       if (found == RocksDB.NOT_FOUND) return null;
       if (RecordLayout.isUserKey(key)) known.add(key, found);
       return firstBytes;
@@ -360,7 +369,8 @@ final class RocksStateStore extends RecordStateStore {
   public boolean mayHaveAny(byte[] first, byte[] last) {
     if (buffer.hasUserKeyFrom(first)) return true;
     try (RecordCursor stored =
-        new RocksCursor(database.newIterator(family, scanning), first, false, this::readFailure)) {
+        new RocksCursor(
+            calls, database.newIterator(family, scanning), first, false, this::readFailure)) {
       return stored.next() && Arrays.compareUnsigned(stored.key(), last) <= 0;
     }
   }
@@ -374,7 +384,7 @@ final class RocksStateStore extends RecordStateStore {
   @Override
   protected RecordCursor from(byte[] key) {
     RocksIterator records = newIterator(scanning);
-    RocksCursor stored = new RocksCursor(records, empty.skip(key), false, this::readFailure);
+    RocksCursor stored = new RocksCursor(calls, records, empty.skip(key), false, this::readFailure);
     if (hasManyTombstones()) rememberGap(key, records, AFTER_ALL);
     return buffer.over(stored, key);
   }
@@ -390,7 +400,7 @@ final class RocksStateStore extends RecordStateStore {
     ReadOptions bounded = new ReadOptions(scanning).setIterateUpperBound(bound);
     RocksIterator records = newIterator(bounded);
     RocksCursor stored =
-        new RocksCursor(records, empty.skip(lower), false, this::readFailure)
+        new RocksCursor(calls, records, empty.skip(lower), false, this::readFailure)
             .closing(bounded, bound);
     if (hasManyTombstones()) rememberGap(lower, records, upper);
     return buffer.over(stored, lower);
@@ -407,7 +417,7 @@ final class RocksStateStore extends RecordStateStore {
     ReadOptions bounded =
         new ReadOptions(scanning).setIterateLowerBound(least).setIterateUpperBound(tooHigh);
     return buffer.over(
-        new RocksCursor(newIterator(bounded), upper, true, this::readFailure)
+        new RocksCursor(calls, newIterator(bounded), upper, true, this::readFailure)
             .closing(bounded, least, tooHigh),
         upper,
         (one, other) -> Arrays.compareUnsigned(other, one));
@@ -456,7 +466,7 @@ final class RocksStateStore extends RecordStateStore {
     checkOpen();
     try {
       if (!buffer.records().isEmpty()) writeThrough(new LinkedHashMap<>());
-      database.flush(options, family);
+      calls.write(() -> database.flush(options, family));
       return true;
     } catch (RocksDBException failed) {
       if (RocksFailure.isWriteStall(failed)) return false;
@@ -612,7 +622,7 @@ final class RocksStateStore extends RecordStateStore {
 
   private Progress progress(ColumnFamilyHandle family, ReadOptions options)
       throws RocksDBException {
-    byte[] stored = database.get(family, options, RecordLayout.PROGRESS_KEY);
+    byte[] stored = calls.get(() -> database.get(family, options, RecordLayout.PROGRESS_KEY));
     return stored == null ? Progress.START : Progress.decode(stored);
   }
 }

@@ -1,10 +1,12 @@
 package folkmoot.node.store.rocks;
 
+import folkmoot.node.health.DiskCalls;
 import folkmoot.node.store.StateStore;
 import folkmoot.node.store.StateStores;
 import folkmoot.node.store.StoreFailedException;
 import folkmoot.protocol.Invariants;
 import folkmoot.protocol.backup.ExportPage;
+import folkmoot.protocol.health.DiskCall;
 import folkmoot.protocol.store.StateRules;
 import folkmoot.protocol.watch.HistoryBounds;
 import java.io.IOException;
@@ -92,6 +94,7 @@ public final class RocksStores implements AutoCloseable {
   private Optional<SortedSet<String>> settled = Optional.empty();
 
   private Predicate<String> isAwaited = any -> true;
+  private volatile RocksCalls calls = RocksCalls.UNWATCHED;
   private volatile int openStores;
   private int uses;
   private boolean closed;
@@ -221,6 +224,15 @@ public final class RocksStores implements AutoCloseable {
     Invariants.check(handedOut.add(group), "the store of %s is handed out once", group);
     openStores = handedOut.size();
     use();
+  }
+
+  /** Makes the calls of all stores that are handed out afterwards known to the node. */
+  public void watch(DiskCalls known) {
+    calls = new RocksCalls(known, DiskCall.STATE_READ, DiskCall.STATE_WRITE);
+  }
+
+  RocksCalls calls() {
+    return calls;
   }
 
   /** Returns these stores as an engine uses them. */

@@ -178,7 +178,11 @@ final class Salvage implements RecordCursor {
     Slice bound = new Slice(upper);
     ReadOptions options = new ReadOptions().setSnapshot(snapshot).setIterateUpperBound(bound);
     return new RocksCursor(
-            database.newIterator(family.handle(), options), lower, false, RocksFailure::of)
+            RocksCalls.UNWATCHED,
+            database.newIterator(family.handle(), options),
+            lower,
+            false,
+            RocksFailure::of)
         .closing(options, bound);
   }
 

@@ -1,5 +1,7 @@
 package folkmoot.node.store.rocks;
 
+import folkmoot.node.health.DiskCalls;
+import folkmoot.protocol.health.DiskCall;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -65,6 +67,7 @@ public final class SyncedRocks implements AutoCloseable {
   /** It outlasts an opening after a refused write, when the room is needed most. */
   private final Garbage garbage = new Garbage();
 
+  private volatile RocksCalls calls = RocksCalls.UNWATCHED;
   private boolean refuses;
   private boolean closed;
 
@@ -120,12 +123,17 @@ public final class SyncedRocks implements AutoCloseable {
         .setTableFormatConfig(new BlockBasedTableConfig().setFilterPolicy(new BloomFilter(10)));
   }
 
+  /** Makes all further calls known to the node, the writes under this name. */
+  public void watch(DiskCalls known, DiskCall write) {
+    calls = new RocksCalls(known, DiskCall.ROW_READ, write);
+  }
+
   /** The value of a key; null if it has none. */
   public byte[] get(byte[] key) throws RocksDBException {
     use.readLock().lock();
     try {
       requireOpen();
-      return database.get(key);
+      return calls.get(() -> database.get(key));
     } finally {
       use.readLock().unlock();
     }
@@ -159,12 +167,9 @@ public final class SyncedRocks implements AutoCloseable {
           ReadOptions options =
               new ReadOptions().setIterateLowerBound(start).setIterateUpperBound(end);
           RocksIterator at = database.newIterator(options)) {
-        if (descends) at.seekToLast();
-        else at.seek(range.from());
-        while (at.isValid() && each.test(new Row(at.key(), at.value()))) {
-          if (descends) at.prev();
-          else at.next();
-        }
+        calls.move(descends ? at::seekToLast : () -> at.seek(range.from()));
+        while (at.isValid() && each.test(new Row(at.key(), at.value())))
+          calls.move(descends ? at::prev : at::next);
         at.status();
       }
     } finally {
@@ -197,7 +202,7 @@ public final class SyncedRocks implements AutoCloseable {
       }
       Garbage.Amount replaced = replacedBy(rows);
       List<Garbage.DeletedRange> ranges = deleted.stream().map(this::measure).toList();
-      database.write(synced, batch);
+      calls.write(() -> database.write(synced, batch));
       garbage.add(replaced);
       ranges.forEach(garbage::add);
     } catch (RocksDBException refused) {
@@ -228,7 +233,7 @@ public final class SyncedRocks implements AutoCloseable {
   /** It serves only an estimate, so a row that is damaged can still be replaced. */
   private int storedBytes(Row row) {
     try {
-      return database.get(row.key(), NO_BYTES);
+      return calls.get(() -> database.get(row.key(), NO_BYTES));
     } catch (RocksDBException unreadable) {
       return 0;
     }

@@ -14,6 +14,7 @@ import folkmoot.node.crypto.Signatures;
 import folkmoot.node.engine.Engine;
 import folkmoot.node.engine.GroupStorage;
 import folkmoot.node.entity.Entities;
+import folkmoot.node.health.OpenCall;
 import folkmoot.node.journal.Disk;
 import folkmoot.node.journal.JournalSettings;
 import folkmoot.node.pbft.Adversary;
@@ -42,6 +43,7 @@ import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.NodeLocation;
 import folkmoot.protocol.catalog.PlacementSettings;
 import folkmoot.protocol.client.QuorumSize;
+import folkmoot.protocol.health.DiskCall;
 import folkmoot.protocol.heap.Heap;
 import folkmoot.protocol.heap.Share;
 import folkmoot.protocol.lock.QueueRule;
@@ -277,6 +279,14 @@ class SimulatedEnvironment implements NodeEnvironment {
   @Override
   public Disk disk() {
     return machine.disk().files();
+  }
+
+  /**
+   * A simulated call takes no time: its actor waits before it. The journal calls twice a second.
+   */
+  @Override
+  public List<OpenCall> openCalls() {
+    return machine.disk().hangs() ? List.of(new OpenCall(DiskCall.LOG_SYNC, 1, 0)) : List.of();
   }
 
   @Override

@@ -137,7 +137,7 @@ final class SimulatedNode implements NodeActors.Guardian {
             actors.entities().map(entities -> entities.table().ownDetails()),
             Optional.of(environment.avoidsLeading()),
             Optional.of(environment.repairOffer()),
-            Optional.of(actors.disk.use()).filter(any -> cluster.announcesRoom));
+            Optional.of(actors.diskUse()).filter(any -> cluster.announcesRoom));
     return environment
         .maxFormat()
         .map(pin -> unpinned.holding(new Speaks.Hold(pin, Release.LEVEL), actors.keyspaces.level()))

@@ -228,6 +228,10 @@ public final class MachineDisk {
     media.values().forEach(medium -> medium.full(false));
   }
 
+  public boolean hangs() {
+    return hangsUntilNanos > time.nowNanos();
+  }
+
   /** Its next sync fails. */
   void failSync() {
     log.note("the disk of %s will not sync", owner);
