@@ -231,3 +231,25 @@ tests:
       - expr: count by (job) (ALERTS{alertname="FolkmootArchiveLags",alertstate="firing"})
         eval_time: 1m
         exp_samples: [{ labels: '{job="folkmoot-bad"}', value: 1 }]
+
+  - interval: 1m
+    input_series:
+      - series: 'folkmoot_disk_hanging{job="folkmoot-bad"}'
+        values: 1x30
+      - series: 'folkmoot_disk_hanging{job="folkmoot-good"}'
+        values: 0x30
+    promql_expr_test:
+      - expr: count by (job) (ALERTS{alertname="FolkmootDiskHangs",alertstate="firing"})
+        eval_time: 20m
+        exp_samples: [{ labels: '{job="folkmoot-bad"}', value: 1 }]
+
+  - interval: 1m
+    input_series:
+      - series: 'folkmoot_disk_slow{job="folkmoot-bad"}'
+        values: 1x30
+      - series: 'folkmoot_disk_slow{job="folkmoot-good"}'
+        values: 0x16 1x9
+    promql_expr_test:
+      - expr: count by (job) (ALERTS{alertname="FolkmootLogLags",alertstate="firing"})
+        eval_time: 20m
+        exp_samples: [{ labels: '{job="folkmoot-bad"}', value: 1 }]

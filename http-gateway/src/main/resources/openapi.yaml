@@ -4105,6 +4105,16 @@ components:
         crdtPercent: { type: [integer, "null"], format: int32, description: "How much of their memory budget the CRDT values take." }
         repairs: { type: [array, "null"], items: { $ref: "#/components/schemas/Repair" }, description: "Those that this node leads." }
         waitingForRoom: { type: [array, "null"], items: { type: string }, description: "The groups whose copies wait for room on its disk." }
+        receivedBytes: { type: [object, "null"], additionalProperties: { type: integer, format: int64 }, description: "By moving group, how much its copy here has received." }
+        health:
+          anyOf:
+            - type: "null"
+            - type: object
+              required: [slow, hangingCall, stalledGroups]
+              properties:
+                slow: { type: boolean, description: "Its log lags behind the majority." }
+                hangingCall: { type: [string, "null"], description: "Names the call to its disk that does not return." }
+                stalledGroups: { type: array, items: { type: string }, description: "Some of the groups whose states apply nothing." }
         archive:
           anyOf:
             - type: "null"

@@ -42,6 +42,21 @@ groups:
           summary: 'More than 1 % of the disk syncs of {{ $labels.instance }} take over 100 ms.'
           runbook: moot runbook replication-lag
 
+      - alert: FolkmootDiskHangs
+        expr: folkmoot_disk_hanging == 1
+        labels: { severity: critical }
+        annotations:
+          summary: 'The disk of {{ $labels.instance }} hangs.'
+          runbook: moot runbook replication-lag
+
+      - alert: FolkmootLogLags
+        expr: folkmoot_disk_slow == 1
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: 'The disk of {{ $labels.instance }} is slower than those of the majority.'
+          runbook: moot runbook replication-lag
+
       - alert: FolkmootFollowerLags
         expr: max by (job, peer) (folkmoot_raft_follower_lag_entries) > 10000
         for: 5m
@@ -123,14 +138,14 @@ groups:
           runbook: moot runbook archive
 
       - alert: FolkmootMonitorCritical
-        expr: max by (job, name) (folkmoot_alert{name=~"order_violation|split_brain|write_lost|copy_differs|minority|no_leader|disk_low"}) == 1
+        expr: max by (job, name) (folkmoot_alert{name=~"order_violation|split_brain|write_lost|copy_differs|minority|no_leader|disk_hangs|disk_low"}) == 1
         labels: { severity: critical }
         annotations:
           summary: 'A node raises the alert {{ $labels.name }}.'
           runbook: docs/monitoring.md#alerts
 
       - alert: FolkmootMonitorWarning
-        expr: max by (job, name) (folkmoot_alert{name!~"order_violation|split_brain|write_lost|copy_differs|minority|no_leader|disk_low",name!="archive_lag"}) == 1
+        expr: max by (job, name) (folkmoot_alert{name!~"order_violation|split_brain|write_lost|copy_differs|minority|no_leader|disk_hangs|disk_low",name!="archive_lag"}) == 1
         for: 5m
         labels: { severity: warning }
         annotations:

@@ -168,8 +168,8 @@ final class RetryPolicy {
     if (isDamaged && (hint.isEmpty() || !state.mayForward()))
       return new NextAction.Finish(gaveUp(state));
     // The client can turn to another node at once, while this one would only ask its disk again.
-    boolean hangsHere = here && reason != null && HangingDisk.isCauseOf(reason);
-    if (hangsHere && !state.uncertain() && (hint.isEmpty() || !state.mayForward()))
+    boolean hangs = reason != null && HangingDisk.isCauseOf(reason);
+    if (hangs && !state.uncertain() && ((here && hint.isEmpty()) || !state.mayForward()))
       return new NextAction.Finish(gaveUp(state));
     if (hint.isPresent() && state.tries().hops() < waits.maxHops() && now - giveUp < 0) {
       if (hint.get().equals(self)) return askHere(state, now);

@@ -1,4 +1,5 @@
 package folkmoot.node;
+import java.util.function.LongSupplier;
 
 import folkmoot.gateway.KeyspaceCache;
 import folkmoot.node.engine.Engine;
@@ -36,6 +37,7 @@ final class DiskReserve {
   private final Disk disk;
   private final long reserveBytes;
   private final Clock clock;
+  private Optional<LongSupplier> measuredElsewhere = Optional.empty();
   private long usableBytes = Long.MAX_VALUE;
   private long nextLookNanos;
 
@@ -47,7 +49,9 @@ final class DiskReserve {
   }
 
   static DiskReserve of(NodeEnvironment node) {
-    return new DiskReserve(node.disk(), node.settings().journal().reserveBytes(), node.clock());
+    DiskReserve reserve = new DiskReserve(node.disk(), node.settings().journal().reserveBytes(), node.clock());
+    reserve.measuredElsewhere = node.lastUsableBytes();
+    return reserve;
   }
 
   DiskBudget newBudget() {
@@ -117,20 +121,34 @@ final class DiskReserve {
         && Growth.addsData(WriteCommands.change((Operation.Write) operation));
   }
 
-  private synchronized void invalidate() {
-    nextLookNanos = clock.nanos();
+  /** Only threads that may wait for the disk call it. */
+  private void invalidate() {
+    if (measuredElsewhere.isPresent()) measure();
+    else
+      synchronized (this) {
+        nextLookNanos = clock.nanos();
+      }
   }
 
-  private synchronized long usableBytes() {
+  /** A file system on a network may hang even when it is asked for its free space. */
+  private long usableBytes() {
+    return measuredElsewhere.isPresent() ? measuredElsewhere.get().getAsLong() : cachedBytes();
+  }
+
+  private synchronized long cachedBytes() {
     long now = clock.nanos();
     if (now - nextLookNanos < 0) return usableBytes;
     nextLookNanos = now + FRESH_NANOS;
+    usableBytes = measure();
+    return usableBytes;
+  }
+
+  private long measure() {
     try {
-      usableBytes = disk.usableBytes();
+      return disk.usableBytes();
     } catch (IOException unreadable) {
       // The journal asks the same, and ends the node with the reason.
-      usableBytes = 0;
+      return 0;
     }
-    return usableBytes;
   }
 }

@@ -20,7 +20,7 @@ import folkmoot.node.engine.UnavailableEngine;
 import folkmoot.node.entity.Entities;
 import folkmoot.node.forwarding.Forwarder;
 import folkmoot.node.forwarding.ForwarderSettings;
-import folkmoot.node.health.DiskWatch;
+import folkmoot.node.health.HangWatch;
 import folkmoot.node.health.NodeHealth;
 import folkmoot.node.heartbeat.HeartbeatSender;
 import folkmoot.node.heartbeat.HeartbeatTable;
@@ -195,7 +195,7 @@ public final class NodeActors {
     peers.readFormatLevelFrom(keyspaces::level);
     engines = startEngines(all);
     hangingDisk = new HangingDiskGuard(self(), health, keyspaces, engines);
-    startDiskWatch();
+    startHangWatch();
     storage =
         guardian.spawn(
             GroupStorage.create(journal, environment.stateOwner()),
@@ -246,10 +246,10 @@ public final class NodeActors {
     return notCounting.isEmpty() ? engines.notReady() : notCounting;
   }
 
-  private void startDiskWatch() {
+  private void startHangWatch() {
     start(
-        DiskWatch.create(
-            new DiskWatch.Dependencies(
+        HangWatch.create(
+            new HangWatch.Dependencies(
                 health,
                 environment::openCalls,
                 environment.rules().hangingDisk(),
@@ -258,7 +258,7 @@ public final class NodeActors {
                 () -> announceDisk.run(),
                 environment.clock(),
                 environment.meters())),
-        "disk-watch");
+        "hang-watch");
   }
 
   /** Sets how the node tells the others of a change of {@link #diskUse} before its next Hello. */

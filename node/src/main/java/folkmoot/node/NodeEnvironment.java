@@ -1,4 +1,5 @@
 package folkmoot.node;
+import java.util.function.LongSupplier;
 
 import folkmoot.gateway.GatewaySettings;
 import folkmoot.gateway.outgoing.ParticipantClient;
@@ -110,6 +111,11 @@ public interface NodeEnvironment {
 
   /** Returns the disk of the journal. */
   Disk disk();
+
+  /** Returns the free space as a thread in the background has last found it, if there is one. */
+  default Optional<LongSupplier> lastUsableBytes() {
+    return Optional.empty();
+  }
 
   /** Returns the calls to the disk that have not returned yet. It must not wait for the disk. */
   List<OpenCall> openCalls();

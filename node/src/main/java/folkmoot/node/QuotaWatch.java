@@ -10,11 +10,11 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells the {@link QuotaDisk} and the health of the node when any engine finds no room. */
+/** Keeps the free space of the {@link QuotaDisk} up to date, and tells it and the health of the node when any engine finds no room. */
 final class QuotaWatch {
   record Look() {}
 
-  static final Duration INTERVAL = Duration.ofMillis(250);
+  static final Duration INTERVAL = Duration.ofMillis(100);
   private static final Logger LOG = LoggerFactory.getLogger(QuotaWatch.class);
 
   private final QuotaDisk disk;
@@ -41,7 +41,12 @@ final class QuotaWatch {
           timers.startTimerWithFixedDelay(new Look(), INTERVAL);
           return Behaviors.receiveMessage(
               due -> {
-                look();
+                try {
+                  look();
+                } catch (IOException failed) {
+                  // The journal meets the same, and ends the node with the reason.
+                  LOG.debug("cannot measure the room on the disk", failed);
+                }
                 return Behaviors.same();
               });
         });

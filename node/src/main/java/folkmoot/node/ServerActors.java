@@ -237,6 +237,8 @@ final class ServerActors implements NodeActors.Guardian {
                 node.sendBudget,
                 node.heartbeatTable,
                 environment.disk()::takeSyncTimes,
+ node.health,
+ node.disk::receivedBytes,
                 node.sagaMeters::stuck,
                 entities()::report,
                 findings::first,

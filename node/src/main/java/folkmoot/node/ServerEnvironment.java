@@ -1,4 +1,5 @@
 package folkmoot.node;
+import java.util.function.LongSupplier;
 
 import folkmoot.gateway.GatewaySettings;
 import folkmoot.gateway.metrics.PrometheusMeters;
@@ -122,6 +123,11 @@ record ServerEnvironment(
   public Props threads(Pool pool) {
     String name = pool.name().toLowerCase(Locale.ROOT).replace('_', '-');
     return DispatcherSelector.fromConfig("folkmoot." + name + "-dispatcher");
+  }
+
+  @Override
+  public Optional<LongSupplier> lastUsableBytes() {
+    return Optional.of(quota::lastUsableBytes);
   }
 
   @Override

@@ -22,6 +22,7 @@ public final class QuotaDisk extends ForwardingDisk {
   private final Disk disk;
   private final long reserveBytes;
   private volatile long limitBytes = Long.MAX_VALUE;
+  private volatile long shownBytes;
   private Duration untilProbe = Duration.ZERO;
 
   /** Removes the probe that a crash may have left. */
@@ -30,11 +31,18 @@ public final class QuotaDisk extends ForwardingDisk {
     this.disk = disk;
     this.reserveBytes = reserveBytes;
     deleteProbe();
+    this.shownBytes = disk.usableBytes();
   }
 
   @Override
   public long usableBytes() throws IOException {
-    return Math.min(limitBytes, disk.usableBytes());
+    shownBytes = disk.usableBytes();
+    return lastUsableBytes();
+  }
+
+  /** Returns the room as it was last measured, without asking the disk. */
+  public long lastUsableBytes() {
+    return Math.min(limitBytes, shownBytes);
   }
 
   /** Tells whether there is less room than the file system shows. */
@@ -53,14 +61,16 @@ public final class QuotaDisk extends ForwardingDisk {
     untilProbe = PAUSE;
   }
 
-  /** Measures the room if that is due. It may wait long for the disk. */
+  /** Asks for the free space, and writes the probe if that is due. It may wait long for the disk. */
   public void look(Duration elapsed) throws IOException {
+    shownBytes = disk.usableBytes();
     if (!isLimited()) return;
     untilProbe = untilProbe.minus(elapsed);
     if (untilProbe.compareTo(Duration.ZERO) > 0) return;
     long wanted = Math.max(PIECE_BYTES, reserveBytes + reserveBytes / 8);
     long written = probe(wanted);
     limitBytes = written == wanted ? Long.MAX_VALUE : written;
+    shownBytes = disk.usableBytes();
     untilProbe = PAUSE.plusSeconds(written / PIECE_BYTES);
   }
 

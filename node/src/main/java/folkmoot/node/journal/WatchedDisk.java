@@ -27,6 +27,11 @@ public final class WatchedDisk extends ForwardingDisk {
   }
 
   @Override
+  public long usableBytes() throws IOException {
+    return calls.get(DiskCall.FREE_SPACE, super::usableBytes);
+  }
+
+  @Override
   public void rename(String from, String to) throws IOException {
     change(DiskCall.LOG_WRITE, () -> super.rename(from, to));
   }

@@ -1,4 +1,6 @@
 package folkmoot.node.monitor;
+import java.util.function.ToLongFunction;
+import folkmoot.node.health.NodeHealth;
 
 import folkmoot.gateway.Gateway;
 import folkmoot.gateway.GatewaySample;
@@ -95,6 +97,7 @@ public final class Monitor {
    *
    * @param engines asks all engines to send their reports to an actor
    * @param syncTimes returns the syncs of the log since its last call
+   * @param receivedBytes returns how much the copy of a group has got from other nodes to fill it
    */
   public record Dependencies(
       Voter self,
@@ -109,6 +112,8 @@ public final class Monitor {
       SendBudget sendBudget,
       PeerLiveness heartbeats,
       Supplier<Latencies> syncTimes,
+      NodeHealth health,
+      ToLongFunction<String> receivedBytes,
       IntSupplier stuckSagas,
       Supplier<NodeReport.Entities> entities,
       Supplier<Optional<String>> damage,
@@ -192,7 +197,7 @@ public final class Monitor {
 
   private void onTick() {
     watchedTicks = Math.max(0, watchedTicks - 1);
-    if (++ticksSinceReport >= ticksToReport || isInDemand() || nodes.haveLinksChanged()) collect();
+    if (++ticksSinceReport >= ticksToReport || isInDemand() || nodes.haveLinksChanged() || builder.hasHealthChanged()) collect();
   }
 
   private boolean isInDemand() {

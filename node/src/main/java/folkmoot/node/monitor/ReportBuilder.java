@@ -1,4 +1,5 @@
 package folkmoot.node.monitor;
+import folkmoot.node.health.NodeHealth;
 
 import folkmoot.gateway.GatewaySample;
 import folkmoot.protocol.backup.ArchiveStatus;
@@ -44,6 +45,7 @@ final class ReportBuilder {
   private Optional<Integer> crdtPercent = Optional.empty();
   private Optional<GatewaySample> sample = Optional.empty();
   private Optional<List<FaultReply.Active>> faults = Optional.empty();
+  private NodeReport.Health reportedHealth = NodeReport.Health.WELL;
   private int silentReplicas;
   private long sequence;
 
@@ -113,6 +115,7 @@ final class ReportBuilder {
   NodeReport build(long nextInMillis, boolean isWatched) {
     long now = node.clock().nanos();
     GatewaySample taken = sample.orElseThrow();
+    reportedHealth = health();
     NodeReport.Host host =
         new NodeReport.Host(
             (now - startedNanos) / 1_000_000,
@@ -125,7 +128,9 @@ final class ReportBuilder {
             Optional.of(node.repairs().get()),
             Optional.of(node.protection()),
             Optional.of(node.keyspaces().diskOf(node.self().nodeId()).waiting()),
-            node.archive().get().map(ReportBuilder::archive));
+            node.archive().get().map(ReportBuilder::archive),
+ Optional.of(reportedHealth),
+ Optional.of(receivedBytes()));
     commits.clear();
     return new NodeReport(
         ++sequence,
@@ -141,6 +146,24 @@ final class ReportBuilder {
             .withLostWrite(provisional.latestLoss(group -> nodes.replicas(heirOrSame(group)), now))
             .withDamage(node.damage().get()),
         taken.acknowledged());
+  }
+
+  boolean hasHealthChanged() {
+    return !health().equals(reportedHealth);
+  }
+
+  private NodeReport.Health health() {
+    NodeHealth health = node.health();
+    return new NodeReport.Health(
+        health.isSlow(), health.hangingCall(), List.copyOf(health.stalledGroups()));
+  }
+
+  private SortedMap<String, Long> receivedBytes() {
+    SortedMap<String, Long> bytes = new TreeMap<>();
+    moving.keySet().stream()
+        .limit(NodeReport.MAX_GROUPS)
+        .forEach(group -> bytes.put(group, node.receivedBytes().applyAsLong(group)));
+    return bytes;
   }
 
   private static NodeReport.Archive archive(ArchiveStatus status) {

@@ -50,6 +50,7 @@ final class ReportPace {
         host.entities(),
         host.repairs(),
         host.archive().flatMap(NodeReport.Archive::problem),
-        host.waitingForRoom());
+        host.waitingForRoom(),
+ host.health());
   }
 }

@@ -312,6 +312,8 @@ final class CatchUp {
     if (current.after.isEmpty()) current.target = keys.seen();
     partition.merge(
         current.after, new PartitionReader.Page(keys.changes(), keys.through()), keys.seen());
+    for (Change change : keys.changes())
+ room.onReceived(change.key().length() + StateValues.bytes(change.state()));
     partition.pass(keys.timeMicros());
     boolean isLast = keys.through().isEmpty();
     partition.claim(rules.claim().claim(SeenWrites.NONE, current.target, isLast));

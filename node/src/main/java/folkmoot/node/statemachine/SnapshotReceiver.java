@@ -66,6 +66,7 @@ final class SnapshotReceiver {
     if (!store.room().claim(Math.max(0, expectedBytes - receivedBytes), purpose()))
       throw StoreFailedException.forWantOfRoom("the disk is full up to its reserve", null);
     staging.orElseThrow().write(bytes);
+    store.room().onReceived(bytes.length);
   }
 
   private Purpose purpose() {

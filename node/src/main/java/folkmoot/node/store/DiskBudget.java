@@ -52,6 +52,7 @@ public final class DiskBudget {
   private final SortedMap<String, Long> claims = new TreeMap<>();
 
   private final SortedMap<String, Wait> waits = new TreeMap<>();
+  private final SortedMap<String, Long> received = new TreeMap<>();
   private volatile long storedBytes;
 
   public DiskBudget(LongSupplier usableBytes, long reserveBytes, LongSupplier nanos) {
@@ -78,6 +79,11 @@ public final class DiskBudget {
 
   public void setStoredBytes(long bytes) {
     storedBytes = bytes;
+  }
+
+  /** Returns how much the copy of a group has received to fill it, since it was opened. */
+  public synchronized long receivedBytes(String group) {
+    return received.getOrDefault(group, 0L);
   }
 
   /** Returns what this node tells the others of its disk. */
@@ -184,6 +190,13 @@ public final class DiskBudget {
       }
     }
 
+    /** Counts a part of a transfer, which shows that a move advances. */
+    public void onReceived(long bytes) {
+      synchronized (DiskBudget.this) {
+        received.merge(group, bytes, Long::sum);
+      }
+    }
+
     /** Gives back the claim of a transfer that has ended. */
     public void release() {
       synchronized (DiskBudget.this) {
@@ -196,6 +209,7 @@ public final class DiskBudget {
       synchronized (DiskBudget.this) {
         claims.remove(group);
         waits.remove(group);
+        received.remove(group);
       }
     }
   }

@@ -22,6 +22,7 @@ class ReportPaceTest {
           0);
 
   private final ReportPace pace = new ReportPace();
+  private NodeReport.Health health = NodeReport.Health.WELL;
   private long sequence;
 
   private NodeReport report(DiskRoom disk, Traffic traffic) {
@@ -37,7 +38,9 @@ class ReportPaceTest {
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
-            Optional.empty());
+            Optional.empty(),
+ Optional.of(health),
+ Optional.empty());
     return new NodeReport(
         sequence,
         5000,
@@ -71,6 +74,13 @@ class ReportPaceTest {
 
   private void settle() {
     for (int news = 0; news < ReportPace.REPORTS_OF_NEWS; news++) idle(99);
+  }
+
+  @Test
+  void aDiskThatFallsIllEndsTheSilence() {
+    settle();
+    health = new NodeReport.Health(true, Optional.empty(), List.of());
+    assertThat(idle(99)).isPresent();
   }
 
   @Test

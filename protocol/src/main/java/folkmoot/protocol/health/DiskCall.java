@@ -6,6 +6,7 @@ public enum DiskCall {
   LOG_WRITE("a write to the log"),
   LOG_READ("a read of the log"),
   LOG_SEGMENT("the creation of a file of the log"),
+  FREE_SPACE("a query of the free space"),
   STATE_READ("a read of a state"),
   STATE_WRITE("a write or sync of a state"),
   ROW_READ("a read of quorum or plug-in data"),

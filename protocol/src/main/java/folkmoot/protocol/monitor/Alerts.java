@@ -9,9 +9,10 @@ import java.util.Optional;
  *
  * @param all in the order of {@link AlertType}; empty before the first evaluation
  * @param twoLeaders two leaders of one term, if they were ever seen: this alert never resolves
+ * @param moves how far the moves were at earlier evaluations
  */
-public record Alerts(List<Alert> all, Optional<String> twoLeaders) {
-  public static final Alerts NONE = new Alerts(List.of(), Optional.empty());
+public record Alerts(List<Alert> all, Optional<String> twoLeaders, MoveProgress moves) {
+  public static final Alerts NONE = new Alerts(List.of(), Optional.empty(), MoveProgress.NONE);
 
   public Alerts {
     all = List.copyOf(all);
@@ -25,7 +26,8 @@ public record Alerts(List<Alert> all, Optional<String> twoLeaders) {
   public Alerts next(
       Observation seen, List<Availability> keyspaces, Thresholds thresholds, long elapsedMillis) {
     Optional<String> proof = twoLeaders.or(() -> SplitBrainRule.sameTerm(seen));
-    Measurements measurements = new Measurements(seen, keyspaces);
+    MoveProgress progress = moves.next(seen, elapsedMillis);
+    Measurements measurements = new Measurements(seen, keyspaces, progress);
     List<Alert> next = new ArrayList<>();
     for (AlertType type : AlertType.values()) {
       boolean isProven = type == AlertType.SPLIT_BRAIN && proof.isPresent();
@@ -47,7 +49,7 @@ public record Alerts(List<Alert> all, Optional<String> twoLeaders) {
               text(state, gap, measured.text()),
               type.runbook.label()));
     }
-    return new Alerts(next, proof);
+    return new Alerts(next, proof, progress);
   }
 
   private static String text(Alert.State state, Optional<String> gap, String measured) {
@@ -59,7 +61,7 @@ public record Alerts(List<Alert> all, Optional<String> twoLeaders) {
   /** Returns the same states and values, with the texts that a part of the reports yields. */
   Alerts describedBy(Measurements part) {
     return new Alerts(
-        all.stream().map(alert -> alert.withText(text(alert, part))).toList(), twoLeaders);
+        all.stream().map(alert -> alert.withText(text(alert, part))).toList(), twoLeaders, moves);
   }
 
   private String text(Alert alert, Measurements part) {

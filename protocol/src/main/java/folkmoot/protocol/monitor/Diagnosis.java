@@ -151,6 +151,27 @@ final class Diagnosis {
         "disk space", AlertType.DISK_LOW, "Free some space. The node then continues by itself.");
   }
 
+  RunbookStep hangingDisks() {
+    return ofAlert(
+        "hanging disks",
+        AlertType.DISK_HANGS,
+        "Look at the kernel log of that machine and at its storage. The other nodes serve meanwhile, and the node goes on by itself when its disk answers. If it does not, stop the node and replace the disk.");
+  }
+
+  RunbookStep slowDisks() {
+    return ofAlert(
+        "slow disks",
+        AlertType.SLOW_DISK,
+        "Take other load off that disk, or replace it. The node leaves its leaderships to the others, and takes its share again once it has kept up for a while.");
+  }
+
+  RunbookStep stalledMoves() {
+    return ofAlert(
+        "stalled moves",
+        AlertType.MOVE_STALLED,
+        "The other steps name a node that is down, a full or slow disk, or a full link. If the new copy cannot keep up with the writes, write less for a while, or change the members of the keyspace again.");
+  }
+
   RunbookStep protection() {
     return ofAlert(
         "protection",

@@ -39,7 +39,7 @@ public record MoveView(
   }
 
   /** The greatest lag counts. Without any, a new copy knows best what it waits for. */
-  private static MoveView of(PlannedMove move, SortedMap<String, NodeReport> reports) {
+  static MoveView of(PlannedMove move, SortedMap<String, NodeReport> reports) {
     List<EngineReport.Moving> told = new ArrayList<>();
     if (move.isStarted() && !move.isLost())
       reports.forEach(

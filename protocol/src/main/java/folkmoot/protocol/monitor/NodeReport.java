@@ -56,6 +56,8 @@ public record NodeReport(
    * @param protection empty below level 19
    * @param waitingForRoom the groups whose copies do not fit on the disk; empty below level 19
    * @param archive empty if the node has no target
+   * @param health empty at release 1.0.0 and older ones
+   * @param receivedBytes by the copies of moving groups since they were opened; empty as {@code health} is
    */
   public record Host(
       long uptimeMs,
@@ -68,7 +70,9 @@ public record NodeReport(
       Optional<List<RepairReport>> repairs,
       Optional<Protection> protection,
       Optional<SortedSet<String>> waitingForRoom,
-      Optional<Archive> archive) {
+      Optional<Archive> archive,
+ Optional<Health> health,
+ Optional<SortedMap<String, Long>> receivedBytes) {
 
     boolean isFull() {
       return disk.orElse(DiskRoom.AMPLE) != DiskRoom.AMPLE;
@@ -86,6 +90,22 @@ public record NodeReport(
    * @param insecure whether it listens on a network without tokens or without TLS
    */
   public record Protection(boolean tokens, boolean insecure) {}
+
+  /**
+   * Says what is wrong with the disk of the node.
+   *
+   * @param slow whether its log lags behind the majority
+   * @param hangingCall names the call to the disk that does not return
+   * @param stalledGroups some of those whose states apply nothing, although entries are committed
+   */
+  public record Health(boolean slow, Optional<String> hangingCall, List<String> stalledGroups) {
+    public static final Health WELL = new Health(false, Optional.empty(), List.of());
+    private static final int MAX_STALLED = 8;
+
+    public Health {
+      stalledGroups = stalledGroups.stream().limit(MAX_STALLED).toList();
+    }
+  }
 
   /** Describes the log archive. If it is late, the problem is the cause. */
   public record Archive(Optional<Long> latestMs, Optional<String> problem, boolean late) {}

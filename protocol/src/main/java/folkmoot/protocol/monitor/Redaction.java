@@ -29,7 +29,7 @@ public record Redaction(Predicate<String> mayRead) {
         all.timeMs(),
         seen,
         keyspaces,
-        all.alerts().describedBy(new Measurements(seen, keyspaces)),
+        all.alerts().describedBy(new Measurements(seen, keyspaces, all.alerts().moves())),
         all.events().stream().map(this::event).toList());
   }
 

@@ -64,7 +64,10 @@ public enum Runbook {
               check.latency(),
               check.staleReads(),
               check.bandwidth(),
-              check.repairs());
+              check.repairs(),
+ check.hangingDisks(),
+ check.slowDisks(),
+ check.stalledMoves());
       case SPLIT_BRAIN ->
           List.of(
               check.leaders(),

@@ -31,6 +31,8 @@ public record Thresholds(
           ARCHIVE_LAG,
           CRDT_MEMORY,
           REPAIR_BLOCKED,
+          MOVE_STALLED,
+          SLOW_DISK,
           SLOW_LINK ->
           0;
       case HOLD_STUCK -> Duration.ofSeconds(30).toMillis();
@@ -41,6 +43,7 @@ public record Thresholds(
           COPY_DIFFERS,
           MINORITY,
           NO_LEADER,
+          DISK_HANGS,
           DISK_LOW,
           NO_REDUNDANCY ->
           0;

@@ -1,4 +1,5 @@
 package folkmoot.protocol.monitor;
+import folkmoot.protocol.catalog.PlannedMove;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -90,6 +91,9 @@ class AlertsTest {
           cluster.node(2).repairs =
               List.of(new RepairReport("node-3", "node-3", RepairReport.BLOCKED, "It waits."));
       case SLOW_LINK -> cluster.node(2).slow = ObservedCluster.ids(4);
+      case DISK_HANGS -> cluster.node(2).health = new NodeReport.Health(true, Optional.of("a sync of the log"), List.of(GROUP));
+      case SLOW_DISK -> cluster.node(2).health = new NodeReport.Health(true, Optional.empty(), List.of());
+      case MOVE_STALLED -> cluster.moves = List.of(new PlannedMove(GROUP, ObservedCluster.ids(4), ObservedCluster.ids(1), true, false));
       case DISK_LOW -> cluster.node(2).room = DiskRoom.LOW;
       case NO_REDUNDANCY -> cluster.cut(4, 5);
       case REPLICATION_LAG -> lag(1001);
@@ -118,6 +122,7 @@ class AlertsTest {
     Alerts alerts = cluster.after(Alerts.NONE, 1);
     assertThat(alerts.all()).extracting(Alert::state).containsOnly(State.OK);
     cause(type);
+    if (type == AlertType.MOVE_STALLED) alerts = cluster.after(alerts, 60);
     alerts = cluster.after(alerts, type.forSeconds);
     assertThat(alerts.state(type)).isEqualTo(type.forSeconds == 0 ? State.OK : State.PENDING);
     assertThat(cluster.after(alerts, 1).state(type)).isEqualTo(State.FIRING);
@@ -126,11 +131,29 @@ class AlertsTest {
         .filteredOn(alert -> alert.state().notifies())
         .extracting(Alert::name)
         .containsExactly(type);
-    assertThat(type.runbook.steps(cluster.assessment(), CopyComparison.NONE))
+    assertThat(type.runbook.steps(cluster.assessment(alerts), CopyComparison.NONE))
         .anyMatch(step -> step.remedy().isPresent());
     alerts = ObservedCluster.withDefault().after(alerts, 3);
     assertThat(alerts.state(type)).isEqualTo(State.RESOLVING);
     assertThat(ObservedCluster.withDefault().after(alerts, 1).state(type)).isEqualTo(State.OK);
+  }
+
+  @Test
+  void theAlertOfAHangingDiskNamesTheNodeAndWhatHangs() {
+    cause(AlertType.DISK_HANGS);
+    cluster.node(4).health = new NodeReport.Health(false, Optional.empty(), List.of(GROUP));
+    assertThat(new Redaction(name -> false).apply(cluster.assessment()).alerts().get(AlertType.DISK_HANGS).text())
+        .isEqualTo("The disk hangs at node-2 (a sync of the log does not return) and node-4 (nothing is applied to default.1.0).");
+  }
+
+  @Test
+  void aFullDiskIsNeitherSlowNorHanging() {
+    cluster.node(2).room = DiskRoom.NONE;
+    cluster.node(2).health = new NodeReport.Health(true, Optional.empty(), List.of(GROUP));
+    assertThat(cluster.after(Alerts.NONE, 1).all())
+        .filteredOn(alert -> alert.state().notifies())
+        .extracting(Alert::name)
+        .containsExactly(AlertType.DISK_LOW);
   }
 
   @ParameterizedTest

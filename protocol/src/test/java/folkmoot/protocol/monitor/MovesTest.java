@@ -1,4 +1,5 @@
 package folkmoot.protocol.monitor;
+import java.util.function.LongUnaryOperator;
 
 import static folkmoot.protocol.monitor.ObservedCluster.ids;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -61,6 +62,52 @@ class MovesTest {
     cluster.replica(3, GROUP, 7, 3, new ReplicaReport.Peer("node-2", 900, 60_000, true));
     assertThat(cluster.after(Alerts.NONE, 30).state(AlertType.REPLICATION_LAG))
         .isEqualTo(Alert.State.FIRING);
+  }
+
+  /** Lets three minutes pass, and returns the alert. The functions take the tenth of a minute. */
+  private Alert stallAlert(LongUnaryOperator lag, LongUnaryOperator bytes) {
+    beginMove();
+    Alerts alerts = Alerts.NONE;
+    for (int time = 0; time < 30; time++) {
+      cluster.node(3).moving = List.of(new EngineReport.Moving(GROUP, "snapshot", lag.applyAsLong(time)));
+      long received = bytes.applyAsLong(time);
+      cluster.node(4).receivedBytes.ifPresent(told -> told.put(GROUP, received));
+      alerts = cluster.after(alerts, 6);
+    }
+    return alerts.get(AlertType.MOVE_STALLED);
+  }
+
+  @Test
+  void aMoveThatStandsStillRaisesAnAlertThatNamesItsNode() {
+    Alert alert = stallAlert(time -> 900, time -> 4096);
+    assertThat(alert.state()).isEqualTo(Alert.State.FIRING);
+    assertThat(alert.text()).endsWith("orders.1.0 to node-4 (snapshot).");
+  }
+
+  @Test
+  void aCopyThatCannotKeepUpWithTheWritesRaisesIt() {
+    assertThat(stallAlert(time -> 900 + time, time -> 0).state()).isEqualTo(Alert.State.FIRING);
+  }
+
+  @Test
+  void aSlowSnapshotRaisesNoneAlthoughTheLagGrows() {
+    assertThat(stallAlert(time -> 900 + time, time -> time).state()).isEqualTo(Alert.State.OK);
+  }
+
+  @Test
+  void aCopyThatSlowlyMakesUpForABurstRaisesNone() {
+    assertThat(stallAlert(time -> time < 3 ? 10 : 900 - time, time -> 0).state()).isEqualTo(Alert.State.OK);
+  }
+
+  @Test
+  void theAlertEndsWhenTheMoveGoesOn() {
+    assertThat(stallAlert(time -> 900, time -> Math.max(20, time)).state()).isEqualTo(Alert.State.OK);
+  }
+
+  @Test
+  void aCopyOfAnOlderReleaseRaisesNoneSinceItHidesItsProgress() {
+    cluster.node(4).receivedBytes = Optional.empty();
+    assertThat(stallAlert(time -> 900, time -> 0).state()).isEqualTo(Alert.State.OK);
   }
 
   @Test

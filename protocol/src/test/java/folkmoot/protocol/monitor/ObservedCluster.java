@@ -70,6 +70,8 @@ final class ObservedCluster {
     Optional<NodeReport.Entities> entities = Optional.empty();
     List<EngineReport.Moving> moving = List.of();
     List<RepairReport> repairs = List.of();
+    NodeReport.Health health = NodeReport.Health.WELL;
+    Optional<SortedMap<String, Long>> receivedBytes = Optional.of(new TreeMap<>());
     Optional<NodeReport.Protection> protection =
         Optional.of(new NodeReport.Protection(true, false));
 
@@ -89,7 +91,9 @@ final class ObservedCluster {
                   Optional.of(repairs),
                   protection,
                   Optional.of(waitingForRoom),
-                  archive),
+                  archive,
+ Optional.of(health),
+ receivedBytes),
               new NodeReport.Links(reaches, reaches, faults, Optional.of(slow)),
               NodeReport.Groups.of(replicas, silentReplicas, moving),
               traffic,
@@ -210,8 +214,11 @@ final class ObservedCluster {
   }
 
   Assessment assessment() {
-    return new Assessment(
-        "c", 0, seenFrom(1), AvailabilityRule.now(seenFrom(1)), after(Alerts.NONE, 1), List.of());
+    return assessment(after(Alerts.NONE, 1));
+  }
+
+  Assessment assessment(Alerts alerts) {
+    return new Assessment("c", 0, seenFrom(1), AvailabilityRule.now(seenFrom(1)), alerts, List.of());
   }
 
   /** Changes the first group of each keyspace. */

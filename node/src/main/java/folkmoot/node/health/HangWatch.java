@@ -22,7 +22,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  * Looks at the open calls to the disk at short intervals, and keeps {@link NodeHealth} up to date
  * with what hangs here and at other nodes. It never touches the disk.
  */
-public final class DiskWatch {
+public final class HangWatch {
   /** The actor takes only the message of its own timer. */
   public enum Look {
     LOOK
@@ -49,16 +49,17 @@ public final class DiskWatch {
   private final Dependencies node;
   private final CallWaits waits;
   private final Gauge hanging;
+  private final Gauge slow;
   private long lookedNanos;
 
-  private DiskWatch(ActorContext<Look> context, Dependencies node) {
-    context.setLoggerName(DiskWatch.class);
+  private HangWatch(ActorContext<Look> context, Dependencies node) {
+    context.setLoggerName(HangWatch.class);
     this.context = context;
     this.node = node;
     this.waits = new CallWaits(node.rule(), node.timeout());
-    this.hanging =
-        MeterFamily.of(node.meters(), "folkmoot_disk_")
-            .gauge("hanging", "1 while a call to the disk of this node hangs.");
+    MeterFamily family = MeterFamily.of(node.meters(), "folkmoot_disk_");
+    this.hanging = family.gauge("hanging", "1 while a call to the disk of this node hangs.");
+    this.slow = family.gauge("slow", "1 while the log of this node lags behind the majority.");
     this.lookedNanos = node.clock().nanos();
   }
 
@@ -68,7 +69,7 @@ public final class DiskWatch {
         context ->
             Behaviors.withTimers(
                 timers -> {
-                  DiskWatch watch = new DiskWatch(context, node);
+                  HangWatch watch = new HangWatch(context, node);
                   timers.startTimerWithFixedDelay(Look.LOOK, watch.waits.interval());
                   return Behaviors.receiveMessage(look -> watch.onLook());
                 }));
@@ -100,6 +101,7 @@ public final class DiskWatch {
     boolean isNews = hasChanged || waits.wasLate() != health.wasLate();
     health.setHangingCall(call);
     health.setLate(waits.isLate(), waits.wasLate());
+    slow.set(health.isSlow() ? 1 : 0);
     if (isNews) node.announce().run();
     if (!hasChanged) return;
     hanging.set(call.isPresent() ? 1 : 0);

@@ -1,0 +1,91 @@
+package folkmoot.protocol.monitor;
+
+import folkmoot.protocol.catalog.PlannedMove;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Finds the moves that make no progress. A move advances if its new copy receives data or lacks
+ * fewer entries than at the last sample, or if its phase changes. A copy that takes entries more
+ * slowly than they are written never ends its move, so it does not advance.
+ *
+ * @param samples of the moves that are under way, by group
+ */
+record MoveProgress(SortedMap<String, Sample> samples) {
+  static final MoveProgress NONE = new MoveProgress(new TreeMap<>());
+
+  /** The lag goes up and down with the load, so only samples that lie apart are compared. */
+  private static final long SAMPLE_MILLIS = 10_000;
+
+  private static final long STALLED_MILLIS = 60_000;
+
+  /**
+   * Holds how far a move was.
+   *
+   * @param ageMillis the time since this sample was taken
+   * @param idleMillis the time since the move has advanced
+   */
+  record Sample(MoveView move, long receivedBytes, long ageMillis, long idleMillis) {
+    Sample next(MoveView now, long bytes, long elapsedMillis) {
+      long idle = idleMillis + elapsedMillis;
+      if (!now.phase().equals(move.phase()) || !now.add().equals(move.add()))
+        return new Sample(now, bytes, 0, 0);
+      if (ageMillis + elapsedMillis < SAMPLE_MILLIS)
+        return new Sample(move, receivedBytes, ageMillis + elapsedMillis, idle);
+      boolean advances = bytes > receivedBytes || now.lag().orElse(0L) < move.lag().orElse(0L);
+      return new Sample(now, bytes, 0, advances ? 0 : idle);
+    }
+  }
+
+  MoveProgress {
+    samples = Collections.unmodifiableSortedMap(new TreeMap<>(samples));
+  }
+
+  MoveProgress next(Observation seen, long elapsedMillis) {
+    if (seen.layout().moves().isEmpty()) return NONE;
+    SortedMap<String, NodeReport> reports = seen.lastReports();
+    SortedMap<String, Sample> next = new TreeMap<>();
+    for (PlannedMove planned : seen.layout().moves()) {
+      if (!planned.isStarted()) continue;
+      MoveView move = MoveView.of(planned, seen.reports());
+      Sample before = samples.get(move.group());
+      receivedBytes(move, reports)
+          .map(
+              bytes ->
+                  before == null
+                      ? new Sample(move, bytes, 0, 0)
+                      : before.next(move, bytes, elapsedMillis))
+          .ifPresent(sample -> next.put(move.group(), sample));
+    }
+    return new MoveProgress(next);
+  }
+
+  /** Returns nothing if a new copy is on an older release, which does not tell. */
+  private static Optional<Long> receivedBytes(
+      MoveView move, SortedMap<String, NodeReport> reports) {
+    long sum = 0;
+    for (String node : move.add()) {
+      if (!reports.containsKey(node)) continue;
+      Optional<SortedMap<String, Long>> told = reports.get(node).host().receivedBytes();
+      if (told.isEmpty()) return Optional.empty();
+      sum += told.get().getOrDefault(move.group(), 0L);
+    }
+    return Optional.of(sum);
+  }
+
+  /** Describes each move that has not advanced for a minute. */
+  List<String> stalled() {
+    List<String> stalled = new ArrayList<>();
+    for (Sample sample : samples.values()) {
+      if (sample.idleMillis() < STALLED_MILLIS) continue;
+      MoveView move = sample.move();
+      String target = move.add().isEmpty() ? "" : " to " + Phrases.list(move.add());
+      stalled.add(move.group() + target + " (" + move.phase() + ")");
+    }
+    return stalled;
+  }
+}
