@@ -1,6 +1,7 @@
 package folkmoot.node;
 import java.lang.management.ManagementFactory;
 import com.sun.management.OperatingSystemMXBean;
+import java.util.function.LongSupplier;
 
 import folkmoot.gateway.GatewaySettings;
 import folkmoot.gateway.metrics.PrometheusMeters;
@@ -12,8 +13,10 @@ import folkmoot.node.entity.ActivityPool;
 import folkmoot.node.entity.Entities;
 import folkmoot.node.entity.EntityObserver;
 import folkmoot.node.entity.HandlerPool;
+import folkmoot.node.health.OpenCall;
 import folkmoot.node.heartbeat.PauseForecast;
 import folkmoot.node.journal.MeteredDisk;
+import folkmoot.node.journal.QuotaDisk;
 import folkmoot.node.pbft.Adversary;
 import folkmoot.node.pbft.FaultyMember;
 import folkmoot.node.plugin.Plugins;
@@ -33,6 +36,7 @@ import folkmoot.protocol.heap.Heap;
 import folkmoot.protocol.membership.RepairOffer;
 import java.nio.file.Path;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -48,6 +52,7 @@ import org.apache.pekko.actor.typed.Props;
  * The environment of a real node: its data directory, Pekko remoting, and the configured threads.
  *
  * @param disk the journal of {@code data}, with metrics
+ * @param quota lies under {@code disk}
  * @param faultyMember makes this node lie in PBFT groups, if faults may be injected
  */
 record ServerEnvironment(
@@ -55,6 +60,7 @@ record ServerEnvironment(
     GatewaySettings gateway,
     DataDirectory data,
     MeteredDisk disk,
+    QuotaDisk quota,
     NodeRules rules,
     PrometheusMeters meters,
     Heap heap,
@@ -119,6 +125,16 @@ record ServerEnvironment(
   public Props threads(Pool pool) {
     String name = pool.name().toLowerCase(Locale.ROOT).replace('_', '-');
     return DispatcherSelector.fromConfig("folkmoot." + name + "-dispatcher");
+  }
+
+  @Override
+  public Optional<LongSupplier> lastUsableBytes() {
+    return Optional.of(quota::lastUsableBytes);
+  }
+
+  @Override
+  public List<OpenCall> openCalls() {
+    return data.calls().open();
   }
 
   @Override

@@ -54,7 +54,7 @@ public final class Bootstrap {
   /** The process of another node has ended. */
   public record PeerDown(String nodeId) implements Command {}
 
-  /** What this node says of itself has changed, and the others must not wait for the next round. */
+  /** This node has news that must not wait for its next Hello. */
   public record Announce() implements Command {}
 
   private record Heard(Transport.Received received) implements Command {}
@@ -192,6 +192,7 @@ public final class Bootstrap {
     return Behaviors.receive(Command.class)
         .onMessage(Heard.class, this::hearAlone)
         .onMessage(SayHello.class, this::sayHello)
+        .onMessage(Announce.class, announce -> onAnnounce())
         .onMessage(InFormation.class, this::enterFormation)
         .onMessage(Knows.class, this::know)
         .onMessage(HeardAs.class, this::stopOnAnOldCopy)
@@ -203,8 +204,8 @@ public final class Bootstrap {
         .onMessage(Heard.class, heard -> hearSettled(heard, founding))
         .onMessage(Members.class, this::onMembers)
         .onMessage(PeerDown.class, this::onPeerDown)
-        .onMessage(Announce.class, news -> announce())
         .onMessage(SayHello.class, this::sayHello)
+        .onMessage(Announce.class, announce -> onAnnounce())
         .onMessage(InFormation.class, this::enterFormation)
         .onMessage(Knows.class, this::know)
         .onMessage(HeardAs.class, this::stopOnAnOldCopy)
@@ -394,13 +395,13 @@ public final class Bootstrap {
     parent.tell(new Waiting(reason));
   }
 
-  private Behavior<Command> announce() {
-    hellos.sendToAll(knownPeers, true);
+  private Behavior<Command> enterFormation(InFormation formation) {
+    if (hellos.setFormation(formation.epoch())) hellos.sendToAll(knownPeers, true);
     return Behaviors.same();
   }
 
-  private Behavior<Command> enterFormation(InFormation formation) {
-    if (hellos.setFormation(formation.epoch())) hellos.sendToAll(knownPeers, true);
+  private Behavior<Command> onAnnounce() {
+    hellos.sendToAll(knownPeers, true);
     return Behaviors.same();
   }
 
