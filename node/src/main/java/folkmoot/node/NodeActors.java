@@ -381,6 +381,7 @@ public final class NodeActors {
             keyspaces,
             peers,
             environment.rules().catalog(),
+            environment.rules().catalogWrites(),
             environment.rules().removal(),
             repair,
             environment.settings().placement(),

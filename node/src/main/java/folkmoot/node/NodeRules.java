@@ -1,4 +1,5 @@
 package folkmoot.node;
+import folkmoot.protocol.catalog.CatalogWriteRule;
 
 import folkmoot.node.journal.JournalRule;
 import folkmoot.protocol.Rules;
@@ -25,6 +26,7 @@ public record NodeRules(
     BackOffRule backOff,
     JournalRule journal,
     CatalogRule catalog,
+    CatalogWriteRule catalogWrites,
     RemovalRule removal,
     SagaRules sagas,
     PbftRules pbft,
@@ -42,6 +44,7 @@ public record NodeRules(
           BackOffRule.DOUBLING,
           JournalRule.strict(),
           CatalogRule.strict(),
+          CatalogWriteRule.STANDARD,
           RemovalRule.STRICT,
           SagaRules.STANDARD,
           PbftRules.paper(),

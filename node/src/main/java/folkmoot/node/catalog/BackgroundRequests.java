@@ -1,4 +1,9 @@
 package folkmoot.node.catalog;
+import java.util.function.UnaryOperator;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import java.util.function.Function;
+import java.util.EnumSet;
+import java.util.Set;
 
 import folkmoot.node.engine.Engine;
 import folkmoot.protocol.catalog.Catalog;
@@ -19,7 +24,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 
 /**
- * Makes the changes to the catalog that no client asks for, one after the other.
+ * Makes the changes to the catalog that no client asks for. It has one request open for each {@link Task}.
  *
  * <p>Every node records the steps that its engines have finished. The node that leads the group
  * {@code system} also creates the keyspace {@code default}, records the public keys that keyspaces
@@ -29,11 +34,20 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 final class BackgroundRequests {
   static final Duration PATIENCE = Duration.ofSeconds(5);
 
+  enum Task {
+    RECORD_STEPS,
+    CREATE_DEFAULT,
+    RECORD_KEYS,
+    BEGIN_MOVES,
+    REPAIR,
+    RAISE_FORMAT
+  }
+
   private final ActorContext<Keyspaces.Command> context;
   private final Consumer<CatalogRequest> requests;
   private final SortedMap<String, CatalogRequest.Step> steps = new TreeMap<>();
+  private final Set<Task> open = EnumSet.noneOf(Task.class);
   private boolean leads;
-  private boolean waiting;
 
   /** The inputs for which no move could begin. Planning is too costly to repeat for them. */
   private Optional<Inputs> idle = Optional.empty();
@@ -55,8 +69,8 @@ final class BackgroundRequests {
     leads = self;
   }
 
-  boolean isLeader() {
-    return leads;
+  boolean isOpen(Task task) {
+    return open.contains(task);
   }
 
   void onStep(Engine.StepDone done) {
@@ -65,7 +79,6 @@ final class BackgroundRequests {
 
   /** Asks for the next change if this node has to make one now. */
   void askForNext(Catalog catalog, CatalogPlanner planner) {
-    if (waiting) return;
     steps
         .values()
         .removeIf(
@@ -74,12 +87,13 @@ final class BackgroundRequests {
                     .anyGroup(step.group())
                     .filter(group -> group.revision() <= step.revision())
                     .isEmpty());
-    if (!steps.isEmpty()) {
-      ask(new CatalogRequest.Advance(List.copyOf(steps.values()), PATIENCE, replyTo()));
+    if (!steps.isEmpty() && !isOpen(Task.RECORD_STEPS)) {
+      List<CatalogRequest.Step> done = List.copyOf(steps.values());
       steps.clear();
-    } else if (leads || planner.membership().plugins().knowsMoreThanOthers(catalog)) {
-      askAsLeader(catalog, planner);
+      ask(Task.RECORD_STEPS, to -> new CatalogRequest.Advance(done, PATIENCE, to));
     }
+    if (leads || planner.membership().plugins().knowsMoreThanOthers(catalog))
+      askAsLeader(catalog, planner);
   }
 
   private void askAsLeader(Catalog catalog, CatalogPlanner planner) {
@@ -88,38 +102,43 @@ final class BackgroundRequests {
       KeyspaceSettings settings =
           new KeyspaceSettings(
               RaftStrategy.RAFT.strategy(), nodes.sites(catalog).size(), 1, new TreeSet<>());
-      ask(new CatalogRequest.Create(Keyspace.DEFAULT, settings, PATIENCE, replyTo()));
+      ask(Task.CREATE_DEFAULT, to -> new CatalogRequest.Create(Keyspace.DEFAULT, settings, PATIENCE, to));
     } else if (planner.lacksKeys(catalog)) {
-      ask(new CatalogRequest.RecordKeys(PATIENCE, replyTo()));
-    } else {
+      ask(Task.RECORD_KEYS, to -> new CatalogRequest.RecordKeys(PATIENCE, to));
+    } else if (!isOpen(Task.BEGIN_MOVES)) {
       Optional<Inputs> inputs = Optional.of(new Inputs(catalog, nodes));
       if (inputs.equals(idle) || planner.membership().schedule(catalog).equals(catalog))
         idle = inputs;
-      else ask(new CatalogRequest.Advance(List.of(), PATIENCE, replyTo()));
+      else ask(Task.BEGIN_MOVES, to -> new CatalogRequest.Advance(List.of(), PATIENCE, to));
     }
   }
 
-  /** Asks for a repair, unless another change is under way, which would outdate its checks. */
-  void repair(Predicate<Catalog> isValid, Catalog next) {
-    if (!waiting) ask(new CatalogRequest.Repair(isValid, next, PATIENCE, replyTo()));
+  void repair(UnaryOperator<Catalog> step) {
+    ask(Task.REPAIR, to -> new CatalogRequest.Repair(step, PATIENCE, to));
   }
 
   void raiseFormat(int format) {
-    if (!waiting) ask(new CatalogRequest.RaiseLevel(format, PATIENCE, replyTo()));
+    ask(Task.RAISE_FORMAT, to -> new CatalogRequest.RaiseLevel(format, PATIENCE, to));
   }
 
-  private void ask(CatalogRequest request) {
-    waiting = true;
-    requests.accept(request);
+  private void ask(Task task, Function<ActorRef<CatalogReply>, CatalogRequest> request) {
+    if (open.add(task)) requests.accept(request.apply(replyTo(task)));
   }
 
-  private ActorRef<CatalogReply> replyTo() {
-    return context.messageAdapter(CatalogReply.class, Keyspaces.Replied::new);
+  /** An actor has only one adapter for each class, which could not tell the tasks apart. */
+  private ActorRef<CatalogReply> replyTo(Task task) {
+    ActorRef<Keyspaces.Command> parent = context.getSelf();
+    return context.spawnAnonymous(
+        Behaviors.receiveMessage(
+            reply -> {
+              parent.tell(new Keyspaces.Replied(task, reply));
+              return Behaviors.stopped();
+            }));
   }
 
   /** The catalog has answered; if it has refused, the next {@link #askForNext} asks again. */
-  void onReply(CatalogReply reply) {
-    waiting = false;
+  void onReply(Task task, CatalogReply reply) {
+    open.remove(task);
     if (!(reply instanceof CatalogReply.Advanced))
       context.getLog().info("the catalog has answered this node: {}", reply);
   }

@@ -1,4 +1,5 @@
 package folkmoot.node.catalog;
+import java.util.Map;
 
 import folkmoot.protocol.Format;
 import folkmoot.protocol.backup.ExportKind;
@@ -31,8 +32,8 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /**
- * Decides what a request changes in the catalog, and changes nothing itself: an {@link
- * CatalogRequestHandler} does, and has it decided anew if the catalog has changed meanwhile.
+ * Decides what a request changes in the catalog, and changes nothing itself: the {@link
+ * CatalogWriter} does, and has it decided anew if the catalog has changed meanwhile.
  *
  * @param membership decides about nodes, and knows which were heard
  * @param hasListened whether this node has run long enough to hear all nodes that are alive
@@ -55,14 +56,27 @@ record CatalogPlanner(
   /** What is to be done for a request. */
   sealed interface Plan {}
 
+  /** A plan that needs a turn at the {@link CatalogWriter}. */
+  sealed interface Writing extends Plan {
+    Catalog next();
+  }
+
   /** The catalog must become {@code next}. */
-  record Write(Catalog next) implements Plan {}
+  record Write(Catalog next) implements Writing {}
 
   /** The catalog must first become {@code next}, and the request is then decided again. */
-  record Prepare(Catalog next) implements Plan {}
+  record Prepare(Catalog next) implements Writing {}
 
   /** It is a {@link Write} if the idempotency keys of this keyspace fit after its split. */
-  record CountKeys(Catalog next, Keyspace keyspace) implements Plan {}
+  record CountKeys(Catalog next, Keyspace keyspace) implements Plan {
+    /** Returns the first group whose keys are still to be counted. */
+    Optional<String> uncounted(Map<String, Integer> keyCounts) {
+      return keyspace.groups().stream()
+          .map(Keyspace.Group::id)
+          .filter(group -> !keyCounts.containsKey(group))
+          .findFirst();
+    }
+  }
 
   /** The catalog already says what the request asks for. */
   record Unchanged() implements Plan {}
@@ -76,6 +90,16 @@ record CatalogPlanner(
    * @param otherwise the reply if they do not say it
    */
   record AwaitNews(CatalogReply otherwise) implements Plan {}
+
+  /** Plans with the numbers of idempotency keys that groups have told, by their ids. */
+  Plan plan(CatalogRequest request, Catalog catalog, Map<String, Integer> keyCounts) {
+    Plan plan = plan(request, catalog);
+    if (!(plan instanceof CountKeys split) || split.uncounted(keyCounts).isPresent()) return plan;
+    return copies
+        .checkSplit(split.next(), split.keyspace().name(), keyCounts::get)
+        .<Plan>map(reason -> new Refuse(new CatalogReply.Refused("partitions", reason)))
+        .orElseGet(() -> new Write(split.next()));
+  }
 
   /**
    * @param request one that changes the catalog
@@ -98,7 +122,7 @@ record CatalogPlanner(
     if (request instanceof CatalogRequest.Advance advance)
       return membership.advance(advance.steps(), catalog);
     if (request instanceof CatalogRequest.Repair repair)
-      return repair.isValid().test(catalog) ? new Write(repair.next()) : new Unchanged();
+      return NodePlanner.planOf(repair.step().apply(catalog), catalog);
     if (request instanceof CatalogRequest.RecordRecovery recovery)
       return new RecoveryPlanner(membership, recovery.lost(), catalog).plan(recovery.survivors());
     if (request instanceof CatalogRequest.EnableSteps enable)

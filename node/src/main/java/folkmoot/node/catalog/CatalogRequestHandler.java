@@ -1,4 +1,6 @@
 package folkmoot.node.catalog;
+import folkmoot.protocol.catalog.CatalogWriteRule;
+import folkmoot.node.catalog.CatalogReader.Stored;
 
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.client.RequestOptions;
@@ -32,16 +34,16 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
- * Handles one request to the catalog: reads the catalog, replaces it if it has not changed since,
- * and waits until this node has applied it and a new keyspace serves requests. It answers exactly
- * once, and stops.
+ * Handles one request to the catalog. It reads the catalog, and gathers what the plan needs. Only a
+ * change then waits for its turn at the {@link CatalogWriter}. At last it waits until this node has
+ * applied the catalog and a new keyspace serves requests. It answers exactly once, and stops.
  */
 final class CatalogRequestHandler {
   sealed interface Command {}
 
   private record Read(Answer answer) implements Command {}
 
-  private record Written(Answer answer) implements Command {}
+  private record TurnEnded(CatalogWriter.Outcome outcome) implements Command {}
 
   private record Known(Catalog catalog) implements Command {}
 
@@ -55,25 +57,23 @@ final class CatalogRequestHandler {
 
   private record News(CatalogPlanner planner) implements Command {}
 
-  private record ReadAgain() implements Command {}
-
-  private record ReadElsewhere() implements Command {}
-
   private record Deadline() implements Command {}
 
   /**
-   * Names the leader of {@code system} that takes a step on its own behalf, and the other voters.
+   * The parts of a node that all handlers use.
+   *
+   * @param writer is the one writer of the node
    */
-  record Leading(String self, List<String> followers) {}
+  record Parts(
+      Keyspaces.Dependencies dependencies,
+      ActorRef<Keyspaces.Command> keyspaces,
+      ActorRef<CatalogWriter.Command> writer) {}
 
   /** So many new groups are asked at a time, since they start a few at a time. */
   private static final int PROBES = 16;
 
   /** Before a group that does not serve yet is asked once more. */
   private static final Duration PAUSE = Duration.ofMillis(100);
-
-  /** After this time without an answer, the leader also reads at its followers. */
-  private static final Duration OWN_READ_PATIENCE = Duration.ofMillis(250);
 
   /** So often this looks for news. Nodes that run have said their release and their key by then. */
   private static final int MOST_LOOKS = 40;
@@ -82,57 +82,46 @@ final class CatalogRequestHandler {
   private final TimerScheduler<Command> timers;
   private final CatalogRequest request;
   private final StoreClient store;
+  private final CatalogWriteRule rule;
   private final ActorRef<Keyspaces.Command> keyspaces;
+  private final ActorRef<CatalogWriter.Command> writer;
+  private final long deadlineNanos;
 
-  /** Is present for a step of a split or a repair if this node leads {@code system}. */
-  private final Optional<Leading> leading;
-
-  /** A write that raises the format is under way at this node. */
-  private final AtomicBoolean isRaising;
-
-  /** The catalog as it was read last: what replaces it is written on top of it. */
-  private byte[] before = "{}".getBytes(StandardCharsets.UTF_8);
+  /** The idempotency keys of the groups that were asked for a split. */
+  private final Map<String, Integer> keyCounts = new TreeMap<>();
 
   /** With what this node has heard of the others until now. */
   private CatalogPlanner planner;
 
   private int looksForNews;
-  private boolean isPreparing;
 
   private CatalogRequestHandler(
       ActorContext<Command> context,
       TimerScheduler<Command> timers,
       CatalogRequest request,
       CatalogPlanner planner,
-      StoreClient store,
-      ActorRef<Keyspaces.Command> keyspaces,
-      Optional<Leading> leading,
-      AtomicBoolean isRaising) {
+      Parts parts) {
     this.context = context;
     context.setLoggerName(CatalogRequestHandler.class);
     this.timers = timers;
     this.request = request;
     this.planner = planner;
-    this.store = store;
-    this.keyspaces = keyspaces;
-    this.leading = leading;
-    this.isRaising = isRaising;
+    this.store = parts.dependencies().store();
+    this.rule = parts.dependencies().writes();
+    this.keyspaces = parts.keyspaces();
+    this.writer =
+        rule.waitsForTurn(CatalogWriter.kindOf(request))
+            ? parts.writer()
+            : context.spawn(CatalogWriter.create(parts.dependencies(), keyspaces), "writer");
+    this.deadlineNanos = parts.dependencies().clock().nanos() + request.timeLeft().toNanos();
   }
 
-  static Behavior<Command> create(
-      CatalogRequest request,
-      CatalogPlanner planner,
-      StoreClient store,
-      ActorRef<Keyspaces.Command> keyspaces,
-      Optional<Leading> leading,
-      AtomicBoolean isRaising) {
+  static Behavior<Command> create(CatalogRequest request, CatalogPlanner planner, Parts parts) {
     return Behaviors.setup(
         context ->
             Behaviors.withTimers(
                 timers ->
-                    new CatalogRequestHandler(
-                            context, timers, request, planner, store, keyspaces, leading, isRaising)
-                        .start()));
+                    new CatalogRequestHandler(context, timers, request, planner, parts).start()));
   }
 
   private Behavior<Command> start() {
@@ -142,78 +131,44 @@ final class CatalogRequestHandler {
 
   // ---- as it is
 
+  /** A request that only shows the catalog must wait for this node's replica in any case. */
   private Behavior<Command> read() {
-    Operation read = new Operation.Read(Catalog.KEY, ReadLevel.STRONG, 0);
     ActorRef<Command> self = context.getSelf();
-    // A later answer must not be taken for that of the next read.
-    AtomicBoolean isAnswered = new AtomicBoolean();
-    Consumer<Answer> takeFirst =
-        answer -> {
-          if (isAnswered.compareAndSet(false, true)) self.tell(new Read(answer));
-        };
-    store.submit(Keyspace.SYSTEM, read, RequestOptions.of(request.timeLeft()), takeFirst);
-    if (leading.isPresent()) timers.startSingleTimer(new ReadElsewhere(), OWN_READ_PATIENCE);
+    Consumer<Answer> onAnswer = answer -> self.tell(new Read(answer));
+    CatalogReader reader = new CatalogReader(store);
+    if (request instanceof CatalogRequest.Show || request instanceof CatalogRequest.ShowNodes)
+      reader.readHere(request.timeLeft(), onAnswer);
+    else
+      reader.readAnywhere(
+          planner.membership().nodes(), rule.ownReadPatience(false), request.timeLeft(), onAnswer);
     return Behaviors.receive(Command.class)
         .onMessage(Read.class, this::onRead)
-        .onMessage(ReadElsewhere.class, due -> readElsewhere(read, takeFirst))
         .onMessage(
             Deadline.class,
             over -> end(new CatalogReply.Unavailable("The catalog is not available")))
         .build();
   }
 
-  /**
-   * A leader with a slow disk applies entries seconds after its followers. Its own read is then so
-   * old that its compare-and-set loses to each change that another node makes.
-   */
-  private Behavior<Command> readElsewhere(Operation read, Consumer<Answer> takeFirst) {
-    for (String nodeId : leading.orElseThrow().followers())
-      store.submitAt(
-          Keyspace.SYSTEM,
-          nodeId,
-          read,
-          request.timeLeft(),
-          answer -> {
-            if (reply(answer) instanceof ClientReply.Found) takeFirst.accept(answer);
-          });
-    return Behaviors.same();
-  }
-
   private Behavior<Command> onRead(Read read) {
-    timers.cancel(new ReadElsewhere());
-    if (reply(read.answer()) instanceof ClientReply.Found found) {
-      before = found.value();
-      return decide(CatalogCodec.decode(before), found.version());
-    }
-    if (reply(read.answer()) instanceof ClientReply.Absent) return decide(Catalog.EMPTY, 0);
-    return end(unavailable("read", read.answer()));
+    return Stored.of(read.answer())
+        .map(this::decide)
+        .orElseGet(() -> end(CatalogReader.unavailable("read", read.answer())));
   }
 
-  private Behavior<Command> decide(Catalog catalog, long version) {
-    if (request instanceof CatalogRequest.Show show) return show(show, version);
-    CatalogPlanner.Plan plan = planner.plan(request, catalog);
-    isPreparing = plan instanceof CatalogPlanner.Prepare;
-    if (plan instanceof CatalogPlanner.Prepare prepare) return write(prepare.next(), version);
-    if (plan instanceof CatalogPlanner.Write write) return write(write.next(), version);
-    if (plan instanceof CatalogPlanner.CountKeys count)
-      return countKeys(count, new TreeMap<>(), version);
-    if (plan instanceof CatalogPlanner.Unchanged) return await(version);
-    if (plan instanceof CatalogPlanner.AwaitNews news)
-      return awaitNews(news.otherwise(), catalog, version);
+  private Behavior<Command> decide(Stored read) {
+    if (request instanceof CatalogRequest.Show show) return show(show, read.version());
+    CatalogPlanner.Plan plan = planner.plan(request, read.catalog(), keyCounts);
+    if (plan instanceof CatalogPlanner.Writing writing) return awaitTurn(writing, read);
+    if (plan instanceof CatalogPlanner.CountKeys count) return countKeys(count, read);
+    if (plan instanceof CatalogPlanner.Unchanged) return await(read.version());
+    if (plan instanceof CatalogPlanner.AwaitNews news) return awaitNews(news.otherwise(), read);
     return end(((CatalogPlanner.Refuse) plan).reply());
   }
 
   /** Asks one partition after the other, and then decides about their split. */
-  private Behavior<Command> countKeys(
-      CatalogPlanner.CountKeys plan, Map<String, Integer> keys, long version) {
-    List<Keyspace.Group> parents = plan.keyspace().groups();
-    if (keys.size() == parents.size())
-      return planner
-          .copies()
-          .checkSplit(plan.next(), plan.keyspace().name(), keys::get)
-          .map(reason -> end(new CatalogReply.Refused("partitions", reason)))
-          .orElseGet(() -> write(plan.next(), version));
-    String group = parents.get(keys.size()).id();
+  private Behavior<Command> countKeys(CatalogPlanner.CountKeys plan, Stored read) {
+    String group = plan.uncounted(keyCounts).orElse(null);
+    if (group == null) return decide(read);
     CatalogReply silent =
         new CatalogReply.Unavailable(group + " has not said how many idempotency keys it has");
     ask(group, SplitCall.COUNT_KEYS.toCall(), Counted::new);
@@ -223,14 +178,14 @@ final class CatalogRequestHandler {
             counted -> {
               if (!(reply(counted.answer()) instanceof ClientReply.EngineAnswer answer))
                 return end(silent);
-              keys.put(group, SplitCall.keys(answer));
-              return countKeys(plan, keys, version);
+              keyCounts.put(group, SplitCall.keys(answer));
+              return countKeys(plan, read);
             })
         .onMessage(Deadline.class, over -> end(silent))
         .build();
   }
 
-  private Behavior<Command> awaitNews(CatalogReply otherwise, Catalog catalog, long version) {
+  private Behavior<Command> awaitNews(CatalogReply otherwise, Stored read) {
     if (++looksForNews > MOST_LOOKS) return end(otherwise);
     timers.startSingleTimer(new LookForNews(), PAUSE);
     return Behaviors.receive(Command.class)
@@ -239,7 +194,7 @@ final class CatalogRequestHandler {
             News.class,
             news -> {
               planner = news.planner();
-              return decide(catalog, version);
+              return decide(read);
             })
         .onMessage(Deadline.class, over -> end(otherwise))
         .build();
@@ -273,71 +228,41 @@ final class CatalogRequestHandler {
 
   // ---- as it is to be
 
-  /** Only if nobody else was faster: else it is decided anew. */
-  private Behavior<Command> write(Catalog next, long version) {
-    boolean raises = request instanceof CatalogRequest.RaiseLevel;
-    if (raises && !isRaising.compareAndSet(false, true)) return awaitOtherRaise();
-    Precondition unchanged = version == 0 ? Precondition.absent() : Precondition.at(version);
-    Operation.Put put =
-        new Operation.Put(
-            Catalog.KEY, CatalogCodec.encode(next, before), new WriteConcern.Majority());
-    Operation change = new Operation.Conditional(unchanged, put);
-    ActorRef<Command> self = context.getSelf();
-    Consumer<Answer> onAnswer =
-        answer -> {
-          if (raises) isRaising.set(false);
-          self.tell(new Written(answer));
-        };
-    // A write to this node's own log is sent once, so it needs no session. A slow leader would
-    // learn too late that its session has expired, and would use it again in each attempt.
-    if (leading.isPresent())
-      store.submitAt(Keyspace.SYSTEM, leading.get().self(), change, request.timeLeft(), onAnswer);
-    else store.submit(Keyspace.SYSTEM, change, RequestOptions.of(request.timeLeft()), onAnswer);
+  private Behavior<Command> awaitTurn(CatalogPlanner.Writing plan, Stored read) {
+    CatalogWriter.Change change =
+        new CatalogWriter.Change(
+            request,
+            Map.copyOf(keyCounts),
+            deadlineNanos,
+            context.messageAdapter(CatalogWriter.Outcome.class, TurnEnded::new));
+    writer.tell(new CatalogWriter.Submit(change, read, plan));
     return Behaviors.receive(Command.class)
-        .onMessage(Written.class, this::onWritten)
-        .onMessage(
-            Deadline.class,
-            over -> end(new CatalogReply.Unknown("The catalog has not answered in time")))
+        .onMessage(TurnEnded.class, this::onTurnEnded)
+        .onMessage(Deadline.class, over -> expire(change))
         .build();
   }
 
-  /**
-   * Many requests may need a format at once. If each wrote the catalog, a slow disk would never
-   * catch up.
-   */
-  private Behavior<Command> awaitOtherRaise() {
-    timers.startSingleTimer(new ReadAgain(), PAUSE);
+  /** Only the writer knows whether it has sent the change. */
+  private Behavior<Command> expire(CatalogWriter.Change change) {
+    writer.tell(new CatalogWriter.Expire(change));
     return Behaviors.receive(Command.class)
-        .onMessage(ReadAgain.class, again -> isRaising.get() ? awaitOtherRaise() : read())
-        .onMessage(
-            Deadline.class,
-            over -> end(new CatalogReply.Unavailable("The catalog is not available")))
+        .onMessage(TurnEnded.class, ended -> end(lateReply(ended.outcome())))
         .build();
   }
 
-  private Behavior<Command> onWritten(Written written) {
-    ClientReply reply = reply(written.answer());
-    if (reply instanceof ClientReply.Written done)
-      return isPreparing ? read() : await(done.version());
-    if (reply instanceof ClientReply.Undone) return read();
-    boolean nothing =
-        written.answer() instanceof Answer.NoLeader
-            || written.answer() instanceof Answer.NotTheLeader
-            || written.answer() instanceof Answer.CannotServe
-            || written.answer() instanceof Answer.TooMany
-            || (reply != null && reply.nothingApplied());
-    return end(
-        nothing
-            ? unavailable("changed", written.answer())
-            : new CatalogReply.Unknown("It is not known whether the catalog was changed"));
+  private CatalogReply lateReply(CatalogWriter.Outcome outcome) {
+    if (outcome instanceof CatalogWriter.Failed failed) return failed.reply();
+    return outcome instanceof CatalogWriter.Written written && !written.isPreparation()
+        ? late()
+        : CatalogWriter.EXPIRED;
   }
 
-  private static CatalogReply unavailable(String verb, Answer answer) {
-    String reason = "no leader answers";
-    if (answer instanceof Answer.CannotServe no) reason = no.reason();
-    else if (answer instanceof Answer.TooMany || reply(answer) instanceof ClientReply.Overloaded)
-      reason = "too many requests are under way";
-    return new CatalogReply.Unavailable("The catalog cannot be " + verb + ": " + reason);
+  private Behavior<Command> onTurnEnded(TurnEnded ended) {
+    if (ended.outcome() instanceof CatalogWriter.Failed failed) return end(failed.reply());
+    if (ended.outcome() instanceof CatalogWriter.Written written)
+      return written.isPreparation() ? read() : await(written.version());
+    planner = ((CatalogWriter.NothingToWrite) ended.outcome()).planner();
+    return read();
   }
 
   private Behavior<Command> await(long version) {

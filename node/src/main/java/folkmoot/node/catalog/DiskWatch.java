@@ -27,11 +27,12 @@ final class DiskWatch {
   /**
    * A volunteer offers to take the place of a silent disk.
    *
+   * @param waitingTime for which the volunteer lets a disk be silent
    * @param timeLeft until the repair is due; zero or negative if it is
    * @param disk of the volunteer
    * @param neededBytes that the copies on the silent disk took; 0 if this node has never heard it
    */
-  record Candidate(Voter lost, Voter volunteer, Duration timeLeft, DiskUse disk, long neededBytes) {
+  record Candidate(Voter lost, Voter volunteer, Duration waitingTime, Duration timeLeft, DiskUse disk, long neededBytes) {
 
     /** Says why the volunteer cannot take the copies, as a clause that can follow "because". */
     Optional<String> lackOfRoom() {
@@ -146,8 +147,7 @@ final class DiskWatch {
             .heard()
             .offer()
             .waitFor(hasSameId, isBeside(member, nodes.entry(offered).location(), topology))
-            .map(wait -> timeLeft(wait, disk, volunteer))
-            .map(left -> new Candidate(disk, offered, left, volunteer.heard().disk(), neededBytes))
+            .map(wait -> new Candidate(disk, offered, wait, timeLeft(wait, disk, volunteer), volunteer.heard().disk(), neededBytes))
             .ifPresent(candidates::add);
       }
     }

@@ -1,4 +1,5 @@
 package folkmoot.node.catalog;
+import folkmoot.protocol.catalog.CatalogWriteRule;
 
 import folkmoot.gateway.Gateway;
 import folkmoot.gateway.KeyspaceCache;
@@ -46,7 +47,7 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 /**
  * Applies the catalog of keyspaces at one node: tells the engines which groups to serve, and the
  * gateway which keyspaces there are. The catalog is a value in the Raft group {@code system}. Each
- * request to show or change it gets a {@link CatalogRequestHandler}.
+ * request to show or change it gets a {@link CatalogRequestHandler}, and one {@link CatalogWriter} writes all changes.
  */
 public final class Keyspaces {
 
@@ -123,7 +124,7 @@ public final class Keyspaces {
   record Checked(Optional<String> silentGroup) implements Command {}
 
   /** The catalog has answered one of the {@link BackgroundRequests}. */
-  record Replied(CatalogReply reply) implements Command {}
+  record Replied(BackgroundRequests.Task task, CatalogReply reply) implements Command {}
 
   /** Which nodes have said the level of their release; asked from any thread. */
   @FunctionalInterface
@@ -148,6 +149,7 @@ public final class Keyspaces {
    * @param directory where the routes of this node look names up
    * @param levels which nodes can read what is written
    * @param rule by which the catalog changes, and what is forgotten
+   * @param writes orders the changes that this node makes
    * @param presence who has said nothing for so long may be on another disk by now
    * @param secrets a source of chance that nobody can guess
    * @param listener gets each catalog that this node applies, on the thread of this actor
@@ -162,6 +164,7 @@ public final class Keyspaces {
       KeyspaceCache keyspaces,
       Levels levels,
       CatalogRule rule,
+      CatalogWriteRule writes,
       RemovalRule removal,
       RepairStatus repair,
       PlacementSettings placement,
@@ -183,7 +186,7 @@ public final class Keyspaces {
   private final DiskWatch disks;
   private final Repairs repairs;
   private final Splitters splitters;
-  private final AtomicBoolean isRaising = new AtomicBoolean();
+  private final CatalogRequestHandler.Parts handlerParts;
   private final List<Waiting> waiting = new ArrayList<>();
   private Catalog catalog = Catalog.EMPTY;
   private long version;
@@ -195,6 +198,11 @@ public final class Keyspaces {
     this.timers = timers;
     this.dependencies = dependencies;
     this.groups = new LocalGroups(dependencies);
+    ActorRef<CatalogWriter.Command> writer =
+        context.spawn(CatalogWriter.create(dependencies, context.getSelf()), "writer");
+    // If it failed unnoticed, no change would ever end. So the node fails with it.
+    context.watch(writer);
+    this.handlerParts = new CatalogRequestHandler.Parts(dependencies, context.getSelf(), writer);
     this.background = new BackgroundRequests(context, this::inquire);
     this.disks =
         new DiskWatch(dependencies.repair().rule(), dependencies.self(), dependencies.presence());
@@ -376,31 +384,7 @@ public final class Keyspaces {
   }
 
   private void inquire(CatalogRequest request) {
-    context.spawnAnonymous(
-        CatalogRequestHandler.create(
-            request,
-            planner(),
-            dependencies.store(),
-            context.getSelf(),
-            leading(request),
-            isRaising));
-  }
-
-  /**
-   * The steps of moves are not among these requests, since any node may report one. A follower gets
-   * the step of a split only from a restore, and forwards it like any other change.
-   */
-  private Optional<CatalogRequestHandler.Leading> leading(CatalogRequest request) {
-    boolean isStep =
-        request instanceof CatalogRequest.AdvanceSplit || request instanceof CatalogRequest.Repair;
-    if (!isStep || !background.isLeader()) return Optional.empty();
-    String self = dependencies.self().nodeId();
-    List<String> followers =
-        nodes().topology(catalog).system().members().stream()
-            .map(Voter::nodeId)
-            .filter(nodeId -> !nodeId.equals(self))
-            .toList();
-    return Optional.of(new CatalogRequestHandler.Leading(self, followers));
+    context.spawnAnonymous(CatalogRequestHandler.create(request, planner(), handlerParts));
   }
 
   private Behavior<Command> onPlannerNow(PlannerNow ask) {
@@ -473,7 +457,7 @@ public final class Keyspaces {
   }
 
   private Behavior<Command> onReplied(Replied replied) {
-    background.onReply(replied.reply());
+    background.onReply(replied.task(), replied.reply());
     return replied.reply() instanceof CatalogReply.Advanced ? askForNext() : Behaviors.same();
   }
 }

@@ -202,7 +202,7 @@ record NodePlanner(
         && !isMovedAway;
   }
 
-  private static Plan planOf(Catalog next, Catalog catalog) {
+  static Plan planOf(Catalog next, Catalog catalog) {
     return next.equals(catalog) ? new Unchanged() : new Write(next);
   }
 

@@ -43,8 +43,18 @@ final class RepairPlanner {
     this.before = catalog.with(topology);
   }
 
+  /**
+   * Makes the repair in a later catalog, or returns that as it is if the checks do not hold for it.
+   * The {@link #reads} must have succeeded.
+   */
+  Catalog applyTo(Catalog present) {
+    if (!rule.isStillValid(catalog, present, lostId)) return present;
+    RepairPlanner again = new RepairPlanner(rule, planner, present, candidate);
+    return again.obstacle().isEmpty() ? again.next() : present;
+  }
+
   /** Returns what an operator's replacement writes, or an addition and a removal at once. */
-  Catalog next() {
+  private Catalog next() {
     Topology others =
         candidate.isSameNode()
             ? topology
@@ -73,7 +83,7 @@ final class RepairPlanner {
                 naming(
                     rule.withoutMajority(before, lostId, types, heard),
                     "too few other copies of these groups answer: "))
-        .or(() -> naming(awaitedMoves(heard), "these groups are still moving: "))
+        .or(() -> naming(awaitedMoves(), "these groups are still moving away from another lost disk: "))
         .or(
             () ->
                 planner
@@ -94,16 +104,10 @@ final class RepairPlanner {
     return reads;
   }
 
-  /** The moves that are about to begin count, too. */
-  private SortedSet<String> awaitedMoves(SortedSet<Voter> heard) {
-    if (catalog.topology().isEmpty()) return new TreeSet<>();
-    Catalog moving = planner.membership().schedule(catalog);
-    SortedSet<String> groups = rule.awaitedMoves(moving, planner.types(), heard);
-    // A move that waits for room may never end.
-    for (PlannedMove move : PlacementRule.pending(moving, planner.types()))
-      if (move.add().stream().anyMatch(id -> planner.membership().room().lacks(id, move.group())))
-        groups.remove(move.group());
-    return groups;
+  private SortedSet<String> awaitedMoves() {
+    return rule.waitsForMoves(candidate.timeLeft().negated(), candidate.waitingTime())
+        ? rule.awaitedMoves(before, planner.types())
+        : new TreeSet<>();
   }
 
   private SortedSet<String> behind() {

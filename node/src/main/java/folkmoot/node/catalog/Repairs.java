@@ -20,7 +20,7 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
  */
 final class Repairs {
   /** A repair whose groups are being asked. */
-  private record Check(DiskWatch.Candidate candidate, Catalog catalog, Catalog next) {}
+  private record Check(DiskWatch.Candidate candidate, RepairPlanner plan) {}
 
   /** The last attempt at a repair, and why it has failed. */
   private record Attempt(Duration time, Optional<String> obstacle) {}
@@ -51,7 +51,8 @@ final class Repairs {
     List<DiskWatch.Candidate> candidates = disks.candidates(catalog, planner.membership().nodes());
     List<DiskWatch.Candidate> due = candidates.stream().filter(DiskWatch.Candidate::isDue).toList();
     attempts.keySet().retainAll(due.stream().map(Repairs::key).toList());
-    if (check.isEmpty() && catalog.find(Keyspace.DEFAULT).isPresent())
+    boolean isBusy = check.isPresent() || requests.isOpen(BackgroundRequests.Task.REPAIR);
+    if (!isBusy && catalog.find(Keyspace.DEFAULT).isPresent())
       due.stream()
           .min(Comparator.comparing(this::nextAttempt))
           .filter(candidate -> nextAttempt(candidate).compareTo(disks.now()) <= 0)
@@ -90,7 +91,7 @@ final class Repairs {
       note(candidate, obstacle);
       return;
     }
-    check = Optional.of(new Check(candidate, catalog, plan.next()));
+    check = Optional.of(new Check(candidate, plan));
     context.spawnAnonymous(
         MajorityCheck.create(dependencies.store(), plan.reads(), context.getSelf()));
   }
@@ -108,9 +109,8 @@ final class Repairs {
     if (!isDue) return;
     note(done.candidate(), silentGroup.map(group -> group + " does not answer a majority read"));
     if (silentGroup.isPresent()) return;
-    DiskRepairRule rule = dependencies.repair().rule();
     requested = Optional.of(done.candidate());
-    requests.repair(present -> rule.isStillValid(done.catalog(), present), done.next());
+    requests.repair(done.plan()::applyTo);
   }
 
   /** Follows the repair that this node has asked for, until its moves have ended. */

@@ -1,7 +1,7 @@
 /**
  * Keeps the catalog of keyspaces at one node. The catalog is a value in the Raft group {@code
  * system}: {@link folkmoot.node.catalog.Keyspaces} applies each new version of it, and a {@link
- * folkmoot.node.catalog.CatalogRequestHandler} handles one request to show or change it. The rules
+ * folkmoot.node.catalog.CatalogRequestHandler} handles one request to show or change it. One {@link folkmoot.node.catalog.CatalogWriter} writes the changes of all requests. The rules
  * for settings and placement are in {@code folkmoot.protocol.catalog}.
  *
  * <table>
@@ -20,14 +20,16 @@
  * <tr><td>LeaderIs, Seen, Heard</td><td>node</td><td>Keyspaces</td>
  *     <td>whether this node makes the changes that no client asks for; the location, the disk and
  *     the public key of a node</td></tr>
- * <tr><td>Gateway.Submit</td><td>CatalogRequestHandler</td><td>Gateway</td>
+ * <tr><td>Submit, Expire → Outcome</td><td>CatalogRequestHandler</td><td>CatalogWriter</td>
+ *     <td>write a change at its turn; give it up if it still waits</td></tr>
+ * <tr><td>Gateway.Submit</td><td>CatalogRequestHandler, CatalogWriter</td><td>Gateway</td>
  *     <td>read the catalog; replace it if it has not changed; test whether a new group
  *     serves</td></tr>
  * <tr><td>Checked</td><td>MajorityCheck</td><td>Keyspaces</td>
  *     <td>whether all groups of a silent disk can do without it</td></tr>
  * <tr><td>WhenKnown → Known</td><td>CatalogRequestHandler</td><td>Keyspaces</td>
  *     <td>wait until this node has applied a version of the catalog</td></tr>
- * <tr><td>PlannerNow → CatalogPlanner</td><td>CatalogRequestHandler</td><td>Keyspaces</td>
+ * <tr><td>PlannerNow → CatalogPlanner</td><td>CatalogRequestHandler, CatalogWriter</td><td>Keyspaces</td>
  *     <td>plan with what other nodes have said meanwhile</td></tr>
  * <tr><td>Engine.SetGroups, DeleteGroups</td><td>LocalGroups</td><td>engines</td>
  *     <td>the groups to serve; the groups that were dropped</td></tr>

@@ -1,4 +1,5 @@
 package folkmoot.node.catalog;
+import folkmoot.protocol.catalog.CatalogWriteRule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -71,10 +72,11 @@ class KeyspacesTest {
   }
 
   private ActorRef<Keyspaces.Command> start() {
-    return start(ALONE);
+    return start(kit, gateway.getRef(), ALONE, Clock.system());
   }
 
-  private ActorRef<Keyspaces.Command> start(SortedSet<Voter> founders) {
+  static ActorRef<Keyspaces.Command> start(
+      ActorTestKit kit, ActorRef<Gateway.Command> gateway, SortedSet<Voter> founders, Clock clock) {
     List<EngineType> types = new ArrayList<>(new MemoryEngine().types());
     types.add(RaftStrategy.RAFT);
     KeyspaceCache cache = new KeyspaceCache(new EngineTypes(types));
@@ -85,7 +87,7 @@ class KeyspacesTest {
                 founders,
                 new StoreClient(
                     SELF.nodeId(),
-                    gateway.getRef(),
+gateway,
                     cache,
                     new FanOutBudget(1, CountedHeap.smallest()),
                     new Coordinator(HoldRules.STANDARD, SplitRules.STANDARD, System::nanoTime, 1)),
@@ -95,13 +97,14 @@ class KeyspacesTest {
                 cache,
                 (level, nodeIds) -> new TreeSet<>(),
                 CatalogRule.strict(),
+                CatalogWriteRule.STANDARD,
                 RemovalRule.STRICT,
                 new RepairStatus(DiskRepairRule.STRICT, SELF, RepairOffer.NONE, true),
                 PlacementSettings.DEFAULT,
                 new CopyLimit(HeapShares.SMALLEST.heapBytes(), 0),
                 Duration.ofMinutes(1),
                 new Random(1),
-                Clock.system(),
+clock,
                 catalog -> {})));
   }
 
@@ -155,33 +158,6 @@ class KeyspacesTest {
     assertThat(written().keys()).containsEntry("node-1", new NodeKey("disk-1", "aa"));
   }
 
-  /** The leader's own read is never answered here, and one of the other voters fails. */
-  @Test
-  void aSplitGoesOnWithTheCatalogOfAFollowerIfTheLeaderLags() {
-    SortedSet<Voter> founders =
-        new TreeSet<>(List.of(SELF, new Voter("node-2", "disk-2"), new Voter("node-3", "disk-3")));
-    ActorRef<Keyspaces.Command> keyspaces = start(founders);
-    keyspaces.tell(new Keyspaces.LeaderIs(true));
-    TestProbe<CatalogReply> splitter = askToSwitch(keyspaces);
-
-    Gateway.SubmitAt second = nextSubmitAt();
-    Gateway.SubmitAt third = nextSubmitAt();
-    assertThat(List.of(second.nodeId(), third.nodeId())).containsExactly("node-2", "node-3");
-    assertThat(third.read()).isEqualTo(new Operation.Read(Catalog.KEY, ReadLevel.STRONG, 0));
-    second.answer().accept(new Answer.NoLeader(SERVED));
-    third.answer().accept(found(catalogWithSplit()));
-
-    // Unlike a `Submit`, this message takes no place in a session, which may have expired.
-    Gateway.SubmitAt write = nextSubmitAt();
-    assertThat(write.nodeId()).isEqualTo(SELF.nodeId());
-    assertThat(catalogOf(write.read()).find("stock").orElseThrow().splits().running())
-        .contains(SWITCHING);
-
-    // If the node has lost the lead meanwhile, it is certain that nothing was changed.
-    write.answer().accept(new Answer.NotTheLeader(SERVED));
-    splitter.expectMessageClass(CatalogReply.Unavailable.class);
-  }
-
   /** A restore records the former splits of a keyspace through any node. */
   @Test
   void aFollowerForwardsTheStepOfASplit() {
@@ -198,7 +174,7 @@ class KeyspacesTest {
     return CatalogCodec.encode(catalog.with(stock.with(stock.splits().with(filling))));
   }
 
-  private TestProbe<CatalogReply> askToSwitch(ActorRef<Keyspaces.Command> keyspaces) {
+  private void askToSwitch(ActorRef<Keyspaces.Command> keyspaces) {
     TestProbe<CatalogReply> asker = kit.createTestProbe();
     keyspaces.tell(
         new Keyspaces.Asked(
@@ -207,16 +183,12 @@ class KeyspacesTest {
                 now -> now.with(now.splits().with(SWITCHING)),
                 Duration.ofMinutes(1),
                 asker.getRef())));
-    return asker;
   }
 
-  /** Passes over the leader's own reads, which include those for the default keyspace. */
-  private Gateway.SubmitAt nextSubmitAt() {
+  /** Passes over the timers of reads, so that no other voter is asked. */
+  private Gateway.Submit nextSubmit() {
     Gateway.Command next = gateway.receiveMessage();
-    while (next instanceof Gateway.Submit own && own.operation() instanceof Operation.Read)
-      next = gateway.receiveMessage();
-    assertThat(next).isInstanceOf(Gateway.SubmitAt.class);
-    return (Gateway.SubmitAt) next;
+    return next instanceof Gateway.RunLater ? nextSubmit() : (Gateway.Submit) next;
   }
 
   private static Answer found(byte[] value) {
@@ -224,11 +196,11 @@ class KeyspacesTest {
   }
 
   private void answerRead(byte[] value) {
-    gateway.expectMessageClass(Gateway.Submit.class).answer().accept(found(value));
+    nextSubmit().answer().accept(found(value));
   }
 
   private Catalog written() {
-    return catalogOf(gateway.expectMessageClass(Gateway.Submit.class).operation());
+    return catalogOf(nextSubmit().operation());
   }
 
   private static Catalog catalogOf(Operation write) {

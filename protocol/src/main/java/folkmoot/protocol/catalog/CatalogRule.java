@@ -57,6 +57,11 @@ public interface CatalogRule {
     return group.isAt(nodeId);
   }
 
+  /** Tells whether moves that replace a lost disk may begin while other moves take all slots. */
+  default boolean repairsHaveOwnSlots() {
+    return true;
+  }
+
   /** As it must be. */
   static CatalogRule strict() {
     return new StrictCatalogRule();

@@ -98,10 +98,10 @@ public sealed interface CatalogRequest {
    * Exchanges a silent disk for a volunteer. No client asks for it, and {@code Advanced} answers
    * it.
    *
-   * @param isValid tells whether {@code next} may replace the catalog as it is now
+   * @param step returns the catalog as it is if the checks of the repair do not hold for it
    */
   record Repair(
-      Predicate<Catalog> isValid, Catalog next, Duration timeLeft, ActorRef<CatalogReply> replyTo)
+      UnaryOperator<Catalog> step, Duration timeLeft, ActorRef<CatalogReply> replyTo)
       implements CatalogRequest {}
 
   /** A moving group has done what this revision asks for. The last step ends the move. */

@@ -29,15 +29,13 @@ import java.util.function.Predicate;
  *
  * <ul>
  *   <li><b>A minority acts, or a leader that was paused:</b> The leader must hear a majority of the
- *       members. It counts silence in its own ticks, since it began to lead. It replaces only the
- *       catalog that it has checked.
+ *       members. It counts silence in its own ticks, since it began to lead. It writes only while the nodes and the groups of that disk are as it has checked them.
  *   <li><b>The new disk hides the silence of the old one:</b> Silence is counted by disk. The
  *       volunteer must have answered for 30 s.
  *   <li><b>A needed disk is given up:</b> The leader must hear a majority of each group of that
  *       disk. The group must also answer a majority read, since the catalog counts copies that are
  *       still empty. No group may lose a copy.
- *   <li><b>Repairs overlap, or two dead nodes block each other:</b> A repair waits for the moves
- *       that can proceed, and for no others.
+ *   <li><b>Repairs overlap, or two dead nodes block each other:</b> A repair waits for the moves of an earlier one, for a limited time, and for no other moves.
  *   <li><b>A PBFT member forgets its votes:</b> Only a spare replaces it, which begins a new epoch.
  *   <li><b>A disk is shut out, and its successor gets no vote:</b> All other members must allow
  *       format 5.
@@ -74,38 +72,25 @@ public interface DiskRepairRule {
   }
 
   /**
-   * Returns the groups whose moves must end first. A move that waits for a silent disk is not among
-   * them, since only a repair can end it.
-   *
-   * @param heard the disks of the cluster that answer
+   * Returns the groups whose moves a repair waits for: those that replace an earlier lost disk,
+   * whether they have begun or not. Groups that are lost for good are not among them.
    */
-  default SortedSet<String> awaitedMoves(
-      Catalog catalog, EngineTypes types, SortedSet<Voter> heard) {
+  default SortedSet<String> awaitedMoves(Catalog catalog, EngineTypes types) {
     SortedSet<Voter> existing =
         catalog.topology().orElseThrow().disksIn(NodeEntry.State.MEMBER, NodeEntry.State.LEAVING);
     return groups(
         catalog,
         types,
-        target ->
-            PlacementRule.isWorking(target, target.group(), heard)
-                && awaitsMove(
-                    target.minus(target.group().members(), heard).isEmpty(),
-                    replacesLostDisk(target, existing)));
-  }
-
-  private static boolean replacesLostDisk(Target target, SortedSet<Voter> existing) {
-    SortedSet<Voter> before = target.group().settled();
-    return !target.minus(before, existing).isEmpty()
-        && !target.minus(target.group().members(), before).isEmpty();
+        target -> target.hasLostCopy(existing) && PlacementRule.canEnd(target, existing));
   }
 
   /**
-   * Tells whether a repair waits for a move whose new copies answer. A move that was redirected may
-   * have taken the vote from an old copy that it now wants back. The catalog does not show that, so
-   * a move with a silent member counts only if it makes a new copy for an earlier repair.
+   * Tells whether a repair that is due still waits for the {@link #awaitedMoves}. One of them may
+   * need the silent disk, and only the log of its group knows that. The wait merely spaces out
+   * permanent steps, so it ends when the repair has waited for its own time once more.
    */
-  default boolean awaitsMove(boolean allMembersAnswer, boolean replacesLostDisk) {
-    return allMembersAnswer || replacesLostDisk;
+  default boolean waitsForMoves(Duration overdue, Duration waitingTime) {
+    return overdue.compareTo(waitingTime) < 0;
   }
 
   /**
@@ -145,10 +130,18 @@ public interface DiskRepairRule {
   }
 
   /**
-   * Tells whether the checks of a repair still hold for the catalog that is about to be replaced.
+   * Tells whether the majority reads of a repair still hold for the catalog that is about to be
+   * replaced. Other groups may have changed, since their moves could else starve the repair. These
+   * catalogs need no topology.
    */
-  default boolean isStillValid(Catalog checked, Catalog present) {
-    return checked.equals(present);
+  default boolean isStillValid(Catalog checked, Catalog present, String nodeId) {
+    return checked.topology().map(Topology::nodes).equals(present.topology().map(Topology::nodes))
+        && checked.disks().equals(present.disks())
+        && groupsAt(checked, nodeId).equals(groupsAt(present, nodeId));
+  }
+
+  private static List<Keyspace.Group> groupsAt(Catalog catalog, String nodeId) {
+    return catalog.groups().stream().filter(group -> group.isAt(nodeId)).toList();
   }
 
   /**

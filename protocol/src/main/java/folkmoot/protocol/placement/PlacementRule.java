@@ -1,4 +1,5 @@
 package folkmoot.protocol.placement;
+import java.util.function.Function;
 
 import folkmoot.protocol.catalog.Ancestry;
 import folkmoot.protocol.catalog.Catalog;
@@ -26,7 +27,7 @@ import java.util.TreeSet;
 import java.util.function.BiPredicate;
 
 /**
- * Moves the groups of a catalog towards their places, a few at a time.
+ * Moves the groups of a catalog towards their places, a few at a time. Moves that replace a lost disk have slots of their own, with the same limits, so that they wait for no other move.
  *
  * @param moves how many groups move at a time
  * @param movesPerNode in how many of these moves one node takes part
@@ -48,7 +49,7 @@ public record PlacementRule(EngineTypes types, CatalogRule rule, int moves, int 
               Target.nodeIds(target.toAdd()),
               Target.nodeIds(target.minus(group.copies(), target.disks())),
               group.move().isPresent(),
-              !target.hasEnoughDisks() || isLost(target, existing)));
+              !canEnd(target, existing)));
     }
     return pending;
   }
@@ -92,6 +93,10 @@ public record PlacementRule(EngineTypes types, CatalogRule rule, int moves, int 
     return groups;
   }
 
+  static boolean canEnd(Target target, SortedSet<Voter> existing) {
+    return target.hasEnoughDisks() && !isLost(target, existing);
+  }
+
   /** A group with a leader needs a quorum of its copies to move. Others move with what is left. */
   private static boolean isLost(Target target, SortedSet<Voter> existing) {
     SortedSet<Voter> settled = target.group().settled();
@@ -120,11 +125,11 @@ public record PlacementRule(EngineTypes types, CatalogRule rule, int moves, int 
     List<Target> targets = new ArrayList<>(Target.all(catalog, types));
     targets.removeIf(Target::isReached);
     targets.sort(Comparator.comparingInt(target -> rank(target, staying)));
-    MoveSlots slots = new MoveSlots(moves, movesPerNode);
+    Function<Target, MoveSlots> slotsOf = freeSlots(topology);
     for (Target target : targets)
       if (isWorking(target, withLost(target.group(), lost), heard)
           && !awaitsRoom(target, target.group(), lacksRoom))
-        slots.take(busyNodes(target, target.group(), heard));
+        slotsOf.apply(target).take(busyNodes(target, target.group(), heard));
     Catalog next = catalog;
     for (Target target : targets) {
       Keyspace.Group group = target.group();
@@ -132,6 +137,7 @@ public record PlacementRule(EngineTypes types, CatalogRule rule, int moves, int 
       boolean isMoving = group.move().isPresent();
       if (isEverywhere || !isMoving || needsRedirect(target, staying, lacksRoom)) {
         Keyspace.Group moving = group.movingTo(wanted(target, staying));
+        MoveSlots slots = slotsOf.apply(target);
         SortedSet<String> busy = busyNodes(target, moving, heard);
         boolean begins =
             target.hasEnoughDisks()
@@ -156,6 +162,14 @@ public record PlacementRule(EngineTypes types, CatalogRule rule, int moves, int 
     return withoutEmptyNodes(withSettings(next, moving));
   }
 
+  /** Returns the slots in which the move of each group counts. */
+  private Function<Target, MoveSlots> freeSlots(Topology topology) {
+    SortedSet<Voter> existing = topology.disksIn(NodeEntry.State.MEMBER, NodeEntry.State.LEAVING);
+    MoveSlots ordinary = new MoveSlots(moves, movesPerNode);
+    MoveSlots ofRepairs = rule.repairsHaveOwnSlots() ? new MoveSlots(moves, movesPerNode) : ordinary;
+    return target -> target.hasLostCopy(existing) ? ofRepairs : ordinary;
+  }
+
   /** {@code system} is first. Groups that lose a copy follow, those with the fewest left first. */
   private static int rank(Target target, SortedSet<Voter> staying) {
     if (target.isSystem()) return -1;
@@ -171,7 +185,7 @@ public record PlacementRule(EngineTypes types, CatalogRule rule, int moves, int 
   }
 
   /** A move that waits for a node causes no work, and must not hold up the others. */
-  static boolean isWorking(Target target, Keyspace.Group group, SortedSet<Voter> heard) {
+  private static boolean isWorking(Target target, Keyspace.Group group, SortedSet<Voter> heard) {
     if (group.move().isEmpty() || target.type().mobility() == Mobility.EVERY_DISK) return false;
     // Without a leader, a leaving copy may have writes that no other has.
     boolean awaitsLeaving =

@@ -117,6 +117,11 @@ record Target(
     return group.move().isEmpty() && toAdd().isEmpty() && toRemove().isEmpty();
   }
 
+  /** Tells whether the group still counts a copy on a disk that the cluster has given up. */
+  boolean hasLostCopy(Collection<Voter> existing) {
+    return !minus(group.settled(), existing).isEmpty();
+  }
+
   boolean hasEnoughDisks() {
     return disks.size() >= type.minReplicas(settings);
   }

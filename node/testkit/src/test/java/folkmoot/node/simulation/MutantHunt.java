@@ -27,6 +27,8 @@ import java.util.stream.LongStream;
  *       StampSimulationTest}, {@code LateServiceCallsTest}.
  *   <li><b>loads beside the log, played step by step:</b> {@code StagedLoadsTest}.
  *   <li><b>a damaged copy that is ahead, played step by step:</b> {@code DamagedCopyStoriesTest}.
+ *   <li><b>competing changes of the catalog, played step by step:</b> {@code
+ *       CatalogWriteSimulationTest}.
  *   <li><b>repairs, played step by step:</b> {@code RepairSimulationTest}.
  *   <li><b>splits: the copying and the switch:</b> {@code SplitSeedsTest}.
  *   <li><b>splits: tokens, watches, sagas and repeated requests, played step by step:</b> {@code

@@ -47,7 +47,7 @@ class RepairSimulationTest {
     assertThat(story.run(2, NodeRules.STANDARD)).isEmpty();
   }
 
-  private static MutantHunt hunt(Story story, String mistake, DiskRepairRule broken) {
+  private static MutantHunt hunt(Story story, String mistake, Object broken) {
     return new MutationTarget<>(NodeRules.STANDARD, story::run).hunt("repair: " + mistake, broken);
   }
 
@@ -72,12 +72,21 @@ class RepairSimulationTest {
               }
             }),
         hunt(
-            Story.OTHER_CHANGE,
+            Story.REMOVED_MEANWHILE,
             "a repair overwrites a later catalog",
             new DiskRepairRule() {
               @Override
-              public boolean isStillValid(Catalog checked, Catalog present) {
+              public boolean isStillValid(Catalog checked, Catalog present, String nodeId) {
                 return true;
+              }
+            }),
+        hunt(
+            Story.BUSY_CATALOG,
+            "each change of the catalog outdates a repair",
+            new DiskRepairRule() {
+              @Override
+              public boolean isStillValid(Catalog checked, Catalog present, String nodeId) {
+                return checked.equals(present);
               }
             }),
         hunt(
@@ -132,18 +141,8 @@ class RepairSimulationTest {
             "repairs overlap",
             new DiskRepairRule() {
               @Override
-              public SortedSet<String> awaitedMoves(
-                  Catalog catalog, EngineTypes types, SortedSet<Voter> heard) {
+              public SortedSet<String> awaitedMoves(Catalog catalog, EngineTypes types) {
                 return new TreeSet<>();
-              }
-            }),
-        hunt(
-            Story.REDIRECTED_MOVE,
-            "a repair waits for a move back to the lost disk",
-            new DiskRepairRule() {
-              @Override
-              public boolean awaitsMove(boolean allMembersAnswer, boolean replacesLostDisk) {
-                return true;
               }
             }),
         hunt(
@@ -151,12 +150,38 @@ class RepairSimulationTest {
             "a repair waits for moves that wait for it",
             new DiskRepairRule() {
               @Override
-              public SortedSet<String> awaitedMoves(
-                  Catalog catalog, EngineTypes types, SortedSet<Voter> heard) {
+              public boolean waitsForMoves(Duration overdue, Duration waitingTime) {
+                return true;
+              }
+            }),
+        hunt(
+            Story.ORDINARY_MOVES,
+            "a repair waits for ordinary moves",
+            new DiskRepairRule() {
+              @Override
+              public SortedSet<String> awaitedMoves(Catalog catalog, EngineTypes types) {
                 return new TreeSet<>(
                     PlacementRule.pending(catalog, types).stream()
                         .map(PlannedMove::group)
                         .toList());
+              }
+            }),
+        hunt(
+            Story.ORDINARY_MOVES,
+            "ordinary moves take the slots of a repair",
+            new CatalogMutantsTest.Broken() {
+              @Override
+              public boolean repairsHaveOwnSlots() {
+                return false;
+              }
+            }),
+        hunt(
+            Story.MOVE_ONTO_THE_SILENT_DISK,
+            "a disk to which a group moves needs no read",
+            new DiskRepairRule() {
+              @Override
+              public boolean mustAnswer(Keyspace.Group group, String nodeId) {
+                return group.settledNodes().contains(nodeId);
               }
             }),
         hunt(

@@ -49,13 +49,20 @@ final class RepairStories extends SimulatedCluster {
     TWO_DEAD_NODES_AND_A_RESTART(5, 2, RepairStories::twoDeadNodesAndARestart),
     DYING_SPARE(3, 2, RepairStories::dyingSpare),
     REDIRECTED_MOVE(5, 0, RepairStories::redirectedMove),
+    ORDINARY_MOVES(5, 0, RepairStories::ordinaryMoves),
+    BUSY_CATALOG(3, 0, RepairStories::busyCatalog),
+    REMOVED_MEANWHILE(5, 0, RepairStories::removedMeanwhile),
+    SECOND_LOSS_OF_FIVE_COPIES(5, 0, RepairStories::secondLossOfFiveCopies),
+    SECOND_LOSS_OF_THREE_COPIES(5, 0, RepairStories::secondLossOfThreeCopies),
+    MOVE_ONTO_THE_SILENT_DISK(5, 1, cluster -> cluster.moveOntoTheSilentDisk(true)),
+    STALLED_MOVE_ONTO_THE_SILENT_DISK(5, 1, cluster -> cluster.moveOntoTheSilentDisk(false)),
     PBFT_MEMBER(4, 1, RepairStories::pbftMember),
     HELD_FORMAT(3, 0, RepairStories::heldFormat);
 
     private final int founders;
     private final int spares;
 
-    @SuppressWarnings("ImmutableEnumChecker") // It is a method reference.
+    @SuppressWarnings("ImmutableEnumChecker") // It has no state.
     private final Consumer<RepairStories> script;
 
     Story(int founders, int spares, Consumer<RepairStories> script) {
@@ -269,14 +276,106 @@ final class RepairStories extends SimulatedCluster {
     pass(3000);
     move("named", copies);
     pass(200);
-    askCatalog(
-        leader,
-        to -> new CatalogRequest.RemoveNode(unreachable.voter.nodeId(), TIMEOUT, to),
-        TIMEOUT,
-        reply -> {});
+    remove(unreachable);
     pass(500);
     world.network().healAll();
     awaitRepairBy(copies.get(1));
+  }
+
+  /** Two moves that make no progress take all slots of two nodes that the repair needs. */
+  private void ordinaryMoves() {
+    List<SimulatedMachine> nodes = followers();
+    create("slow", "raft", 2, 1, nodes.subList(0, 1));
+    cut(nodes.get(0), nodes.get(1));
+    move("slow", nodes.subList(1, 2));
+    pass(1000);
+    machines().wipe(nodes.get(2));
+    run(2 * WAIT - 1000, () -> isMember(nodes.get(2).voter));
+    require(isMember(nodes.get(2).voter), "the repair waits for no ordinary move");
+    until("only the ordinary moves are left", () -> pending.size() == 2);
+    require(
+        pending.stream().allMatch(move -> move.group().startsWith("slow") && move.isStarted()),
+        "the moves of the repair pass the ordinary ones");
+  }
+
+  /** The catalog changes during the check, though not for the lost disk. */
+  private void busyCatalog() {
+    SimulatedMachine lost = followers().get(0);
+    machines().wipe(lost);
+    until("the repair is checked", () -> reports().contains(RepairReport.CHECKING));
+    askToCreate("late", "raft", 1, 1, List.of(leader));
+    pass(400);
+    require(isMember(lost.voter), "a change of other groups does not outdate the check");
+    require(catalog.find("late").isPresent(), "a repair undoes no other change");
+  }
+
+  private void removedMeanwhile() {
+    SimulatedMachine lost = followers().get(0);
+    machines().wipe(lost);
+    until("the repair is checked", () -> reports().contains(RepairReport.CHECKING));
+    remove(lost);
+    pass(2000);
+    require(catalog.topology().isPresent() && !isMember(lost.voter), "a repair undoes no removal");
+  }
+
+  /** Three copies are left, so the second repair only has to wait. */
+  private void secondLossOfFiveCopies() {
+    create("many", "raft", 6, 5, List.of());
+    SimulatedMachine first = followers().get(0);
+    SimulatedMachine second = followers().get(1);
+    followers().subList(1, 4).forEach(other -> cut(first, other));
+    machines().wipe(first);
+    until("the first disk is replaced", () -> isMember(first.voter));
+    machines().wipe(second);
+    pass(2 * WAIT - 1000);
+    require(!isMember(second.voter), "the second repair waits for the moves of the first");
+    require(reports().contains("still moving"), "the leader says why, unlike in " + reports());
+    run(WAIT, () -> isMember(second.voter));
+    require(isMember(second.voter), "the second repair waits only once more");
+    world.network().healAll();
+    awaitRepairBy(first);
+    awaitRepairBy(second);
+  }
+
+  /** The group cannot do without the second disk, which is only unmounted. */
+  private void secondLossOfThreeCopies() {
+    List<SimulatedMachine> copies = followers().subList(0, 3);
+    SimulatedMachine first = copies.get(0);
+    SimulatedMachine second = copies.get(1);
+    create("named", "raft", 1, copies);
+    copies.subList(1, 3).forEach(other -> cut(first, other));
+    machines().wipe(first);
+    until("the first disk is replaced", () -> isMember(first.voter));
+    requireBlocked(second, machines()::wipe, "too few other copies of these groups answer: named");
+    machines().crash(second);
+    second.mountFormerDisk();
+    machines().start(second);
+    world.network().healAll();
+    awaitRepairBy(first);
+  }
+
+  /**
+   * The only copy of a group moves to a disk that all nodes hear, except for the leader. The move
+   * goes on at once, or just when the repair is checked.
+   */
+  private void moveOntoTheSilentDisk(boolean goesOnAtOnce) {
+    SimulatedMachine source = followers().get(0);
+    List<SimulatedMachine> targets = followers().subList(1, 3);
+    create("single", "raft", 1, 1, List.of(source));
+    targets.forEach(target -> cut(source, target));
+    move("single", 1, targets);
+    until("the move begins", () -> pending.stream().anyMatch(PlannedMove::isStarted));
+    SimulatedMachine silent = machines().member(pending.get(0).add().first());
+    pass(500);
+    cut(leader, silent);
+    if (!goesOnAtOnce) run(3 * WAIT, () -> reports().contains(RepairReport.CHECKING));
+    world.network().mend(source.address(), silent.address());
+    world.network().mend(silent.address(), source.address());
+    pass(4 * WAIT);
+    if (goesOnAtOnce) require(isMember(silent.voter), "the disk with the only vote stays a member");
+    else require(!isMember(silent.voter), "a disk that has no vote yet is replaced");
+    world.network().healAll();
+    until("the group has kept its majority, and its move ends", () -> pending.isEmpty());
   }
 
   private void pbftMember() {
@@ -301,21 +400,36 @@ final class RepairStories extends SimulatedCluster {
 
   private void create(
       String name, String strategy, int partitions, int replicas, List<SimulatedMachine> at) {
+    askToCreate(name, strategy, partitions, replicas, at);
+    until(name + " is created", () -> catalog.find(name).isPresent());
+    pass(2000);
+  }
+
+  private void askToCreate(
+      String name, String strategy, int partitions, int replicas, List<SimulatedMachine> at) {
     SortedSet<String> nodeIds =
         new TreeSet<>(at.stream().map(each -> each.voter.nodeId()).toList());
     KeyspaceSettings settings = new KeyspaceSettings(strategy, replicas, partitions, nodeIds);
     askCatalog(
         leader, to -> new CatalogRequest.Create(name, settings, TIMEOUT, to), TIMEOUT, reply -> {});
-    until(name + " is created", () -> catalog.find(name).isPresent());
-    pass(2000);
+  }
+
+  private void remove(SimulatedMachine machine) {
+    String nodeId = machine.voter.nodeId();
+    askCatalog(
+        leader, to -> new CatalogRequest.RemoveNode(nodeId, TIMEOUT, to), TIMEOUT, reply -> {});
   }
 
   private void move(String name, List<SimulatedMachine> targets) {
+    move(name, targets.size(), targets);
+  }
+
+  private void move(String name, int replicas, List<SimulatedMachine> targets) {
     SortedSet<String> nodeIds =
         new TreeSet<>(targets.stream().map(each -> each.voter.nodeId()).toList());
     KeyspaceChange change =
         new KeyspaceChange(
-            Optional.of(nodeIds.size()), Optional.of(nodeIds), Optional.empty(), new TreeMap<>());
+            Optional.of(replicas), Optional.of(nodeIds), Optional.empty(), new TreeMap<>());
     askCatalog(
         leader, to -> new CatalogRequest.Alter(name, change, TIMEOUT, to), TIMEOUT, reply -> {});
   }
