@@ -1,5 +1,6 @@
 package folkmoot.node;
 import folkmoot.protocol.raft.FitnessRules;
+import folkmoot.protocol.catalog.CatalogWriteRule;
 
 import folkmoot.node.journal.JournalRule;
 import folkmoot.protocol.Rules;
@@ -28,6 +29,7 @@ public record NodeRules(
     FitnessRules fitness,
     JournalRule journal,
     CatalogRule catalog,
+    CatalogWriteRule catalogWrites,
     RemovalRule removal,
     SagaRules sagas,
     PbftRules pbft,
@@ -47,6 +49,7 @@ public record NodeRules(
           FitnessRules.STANDARD,
           JournalRule.strict(),
           CatalogRule.strict(),
+          CatalogWriteRule.STANDARD,
           RemovalRule.STRICT,
           SagaRules.STANDARD,
           PbftRules.paper(),
