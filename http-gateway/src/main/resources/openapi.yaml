@@ -1452,7 +1452,7 @@ paths:
       - $ref: "#/components/parameters/timeout"
     post:
       summary: Let each group that has lost its majority go on from its best surviving copy.
-      description: Acknowledged writes that only the lost disks had are gone. The lost nodes are removed. The request can be repeated.
+      description: Acknowledged writes that only the lost disks had are gone. The lost nodes are removed. It succeeds when each Raft group that has lost a copy and can go on has answered a majority read; otherwise a 504 names the group. The request can be repeated.
       operationId: recover
       requestBody:
         required: true
@@ -3012,6 +3012,9 @@ components:
                     group: { type: string }
                     survivor: { type: [string, "null"], description: The node whose copy goes on. Null if the group cannot be recovered. }
                     lastIndex: { type: integer, format: int64, description: The last entry of that copy. }
+                    damagedCopy: { type: string, description: "The node with the most complete copy, if damage to it is why the group cannot be recovered." }
+                    olderCopy: { type: [string, "null"], description: "With `damagedCopy`: the node whose sound copy goes on if the other node is named as lost, too." }
+                    advice: { type: string, description: "With `damagedCopy`: what an operator can do." }
     NodeRefused:
       description: The node cannot be added or removed, or the keyspace cannot change now; `error` says what to do. Only `node_not_heard` is a 404.
       content:

@@ -1,4 +1,5 @@
 package folkmoot.gateway;
+import folkmoot.protocol.placement.DamagedSurvivor;
 
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.InvalidSetting;
@@ -104,8 +105,9 @@ public final class FakeCatalog {
       return recover.lost().isEmpty()
           ? new CatalogReply.Recovered(
               List.of(
-                  new CatalogReply.Survivor("system", Optional.of(SITES.first().voter()), 7),
-                  new CatalogReply.Survivor("cache.2.0", Optional.empty(), 0)))
+                  CatalogReply.Survivor.of("system", SITES.first().voter(), 7),
+                  CatalogReply.Survivor.none("cache.2.0", Optional.empty()),
+CatalogReply.Survivor.none("orders.3.0", Optional.of(new DamagedSurvivor("node-1", Optional.of("node-2"))))))
           : change(recover.lost().first(), false);
     if (request instanceof CatalogRequest.ShowNodes) return nodes(List.of());
     if (request instanceof CatalogRequest.AddNode add) return change(add.nodeId(), true);

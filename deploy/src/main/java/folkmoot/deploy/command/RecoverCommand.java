@@ -64,21 +64,36 @@ final class RecoverCommand extends MovingCommand {
         preview ? planned : local().attempt(lost, Stage.LOST, () -> request(lost, false, terminal));
     if (!reply.answer().ok()) return refused(reply, true, terminal);
     Map<String, JsonNode> groups = new LinkedHashMap<>();
-    for (Reply each : List.of(planned, reply))
-      each.answer()
-          .json()
-          .path("groups")
-          .forEach(group -> groups.put(group.path("group").asText(), group));
+    // Each answer has all copies that are still damaged.
+    for (JsonNode group : planned.answer().json().path("groups"))
+      if (!isDamaged(group)) groups.put(group.path("group").asText(), group);
+    for (JsonNode group : reply.answer().json().path("groups"))
+      groups.put(group.path("group").asText(), group);
     show(groups.values(), terminal);
     if (!preview && !keepsPositions && !groups.isEmpty() && lacksFormat())
       terminal.complain(SkippedRange.NEEDS_FORMAT);
     if (preview) terminal.say("this is a preview: nothing was changed");
-    else if (awaitMoves(lost, terminal).isPresent()) terminal.say("all groups have their copies");
+    else awaitCopies(lost, groups, terminal);
     return tell(
         reply,
         !preview,
         body -> ((ObjectNode) body).putArray("groups").addAll(groups.values()),
         terminal);
+  }
+
+  /** The move of a damaged group does not end, although it may have a majority by the catalog. */
+  private void awaitCopies(List<String> lost, Map<String, JsonNode> groups, Terminal terminal) {
+    List<String> damaged = groups.keySet().stream().filter(id -> isDamaged(groups.get(id))).toList();
+    List<String> leaving = damaged.isEmpty() ? lost : List.of();
+    if (awaitMoves(leaving, group -> !damaged.contains(group), terminal).isEmpty()) return;
+    if (!damaged.isEmpty())
+      throw Failure.of(
+          ExitCode.PRECONDITION, "damage keeps these groups from going on: " + String.join(", ", damaged));
+    terminal.say("all groups have their copies");
+  }
+
+  private static boolean isDamaged(JsonNode group) {
+    return group.has("damagedCopy");
   }
 
   /** A recovery raises the format if it can. */
@@ -131,8 +146,12 @@ final class RecoverCommand extends MovingCommand {
       String id = group.path("group").asText();
       if (group.hasNonNull("survivor"))
         table.row(id, group.path("survivor").asText(), group.path("lastIndex").asText());
+      else if (isDamaged(group))
+        table.row(id, "none: damaged on " + group.path("damagedCopy").asText(), "");
       else table.row(id, "none: drop its keyspace", "");
     }
     table.lines().forEach(terminal::say);
+    for (JsonNode group : groups)
+      if (group.has("advice")) terminal.complain(group.path("advice").asText());
   }
 }

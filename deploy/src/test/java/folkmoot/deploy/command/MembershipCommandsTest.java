@@ -147,6 +147,21 @@ class MembershipCommandsTest extends TwoStubs {
     assertThat(shell.out()).containsPattern("system +node-2 +7").doesNotContain("no group");
   }
 
+  @Test
+  void aRecoveryNamesADamagedCopyInsteadOfAskingToDropItsKeyspace() {
+    Answer damaged = answer(200, "{'groups':[{'group':'orders.1.0','survivor':null,'damagedCopy':'node-1',"
+        + "'olderCopy':'node-2','advice':'Save what is intact'}]}");
+    play(damaged);
+
+    assertThat(shell.run("recover", "--lost", "n3", "--preview")).isZero();
+    assertThat(shell.out()).containsPattern("orders.1.0 +none: damaged on node-1").doesNotContain("drop");
+    assertThat(shell.err()).contains("Save what is intact");
+
+    play(damaged, damaged, MOVING);
+    assertThat(shell.run("recover", "--lost", "n3", "--timeout", "60")).isEqualTo(4);
+    assertThat(shell.err()).contains("from going on: orders.1.0");
+  }
+
   private Cluster cluster() {
     return shell.home().existing();
   }

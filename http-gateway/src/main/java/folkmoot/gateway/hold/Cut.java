@@ -199,14 +199,15 @@ public final class Cut {
         id.close(store, keyspace, whileFrozen.timeout(), this::tryAgain);
         return;
       }
+      // No write waits any more, so slow copies get all the time that is left.
       id.renew(
           store,
           keyspace,
-          whileFrozen.timeout(),
+          Collections.max(List.of(left(), whileFrozen.timeout())),
           renewal -> {
             boolean isOpen = renewal.isOpen();
             if (!isOpen) id.close(store, keyspace, whileFrozen.timeout(), () -> {});
-            caller.accept(isOpen ? new Taken(id, pause.toMillis()) : new Failed(NO_SNAPSHOT));
+            caller.accept(isOpen ? new Taken(id, pause.toMillis()) : new Failed(renewal.refusal().orElse(NO_SNAPSHOT)));
           });
     }
 

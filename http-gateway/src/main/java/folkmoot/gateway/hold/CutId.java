@@ -16,7 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.ArrayList;
 import java.util.function.Consumer;
 
 /**
@@ -72,9 +72,15 @@ public record CutId(String firstGroup, long snapshot, List<Long> indices) {
    * Tells what a renewal has found.
    *
    * @param isOpen each partition has a copy with the snapshot
-   * @param refusal of a copy that was too busy to say
+   * @param refusal is present if the cut may still be open, but its copies were busy or silent
    */
-  public record Renewal(boolean isOpen, Optional<Answer> refusal) {}
+  public record Renewal(boolean isOpen, Optional<Answer> refusal) {
+    /** Takes one item for each partition that has not confirmed. An empty one has lost the cut. */
+    private static Renewal of(List<Optional<Answer>> refusals) {
+      boolean isRefused = !refusals.isEmpty() && !refusals.contains(Optional.empty());
+      return new Renewal(refusals.isEmpty(), isRefused ? refusals.get(0) : Optional.empty());
+    }
+  }
 
   /** Keeps the snapshots of all copies open. */
   public void renew(
@@ -90,14 +96,13 @@ public record CutId(String firstGroup, long snapshot, List<Long> indices) {
   /** Goes on as soon as one copy of each partition has confirmed, so a dead node delays nothing. */
   private void askAllCopies(
       StoreClient store, Keyspace keyspace, String from, Duration timeout, Consumer<Renewal> then) {
-    AtomicReference<Answer> refusal = new AtomicReference<>();
+    List<Optional<Answer>> refusals = new ArrayList<>();
     Countdown partitions =
-        new Countdown(
-            indices.size(),
-            isOpen -> then.accept(new Renewal(isOpen, Optional.ofNullable(refusal.get()))));
+        new Countdown(indices.size(), isOpen -> then.accept(Renewal.of(refusals)));
     for (int partition = 0; partition < indices.size(); partition++) {
       Keyspace.Group group = keyspace.groups().get(partition);
       Set<String> unanswered = new HashSet<>(group.nodes());
+      CutAnswers others = new CutAnswers(store, group);
       for (String node : group.nodes())
         store.submitAt(
             group.id(),
@@ -108,8 +113,10 @@ public record CutId(String firstGroup, long snapshot, List<Long> indices) {
               if (!unanswered.remove(node)) return;
               boolean isOpen = page(answer).isPresent();
               if (isOpen) unanswered.clear();
-              else if (isBusy(answer)) refusal.set(answer);
-              if (unanswered.isEmpty()) partitions.count(isOpen);
+              else others.add(node, answer);
+              if (!unanswered.isEmpty()) return;
+              if (!isOpen) refusals.add(others.refusal());
+              partitions.count(isOpen);
             });
     }
   }

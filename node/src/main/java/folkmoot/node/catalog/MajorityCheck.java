@@ -1,4 +1,5 @@
 package folkmoot.node.catalog;
+import java.util.function.Consumer;
 
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.client.RequestOptions;
@@ -25,24 +26,33 @@ final class MajorityCheck {
   private final ActorRef<Answered> self;
   private final StoreClient store;
   private final Iterator<Map.Entry<String, Operation>> unsent;
-  private final ActorRef<Keyspaces.Command> parent;
+  private final Consumer<String> onSuccess;
+  private final Consumer<Optional<String>> then;
 
   private MajorityCheck(
       ActorRef<Answered> self,
       StoreClient store,
       SortedMap<String, Operation> reads,
-      ActorRef<Keyspaces.Command> parent) {
+      Consumer<String> onSuccess,
+      Consumer<Optional<String>> then) {
     this.self = self;
     this.store = store;
     this.unsent = reads.entrySet().iterator();
-    this.parent = parent;
+    this.onSuccess = onSuccess;
+    this.then = then;
   }
 
   /** Creates the check for at least one read, by the ids of their groups. */
   static Behavior<Answered> create(
       StoreClient store, SortedMap<String, Operation> reads, ActorRef<Keyspaces.Command> parent) {
+    return create(store, reads, group -> {}, silent -> parent.tell(new Keyspaces.Checked(silent)));
+  }
+
+  /** Does the same, and also tells of each group that has answered. */
+  static Behavior<Answered> create(
+      StoreClient store, SortedMap<String, Operation> reads, Consumer<String> onSuccess, Consumer<Optional<String>> then) {
     return Behaviors.setup(
-        context -> new MajorityCheck(context.getSelf(), store, reads, parent).start(reads.size()));
+        context -> new MajorityCheck(context.getSelf(), store, reads, onSuccess, then).start(reads.size()));
   }
 
   private Behavior<Answered> start(int reads) {
@@ -57,6 +67,7 @@ final class MajorityCheck {
 
   private Behavior<Answered> onAnswer(Answered answered, int left) {
     if (!hasSucceeded(answered.answer())) return end(Optional.of(answered.group()));
+    onSuccess.accept(answered.group());
     sendNext();
     return awaiting(left);
   }
@@ -80,7 +91,7 @@ final class MajorityCheck {
   }
 
   private Behavior<Answered> end(Optional<String> silentGroup) {
-    parent.tell(new Keyspaces.Checked(silentGroup));
+    then.accept(silentGroup);
     return Behaviors.stopped();
   }
 }

@@ -1,4 +1,6 @@
 package folkmoot.node.catalog;
+import folkmoot.protocol.catalog.Catalog;
+import folkmoot.protocol.placement.DamagedSurvivor;
 
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.KeyspaceCache;
@@ -33,8 +35,8 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
  * Handles one request to recover from a lost majority. It inspects all groups first, then has the
- * chosen copies take over, and at last has the catalog written. It answers once, and stops. A
- * request that was interrupted can be repeated.
+ * chosen copies take over, has the catalog written, and at last checks that the groups answer. It
+ * answers once, and stops. A request that was interrupted can be repeated.
  *
  * <p>While the catalog has no leader, the survivors may disagree on where the copies of a group
  * are. Such a group is left to a repeated request, for which all have the recovered catalog.
@@ -45,6 +47,8 @@ final class RecoveryHandler {
   private record Answered(String nodeId, Answer answer) implements Command {}
 
   private record Recorded(CatalogReply reply) implements Command {}
+
+  private record Checked(Optional<String> silentGroup) implements Command {}
 
   private record Deadline() implements Command {}
 
@@ -64,6 +68,11 @@ final class RecoveryHandler {
   private final Deque<Choice> choices = new ArrayDeque<>();
   private final List<CatalogReply.Survivor> survivors = new ArrayList<>();
   private final SortedSet<String> postponed = new TreeSet<>();
+
+  /** These groups keep a majority that can vote, so their damaged copies may yet be rebuilt. */
+  private final SortedMap<String, DamagedSurvivor> rebuilding = new TreeMap<>();
+
+  private final long beganNanos;
   private boolean catalogsMayDiffer;
   private long pausesLeft;
 
@@ -79,6 +88,7 @@ final class RecoveryHandler {
     this.planner = planner;
     this.store = store;
     this.keyspaces = keyspaces;
+    this.beganNanos = store.coordinator().nanos();
     this.asked = planner.survivors();
     this.suspects = new ArrayDeque<>(planner.suspects());
     this.pausesLeft = halfTime().dividedBy(2).dividedBy(PAUSE);
@@ -100,7 +110,7 @@ final class RecoveryHandler {
                 }));
   }
 
-  /** One half of the time is for the groups, the other for the catalog. */
+  /** One half of the time is for the groups, the other for the catalog. The check gets the rest. */
   private Duration halfTime() {
     return request.timeLeft().dividedBy(2);
   }
@@ -178,7 +188,16 @@ final class RecoveryHandler {
             voter -> planner.isGone(voter) || !(found.contains(voter) || isAwaited.test(voter)));
     if (decision instanceof SurvivorRule.Refuse refuse)
       return refuse(group.id() + " is not recovered: " + refuse.reason());
-    if (decision instanceof SurvivorRule.TakeOver takeOver) {
+    Optional<DamagedSurvivor> damage =
+        decision instanceof SurvivorRule.NothingLeft
+            ? planner.membership().removal().damageAmong(copies)
+            : Optional.empty();
+    if (damage.isPresent()) {
+      if (damage.get().olderCopy().isPresent() && planner.canElect(group, copies))
+        rebuilding.put(group.id(), damage.get());
+      else if (isSystem) return refuse(damage.get().advice(group.id()));
+      else survivors.add(CatalogReply.Survivor.none(group.id(), damage));
+    } else if (decision instanceof SurvivorRule.TakeOver takeOver) {
       choices.add(new Choice(group.id(), takeOver));
       survives(group, takeOver.survivor());
     } else if (!Configuration.of(group.settled()).isQuorum(copy -> !planner.isGone(copy))) {
@@ -193,15 +212,15 @@ final class RecoveryHandler {
   private void survives(Keyspace.Group group, LogStatus copy) {
     catalogsMayDiffer |= group.id().equals(Keyspace.SYSTEM);
     survivors.add(
-        new CatalogReply.Survivor(group.id(), Optional.of(copy.replica()), copy.log().lastIndex()));
+        CatalogReply.Survivor.of(group.id(), copy.replica(), copy.log().lastIndex()));
   }
 
   private void nothingLeft(String group) {
-    survivors.add(withoutSurvivor(group));
+    survivors.add(CatalogReply.Survivor.none(group, Optional.empty()));
   }
 
-  private static CatalogReply.Survivor withoutSurvivor(String group) {
-    return new CatalogReply.Survivor(group, Optional.empty(), 0);
+  private boolean isBeyondRecovery(String group) {
+    return survivors.stream().anyMatch(each -> each.group().equals(group) && each.replica().isEmpty());
   }
 
   private Behavior<Command> takeOverNext() {
@@ -246,14 +265,46 @@ final class RecoveryHandler {
     if (!(recorded.reply() instanceof CatalogReply.Recovered)) return end(recorded.reply());
     KeyspaceCache known = store.keyspaces();
     for (Keyspace.Group group : PlacementRule.lost(known.catalog().orElseThrow(), known.types()))
-      if (!survivors.contains(withoutSurvivor(group.id()))) postponed.add(group.id());
+      if (!isBeyondRecovery(group.id())) postponed.add(group.id());
+    if (postponed.isEmpty()) return check(known.catalog().orElseThrow());
     return end(
-        postponed.isEmpty()
-            ? recorded.reply()
-            : new CatalogReply.Unknown(
-                "The catalog is recovered, but not yet "
-                    + postponed.first()
-                    + ": repeat the request"));
+        new CatalogReply.Unknown(
+            "The catalog is recovered, but not yet " + postponed.first() + ": repeat the request"));
+  }
+
+  /** A group keeps its lost copies until it has a leader, so a repeated request checks it again. */
+  private Behavior<Command> check(Catalog recovered) {
+    RecoveryPlanner after = new RecoveryPlanner(planner.membership(), request.lost(), recovered);
+    SortedSet<String> groups = new TreeSet<>();
+    for (Keyspace.Group group : after.suspects())
+      if (planner.membership().removal().mustAnswerAfterRecovery(isBeyondRecovery(group.id())))
+        groups.add(group.id());
+    Duration left = request.timeLeft().minusNanos(store.coordinator().nanos() - beganNanos);
+    ActorRef<Command> self = context.getSelf();
+    context.spawnAnonymous(
+        RecoveryCheck.create(
+            store, groups, left.isNegative() ? Duration.ZERO : left, silent -> self.tell(new Checked(silent))));
+    return Behaviors.receive(Command.class)
+        .onMessage(Checked.class, checked -> onChecked(checked, after))
+        .onMessage(Deadline.class, over -> Behaviors.same())
+        .build();
+  }
+
+  private Behavior<Command> onChecked(Checked checked, RecoveryPlanner after) {
+    if (checked.silentGroup().isEmpty()) return end(new CatalogReply.Recovered(survivors));
+    String group = checked.silentGroup().get();
+    String advice =
+        rebuilding.containsKey(group)
+            ? rebuilding.get(group).advice(group)
+            : "If it stays silent, check the logs, disks and links of "
+                + NodePlanner.names(after.keepersOf(group))
+                + ". Stop a node that cannot be mended, and name it as lost, too";
+    return end(
+        new CatalogReply.Unknown(
+            "The recovery is recorded, but "
+                + group
+                + " has not answered a majority read: repeat the request. "
+                + advice));
   }
 
   private void call(String group, String nodeId, String verb, String key, byte[] body) {

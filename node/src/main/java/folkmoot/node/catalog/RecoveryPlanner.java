@@ -1,4 +1,5 @@
 package folkmoot.node.catalog;
+import folkmoot.protocol.raft.Configuration;
 
 import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Catalog;
@@ -107,6 +108,21 @@ record RecoveryPlanner(NodePlanner membership, SortedSet<String> lost, Catalog c
         && copies.stream()
             .allMatch(
                 copy -> copy.log().lastIndex() == 0 || group.copies().contains(copy.replica()));
+  }
+
+  /** Tells whether a majority is left by the catalog. A copy with a damaged log has no vote. */
+  boolean canElect(Keyspace.Group group, List<LogStatus> copies) {
+    List<Voter> mute =
+        copies.stream().filter(copy -> !copy.votes()).map(LogStatus::replica).toList();
+    return Configuration.of(group.settled()).isQuorum(copy -> !isGone(copy) && !mute.contains(copy));
+  }
+
+  /** Returns the nodes that have kept their copies of a group. */
+  SortedSet<String> keepersOf(String group) {
+    SortedSet<String> nodeIds = new TreeSet<>();
+    for (Voter copy : catalog.anyGroup(group).orElseThrow().settled())
+      if (!isGone(copy)) nodeIds.add(copy.nodeId());
+    return nodeIds;
   }
 
   private boolean isLost(String nodeId) {

@@ -184,13 +184,12 @@ final class Splitter {
       SplitFailure cause = failure.get();
       write(now -> now.with(now.splits().cancelled(cause)));
     } else if (stage == SplitStage.FILLING) {
-      boolean allAnswer = bestPercents.size() == survey.copies().size();
-      if (!allAnswer) longestFill = Optional.empty();
-      else if (longestFill.isEmpty()
+      if (longestFill.isEmpty()
           && survey.mayClose(rule, ChronoUnit.FOREVER.getDuration(), waited))
         longestFill = Optional.of(rule.longestFill(waited));
-      long stalledNanos = allAnswer ? store.coordinator().nanos() - advancedNanos : 0;
-      if (survey.mayClose(rule, Duration.ofNanos(stalledNanos), waited))
+      Duration stalled = Duration.ofNanos(store.coordinator().nanos() - advancedNanos);
+      boolean allAnswer = bestPercents.size() == survey.copies().size();
+      if (survey.mayClose(rule, allAnswer ? stalled : stalled.minus(rule.timeToRestart()), waited))
         write(
             now ->
                 now.with(

@@ -1,4 +1,5 @@
 package folkmoot.node.raft;
+import folkmoot.protocol.catalog.Keyspace;
 
 import java.util.function.LongSupplier;
 
@@ -51,15 +52,24 @@ final class Compaction {
     // The other copies may lack these entries, and cannot get them from this state.
     if (replica.rebuild().isStopped()) return;
     DurableLog log = replica.log();
-    RaftSettings.Snapshots limits = replica.settings().snapshots();
-    long spare = Math.max(log.lastIndex() - limits.spareEntries(), log.sizes().spareThrough());
     long through =
         replica
             .rules()
             .compaction()
-            .through(flushedIndex, Math.max(pinned, spare), Math.min(held.getAsLong(), archived()));
+            .through(flushedIndex, Math.max(pinned, spareThrough()), Math.min(held.getAsLong(), archived()));
     if (through <= log.terms().base().index()) return;
     log.compact(through);
     replica.meters().compactions.add(1);
+  }
+
+  /** Returns up to where the log is of no use to a copy that is behind. */
+  private long spareThrough() {
+    Keyspace.Group wanted = replica.peers().wanted();
+    if (wanted.move().isPresent()
+        && replica.membership().rules().reconfigure().keepsLog(wanted.members(), replica.configuration()))
+      return 0;
+    DurableLog log = replica.log();
+    long spareEntries = replica.settings().snapshots().spareEntries();
+    return Math.max(log.lastIndex() - spareEntries, log.sizes().spareThrough());
   }
 }

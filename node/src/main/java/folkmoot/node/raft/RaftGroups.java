@@ -171,7 +171,8 @@ public final class RaftGroups {
 
   private Behavior<Engine.Command> onExecute(ClientRequest request) {
     String group = request.group();
-    if (withoutState.contains(group)) {
+    // A recovery must learn how far a stopped copy is, and that it is damaged.
+    if (withoutState.contains(group) && !TakeOverHandler.isInspection(request)) {
       dependencies.absent().stopped(request, DamagedCopy.reason(STOPPED), context);
     } else if (groups.containsKey(group)) {
       groups.get(group).replica().tell(new RaftReplica.Client(request));

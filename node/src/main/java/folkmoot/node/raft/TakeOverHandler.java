@@ -37,6 +37,11 @@ final class TakeOverHandler {
     return call.verb().equals(LogStatus.INSPECT) || call.verb().equals(LogStatus.TAKE_OVER);
   }
 
+  static boolean isInspection(ClientRequest request) {
+    return request.operation() instanceof Operation.EngineCall call
+        && call.verb().equals(LogStatus.INSPECT);
+  }
+
   void answer(ClientRequest request, Operation.EngineCall call) {
     // It knows no configuration until the snapshot is installed, and would count as damaged.
     if (replica.snapshots().isInstalling()) {

@@ -120,7 +120,7 @@ class NodePlannerTest {
         new RecoveryPlanner(hearing(A), new TreeSet<>(List.of("b", "c")), FOUNDED)
             .recovered(
                 Stream.of(Keyspace.SYSTEM, "pinned.1.0")
-                    .map(group -> new CatalogReply.Survivor(group, Optional.of(A), 1))
+                    .map(group -> CatalogReply.Survivor.of(group, A, 1))
                     .toList());
     Catalog moving = hearing(A).schedule(recovered);
     NodePlanner planner = hearing(A, EMPTY_B);

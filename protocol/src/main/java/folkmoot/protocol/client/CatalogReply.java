@@ -1,4 +1,5 @@
 package folkmoot.protocol.client;
+import folkmoot.protocol.placement.DamagedSurvivor;
 
 import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Keyspace;
@@ -122,8 +123,20 @@ public sealed interface CatalogReply {
   /** The groups that had lost their majority. */
   record Recovered(List<Survivor> groups) implements CatalogReply {}
 
-  /** The copy from which a group goes on, and the end of its log; no copy if the group is lost. */
-  record Survivor(String group, Optional<Voter> replica, long lastIndex) {
+  /**
+   * The copy from which a group goes on, and the end of its log; no copy if the group is lost.
+   *
+   * @param damage is present if a damaged copy is why the group cannot go on
+   */
+  record Survivor(String group, Optional<Voter> replica, long lastIndex, Optional<DamagedSurvivor> damage) {
+    public static Survivor of(String group, Voter replica, long lastIndex) {
+      return new Survivor(group, Optional.of(replica), lastIndex, Optional.empty());
+    }
+
+    public static Survivor none(String group, Optional<DamagedSurvivor> damage) {
+      return new Survivor(group, Optional.empty(), 0, damage);
+    }
+
     public Optional<String> nodeId() {
       return replica.map(Voter::nodeId);
     }

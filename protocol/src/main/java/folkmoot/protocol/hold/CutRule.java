@@ -19,6 +19,15 @@ public interface CutRule {
     return frozen == partitions;
   }
 
+  /**
+   * Tells whether a cut is lost that no copy of a partition has confirmed. A silent copy may still
+   * have it, or may be dead. So it is given up as soon as the copies that lack it could take a new
+   * one.
+   */
+  default boolean isLost(int lacking, int voters) {
+    return 2 * lacking > voters;
+  }
+
   /** A freeze that has lapsed has let writes in. */
   default boolean isOfCut(boolean isStillFrozen) {
     return isStillFrozen;

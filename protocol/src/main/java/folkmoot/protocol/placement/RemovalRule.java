@@ -1,4 +1,7 @@
 package folkmoot.protocol.placement;
+import folkmoot.protocol.raft.LogStatus;
+import java.util.List;
+import java.util.Optional;
 
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
@@ -7,7 +10,7 @@ import folkmoot.protocol.raft.Voter;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** Finds the groups that the removal of a node would harm. */
+/** Finds the groups that the removal of a node would harm, or that a recovery has left harmed. */
 public interface RemovalRule {
   RemovalRule STRICT = new RemovalRule() {};
 
@@ -42,5 +45,18 @@ public interface RemovalRule {
           || !target.canMove(target.disks(), heard)) groups.add(target.group().id());
     }
     return groups;
+  }
+
+  /**
+   * Tells whether a group must answer a majority read before a recovery reports success. One that is
+   * listed as beyond recovery never would.
+   */
+  default boolean mustAnswerAfterRecovery(boolean isBeyondRecovery) {
+    return !isBeyondRecovery;
+  }
+
+  /** Returns the damaged copy that a recovery names, if none of these copies can go on. */
+  default Optional<DamagedSurvivor> damageAmong(List<LogStatus> copies) {
+    return DamagedSurvivor.among(copies);
   }
 }

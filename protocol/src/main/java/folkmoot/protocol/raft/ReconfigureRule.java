@@ -53,6 +53,15 @@ public interface ReconfigureRule {
   }
 
   /**
+   * Tells whether a copy keeps as much of its log as the journal allows. Only the leader knows of
+   * the snapshot that a new copy fetches, but that is in vain unless the next leader's log continues
+   * it, too.
+   */
+  default boolean keepsLog(SortedSet<Voter> wanted, Configuration present) {
+    return !wanted.stream().allMatch(present::isVoter);
+  }
+
+  /**
    * Returns how many voters one step may change. From three voters on, those that stay are a
    * majority of the old and of the new set, so the group survives the loss of all new copies.
    *

@@ -13,7 +13,7 @@ import java.util.Arrays;
  *       copies a page into staged states. A batch that changes a copied record changes the copy,
  *       too. A restart, a snapshot or a load begins the fill again.
  *   <li><b>closed:</b> It begins when all replicas have filled, or a majority of each parent if the
- *       others get no further. The parent refuses new holds, freezes and messages for other
+ *       others get no further or stay down. The parent refuses new holds, freezes and messages for other
  *       partitions. Relays ignore full inboxes.
  *   <li><b>sealed:</b> It begins when no parent has a hold or an outgoing message. The parent
  *       refuses reads and writes, and its time stands still. Each replica makes its children
@@ -76,7 +76,7 @@ public interface SplitRule {
    * Tells whether enough replicas of a parent have filled. One that is slower than the writes loses
    * its fill with each snapshot, so it must fetch the children instead.
    *
-   * @param stalled for so long all replicas have answered, and none has passed its best percentage
+   * @param stalled for so long no replica has passed its best percentage
    * @param waited since the fill began. A large state takes longer for each percent
    */
   default boolean mayClose(int filled, int replicas, Duration stalled, Duration waited) {
@@ -85,10 +85,18 @@ public interface SplitRule {
   }
 
   /**
+   * Returns how much longer a fill may stall while a replica does not answer. A node that only
+   * restarts then fills its children itself, which costs less than fetching them.
+   */
+  default Duration timeToRestart() {
+    return Duration.ofMinutes(1);
+  }
+
+  /**
    * Returns up to which age of the fill a slow replica's progress counts. In a state that grows
    * almost as fast as the replica copies, it could advance for hours.
    *
-   * @param ofMajority the age at which a majority had filled, and all replicas answered
+   * @param ofMajority the age at which a majority had filled
    */
   default Duration longestFill(Duration ofMajority) {
     return ofMajority.multipliedBy(10).plusSeconds(30);

@@ -193,9 +193,15 @@ public final class ClusterRoute {
   }
 
   private static JsonWriter shown(CatalogReply.Survivor each) {
-    return new JsonWriter(120)
+    JsonWriter shown = new JsonWriter(120)
         .field("group", each.group())
         .field("survivor", each.nodeId().orElse(null))
         .field("lastIndex", each.lastIndex());
+    return each.damage()
+        .map(damage -> shown
+                    .field("damagedCopy", damage.nodeId())
+                    .field("olderCopy", damage.olderCopy().orElse(null))
+                    .field("advice", damage.advice(each.group())))
+        .orElse(shown);
   }
 }

@@ -1,4 +1,5 @@
 package folkmoot.gateway.routes.backup;
+import folkmoot.gateway.hold.CutAnswers;
 
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.hold.CutId;
@@ -24,13 +25,14 @@ final class CutExport {
   private final ExportAnswer answer;
   private final CutId cut;
   private final Deque<String> copies = new ArrayDeque<>();
+  private final CutAnswers others;
   private Optional<BadRequest> damage = Optional.empty();
-  private Optional<Answer> refusal = Optional.empty();
 
   CutExport(PartitionRequest request, ExportAnswer answer, String cut) throws BadRequest {
     this.request = request;
     this.answer = answer;
     this.cut = CutRoute.parse(cut, request.keyspace());
+    this.others = new CutAnswers(request.shared().submitter().store(), request.group());
   }
 
   CompletionStage<HttpResponse> page(List<String> cursor) throws BadRequest {
@@ -48,6 +50,7 @@ final class CutExport {
 
   private CompletionStage<HttpResponse> askNext(String from, Duration patience) throws BadRequest {
     if (copies.isEmpty()) {
+      Optional<Answer> refusal = others.refusal();
       if (refusal.isPresent()) return request.failure(refusal.get());
       throw damage.orElseGet(CutRoute::lost);
     }
@@ -58,7 +61,8 @@ final class CutExport {
         told -> {
           ExportPage page = CutId.page(told).orElse(null);
           if (page == null) {
-            note(told);
+            others.add(node, told);
+            damage = damage.or(() -> SnapshotExport.damage(told));
             return askNext(from, patience);
           }
           boolean isLast = page.next().equals(ExportRequest.END);
@@ -68,10 +72,5 @@ final class CutExport {
               page.index(),
               List.of());
         });
-  }
-
-  private void note(Answer told) {
-    if (CutId.isBusy(told)) refusal = Optional.of(told);
-    else damage = damage.or(() -> SnapshotExport.damage(told));
   }
 }

@@ -46,7 +46,7 @@ record CutRoute(RouteDependencies shared, FormatGate gate) {
       return shared.responses().json(request, 200, new JsonWriter(20).field("success", true));
     return renewal
         .refusal()
-        .map(busy -> shared.answers().failure(request, busy))
+        .map(why -> shared.answers().failure(request, why))
         .orElseGet(() -> shared.responses().refusal(request, lost()));
   }
 

@@ -60,6 +60,9 @@ final class DiskLosses implements Workload {
 
   @Override
   public void start() {
+    // A lost disk beside a damaged one may be a lost majority, so an operator must be at hand.
+    cluster.volunteersBesideDamage =
+        cluster.mayLoseMajority && world.lots().of("volunteers", 0).nextInt(3) > 0;
     world.after(firstMillis, this::act);
   }
 
@@ -101,6 +104,7 @@ final class DiskLosses implements Workload {
 
   private void takeDisk(SimulatedMachine machine) {
     Voter disk = machine.voter;
+    if (cluster.volunteersBesideDamage && chance.nextBoolean()) hideDamageBeside(machine);
     machines.count("disk_lost");
     machines.crash(machine);
     if (chance.nextInt(4) == 0) {
@@ -115,6 +119,14 @@ final class DiskLosses implements Workload {
         () -> {
           if (machine.voter.equals(disk)) machines.wipe(machine);
         });
+  }
+
+  /** The repair of the lost disk then counts on a copy that may fail at its next read. */
+  private void hideDamageBeside(SimulatedMachine lost) {
+    List<Voter> others = members.stream().filter(disk -> !disk.equals(lost.voter)).toList();
+    SimulatedMachine other = machines.member(others.get(chance.nextInt(others.size())));
+    if (chance.nextBoolean()) cluster.rot(other, chance);
+    else cluster.rotState(other, chance::nextInt);
   }
 
   private void mountAgain(SimulatedMachine machine, Voter disk) {
@@ -157,6 +169,7 @@ final class DiskLosses implements Workload {
     if (now.size() == members.size()) {
       machines.count(hasSameNodes ? "disk_replaced" : "spare_used");
       machines.count("node_repaired");
+      if (cluster.isAnyDamaged()) machines.count("repaired_beside_damage");
     } else {
       boolean isByOperator =
           Stream.concat(now.stream(), members.stream())

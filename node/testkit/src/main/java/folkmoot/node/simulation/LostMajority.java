@@ -33,6 +33,8 @@ import org.apache.pekko.actor.typed.ActorRef;
 /**
  * Ends the faults with the loss of a majority of the disks, and recovers as the manual says. That
  * loses acknowledged writes, so all other judges end with the loss.
+ *
+ * <p>On some seeds a damaged disk is among the survivors, whether its node knows of that or not.
  */
 final class LostMajority implements Workload {
   private static final Duration TIMEOUT = Duration.ofSeconds(4);
@@ -49,12 +51,14 @@ final class LostMajority implements Workload {
   /** Is the same, but ends at a seal: children continue their parent's log from there. */
   private final Map<String, AppliedPoint> inherited = new TreeMap<>();
 
+  private final boolean sparesDamaged;
   private SimulatedMachine survivor;
 
   LostMajority(GroupsSimulation run) {
     this.run = run;
     this.cluster = run.cluster;
     this.chance = run.lots.of("lost majority", 0);
+    this.sparesDamaged = run.plan.harmsDisks() && run.lots.of("damaged survivor", 0).nextInt(3) > 0;
     cluster.mayLoseMajority = true;
   }
 
@@ -75,16 +79,28 @@ final class LostMajority implements Workload {
     run.clients.forEach(ClientLoop::stop);
     run.log.keepOnly(
         List.of("recovery", "failure", "no storm", "nonce", "field", "version", "archive"));
+    if (sparesDamaged) damageOneOf(machines.stream().filter(each -> !survivors.contains(each)).toList());
     cluster.loseMajority();
     Configuration members = Configuration.of(cluster.memberDisks());
     for (SimulatedMachine machine : machines) {
       boolean isNeeded = members.isVoter(machine.voter) && !members.isQuorum(cluster::isGone);
-      if (survivors.contains(machine) || !(isNeeded || machine.disk().isDamaged())) continue;
+      boolean isTaken = machine.disk().isDamaged() ? !sparesDamaged : isNeeded;
+      if (survivors.contains(machine) || !isTaken) continue;
       cluster.machines().crash(machine);
       machine.staysDown();
       if (chance.nextInt(3) == 0) cluster.machines().wipe(machine);
     }
     inFlight().forEach(open -> run.faults.count("lost_with_" + ViolationLog.kind(open)));
+  }
+
+  /** Damage is soon repaired, so few losses would meet any. A restart finds some of it. */
+  private void damageOneOf(List<SimulatedMachine> machines) {
+    for (SimulatedMachine machine : machines) {
+      if (cluster.isAnyDamaged() || !cluster.memberDisks().contains(machine.voter)) continue;
+      boolean isHit = chance.nextBoolean() ? cluster.rot(machine, chance) : cluster.rotState(machine, choices -> choices - 1);
+      if (isHit && machine.isAlive() && chance.nextBoolean()) cluster.machines().crash(machine, 100);
+    }
+    if (cluster.isAnyDamaged()) run.faults.count("damaged_survivor");
   }
 
   /** Under all faults, few seeds come so far before the loss. */
@@ -121,6 +137,13 @@ final class LostMajority implements Workload {
   public void settle() {
     run.go(Duration.ofMillis(1 + chance.nextInt(3000)));
     repeat(30, this::recover);
+    // Hidden damage may be found only now, in a copy that has taken over. A restart finds it.
+    if (cluster.isAnyDamaged()) {
+      for (SimulatedMachine machine : cluster.members())
+        if (machine.disk().isDamaged() && machine.isAlive()) cluster.machines().crash(machine, 100);
+      run.go(Duration.ofSeconds(3));
+      repeat(30, this::recover);
+    }
     repeat(SimulationDriver.SETTLE_SECONDS, this::addNodes);
   }
 
@@ -136,17 +159,41 @@ final class LostMajority implements Workload {
     while (reply instanceof CatalogReply.NodeRefused refused
         && lost.removeIf(nodeId -> refused.message().equals(nodeId + " is no member")))
       reply = ask(to -> new CatalogRequest.Recover(lost, false, TIMEOUT, to));
-    if (!(reply instanceof CatalogReply.Recovered recovered)) return List.of("it gets " + reply);
+    if (followsAdvice(reply) || !(reply instanceof CatalogReply.Recovered recovered))
+      return List.of("it gets " + reply);
     run.faults.count("majority_recovered");
     for (CatalogReply.Survivor each : recovered.groups()) {
       if (each.replica().isPresent()) continue;
-      run.log.check(!applied.containsKey(each.group()), "recovery: it overlooks a copy: %s", each);
+      run.log.check(
+          each.damage().isPresent() || !applied.containsKey(each.group()),
+          "recovery: it overlooks a copy: %s", each);
       run.faults.count("group_without_survivor");
       String name = Keyspace.nameOf(each.group());
       ask(to -> new CatalogRequest.Drop(name, TIMEOUT, to));
       if (cluster.latestCatalog().find(name).isPresent()) return List.of(name + " is not dropped");
     }
     return cluster.memberDisks().stream().filter(cluster::isGone).map(Voter::toString).toList();
+  }
+
+  /** Gives up the disk that a reply names as damaged, if an older copy can then go on. */
+  private boolean followsAdvice(CatalogReply reply) {
+    List<String> advice = new ArrayList<>(List.of(reply.toString()));
+    if (reply instanceof CatalogReply.Recovered recovered)
+      for (CatalogReply.Survivor each : recovered.groups())
+        each.damage().ifPresent(damage -> advice.add(damage.advice(each.group())));
+    for (SimulatedMachine machine : cluster.members()) {
+      String nodeId = machine.voter.nodeId();
+      if (advice.stream().noneMatch(text -> text.contains(nodeId + ", is damaged"))) continue;
+      run.faults.count("damaged_copy_named");
+      run.log.check(machine.disk().isDamaged(), "recovery: %s is not damaged: %s", machine, reply);
+      if (advice.stream().noneMatch(text -> text.contains("with " + nodeId + " as lost"))) continue;
+      cluster.machines().crash(machine);
+      machine.staysDown();
+      applied.clear();
+      inherited.clear();
+      return true;
+    }
+    return false;
   }
 
   private void noteApplied(String group, StateStore copy) {
@@ -279,8 +326,9 @@ final class LostMajority implements Workload {
 
   private CatalogReply ask(Function<ActorRef<CatalogReply>, CatalogRequest> request) {
     List<CatalogReply> told = new ArrayList<>();
-    cluster.askCatalog(survivor, request, TIMEOUT, reply -> reply.ifPresent(told::add));
-    run.goUntil(() -> !told.isEmpty(), TIMEOUT.dividedBy(100), 100);
+    Duration patience = TIMEOUT.plusSeconds(1);
+    cluster.askCatalog(survivor, request, patience, reply -> reply.ifPresent(told::add));
+    run.goUntil(() -> !told.isEmpty(), patience.dividedBy(125), 125);
     return told.isEmpty() ? new CatalogReply.Unknown("no reply") : told.get(0);
   }
 

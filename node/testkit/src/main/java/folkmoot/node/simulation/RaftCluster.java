@@ -59,6 +59,9 @@ final class RaftCluster extends SimulatedCluster {
   /** Is set before the nodes start, so that their invariants can end with the loss. */
   boolean mayLoseMajority;
 
+  /** Then nodes volunteer for repairs even while a disk is damaged. */
+  boolean volunteersBesideDamage;
+
   /** Then the nodes count their replicas as real ones do, and are busy on every second seed. */
   boolean hasManyGroups;
 
@@ -251,7 +254,7 @@ final class RaftCluster extends SimulatedCluster {
     @Override
     public RepairOffer repairOffer() {
       // A repair gives up a disk, and cannot know of damage that no node has found yet.
-      return isAnyDamaged() ? RepairOffer.NONE : repairOffer;
+      return isAnyDamaged() && !volunteersBesideDamage ? RepairOffer.NONE : repairOffer;
     }
 
     /** Simulated clients are slow, so some seeds batch as under load whatever comes. */
@@ -353,7 +356,7 @@ final class RaftCluster extends SimulatedCluster {
         && goneCopies().findAny().isEmpty();
   }
 
-  private boolean isAnyDamaged() {
+  boolean isAnyDamaged() {
     return members().stream().anyMatch(machine -> machine.disk().isDamaged());
   }
 

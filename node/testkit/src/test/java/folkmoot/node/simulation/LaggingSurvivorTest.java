@@ -73,7 +73,7 @@ class LaggingSurvivorTest {
     cluster.deafen(lagging, cluster.group(0));
     moveTo(lost);
     assertThat(recoverAt(lagging))
-        .contains(new CatalogReply.Survivor(cluster.group(0), Optional.empty(), 0));
+        .contains(CatalogReply.Survivor.none(cluster.group(0), Optional.empty()));
   }
 
   private void createOn(List<Integer> nodes) {

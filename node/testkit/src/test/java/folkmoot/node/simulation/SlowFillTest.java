@@ -1,4 +1,5 @@
 package folkmoot.node.simulation;
+import folkmoot.node.simulation.machine.SimulatedMachine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -60,6 +61,43 @@ class SlowFillTest {
   @Test
   void aSplitGoesOnWithoutAReplicaThatAdvancesSlowly() {
     split(new Paced());
+  }
+
+  /** The node returns after the split, and fetches the new partitions. */
+  private static void splitBesideADeadNode(SplitRule rule) {
+    try (SplitStoryCluster cluster =
+        new SplitStoryCluster(
+            1, 3, NodeRules.STANDARD.with(Rules.replace(SplitRules.STANDARD, rule)))) {
+      cluster.start(1);
+      cluster.put(0, "key", "1", SplitStoryCluster.MAJORITY);
+      SimulatedMachine dead = cluster.members().get(cluster.followerBeside(0));
+      cluster.machines().crash(dead);
+      cluster.beginSplit(2);
+      cluster.pass(50_000);
+      assertThat(cluster.keyspace().splits().running()).as("it awaits a restart").isPresent();
+      cluster.awaitSwap();
+      cluster.machines().start(dead);
+      cluster.pass(1000);
+      cluster.awaitAllCopies();
+      assertThat(cluster.content()).containsOnlyKeys("key");
+    }
+  }
+
+  @Test
+  void aSplitGoesOnWithoutAReplicaThatStaysDown() {
+    splitBesideADeadNode(new SplitRule() {});
+  }
+
+  @Test
+  void withoutALimitItWaitsForARestart() {
+    SplitRule patient =
+        new SplitRule() {
+          @Override
+          public Duration timeToRestart() {
+            return Duration.ofDays(1);
+          }
+        };
+    assertThatThrownBy(() -> splitBesideADeadNode(patient)).hasMessageContaining("the split ends");
   }
 
   @Test
