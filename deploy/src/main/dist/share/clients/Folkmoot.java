@@ -33,6 +33,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
@@ -256,11 +258,9 @@ public final class Folkmoot {
       Answer answer = node.noAnswer("the stream has ended", "not_applied");
       HttpURLConnection connection = null;
       try {
-        // A silent node would keep the stream waiting for much longer.
-        identify(node, Math.min(waits.deadline, now() + attemptMillis()));
+        long end = Math.min(waits.deadline, now() + attemptMillis());
         connection = openStream(node.uri(target(keyspace + "/watch", query)));
-        var head =
-            new Answer(connection.getResponseCode(), connection.getHeaderFields(), new Json(""));
+        var head = new Answer(status(connection, end), connection.getHeaderFields(), new Json(""));
         if (head.status() == 200 && head.isOfNode()) {
           var lines = new BufferedReader(new InputStreamReader(connection.getInputStream(), UTF_8));
           for (Event event; (event = nextEvent(lines)) != null; ) {
@@ -320,9 +320,13 @@ public final class Folkmoot {
     long millis = Math.max(1, end - now());
     request.version(HttpClient.Version.HTTP_1_1).timeout(Duration.ofMillis(millis));
     var pending = http.sendAsync(request.build(), BodyHandlers.ofString());
+    var response = await(pending, millis + SHORTEST_ATTEMPT_MILLIS);
+    return new Answer(response.statusCode(), response.headers().map(), new Json(response.body()));
+  }
+
+  private static <T> T await(Future<T> pending, long millis) throws IOException {
     try {
-      var response = pending.get(millis + SHORTEST_ATTEMPT_MILLIS, TimeUnit.MILLISECONDS);
-      return new Answer(response.statusCode(), response.headers().map(), new Json(response.body()));
+      return pending.get(millis, TimeUnit.MILLISECONDS);
     } catch (ExecutionException failed) {
       throw failed.getCause() instanceof IOException cause
           ? cause
@@ -344,6 +348,15 @@ public final class Folkmoot {
     connection.setReadTimeout(SILENCE_MILLIS);
     authorization.forEach(connection::setRequestProperty);
     return connection;
+  }
+
+  /** The connection has one timeout for all its reads, which is too long for the first. */
+  private static int status(HttpURLConnection connection, long end) throws IOException {
+    var pending = new FutureTask<>(connection::getResponseCode);
+    Thread reader = new Thread(pending, "folkmoot-watch");
+    reader.setDaemon(true);
+    reader.start();
+    return await(pending, Math.max(1, end - now()));
   }
 
   private static Event nextEvent(BufferedReader lines) throws IOException {

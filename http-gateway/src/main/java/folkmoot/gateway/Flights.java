@@ -69,7 +69,7 @@ final class Flights {
       GatewayMeters meters,
       Owner owner) {
     this.self = settings.self().nodeId();
-    this.policy = new RetryPolicy(self, settings.waits());
+    this.policy = new RetryPolicy(self, settings.waits(), dependencies.roundTrips());
     this.engine = dependencies.engine();
     this.forwarder = dependencies.forwarder();
     this.splits = dependencies.splits().stages();

@@ -129,6 +129,7 @@ public final class Gateway {
       Consumer<ClientRequest> engine,
       ActorRef<Forward> forwarder,
       AttemptAges ages,
+      RoundTrips roundTrips,
       HoldRules holds,
       SplitRules splits,
       Heap heap) {}

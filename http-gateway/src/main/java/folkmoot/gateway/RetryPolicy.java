@@ -37,10 +37,12 @@ final class RetryPolicy {
 
   private final String self;
   private final GatewaySettings.Waits waits;
+  private final RoundTrips roundTrips;
 
-  RetryPolicy(String self, GatewaySettings.Waits waits) {
+  RetryPolicy(String self, GatewaySettings.Waits waits, RoundTrips roundTrips) {
     this.self = self;
     this.waits = waits;
+    this.roundTrips = roundTrips;
   }
 
   /**
@@ -78,7 +80,8 @@ final class RetryPolicy {
                             || purpose == ExportRequest.Purpose.DISCARD)
                 .isPresent();
     if (nodeId.equals(self) || isSentOnce) return state.sent(state.deadline());
-    return state.sent(due(state, waits.readPatience().toNanos(), false, now));
+    long patience = roundTrips.forAttemptAt(nodeId, waits.readPatience()).toNanos();
+    return state.sent(due(state, patience, false, now));
   }
 
   /** After the answer to the attempt that is out. */
@@ -210,8 +213,13 @@ final class RetryPolicy {
         state.sent(due(state, waits.readPatience().toNanos(), true, now)));
   }
 
+  /**
+   * An attempt is not repeated while its answer can still be on its way. The repetition of a hold
+   * that was refused could lock the keys for nobody, and its own transaction would wait for them.
+   */
   private NextAction askThere(RequestState state, String nodeId, long now) {
-    long patience = (state.isWrite() ? waits.writePatience() : waits.readPatience()).toNanos();
+    Duration usual = state.isWrite() ? waits.writePatience() : waits.readPatience();
+    long patience = roundTrips.forAttemptAt(nodeId, usual).toNanos();
     return new NextAction.SendRemote(state.sent(due(state, patience, false, now)), nodeId);
   }
 

@@ -1,4 +1,6 @@
 package folkmoot.node;
+import folkmoot.node.heartbeat.RoundTripTimes;
+import folkmoot.gateway.RoundTrips;
 
 import folkmoot.gateway.AttemptAges;
 import folkmoot.gateway.Gateway;
@@ -206,6 +208,7 @@ public final class NodeActors {
                 environment.rules().holds(),
                 environment.rules().splits(),
                 environment.clock()::nanos,
+                roundTrips(),
                 life));
     resolver = new HoldResolver(client);
     sagaMeters = new SagaMeters(environment.meters());
@@ -283,6 +286,7 @@ public final class NodeActors {
                     environment.rules().raft().idempotency(),
                     heartbeatTable::heldHereNanos,
                     keyspaces::level),
+                roundTrips(),
                 holds,
                 environment.rules().splits(),
                 environment.heap()),
@@ -290,6 +294,11 @@ public final class NodeActors {
             requestNumbers::incrementAndGet,
             environment.meters()),
         "gateway");
+  }
+
+  private RoundTrips roundTrips() {
+    RoundTripTimes times = heartbeatTable.roundTrips();
+    return new RoundTrips(environment.rules().roundTrips(), times::nanosTo, times::longestNanos);
   }
 
   /**

@@ -1,4 +1,5 @@
 package folkmoot.node;
+import folkmoot.protocol.client.RoundTripRule;
 
 import folkmoot.node.journal.JournalRule;
 import folkmoot.protocol.Rules;
@@ -23,6 +24,7 @@ public record NodeRules(
     MembershipRules membership,
     FailoverRule failover,
     BackOffRule backOff,
+    RoundTripRule roundTrips,
     JournalRule journal,
     CatalogRule catalog,
     RemovalRule removal,
@@ -40,6 +42,7 @@ public record NodeRules(
           MembershipRules.PAPER,
           FailoverRule.inTurn(),
           BackOffRule.DOUBLING,
+          RoundTripRule.STANDARD,
           JournalRule.strict(),
           CatalogRule.strict(),
           RemovalRule.STRICT,

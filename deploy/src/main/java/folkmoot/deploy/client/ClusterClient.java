@@ -22,19 +22,26 @@ public final class ClusterClient {
   private static final Duration ANSWER = Duration.ofSeconds(7);
 
   private final List<ClusterNode> nodes;
+  private final FailedNodes failed;
 
   /**
    * @param nodes in the order in which they are asked
    */
   public ClusterClient(List<ClusterNode> nodes) {
+    this(nodes, new FailedNodes());
+  }
+
+  /** Makes a client that shares what it learns with the others of its command. */
+  public ClusterClient(List<ClusterNode> nodes, FailedNodes failed) {
     this.nodes = List.copyOf(nodes);
+    this.failed = failed;
   }
 
   /** Returns a client that begins so many nodes later. */
   public ClusterClient rotated(int by) {
     List<ClusterNode> order = new ArrayList<>(nodes);
     Collections.rotate(order, -by);
-    return new ClusterClient(order);
+    return new ClusterClient(order, failed);
   }
 
   /** An answer and who gave it. */
@@ -94,15 +101,18 @@ public final class ClusterClient {
     List<String> tried = new ArrayList<>();
     Reply refused = null;
     LongestWait<Reply> waited = new LongestWait<>(System.nanoTime(), Duration.ofDays(1));
-    for (ClusterNode node : write ? fromFirstLive() : nodes) {
+    List<ClusterNode> order = failed.putLast(nodes);
+    for (ClusterNode node : write ? fromFirstLive(order) : order) {
       Optional<HttpConnection> connection = connect(node, tried);
       if (connection.isEmpty()) continue;
       try (HttpConnection open = connection.get()) {
         Reply reply = new Reply(node, open.exchange(method, path, body, timeout));
         if (!Verdict.mayTryElsewhere(reply.answer(), write)) return reply;
+        failed.add(node);
         refused = waited.add(reply.answer().code(), reply, Duration.ZERO);
       } catch (IOException e) {
         if (write) throw lost(node, e);
+        failed.add(node);
         tried.add(node.id() + ": " + e.getMessage());
       }
     }
@@ -111,10 +121,10 @@ public final class ClusterClient {
   }
 
   /** A write is sent only once, so it does not begin at a proxy that has lost its node. */
-  private List<ClusterNode> fromFirstLive() {
+  private static List<ClusterNode> fromFirstLive(List<ClusterNode> nodes) {
     if (nodes.size() == 1 || !nodes.get(0).isRemote()) return nodes;
     for (int first = 0; first < nodes.size(); first++)
-      if (isLive(nodes.get(first))) return rotated(first).nodes;
+      if (isLive(nodes.get(first))) return new ClusterClient(nodes).rotated(first).nodes;
     return nodes;
   }
 
@@ -130,6 +140,7 @@ public final class ClusterClient {
     try {
       return Optional.of(HttpConnection.open(node.endpoint(), CONNECT, ANSWER));
     } catch (IOException e) {
+      failed.add(node);
       tried.add(node.id() + ": " + e.getMessage());
       return Optional.empty();
     }

@@ -155,13 +155,16 @@ public final class HttpConnection implements Closeable {
   /**
    * Reads a stream of lines, until it ends or {@code lines} returns false.
    *
+   * @param patience for the head of the answer
+   * @param silence for each wait on the stream
    * @return the answer if it is no stream
    */
-  public Optional<HttpAnswer> follow(String target, Duration patience, Predicate<String> lines)
+  public Optional<HttpAnswer> follow(String target, Duration patience, Duration silence, Predicate<String> lines)
       throws IOException {
     ResponseReader.Head head = begin("GET", target, new byte[0], patience, Map.of());
     if (head.status() != 200 || !AnswerCheck.isOfNode(head.headers()))
       return Optional.of(whole(head).checked("GET", target));
+    socket.setSoTimeout((int) silence.toMillis());
     ByteArrayOutputStream text = new ByteArrayOutputStream();
     for (var part = reader.readPart(); part.isPresent(); part = reader.readPart()) {
       for (byte each : part.get()) {

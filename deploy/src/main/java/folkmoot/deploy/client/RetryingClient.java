@@ -128,6 +128,7 @@ public final class RetryingClient implements Closeable {
     CallState call = firstState(method, more.getOrDefault(RetryRule.KEY_HEADER, ""), lost);
     LongestWait<Attempt> waited = new LongestWait<>(began, patience);
     Duration rest = FIRST_REST;
+    boolean isAtFirstOfSeveral = nodes.size() > 1;
     while (true) {
       CallState before = call;
       Attempt attempt =
@@ -140,8 +141,10 @@ public final class RetryingClient implements Closeable {
       moveOn();
       Duration asked = attempt.retryAfter(nodes.size());
       Attempt longest = waited.add(attempt.result().code(), attempt, rest.plus(asked));
-      if (asked.plusNanos(System.nanoTime() - began).compareTo(patience) >= 0)
-        return undelivered(longest, call);
+      // One node must not use up all the patience, which may be shorter than an attempt.
+      long usedNanos = isAtFirstOfSeveral ? 0 : System.nanoTime() - began;
+      if (asked.plusNanos(usedNanos).compareTo(patience) >= 0) return undelivered(longest, call);
+      isAtFirstOfSeveral = false;
       retries.again(attempt.result().mayBeApplied());
       NodeProcess.rest(rest.plus(asked));
       rest = longer(rest);
@@ -174,8 +177,8 @@ public final class RetryingClient implements Closeable {
   }
 
   /**
-   * Makes one attempt without an idempotency key. Without the answer of a node, the next goes to
-   * another one. It returns after the pause that the answer asks for.
+   * Makes one attempt without an idempotency key. Without an answer, or after a server error, the next goes to
+   * another node. It returns after the pause that the answer asks for.
    */
   public Delivery once(String method, String path, byte[] body) {
     return once(method, path, body, Map.of());
@@ -184,8 +187,7 @@ public final class RetryingClient implements Closeable {
   /** Does the same with headers. */
   public Delivery once(String method, String path, byte[] body, Map<String, String> headers) {
     Attempt attempt = attempt(method, path, body, () -> headers);
-    if (attempt.answer().map(reply -> Verdict.isFailureOfProxy(reply.answer())).orElse(true))
-      moveOn();
+    if (attempt.answer().isEmpty() || RULE.doubtsNode(attempt.result())) moveOn();
     Duration asked = attempt.retryAfter(nodes.size());
     if (!asked.isZero()) NodeProcess.rest(asked.compareTo(patience) < 0 ? asked : patience);
     return new Delivery(attempt.answer(), attempt.code(), Optional.of(attempt.reason()));
@@ -271,7 +273,8 @@ public final class RetryingClient implements Closeable {
     return connection;
   }
 
-  private void moveOn() {
+  /** Sends the next request to the next node. */
+  public void moveOn() {
     close();
     current = (current + 1) % nodes.size();
   }

@@ -1,4 +1,9 @@
 package folkmoot.deploy.client;
+import folkmoot.client.transport.RetryRule;
+import folkmoot.client.transport.Repeat;
+import folkmoot.client.transport.CallStamps;
+import folkmoot.client.transport.CallState.Next;
+import folkmoot.client.transport.CallState;
 
 import folkmoot.client.transport.AttemptResult;
 import folkmoot.deploy.terminal.ExitCode;
@@ -23,16 +28,12 @@ public final class Verdict {
 
   /** True if the same request may be sent to another node without being carried out twice. */
   public static boolean mayTryElsewhere(HttpAnswer answer, boolean write) {
-    if (isFailureOfProxy(answer)) return !write;
-    if (answer.status() == 408) return true;
-    if (answer.status() != 503) return false;
-    return !write || answer.json().path("outcome").asText("").equals("not_applied");
+    // A command does not wait, so it tells its user of a limit.
+    if (answer.ok() || answer.status() == 429) return false;
+    CallState call = CallState.first(write ? Repeat.NEVER : Repeat.READ);
+    return RetryRule.OF_MOOT.after(call, answer.result(), CallStamps.NONE).next() == Next.AGAIN;
   }
 
-  /** A proxy does not say whether its node has got the request. */
-  static boolean isFailureOfProxy(HttpAnswer answer) {
-    return answer.status() >= 500 && !answer.isOfNode();
-  }
 
   /** Tells whether a refusal is about the key or the value, so that others may still be taken. */
   public static boolean isAboutData(HttpAnswer refusal) {

@@ -1,4 +1,5 @@
 package folkmoot.deploy.command;
+import folkmoot.deploy.client.FailedNodes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -29,6 +30,8 @@ abstract class AskingCommand extends MootCommand {
 
   @Mixin Target target = new Target();
 
+  private final FailedNodes failed = new FailedNodes();
+
   AskingCommand(Dependencies dependencies) {
     super(dependencies);
   }
@@ -55,7 +58,7 @@ abstract class AskingCommand extends MootCommand {
   }
 
   final ClusterClient anyNode() {
-    return new ClusterClient(target.nodes(surroundings));
+    return new ClusterClient(target.nodes(surroundings), failed);
   }
 
   /** Tells the answer; {@code sentences} says for people what is in a good one. */

@@ -1,10 +1,10 @@
 package folkmoot.deploy.command;
+import folkmoot.client.transport.AttemptResult;
 
 import folkmoot.deploy.client.ClusterClient.Reply;
 import folkmoot.deploy.client.HttpAnswer;
 import folkmoot.deploy.client.HttpConnection;
 import folkmoot.deploy.client.KeyPath;
-import folkmoot.deploy.client.Verdict;
 import folkmoot.deploy.cluster.ClusterNode;
 import folkmoot.deploy.cluster.NodeProcess;
 import folkmoot.deploy.terminal.ExitCode;
@@ -34,6 +34,9 @@ import picocli.CommandLine.Option;
 final class WatchCommand extends AskingCommand {
   /** A node sends each watch an event every 10 s. */
   private static final Duration SILENCE = Duration.ofSeconds(30);
+
+  /** A node begins or refuses a watch within 5 s. */
+  private static final Duration BEGIN = Duration.ofSeconds(7);
 
   private static final Duration CONNECT = Duration.ofSeconds(2);
   private static final Duration PAUSE = Duration.ofMillis(200);
@@ -76,8 +79,8 @@ final class WatchCommand extends AskingCommand {
       try (HttpConnection connection = HttpConnection.open(node.endpoint(), CONNECT)) {
         event.clear();
         Optional<HttpAnswer> refusal =
-            connection.follow(path(), SILENCE, line -> onLine(line, terminal));
-        if (refusal.isPresent() && Verdict.of(refusal.get(), false) != ExitCode.UNAVAILABLE)
+            connection.follow(path(), BEGIN, SILENCE, line -> onLine(line, terminal));
+        if (refusal.isPresent() && !AttemptResult.isTemporary(refusal.get().status()))
           return tell(new Reply(node, refusal.get()), false, body -> {}, terminal);
         problem = refusal.map(HttpAnswer::error).orElse("the stream has ended");
         asked = refusal.map(answer -> answer.retryAfter(nodes.size())).orElse(asked);

@@ -111,15 +111,18 @@ final class Shipper {
             .filter(HttpAnswer::ok)
             .map(HttpAnswer::text)
             .orElse("");
+    boolean hasServerError = false;
     try {
       for (String line : answers.lines().toList()) {
         JsonNode answer = JSON.readTree(line);
         int status = answer.path("status").asInt();
+        hasServerError |= status >= 500;
         if (status == 200) acknowledged.set(answer.path("id").asInt());
         if (status / 100 == 4 || status == 503) uncertain.clear(answer.path("id").asInt());
       }
     } catch (JsonProcessingException malformed) {
       acknowledged.clear(first, end);
     }
+    if (hasServerError) client.moveOn();
   }
 }

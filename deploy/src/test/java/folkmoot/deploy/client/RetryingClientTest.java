@@ -1,4 +1,5 @@
 package folkmoot.deploy.client;
+import folkmoot.deploy.cluster.ClusterNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -71,6 +72,31 @@ class RetryingClientTest {
       assertThat(client.insist("GET", "/v1/sagas", new byte[0]).status()).isEqualTo(401);
       assertThat(node.attempts()).isEqualTo("---");
     }
+  }
+
+  @Test
+  void theFirstNodeDoesNotUseUpThePatience() throws IOException {
+    try (StubNode sick = StubNode.answering("504:timeout:unknown");
+        StubNode sound = StubNode.answering("ok");
+        RetryingClient client = clientOf(sick, sound, Duration.ofNanos(1))) {
+      assertThat(client.deliver("PUT", "/key/a", new byte[] {'1'}).code()).isEqualTo(ExitCode.OK);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"504:timeout:unknown", "503:unavailable:not_applied", "lost"})
+  void aSingleAttemptLeavesANodeThatCannotServe(String illness) throws IOException {
+    try (StubNode sick = StubNode.answering(illness);
+        StubNode sound = StubNode.answering("ok");
+        RetryingClient client = clientOf(sick, sound, Duration.ZERO)) {
+      for (int sent = 0; sent < 3; sent++) client.once("POST", "/v1/sagas", new byte[0]);
+      assertThat(sound.asked()).hasSize(2);
+    }
+  }
+
+  private RetryingClient clientOf(StubNode first, StubNode second, Duration patience) {
+    List<ClusterNode> nodes = List.of(first.as("node-1", home), second.as("node-2", home));
+    return new RetryingClient(nodes, 0, patience, "test", perhapsApplied -> {});
   }
 
   private RetryingClient clientOf(StubNode node) {

@@ -276,7 +276,7 @@ class LimitsIT {
     List<String> lines = new ArrayList<>();
     try (HttpConnection connection = HttpConnection.open(Endpoint.local(node.port()), PATIENCE)) {
       return connection
-          .follow(target, PATIENCE, lines::add)
+          .follow(target, PATIENCE, PATIENCE, lines::add)
           .orElseGet(
               () -> new HttpAnswer(200, new TreeMap<>(), String.join("\n", lines).getBytes(UTF_8)));
     } catch (IOException failed) {

@@ -35,6 +35,9 @@ final class ScriptedNodes implements AutoCloseable {
 
   private volatile Optional<HttpHandler> insteadOfFirst = Optional.empty();
 
+  private volatile Optional<HttpHandler> illnessOfFirst = Optional.empty();
+  private volatile boolean isFirstReady = true;
+
   ScriptedNodes() throws IOException {
     for (int node : List.of(1, 2, 3)) {
       HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
@@ -42,6 +45,8 @@ final class ScriptedNodes implements AutoCloseable {
       server.createContext(
           "/health/live",
           exchange -> (node == 1 ? insteadOfFirst.orElse(live) : live).handle(exchange));
+      HttpHandler notReady = refusal(503, "not_ready");
+      server.createContext("/health/ready", exchange -> (node == 1 && !isFirstReady ? notReady : live).handle(exchange));
       server.createContext(
           "/v1",
           exchange -> {
@@ -61,7 +66,8 @@ final class ScriptedNodes implements AutoCloseable {
                     exchange.getRequestURI().getQuery(),
                     exchange.getRequestHeaders(),
                     System.nanoTime()));
-            (script.isEmpty() ? refusal(400, "end_of_script") : script.remove()).handle(exchange);
+            if (node == 1 && illnessOfFirst.isPresent()) illnessOfFirst.get().handle(exchange);
+            else (script.isEmpty() ? refusal(400, "end_of_script") : script.remove()).handle(exchange);
           });
       server.start();
       servers.add(server);
@@ -99,7 +105,15 @@ final class ScriptedNodes implements AutoCloseable {
     insteadOfFirst = Optional.of(proxy);
   }
 
+  /** Lets the first node answer all requests about data like this. It stays live. */
+  void sickenFirst(HttpHandler illness, boolean isReady) {
+    illnessOfFirst = Optional.of(illness);
+    isFirstReady = isReady;
+  }
+
   void reset() {
+    illnessOfFirst = Optional.empty();
+    isFirstReady = true;
     script.clear();
     requests.clear();
     insteadOfFirst = Optional.empty();

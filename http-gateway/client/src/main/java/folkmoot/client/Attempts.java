@@ -192,7 +192,7 @@ final class Attempts implements Cluster.Open {
       succeed(refusal.response());
       return;
     }
-    cluster.nodes().refused(node, refusal.response());
+    cluster.nodes().refused(node, refusal);
     if (state.repeat() != before) keyspace.noteThatItRefusesKeys();
     goOn(
         state.next() == Next.UNKNOWN ? refusal.finalError() : refusal.error(),

@@ -216,6 +216,7 @@ final class BundleAttempts implements Cluster.Open {
   }
 
   private void onRefusal(int at, Refusal refusal) {
+    cluster.nodes().refusedByNode(node, refusal);
     Next next = note(at, refusal.result());
     lastFailures[at] = next == Next.UNKNOWN ? refusal.finalError() : refusal.error();
     if (next == Next.AGAIN) lastRefusal = Optional.of(refusal.response());
@@ -297,7 +298,7 @@ final class BundleAttempts implements Cluster.Open {
   }
 
   private void onBundleRefused(Refusal refusal) {
-    cluster.nodes().refused(node, refusal.response());
+    cluster.nodes().refused(node, refusal);
     boolean isBusy = refusal.response().status() == 429;
     if (!isBusy) keyspace.bundles(bundle.kind()).onRefusal(refusal.response().status());
     lastRefusal = Optional.of(refusal.response());

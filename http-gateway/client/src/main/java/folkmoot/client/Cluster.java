@@ -39,6 +39,9 @@ final class Cluster {
 
   private static final int MAX_SHARED_WATCHES = 4096;
 
+  /** A node that keeps an attempt waiting for so long is asked whether it is ready. */
+  private static final Duration SLOW_ATTEMPT = Duration.ofSeconds(1);
+
   private final Transport transport;
   private final Threads threads;
   private final Duration timeout;
@@ -69,7 +72,7 @@ final class Cluster {
     this.room = new Room();
     this.bundles = new Bundles(this, transport);
     this.nodes =
-        new NodeChoice(transport.nodes(), (node, request) -> send(node, request, attemptTimeout()));
+        new NodeChoice(transport.nodes(), (node, request) -> within(attemptTimeout(), transport.send(node, request)), System::nanoTime);
   }
 
   Threads threads() {
@@ -164,27 +167,43 @@ final class Cluster {
   }
 
   CompletableFuture<Response> send(int node, Request request, Duration limit) {
-    return within(limit, transport.send(node, request));
+    return watched(node, limit, transport.send(node, request));
   }
 
   CompletableFuture<Response> send(
       int node, Bundle.Attempt attempt, Duration limit, Consumer<Bundle.Results> onResults) {
-    return within(limit, transport.send(node, attempt, onResults));
+    return watched(node, limit, transport.send(node, attempt, onResults));
   }
 
   CompletableFuture<Transport.Feed> openFeed(int node, Request request) {
     return within(attemptTimeout(), transport.open(node, request));
   }
 
+  /** Limits an attempt. New calls need not wait for its end to leave a node that is not ready. */
+  private <T> CompletableFuture<T> watched(int node, Duration limit, CompletableFuture<T> awaited) {
+    if (nodes.count() == 1 || limit.compareTo(SLOW_ATTEMPT) <= 0) return within(limit, awaited);
+    long beganNanos = System.nanoTime();
+    return unlessDone(
+        awaited,
+        SLOW_ATTEMPT,
+        () -> {
+          unlessDone(awaited, limit.minusNanos(System.nanoTime() - beganNanos), () -> giveUp(awaited, limit));
+          nodes.doubt(node);
+        });
+  }
+
   <T> CompletableFuture<T> within(Duration limit, CompletableFuture<T> awaited) {
-    Future<?> timer =
-        threads.timer(
-            limit,
-            () ->
-                awaited.completeExceptionally(
-                    new TimeoutException("nothing came for " + limit.toMillis() + " ms")));
+    return unlessDone(awaited, limit, () -> giveUp(awaited, limit));
+  }
+
+  private <T> CompletableFuture<T> unlessDone(CompletableFuture<T> awaited, Duration delay, Runnable task) {
+    Future<?> timer = threads.timer(delay, task);
     awaited.whenComplete((value, failure) -> timer.cancel(false));
     return awaited;
+  }
+
+  private static void giveUp(CompletableFuture<?> awaited, Duration limit) {
+    awaited.completeExceptionally(new TimeoutException("nothing came for " + limit.toMillis() + " ms"));
   }
 
   /**

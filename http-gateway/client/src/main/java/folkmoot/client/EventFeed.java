@@ -177,7 +177,7 @@ final class EventFeed implements Pages<EventFeed.Event>, Cluster.Open {
       cluster.nodes().failed(node);
       resume(FolkmootException.invalidAnswer(response.status(), problem.get().message()));
     } else if (AttemptResult.isTemporary(response.status())) {
-      cluster.nodes().refused(node, response);
+      cluster.nodes().refused(node, Refusal.of(response));
       resume(FolkmootException.of(response), backoff.next(response, cluster.nodes().count()));
     } else {
       fail(FolkmootException.of(response));

@@ -1,4 +1,5 @@
 package folkmoot.gateway.client;
+import folkmoot.gateway.RoundTrips;
 
 import folkmoot.gateway.Answer;
 import folkmoot.protocol.catalog.Keyspace;
@@ -29,6 +30,8 @@ public interface Coordination {
   HoldRules rules();
 
   SplitRules splits();
+
+  RoundTrips roundTrips();
 
   long nanos();
 

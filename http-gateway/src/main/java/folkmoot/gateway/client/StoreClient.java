@@ -67,6 +67,14 @@ public record StoreClient(
   }
 
   /**
+   * Returns the timeout for a request of this node itself, which has {@code usual} on a fast
+   * network. It allows for two attempts, since a write may first have to open a session.
+   */
+  public Duration timeout(Duration usual) {
+    return coordinator.roundTrips().forAttempts(usual, 2);
+  }
+
+  /**
    * Tells whether a batch or a transaction runs across partitions. Its answer is then a {@link
    * ClientReply.Ran} with the version 0.
    */

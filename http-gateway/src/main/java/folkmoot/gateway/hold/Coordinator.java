@@ -1,4 +1,5 @@
 package folkmoot.gateway.hold;
+import folkmoot.gateway.RoundTrips;
 
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.client.Coordination;
@@ -30,6 +31,7 @@ public final class Coordinator implements Coordination {
   private final HoldRules rules;
   private final SplitRules splits;
   private final LongSupplier nanoClock;
+  private final RoundTrips roundTrips;
   private final SplittableRandom random;
   private final HoldRenewals renewals;
 
@@ -41,10 +43,11 @@ public final class Coordinator implements Coordination {
   /**
    * @param seed differs between the starts of a node
    */
-  public Coordinator(HoldRules rules, SplitRules splits, LongSupplier nanoClock, long seed) {
+  public Coordinator(HoldRules rules, SplitRules splits, LongSupplier nanoClock, RoundTrips roundTrips, long seed) {
     this.rules = rules;
     this.splits = splits;
     this.nanoClock = nanoClock;
+    this.roundTrips = roundTrips;
     this.random = new SplittableRandom(seed);
     this.renewals = new HoldRenewals(nanoClock);
   }
@@ -72,6 +75,11 @@ public final class Coordinator implements Coordination {
   @Override
   public SplitRules splits() {
     return splits;
+  }
+
+  @Override
+  public RoundTrips roundTrips() {
+    return roundTrips;
   }
 
   @Override

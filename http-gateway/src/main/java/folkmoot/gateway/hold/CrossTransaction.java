@@ -175,7 +175,7 @@ final class CrossTransaction {
             byPartition.get(partition),
             isHome ? Optional.empty() : Optional.of(holdAt(byPartition.firstKey())),
             store.self(),
-            patienceMillis,
+            holdMillis(),
             coordinator.rules().hold().mayWait(isAskedAlone));
     submit(
         partition,
@@ -183,6 +183,11 @@ final class CrossTransaction {
             hold, concern, isAskedAlone ? Optional.of(ageMillis()) : Optional.empty()),
         options.withTimeout(left()).withToken(seen).withKey(isHome ? agedKey() : Optional.empty()),
         then);
+  }
+
+  /** The hold at the home must last until it is answered, and the others are, too. */
+  private int holdMillis() {
+    return (int) coordinator.roundTrips().forAttempts(Duration.ofMillis(patienceMillis), 2).toMillis();
   }
 
   private void onHeld(int partition, Answer answer) {

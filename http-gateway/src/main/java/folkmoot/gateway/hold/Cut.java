@@ -93,7 +93,11 @@ public final class Cut {
     private final List<Keyspace.Group> groups = keyspace.groups();
     private final long snapshot = store.coordinator().nextNonce();
     private final CutRule rule = store.coordinator().rules().cut();
-    private final RequestOptions whileFrozen = RequestOptions.of(Duration.ofMillis(limitMillis));
+
+    /** A freeze must last until all are answered, and its thaw has arrived. */
+    private final Duration limit = store.coordinator().roundTrips().forAttempts(Duration.ofMillis(limitMillis), 2);
+
+    private final RequestOptions whileFrozen = RequestOptions.of(limit);
 
     /** The freezes that no thaw has been sent for, by partition. */
     private final SortedMap<Integer, HoldId> freezes = new TreeMap<>();
@@ -129,7 +133,7 @@ public final class Cut {
         int partition = next;
         store.submit(
             groups.get(partition).id(),
-            new HoldCommand.Freeze(snapshot, limitMillis),
+            new HoldCommand.Freeze(snapshot, (int) limit.toMillis()),
             whileFrozen,
             answer -> onFrozen(partition, answer));
       }

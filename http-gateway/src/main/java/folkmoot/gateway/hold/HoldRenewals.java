@@ -69,11 +69,12 @@ final class HoldRenewals {
 
   private void renew(StoreClient store) {
     long now = nanoClock.getAsLong();
-    answeredNanos.values().removeIf(answered -> now - answered >= SILENCE.toNanos());
+    Duration silence = store.coordinator().roundTrips().forAttempts(SILENCE, 1);
+    answeredNanos.values().removeIf(answered -> now - answered >= silence.toNanos());
     SortedMap<String, List<HoldId>> byGroup = new TreeMap<>();
     for (Wait wait : waits.values()) {
       boolean isAlive =
-          now - wait.askedNanos() < SILENCE.toNanos() || answeredNanos.containsKey(wait.group());
+          now - wait.askedNanos() < silence.toNanos() || answeredNanos.containsKey(wait.group());
       if (!isAlive || now - wait.heldNanos() < INTERVAL.toNanos()) continue;
       for (HoldRef hold : wait.holds())
         byGroup.computeIfAbsent(hold.group(), first -> new ArrayList<>()).add(hold.id());
@@ -81,7 +82,7 @@ final class HoldRenewals {
     byGroup.forEach(
         (group, holds) ->
             store.submit(
-                group, new Renewal(holds).toCall(), RequestOptions.of(SILENCE), answer -> {}));
+                group, new Renewal(holds).toCall(), RequestOptions.of(silence), answer -> {}));
     isScheduled = false;
     schedule(store);
   }

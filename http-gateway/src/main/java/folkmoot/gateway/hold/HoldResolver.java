@@ -62,7 +62,7 @@ public final class HoldResolver {
     store.submit(
         home.group(),
         new HoldCommand.Resolve(home.id(), own),
-        RequestOptions.of(TIMEOUT),
+        RequestOptions.of(store.timeout(TIMEOUT)),
         answer -> {
           if (!(answer.clientReply().orElse(null) instanceof ClientReply.Ran ran)) {
             leave(own, List.of(home));
@@ -87,7 +87,7 @@ public final class HoldResolver {
             any -> {
               if (!finished.isEmpty())
                 store.submit(
-                    home, new HoldCommand.Forget(finished), RequestOptions.of(TIMEOUT), done -> {});
+                    home, new HoldCommand.Forget(finished), RequestOptions.of(store.timeout(TIMEOUT)), done -> {});
             });
     for (Decision decision : decisions)
       end(
@@ -118,7 +118,7 @@ public final class HoldResolver {
       store.submit(
           hold.group(),
           new HoldCommand.EndHold(hold.id(), branch),
-          RequestOptions.of(TIMEOUT).withToken(seen.without(hold.group())),
+          RequestOptions.of(store.timeout(TIMEOUT)).withToken(seen.without(hold.group())),
           answer -> all.count(answer.clientReply().orElse(null) instanceof ClientReply.Written));
   }
 

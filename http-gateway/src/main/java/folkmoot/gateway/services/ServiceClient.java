@@ -42,7 +42,7 @@ public record ServiceClient(
 
   /** Returns the time for a step whose failure a subscriber notices. An election fits into it. */
   Duration patience() {
-    return leaderWait.compareTo(TIMEOUT) > 0 ? leaderWait : TIMEOUT;
+    return store.timeout(leaderWait.compareTo(TIMEOUT) > 0 ? leaderWait : TIMEOUT);
   }
 
   Keyspace.Group group() {
@@ -81,7 +81,7 @@ public record ServiceClient(
 
   /** Tells the reply of the engine; empty if there is none. A write may have been applied then. */
   public void submit(Operation operation, Consumer<Optional<ClientReply>> reply) {
-    submit(group().id(), operation, TIMEOUT, reply);
+    submit(group().id(), operation, store.timeout(TIMEOUT), reply);
   }
 
   /** The same for any group. */

@@ -1,4 +1,5 @@
 package folkmoot.gateway.client;
+import folkmoot.gateway.RoundTrips;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -62,7 +63,7 @@ class FanOutTest {
           gateway.getRef(),
           new KeyspaceCache(FakeCatalog.TYPES),
           new FanOutBudget(2 * PARTITIONS, heapWithRoomForOnePage()),
-          new Coordinator(HoldRules.STANDARD, SplitRules.STANDARD, System::nanoTime, 1));
+          new Coordinator(HoldRules.STANDARD, SplitRules.STANDARD, System::nanoTime, RoundTrips.NONE, 1));
 
   @Test
   void theOrderOfTheAnswersDoesNotChangeThePage() {

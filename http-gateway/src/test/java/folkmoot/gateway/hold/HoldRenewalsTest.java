@@ -1,4 +1,5 @@
 package folkmoot.gateway.hold;
+import folkmoot.gateway.RoundTrips;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -24,7 +25,7 @@ class HoldRenewalsTest {
   private final List<Gateway.RunLater> timers = new ArrayList<>();
   private long nanos;
   private final Coordinator coordinator =
-      new Coordinator(HoldRules.STANDARD, SplitRules.STANDARD, () -> nanos, 1);
+      new Coordinator(HoldRules.STANDARD, SplitRules.STANDARD, () -> nanos, RoundTrips.NONE, 1);
   private final HoldRenewals renewals = coordinator.renewals();
   private final StoreClient store =
       new StoreClient(

@@ -1,4 +1,5 @@
 package folkmoot.gateway.http;
+import folkmoot.gateway.RoundTrips;
 
 import static folkmoot.gateway.TestSettings.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -151,6 +152,7 @@ final class GatewayServerFixture implements AutoCloseable {
                     engine::tell,
                     forwarder,
                     new AttemptAges(IdempotencyRule.strict(), () -> 0, () -> Release.FIRST_LEVEL),
+RoundTrips.NONE,
                     HoldRules.STANDARD,
                     SplitRules.STANDARD,
                     heap),
@@ -167,7 +169,7 @@ final class GatewayServerFixture implements AutoCloseable {
             gateway,
             keyspaces,
             new FanOutBudget(settings.limits().maxInFlight() / 2, heap),
-            new Coordinator(HoldRules.STANDARD, SplitRules.STANDARD, System::nanoTime, 1));
+            new Coordinator(HoldRules.STANDARD, SplitRules.STANDARD, System::nanoTime, RoundTrips.NONE, 1));
     services = new ServiceClient(store, watch -> {});
     ActorRef<CatalogRequest> catalog = kit.spawn(FakeCatalog.create(keyspaces, ready));
     ActorRef<WatchRequest> watching = kit.spawn(watches.create());

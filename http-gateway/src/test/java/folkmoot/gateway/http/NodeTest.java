@@ -1,4 +1,5 @@
 package folkmoot.gateway.http;
+import folkmoot.gateway.RoundTrips;
 
 import static folkmoot.gateway.TestSettings.PATIENCE;
 import static folkmoot.gateway.http.GatewayServerFixture.json;
@@ -184,7 +185,7 @@ class NodeTest {
                                   new Coordinator(
                                       HoldRules.STANDARD,
                                       SplitRules.STANDARD,
-                                      System::nanoTime,
+                                      System::nanoTime, RoundTrips.NONE,
                                       1)),
                               door.kit.<CatalogRequest>createTestProbe().getRef(),
                               door.kit.<WatchRequest>createTestProbe().getRef(),

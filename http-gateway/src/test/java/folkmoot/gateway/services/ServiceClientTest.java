@@ -1,4 +1,5 @@
 package folkmoot.gateway.services;
+import folkmoot.gateway.RoundTrips;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -41,7 +42,7 @@ class ServiceClientTest {
             gateway.getRef(),
             new KeyspaceCache(new EngineTypes(List.of())),
             new FanOutBudget(1, CountedHeap.smallest()),
-            new Coordinator(HoldRules.STANDARD, SplitRules.STANDARD, () -> 0, 1));
+            new Coordinator(HoldRules.STANDARD, SplitRules.STANDARD, () -> 0, RoundTrips.NONE, 1));
     Keyspace.Group group =
         new Keyspace.Group("feed.1.0", new TreeSet<>(List.of(new Voter("node-1", "disk-1"))));
     CompletionStage<Boolean> reaches =

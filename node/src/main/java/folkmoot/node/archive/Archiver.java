@@ -137,6 +137,11 @@ final class Archiver {
     after(Task.ROUND, rest, new BeginRound());
   }
 
+  /** Returns the timeout of a request to a partition. */
+  Duration timeout() {
+    return node.store().timeout(TIMEOUT);
+  }
+
   boolean isCurrent(Track track) {
     return track.equals(tracks.get(track.group));
   }

@@ -67,7 +67,7 @@ final class ImageCopy {
         .submit(
             track.group,
             read("", ReadLevel.STRONG),
-            RequestOptions.of(Archiver.TIMEOUT),
+            RequestOptions.of(archiver.timeout()),
             archiver.replyAs(SnapshotOpened::new));
   }
 

@@ -22,17 +22,19 @@ import java.util.function.Predicate;
 final class RecordedPoints {
   private static final String KEY = "archive";
 
-  /** A former leader must not overwrite the names of the next one. */
-  private static final RequestOptions HERE = RequestOptions.of(Archiver.TIMEOUT, false, "");
-
   private RecordedPoints() {}
+
+  /** A former leader must not overwrite the names of the next one. */
+  private static RequestOptions here(StoreClient store) {
+    return RequestOptions.of(store.timeout(Archiver.TIMEOUT), false, "");
+  }
 
   /** Writes the names before the next point is stored. {@link #allowsStoring} reads the answer. */
   static void add(
       StoreClient store, Optional<PointName> last, PointName next, Consumer<Answer> onAnswer) {
     String names = '"' + last.map(PointName::file).orElse("") + " " + next.file() + '"';
     Operation put = new Operation.Put(KEY, names.getBytes(UTF_8), new WriteConcern.Majority());
-    store.submit(Keyspace.SYSTEM, put, HERE, onAnswer);
+    store.submit(Keyspace.SYSTEM, put, here(store), onAnswer);
   }
 
   /**
@@ -47,7 +49,7 @@ final class RecordedPoints {
 
   /** Reads the names. {@link #takenOfTheseDisks} reads the answer. */
   static void read(StoreClient store, Consumer<Answer> onAnswer) {
-    store.submit(Keyspace.SYSTEM, new Operation.Read(KEY, ReadLevel.STRONG, 0), HERE, onAnswer);
+    store.submit(Keyspace.SYSTEM, new Operation.Read(KEY, ReadLevel.STRONG, 0), here(store), onAnswer);
   }
 
   /** Tells which points were taken of these disks. It is empty if the read has failed. */

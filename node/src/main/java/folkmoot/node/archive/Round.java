@@ -49,7 +49,6 @@ final class Round {
 
   private static final int KEYSPACES_AT_ONCE = 8;
   private static final int PARTITIONS_AT_ONCE = 32;
-  private static final RequestOptions POLL = RequestOptions.of(Archiver.TIMEOUT, true, Polls.TRACE);
   private static final Operation READ_CROSSING =
       new Operation.Scan(
           ExportRequest.first(0).with(ExportRequest.Purpose.CROSSING).asScan(), ReadLevel.STRONG);
@@ -117,7 +116,11 @@ final class Round {
   }
 
   private void readCatalog(Function<Answer, Archiver.Command> reply) {
-    node.store().submit(Keyspace.SYSTEM, Archive.READ_CATALOG, POLL, archiver.replyAs(reply));
+    node.store().submit(Keyspace.SYSTEM, Archive.READ_CATALOG, poll(), archiver.replyAs(reply));
+  }
+
+  private RequestOptions poll() {
+    return RequestOptions.of(archiver.timeout(), true, Polls.TRACE);
   }
 
   /** An archiver that sees a later term has been replaced, and so stores nothing more. */
@@ -178,7 +181,7 @@ final class Round {
         .submit(
             part.group.id(),
             READ_CROSSING,
-            part.track.hasFailedRead ? RequestOptions.of(Archiver.TIMEOUT) : POLL,
+            part.track.hasFailedRead ? RequestOptions.of(archiver.timeout()) : poll(),
             archiver.replyAs(answer -> new PartitionRead(part, answer, loop)));
   }
 
@@ -222,7 +225,7 @@ final class Round {
       Cut.withoutSnapshots(
           node.store(),
           keyspace,
-          Archiver.TIMEOUT,
+          archiver.timeout(),
           archiver.replyAs(thaws -> new CutEnded(keyspace.name(), thaws, loop)));
   }
 

@@ -75,7 +75,7 @@ final class Takeover {
     ActorRef<CatalogReply> replyTo =
         context.messageAdapter(CatalogReply.class, FormatAnswered::new);
     node.catalog()
-        .accept(new CatalogRequest.RaiseLevel(Format.ARCHIVE.level(), Archiver.TIMEOUT, replyTo));
+        .accept(new CatalogRequest.RaiseLevel(Format.ARCHIVE.level(), archiver.timeout(), replyTo));
   }
 
   private void onFormatAnswered(CatalogReply reply) {

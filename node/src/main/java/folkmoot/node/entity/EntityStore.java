@@ -95,7 +95,7 @@ record EntityStore(StoreClient client) {
       client.submit(
           group,
           new Operation.Read(keys.get(index), isStrong ? ReadLevel.STRONG : ReadLevel.EVENTUAL, 0),
-          RequestOptions.of(TIMEOUT, isStrong, isFresh ? "" : Polls.TRACE),
+          RequestOptions.of(client.timeout(TIMEOUT), isStrong, isFresh ? "" : Polls.TRACE),
           answer -> {
             answers.put(index, answer);
             if (answers.size() == keys.size()) then.accept(joined(answers.values()));
@@ -161,7 +161,7 @@ record EntityStore(StoreClient client) {
     client.submit(
         group,
         new Operation.Scan(range, isStrong ? ReadLevel.STRONG : ReadLevel.EVENTUAL),
-        RequestOptions.of(TIMEOUT, isStrong, isFresh ? "" : Polls.TRACE),
+        RequestOptions.of(client.timeout(TIMEOUT), isStrong, isFresh ? "" : Polls.TRACE),
         answer -> then.accept(reply(answer, ClientReply.Page.class)));
   }
 
@@ -195,6 +195,6 @@ record EntityStore(StoreClient client) {
 
   private void submit(
       String group, Operation operation, boolean mayForward, Consumer<Answer> then) {
-    client.submit(group, operation, RequestOptions.of(TIMEOUT, mayForward, ""), then);
+    client.submit(group, operation, RequestOptions.of(client.timeout(TIMEOUT), mayForward, ""), then);
   }
 }

@@ -1,4 +1,5 @@
 package folkmoot.node.entity;
+import folkmoot.gateway.client.StoreClient;
 
 import folkmoot.gateway.KeyspaceCache;
 import folkmoot.node.time.Clock;
@@ -51,7 +52,7 @@ final class FormatGate {
     this.level = level;
     keyspaces = parts.client().keyspaces();
     clock = parts.clock();
-    actor = parts.spawner().spawn(asking(parts.catalog()), "entity-format-" + level, Props.empty());
+    actor = parts.spawner().spawn(asking(parts.catalog(), parts.client()), "entity-format-" + level, Props.empty());
   }
 
   /** Starts the gates of these features. Those with the same level share one. */
@@ -77,7 +78,7 @@ final class FormatGate {
     actor.tell(new Raise(then));
   }
 
-  private Behavior<Command> asking(Consumer<CatalogRequest> catalog) {
+  private Behavior<Command> asking(Consumer<CatalogRequest> catalog, StoreClient store) {
     return Behaviors.setup(
         context -> {
           List<Runnable> waiting = new ArrayList<>();
@@ -86,7 +87,7 @@ final class FormatGate {
               command -> {
                 if (command instanceof Raise raise) {
                   if (waiting.isEmpty())
-                    catalog.accept(new CatalogRequest.RaiseLevel(level, TIMEOUT, replies));
+                    catalog.accept(new CatalogRequest.RaiseLevel(level, store.timeout(TIMEOUT), replies));
                   waiting.add(raise.then());
                 } else {
                   obstacle = Optional.of(obstacleIn(((Replied) command).reply()));

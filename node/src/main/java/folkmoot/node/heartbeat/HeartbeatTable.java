@@ -47,6 +47,7 @@ public final class HeartbeatTable implements PeerLiveness {
   private final ConcurrentMap<Voter, Peer> peers = new ConcurrentHashMap<>();
   private final long[] sentNanos = new long[REMEMBERED];
   private final ReplicaLists lists = new ReplicaLists();
+  private final RoundTripTimes roundTrips = new RoundTripTimes();
   private final long firstNumber;
   private volatile long beatNanos;
   private final BooleanSupplier isPauseNear;
@@ -110,6 +111,10 @@ public final class HeartbeatTable implements PeerLiveness {
     return lists;
   }
 
+  public RoundTripTimes roundTrips() {
+    return roundTrips;
+  }
+
   /** Returns when this node sent its latest heartbeat. */
   public long beatNanos() {
     return beatNanos;
@@ -140,6 +145,7 @@ public final class HeartbeatTable implements PeerLiveness {
     long gap = now - beatNanos;
     lists.beat(number, gap, gap > usualGapNanos, other -> isOlder(answeredNanos(other), 1));
     beatNanos = now;
+    roundTrips.onBeat(now);
     if (!lists.isEmpty() && isPauseNear.getAsBoolean()) warned = number;
     return number;
   }
@@ -181,7 +187,10 @@ public final class HeartbeatTable implements PeerLiveness {
     OptionalLong known = before == null ? OptionalLong.empty() : before.answeredNanos();
     long now = clock.nanos();
     lists.heard(voter, heartbeat.replicas(), before == null ? now : before.heardNanos());
-    peers.put(voter, new Peer(number, now, answered(heartbeat.echoed(), known), 0));
+    OptionalLong answered = answered(heartbeat.echoed(), known);
+    // An echo that is repeated says only that the node hears no more heartbeats.
+    if (!answered.equals(known)) roundTrips.onEcho(voter.nodeId(), answered.getAsLong(), now);
+    peers.put(voter, new Peer(number, now, answered, 0));
     Link link = links.get(voter.nodeId());
     if (link == null || link.life() != life(voter))
       links.put(voter.nodeId(), new Link(life(voter), new Silences(now)));

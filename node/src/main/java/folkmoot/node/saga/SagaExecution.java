@@ -142,7 +142,8 @@ final class SagaExecution {
     ActorRef<CatalogReply> replyTo =
         context.messageAdapter(CatalogReply.class, FormatAnswered::new);
     int level = Format.SAGAS_ACROSS_PARTITIONS.level();
-    dependencies.catalog().accept(new CatalogRequest.RaiseLevel(level, CATALOG_TIMEOUT, replyTo));
+    Duration timeout = dependencies.client().store().timeout(CATALOG_TIMEOUT);
+    dependencies.catalog().accept(new CatalogRequest.RaiseLevel(level, timeout, replyTo));
     return Behaviors.receive(Command.class)
         .onMessage(FormatAnswered.class, told -> onFormat(told.reply()))
         .build();

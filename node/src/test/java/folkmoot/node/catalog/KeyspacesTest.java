@@ -1,4 +1,5 @@
 package folkmoot.node.catalog;
+import folkmoot.gateway.RoundTrips;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -88,7 +89,7 @@ class KeyspacesTest {
                     gateway.getRef(),
                     cache,
                     new FanOutBudget(1, CountedHeap.smallest()),
-                    new Coordinator(HoldRules.STANDARD, SplitRules.STANDARD, System::nanoTime, 1)),
+                    new Coordinator(HoldRules.STANDARD, SplitRules.STANDARD, System::nanoTime, RoundTrips.NONE, 1)),
                 new EngineRouter(cache, List.of()),
                 kit.<GroupStorage.Command>createTestProbe().getRef(),
                 kit.<Watches.Command>createTestProbe().getRef(),

@@ -1,4 +1,5 @@
 package folkmoot.client.transport;
+import java.util.concurrent.TimeUnit;
 
 import folkmoot.client.transport.CallState.Next;
 import java.util.HashMap;
@@ -8,7 +9,8 @@ import java.util.Set;
 /**
  * Decides after each attempt whether a call is done, has failed, has an unknown outcome, or is sent
  * again, and which headers the next attempt has. The Java client, {@code moot} and the clients of
- * the simulator all ask this rule. They only choose nodes, send, pause and keep the deadline.
+ * the simulator all ask this rule. They only choose nodes, send, pause and keep the deadline. The rule
+ * also says what an error means for the node of the next calls.
  *
  * <p>A write is applied at most once, because a call that may be applied keeps its idempotency key,
  * its stamp and its bundle, and is not sent again if it has no key.
@@ -149,6 +151,34 @@ public interface RetryRule {
    */
   default boolean retriesWithoutAge() {
     return false;
+  }
+
+  /**
+   * Tells whether other calls keep away from a node that has given this error. One whose disk hangs
+   * uses up the time of each attempt, and may still call itself ready.
+   */
+  default boolean avoidsNode(AttemptResult error) {
+    return error.status() == 504 && !error.code().equals("idempotency_key_forgotten");
+  }
+
+  /**
+   * Tells whether a client asks a node that has given this error if it is ready. The error alone
+   * may be about a key or a partition, and then other calls do best to stay.
+   */
+  default boolean doubtsNode(AttemptResult error) {
+    return error.status() >= 500;
+  }
+
+  /**
+   * Returns for how long calls keep away from a node that has failed: a second, and up to 16 s if
+   * it fails again soon after each return.
+   *
+   * @param lastNanos the result after its last failure, or 0
+   * @param usedNanos for how long it has had calls again
+   */
+  default long avoidNanos(long lastNanos, long usedNanos) {
+    long second = TimeUnit.SECONDS.toNanos(1);
+    return usedNanos > 60 * second ? second : Math.max(second, Math.min(2 * lastNanos, 16 * second));
   }
 
   /**

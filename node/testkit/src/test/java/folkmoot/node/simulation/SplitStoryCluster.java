@@ -91,6 +91,11 @@ class SplitStoryCluster extends SimulatedCluster {
   /** The nodes have these settings from their next start on. */
   RaftSettings.Snapshots snapshots = RaftSettings.Snapshots.DEFAULT;
 
+  RaftSettings.Timing timing = Conditions.TIMING;
+
+  /** Only frames cross a narrow link. */
+  boolean sendsFrames;
+
   /** All nodes expect a long pause of the garbage collector. */
   boolean warnsOfPauses;
 
@@ -388,7 +393,7 @@ class SplitStoryCluster extends SimulatedCluster {
 
   @Override
   SimulatedEnvironment environment(SimulatedMachine machine) {
-    return new SimulatedEnvironment(machine, world, rulesOf(machine), false) {
+    return new SimulatedEnvironment(machine, world, rulesOf(machine), sendsFrames) {
       @Override
       public ReplicaObserver raftObserver(Keyspace.Group group) {
         return observer(machine, group.id());
@@ -408,7 +413,7 @@ class SplitStoryCluster extends SimulatedCluster {
       public Settings settings() {
         Settings usual = super.settings();
         return new Settings(
-            new RaftEngine.Settings(Conditions.TIMING, LIMITS, MEMORY, snapshots),
+            new RaftEngine.Settings(timing, LIMITS, MEMORY, snapshots),
             new JournalSettings(1 << 20, 256 << 10),
             WatchSettings.DEFAULT,
             usual.placement(),
