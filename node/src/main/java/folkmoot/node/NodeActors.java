@@ -1,6 +1,8 @@
 package folkmoot.node;
 import folkmoot.protocol.raft.Fitness;
 import folkmoot.node.health.NodeHealth;
+import folkmoot.node.heartbeat.RoundTripTimes;
+import folkmoot.gateway.RoundTrips;
 
 import folkmoot.gateway.AttemptAges;
 import folkmoot.gateway.Gateway;
@@ -217,6 +219,7 @@ public final class NodeActors {
                 environment.rules().holds(),
                 environment.rules().splits(),
                 environment.clock()::nanos,
+                roundTrips(),
                 life));
     resolver = new HoldResolver(client);
     sagaMeters = new SagaMeters(environment.meters());
@@ -327,6 +330,7 @@ public final class NodeActors {
                     environment.rules().raft().idempotency(),
                     heartbeatTable::heldHereNanos,
                     keyspaces::level),
+                roundTrips(),
                 holds,
                 environment.rules().splits(),
                 environment.heap()),
@@ -334,6 +338,11 @@ public final class NodeActors {
             requestNumbers::incrementAndGet,
             environment.meters()),
         "gateway");
+  }
+
+  private RoundTrips roundTrips() {
+    RoundTripTimes times = heartbeatTable.roundTrips();
+    return new RoundTrips(environment.rules().roundTrips(), times::nanosTo, times::longestNanos);
   }
 
   /**

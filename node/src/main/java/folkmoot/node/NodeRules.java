@@ -1,6 +1,7 @@
 package folkmoot.node;
 import folkmoot.protocol.raft.FitnessRules;
 import folkmoot.protocol.catalog.CatalogWriteRule;
+import folkmoot.protocol.client.RoundTripRule;
 
 import folkmoot.node.journal.JournalRule;
 import folkmoot.protocol.Rules;
@@ -27,6 +28,7 @@ public record NodeRules(
     FailoverRule failover,
     BackOffRule backOff,
     FitnessRules fitness,
+    RoundTripRule roundTrips,
     JournalRule journal,
     CatalogRule catalog,
     CatalogWriteRule catalogWrites,
@@ -47,6 +49,7 @@ public record NodeRules(
           FailoverRule.inTurn(),
           BackOffRule.DOUBLING,
           FitnessRules.STANDARD,
+          RoundTripRule.STANDARD,
           JournalRule.strict(),
           CatalogRule.strict(),
           CatalogWriteRule.STANDARD,

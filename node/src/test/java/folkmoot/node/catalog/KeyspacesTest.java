@@ -1,5 +1,9 @@
 package folkmoot.node.catalog;
+<<<<<<< HEAD
 import folkmoot.protocol.catalog.CatalogWriteRule;
+=======
+import folkmoot.gateway.RoundTrips;
+>>>>>>> part-clients
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -90,7 +94,7 @@ class KeyspacesTest {
 gateway,
                     cache,
                     new FanOutBudget(1, CountedHeap.smallest()),
-                    new Coordinator(HoldRules.STANDARD, SplitRules.STANDARD, System::nanoTime, 1)),
+                    new Coordinator(HoldRules.STANDARD, SplitRules.STANDARD, System::nanoTime, RoundTrips.NONE, 1)),
                 new EngineRouter(cache, List.of()),
                 kit.<GroupStorage.Command>createTestProbe().getRef(),
                 kit.<Watches.Command>createTestProbe().getRef(),
