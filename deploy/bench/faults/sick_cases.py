@@ -5,7 +5,7 @@ import time
 
 from clusters import systems
 from faults.sick_client import KEYS, VALUE_BYTES
-from faults.sick_cluster import STARVED, SickCluster, name_of
+from faults.sick_cluster import STARVED, SickCluster, name_of, patiently
 from faults.sick_figures import BASELINE_SECONDS, Illness, least_numbers
 from faults.sick_report import Calm, Case, Probes, Record, Recovery
 from harness.command import say
@@ -69,7 +69,7 @@ def candidates(cluster: SickCluster, case: Case) -> list[int]:
     nodes = sorted(range(cluster.nodes), key=lambda node: cluster.cured[node])
     if case.leads is None:
         return nodes
-    leader = cluster.leaders(keyspace_of(case))[0]
+    leader = patiently("the leader", lambda: cluster.leaders(keyspace_of(case))[0])
     return [node for node in nodes if leader and (name_of(node) == leader) == case.leads]
 
 
@@ -125,6 +125,10 @@ def run_calm(cluster: SickCluster, name: str, options: argparse.Namespace) -> Ca
     disks = cluster.ill("slow-syncs", *range(cluster.nodes)) if name == SLOW_DISKS else contextlib.nullcontext()
     with cluster.probed(0) as probes, disks:
         figures = load.run(cluster, options.seconds)
-    is_counted = HAND_OVERS.encode() in cluster.get(0, "/metrics")[1]
     return Calm(name, figures["answers"] - figures["not2xx"], figures["not2xx"],
-                int(cluster.counted(HAND_OVERS)) if is_counted else None, cluster.elections() - elections, probes)
+                patiently("the metrics", lambda: hand_overs(cluster)),
+                patiently("the metrics", cluster.elections) - elections, probes)
+
+
+def hand_overs(cluster: SickCluster) -> int | None:
+    return int(cluster.counted(HAND_OVERS)) if HAND_OVERS.encode() in cluster.get(0, "/metrics")[1] else None

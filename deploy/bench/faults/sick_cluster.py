@@ -34,6 +34,18 @@ def name_of(node: int) -> str:
     return f"node-{node + 1}"
 
 
+def patiently(what: str, ask: Callable[[], Value]) -> Value:
+    """Asks until there is an answer, since nodes may still be working off a load."""
+    answers: list[Value] = []
+
+    def is_answered() -> bool:
+        answers.append(ask())
+        return True
+
+    systems.await_true(what, is_answered)
+    return answers[0]
+
+
 @contextlib.contextmanager
 def repeated(*steps: Callable[[], object], pause: float) -> Iterator[None]:
     """Repeats each step on a thread of its own until the block ends."""
