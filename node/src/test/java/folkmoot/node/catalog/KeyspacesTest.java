@@ -1,9 +1,6 @@
 package folkmoot.node.catalog;
-<<<<<<< HEAD
 import folkmoot.protocol.catalog.CatalogWriteRule;
-=======
 import folkmoot.gateway.RoundTrips;
->>>>>>> part-clients
 
 import static org.assertj.core.api.Assertions.assertThat;
 
