@@ -1,5 +1,4 @@
 package folkmoot.gateway;
-import folkmoot.protocol.placement.DamagedSurvivor;
 
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.InvalidSetting;
@@ -19,6 +18,7 @@ import folkmoot.protocol.engine.crdt.CrdtStrategy;
 import folkmoot.protocol.engine.pbft.PbftStrategy;
 import folkmoot.protocol.engine.quorum.QuorumStrategy;
 import folkmoot.protocol.engine.raft.RaftStrategy;
+import folkmoot.protocol.placement.DamagedSurvivor;
 import folkmoot.protocol.raft.Voter;
 import java.util.ArrayList;
 import java.util.List;
@@ -107,7 +107,9 @@ public final class FakeCatalog {
               List.of(
                   CatalogReply.Survivor.of("system", SITES.first().voter(), 7),
                   CatalogReply.Survivor.none("cache.2.0", Optional.empty()),
-CatalogReply.Survivor.none("orders.3.0", Optional.of(new DamagedSurvivor("node-1", Optional.of("node-2"))))))
+                  CatalogReply.Survivor.none(
+                      "orders.3.0",
+                      Optional.of(new DamagedSurvivor("node-1", Optional.of("node-2"))))))
           : change(recover.lost().first(), false);
     if (request instanceof CatalogRequest.ShowNodes) return nodes(List.of());
     if (request instanceof CatalogRequest.AddNode add) return change(add.nodeId(), true);

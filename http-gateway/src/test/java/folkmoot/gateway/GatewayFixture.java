@@ -54,7 +54,7 @@ abstract class GatewayFixture {
                   engine.getRef()::tell,
                   forwarder.getRef(),
                   new AttemptAges(IdempotencyRule.strict(), heldNanos::get, formatLevel::get),
-RoundTrips.NONE,
+                  RoundTrips.NONE,
                   HoldRules.STANDARD,
                   SplitRules.STANDARD,
                   heap),

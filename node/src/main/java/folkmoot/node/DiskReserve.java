@@ -1,5 +1,4 @@
 package folkmoot.node;
-import java.util.function.LongSupplier;
 
 import folkmoot.gateway.KeyspaceCache;
 import folkmoot.node.engine.Engine;
@@ -22,6 +21,7 @@ import folkmoot.protocol.store.Growth;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.BehaviorInterceptor;
 import org.apache.pekko.actor.typed.TypedActorContext;
@@ -49,7 +49,8 @@ final class DiskReserve {
   }
 
   static DiskReserve of(NodeEnvironment node) {
-    DiskReserve reserve = new DiskReserve(node.disk(), node.settings().journal().reserveBytes(), node.clock());
+    DiskReserve reserve =
+        new DiskReserve(node.disk(), node.settings().journal().reserveBytes(), node.clock());
     reserve.measuredElsewhere = node.lastUsableBytes();
     return reserve;
   }

@@ -1,5 +1,4 @@
 package folkmoot.node;
-import java.util.function.LongSupplier;
 
 import folkmoot.gateway.GatewaySettings;
 import folkmoot.gateway.outgoing.ParticipantClient;
@@ -40,6 +39,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.typed.ActorSystem;

@@ -1,12 +1,11 @@
 package folkmoot.node;
-import folkmoot.protocol.raft.FitnessRules;
-import folkmoot.protocol.catalog.CatalogWriteRule;
-import folkmoot.protocol.client.RoundTripRule;
 
 import folkmoot.node.journal.JournalRule;
 import folkmoot.protocol.Rules;
 import folkmoot.protocol.archive.ArchiveRule;
 import folkmoot.protocol.catalog.CatalogRule;
+import folkmoot.protocol.catalog.CatalogWriteRule;
+import folkmoot.protocol.client.RoundTripRule;
 import folkmoot.protocol.health.HangingDiskRule;
 import folkmoot.protocol.hold.HoldRules;
 import folkmoot.protocol.load.LoadRule;
@@ -16,6 +15,7 @@ import folkmoot.protocol.placement.RemovalRule;
 import folkmoot.protocol.quorum.QuorumRules;
 import folkmoot.protocol.raft.BackOffRule;
 import folkmoot.protocol.raft.FailoverRule;
+import folkmoot.protocol.raft.FitnessRules;
 import folkmoot.protocol.raft.MembershipRules;
 import folkmoot.protocol.raft.RaftRules;
 import folkmoot.protocol.saga.SagaRules;

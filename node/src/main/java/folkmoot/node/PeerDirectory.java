@@ -1,6 +1,4 @@
 package folkmoot.node;
-import folkmoot.protocol.raft.Fitness;
-import folkmoot.node.health.NodeHealth;
 
 import folkmoot.crdt.ReplicaId;
 import folkmoot.gateway.PeerLocations;
@@ -19,6 +17,7 @@ import folkmoot.protocol.Release;
 import folkmoot.protocol.archive.ArchiveRule;
 import folkmoot.protocol.membership.RepairOffer;
 import folkmoot.protocol.membership.Speaks;
+import folkmoot.protocol.raft.Fitness;
 import folkmoot.protocol.raft.Voter;
 import java.time.Duration;
 import java.util.List;

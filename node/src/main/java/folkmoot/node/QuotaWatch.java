@@ -10,7 +10,10 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps the free space of the {@link QuotaDisk} up to date, and tells it and the health of the node when any engine finds no room. */
+/**
+ * Keeps the free space of the {@link QuotaDisk} up to date, and tells it and the health of the node
+ * when any engine finds no room.
+ */
 final class QuotaWatch {
   record Look() {}
 

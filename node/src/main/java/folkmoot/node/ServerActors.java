@@ -206,7 +206,11 @@ final class ServerActors implements NodeActors.Guardian {
                 pluginStrategies,
                 entities().table()::own,
                 entities().table()::ownDetails,
-                speaks -> node.peers.withOwnHold(speaks).withDisk(node.diskUse()).withFitness(node.fitness()),
+                speaks ->
+                    node.peers
+                        .withOwnHold(speaks)
+                        .withDisk(node.diskUse())
+                        .withFitness(node.fitness()),
                 environment.repairOffer()),
             data.identity(),
             node.transport,
@@ -236,8 +240,8 @@ final class ServerActors implements NodeActors.Guardian {
                 node.sendBudget,
                 node.heartbeatTable,
                 environment.disk()::takeSyncTimes,
- node.health,
- node.disk::receivedBytes,
+                node.health,
+                node.disk::receivedBytes,
                 node.sagaMeters::stuck,
                 entities()::report,
                 findings::first,

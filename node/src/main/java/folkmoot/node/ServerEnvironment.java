@@ -1,8 +1,6 @@
 package folkmoot.node;
-import java.lang.management.ManagementFactory;
-import com.sun.management.OperatingSystemMXBean;
-import java.util.function.LongSupplier;
 
+import com.sun.management.OperatingSystemMXBean;
 import folkmoot.gateway.GatewaySettings;
 import folkmoot.gateway.metrics.PrometheusMeters;
 import folkmoot.gateway.outgoing.ParticipantClient;
@@ -34,6 +32,7 @@ import folkmoot.protocol.catalog.NodeLocation;
 import folkmoot.protocol.entity.EntityRules;
 import folkmoot.protocol.heap.Heap;
 import folkmoot.protocol.membership.RepairOffer;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
@@ -41,6 +40,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.typed.ActorSystem;

@@ -159,7 +159,8 @@ public final class HttpConnection implements Closeable {
    * @param silence for each wait on the stream
    * @return the answer if it is no stream
    */
-  public Optional<HttpAnswer> follow(String target, Duration patience, Duration silence, Predicate<String> lines)
+  public Optional<HttpAnswer> follow(
+      String target, Duration patience, Duration silence, Predicate<String> lines)
       throws IOException {
     ResponseReader.Head head = begin("GET", target, new byte[0], patience, Map.of());
     if (head.status() != 200 || !AnswerCheck.isOfNode(head.headers()))

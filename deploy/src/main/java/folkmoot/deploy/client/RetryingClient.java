@@ -177,8 +177,8 @@ public final class RetryingClient implements Closeable {
   }
 
   /**
-   * Makes one attempt without an idempotency key. Without an answer, or after a server error, the next goes to
-   * another node. It returns after the pause that the answer asks for.
+   * Makes one attempt without an idempotency key. Without an answer, or after a server error, the
+   * next goes to another node. It returns after the pause that the answer asks for.
    */
   public Delivery once(String method, String path, byte[] body) {
     return once(method, path, body, Map.of());

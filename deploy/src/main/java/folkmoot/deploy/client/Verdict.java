@@ -1,11 +1,11 @@
 package folkmoot.deploy.client;
-import folkmoot.client.transport.RetryRule;
-import folkmoot.client.transport.Repeat;
-import folkmoot.client.transport.CallStamps;
-import folkmoot.client.transport.CallState.Next;
-import folkmoot.client.transport.CallState;
 
 import folkmoot.client.transport.AttemptResult;
+import folkmoot.client.transport.CallStamps;
+import folkmoot.client.transport.CallState;
+import folkmoot.client.transport.CallState.Next;
+import folkmoot.client.transport.Repeat;
+import folkmoot.client.transport.RetryRule;
 import folkmoot.deploy.terminal.ExitCode;
 import java.util.List;
 
@@ -33,7 +33,6 @@ public final class Verdict {
     CallState call = CallState.first(write ? Repeat.NEVER : Repeat.READ);
     return RetryRule.OF_MOOT.after(call, answer.result(), CallStamps.NONE).next() == Next.AGAIN;
   }
-
 
   /** Tells whether a refusal is about the key or the value, so that others may still be taken. */
   public static boolean isAboutData(HttpAnswer refusal) {

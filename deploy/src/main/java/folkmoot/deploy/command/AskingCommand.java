@@ -1,10 +1,10 @@
 package folkmoot.deploy.command;
-import folkmoot.deploy.client.FailedNodes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import folkmoot.deploy.client.ClusterClient;
 import folkmoot.deploy.client.ClusterClient.Reply;
+import folkmoot.deploy.client.FailedNodes;
 import folkmoot.deploy.client.HttpAnswer;
 import folkmoot.deploy.client.Verdict;
 import folkmoot.deploy.cluster.Cluster;

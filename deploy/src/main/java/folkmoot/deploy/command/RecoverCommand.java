@@ -83,12 +83,14 @@ final class RecoverCommand extends MovingCommand {
 
   /** The move of a damaged group does not end, although it may have a majority by the catalog. */
   private void awaitCopies(List<String> lost, Map<String, JsonNode> groups, Terminal terminal) {
-    List<String> damaged = groups.keySet().stream().filter(id -> isDamaged(groups.get(id))).toList();
+    List<String> damaged =
+        groups.keySet().stream().filter(id -> isDamaged(groups.get(id))).toList();
     List<String> leaving = damaged.isEmpty() ? lost : List.of();
     if (awaitMoves(leaving, group -> !damaged.contains(group), terminal).isEmpty()) return;
     if (!damaged.isEmpty())
       throw Failure.of(
-          ExitCode.PRECONDITION, "damage keeps these groups from going on: " + String.join(", ", damaged));
+          ExitCode.PRECONDITION,
+          "damage keeps these groups from going on: " + String.join(", ", damaged));
     terminal.say("all groups have their copies");
   }
 

@@ -1,6 +1,6 @@
 package folkmoot.deploy.command;
-import folkmoot.client.transport.AttemptResult;
 
+import folkmoot.client.transport.AttemptResult;
 import folkmoot.deploy.client.ClusterClient.Reply;
 import folkmoot.deploy.client.HttpAnswer;
 import folkmoot.deploy.client.HttpConnection;

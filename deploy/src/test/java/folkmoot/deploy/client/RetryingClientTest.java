@@ -1,9 +1,9 @@
 package folkmoot.deploy.client;
-import folkmoot.deploy.cluster.ClusterNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.deploy.StubNode;
+import folkmoot.deploy.cluster.ClusterNode;
 import folkmoot.deploy.terminal.ExitCode;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -149,12 +149,17 @@ class MembershipCommandsTest extends TwoStubs {
 
   @Test
   void aRecoveryNamesADamagedCopyInsteadOfAskingToDropItsKeyspace() {
-    Answer damaged = answer(200, "{'groups':[{'group':'orders.1.0','survivor':null,'damagedCopy':'node-1',"
-        + "'olderCopy':'node-2','advice':'Save what is intact'}]}");
+    Answer damaged =
+        answer(
+            200,
+            "{'groups':[{'group':'orders.1.0','survivor':null,'damagedCopy':'node-1',"
+                + "'olderCopy':'node-2','advice':'Save what is intact'}]}");
     play(damaged);
 
     assertThat(shell.run("recover", "--lost", "n3", "--preview")).isZero();
-    assertThat(shell.out()).containsPattern("orders.1.0 +none: damaged on node-1").doesNotContain("drop");
+    assertThat(shell.out())
+        .containsPattern("orders.1.0 +none: damaged on node-1")
+        .doesNotContain("drop");
     assertThat(shell.err()).contains("Save what is intact");
 
     play(damaged, damaged, MOVING);

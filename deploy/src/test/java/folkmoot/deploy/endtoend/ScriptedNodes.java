@@ -46,7 +46,9 @@ final class ScriptedNodes implements AutoCloseable {
           "/health/live",
           exchange -> (node == 1 ? insteadOfFirst.orElse(live) : live).handle(exchange));
       HttpHandler notReady = refusal(503, "not_ready");
-      server.createContext("/health/ready", exchange -> (node == 1 && !isFirstReady ? notReady : live).handle(exchange));
+      server.createContext(
+          "/health/ready",
+          exchange -> (node == 1 && !isFirstReady ? notReady : live).handle(exchange));
       server.createContext(
           "/v1",
           exchange -> {
@@ -67,7 +69,8 @@ final class ScriptedNodes implements AutoCloseable {
                     exchange.getRequestHeaders(),
                     System.nanoTime()));
             if (node == 1 && illnessOfFirst.isPresent()) illnessOfFirst.get().handle(exchange);
-            else (script.isEmpty() ? refusal(400, "end_of_script") : script.remove()).handle(exchange);
+            else
+              (script.isEmpty() ? refusal(400, "end_of_script") : script.remove()).handle(exchange);
           });
       server.start();
       servers.add(server);

@@ -171,7 +171,12 @@ class SickNodeClientsIT {
     void typedLock() {
       nodes.play(GRANT, GRANT);
       try (FolkmootClient client = typed()) {
-        client.lock("a", "me", Duration.ofHours(1), Duration.ZERO).join().orElseThrow().release().join();
+        client
+            .lock("a", "me", Duration.ofHours(1), Duration.ZERO)
+            .join()
+            .orElseThrow()
+            .release()
+            .join();
       }
       assertThat(asked()).startsWith(1, 2).endsWith(2);
     }

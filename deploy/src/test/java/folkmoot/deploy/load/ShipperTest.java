@@ -23,7 +23,8 @@ class ShipperTest {
       List<ClusterNode> nodes = List.of(sick.as("node-1", home), sound.as("node-2", home));
       try (RetryingClient client =
           new RetryingClient(nodes, 0, Duration.ofMinutes(1), "load", perhapsApplied -> {})) {
-        assertThat(new Shipper(Destination.DEFAULT, client).refusedOf(List.of(part("a"), part("b"))))
+        assertThat(
+                new Shipper(Destination.DEFAULT, client).refusedOf(List.of(part("a"), part("b"))))
             .isEmpty();
       }
       assertThat(sick.asked()).extracting(StubNode.Asked::path).containsExactly("/v1/multi");

@@ -72,7 +72,10 @@ final class Cluster {
     this.room = new Room();
     this.bundles = new Bundles(this, transport);
     this.nodes =
-        new NodeChoice(transport.nodes(), (node, request) -> within(attemptTimeout(), transport.send(node, request)), System::nanoTime);
+        new NodeChoice(
+            transport.nodes(),
+            (node, request) -> within(attemptTimeout(), transport.send(node, request)),
+            System::nanoTime);
   }
 
   Threads threads() {
@@ -187,7 +190,10 @@ final class Cluster {
         awaited,
         SLOW_ATTEMPT,
         () -> {
-          unlessDone(awaited, limit.minusNanos(System.nanoTime() - beganNanos), () -> giveUp(awaited, limit));
+          unlessDone(
+              awaited,
+              limit.minusNanos(System.nanoTime() - beganNanos),
+              () -> giveUp(awaited, limit));
           nodes.doubt(node);
         });
   }
@@ -196,14 +202,16 @@ final class Cluster {
     return unlessDone(awaited, limit, () -> giveUp(awaited, limit));
   }
 
-  private <T> CompletableFuture<T> unlessDone(CompletableFuture<T> awaited, Duration delay, Runnable task) {
+  private <T> CompletableFuture<T> unlessDone(
+      CompletableFuture<T> awaited, Duration delay, Runnable task) {
     Future<?> timer = threads.timer(delay, task);
     awaited.whenComplete((value, failure) -> timer.cancel(false));
     return awaited;
   }
 
   private static void giveUp(CompletableFuture<?> awaited, Duration limit) {
-    awaited.completeExceptionally(new TimeoutException("nothing came for " + limit.toMillis() + " ms"));
+    awaited.completeExceptionally(
+        new TimeoutException("nothing came for " + limit.toMillis() + " ms"));
   }
 
   /**

@@ -80,7 +80,8 @@ final class NodeChoice {
       int count,
       BiFunction<Integer, Request, CompletableFuture<Response>> send,
       LongSupplier nanoClock) {
-    this.nodes = IntStream.range(0, count).mapToObj(any -> new Node(nanoClock.getAsLong())).toList();
+    this.nodes =
+        IntStream.range(0, count).mapToObj(any -> new Node(nanoClock.getAsLong())).toList();
     this.send = send;
     this.nanoClock = nanoClock;
   }
@@ -157,11 +158,13 @@ final class NodeChoice {
     send.apply(node, PROBE)
         .thenAccept(
             live -> {
-              if (!live.isOk() || AnswerCheck.problem("GET", PROBE.path(), live).isPresent()) return;
+              if (!live.isOk() || AnswerCheck.problem("GET", PROBE.path(), live).isPresent())
+                return;
               learnId(node, live.header("X-Served-By"));
               send.apply(node, READINESS)
                   .thenAccept(
-                      ready -> nodes.get(node).onProbed(stateIn(ready), began, nanoClock.getAsLong()));
+                      ready ->
+                          nodes.get(node).onProbed(stateIn(ready), began, nanoClock.getAsLong()));
             });
   }
 

@@ -1,7 +1,7 @@
 package folkmoot.gateway.client;
-import folkmoot.gateway.RoundTrips;
 
 import folkmoot.gateway.Answer;
+import folkmoot.gateway.RoundTrips;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.hold.HoldRules;

@@ -1,7 +1,7 @@
 package folkmoot.gateway.hold;
-import folkmoot.gateway.RoundTrips;
 
 import folkmoot.gateway.Answer;
+import folkmoot.gateway.RoundTrips;
 import folkmoot.gateway.client.Coordination;
 import folkmoot.gateway.client.RequestOptions;
 import folkmoot.gateway.client.StoreClient;
@@ -43,7 +43,12 @@ public final class Coordinator implements Coordination {
   /**
    * @param seed differs between the starts of a node
    */
-  public Coordinator(HoldRules rules, SplitRules splits, LongSupplier nanoClock, RoundTrips roundTrips, long seed) {
+  public Coordinator(
+      HoldRules rules,
+      SplitRules splits,
+      LongSupplier nanoClock,
+      RoundTrips roundTrips,
+      long seed) {
     this.rules = rules;
     this.splits = splits;
     this.nanoClock = nanoClock;

@@ -187,7 +187,8 @@ final class CrossTransaction {
 
   /** The hold at the home must last until it is answered, and the others are, too. */
   private int holdMillis() {
-    return (int) coordinator.roundTrips().forAttempts(Duration.ofMillis(patienceMillis), 2).toMillis();
+    return (int)
+        coordinator.roundTrips().forAttempts(Duration.ofMillis(patienceMillis), 2).toMillis();
   }
 
   private void onHeld(int partition, Answer answer) {

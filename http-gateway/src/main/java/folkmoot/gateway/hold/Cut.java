@@ -95,7 +95,8 @@ public final class Cut {
     private final CutRule rule = store.coordinator().rules().cut();
 
     /** A freeze must last until all are answered, and its thaw has arrived. */
-    private final Duration limit = store.coordinator().roundTrips().forAttempts(Duration.ofMillis(limitMillis), 2);
+    private final Duration limit =
+        store.coordinator().roundTrips().forAttempts(Duration.ofMillis(limitMillis), 2);
 
     private final RequestOptions whileFrozen = RequestOptions.of(limit);
 
@@ -211,7 +212,10 @@ public final class Cut {
           renewal -> {
             boolean isOpen = renewal.isOpen();
             if (!isOpen) id.close(store, keyspace, whileFrozen.timeout(), () -> {});
-            caller.accept(isOpen ? new Taken(id, pause.toMillis()) : new Failed(renewal.refusal().orElse(NO_SNAPSHOT)));
+            caller.accept(
+                isOpen
+                    ? new Taken(id, pause.toMillis())
+                    : new Failed(renewal.refusal().orElse(NO_SNAPSHOT)));
           });
     }
 

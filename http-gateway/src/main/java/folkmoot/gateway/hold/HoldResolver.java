@@ -87,7 +87,10 @@ public final class HoldResolver {
             any -> {
               if (!finished.isEmpty())
                 store.submit(
-                    home, new HoldCommand.Forget(finished), RequestOptions.of(store.timeout(TIMEOUT)), done -> {});
+                    home,
+                    new HoldCommand.Forget(finished),
+                    RequestOptions.of(store.timeout(TIMEOUT)),
+                    done -> {});
             });
     for (Decision decision : decisions)
       end(

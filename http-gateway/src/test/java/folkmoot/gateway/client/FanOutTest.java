@@ -1,5 +1,4 @@
 package folkmoot.gateway.client;
-import folkmoot.gateway.RoundTrips;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,6 +7,7 @@ import folkmoot.gateway.CountedHeap;
 import folkmoot.gateway.FakeCatalog;
 import folkmoot.gateway.Gateway;
 import folkmoot.gateway.KeyspaceCache;
+import folkmoot.gateway.RoundTrips;
 import folkmoot.gateway.hold.Coordinator;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceSettings;
@@ -63,7 +63,8 @@ class FanOutTest {
           gateway.getRef(),
           new KeyspaceCache(FakeCatalog.TYPES),
           new FanOutBudget(2 * PARTITIONS, heapWithRoomForOnePage()),
-          new Coordinator(HoldRules.STANDARD, SplitRules.STANDARD, System::nanoTime, RoundTrips.NONE, 1));
+          new Coordinator(
+              HoldRules.STANDARD, SplitRules.STANDARD, System::nanoTime, RoundTrips.NONE, 1));
 
   @Test
   void theOrderOfTheAnswersDoesNotChangeThePage() {

@@ -1,11 +1,11 @@
 package folkmoot.gateway.hold;
-import folkmoot.gateway.RoundTrips;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.gateway.CountedHeap;
 import folkmoot.gateway.Gateway;
 import folkmoot.gateway.KeyspaceCache;
+import folkmoot.gateway.RoundTrips;
 import folkmoot.gateway.client.FanOutBudget;
 import folkmoot.gateway.client.StoreClient;
 import folkmoot.protocol.client.Operation;

@@ -27,6 +27,7 @@ class CutRoutesTest {
     String timeout = "?timeout=" + millis;
     return List.of(
         node.get(path + "/export" + timeout + "&cut=" + cut).statusCode(),
-        node.send("POST", path + "/cuts/renew" + timeout, "{\"cut\":\"" + cut + "\"}").statusCode());
+        node.send("POST", path + "/cuts/renew" + timeout, "{\"cut\":\"" + cut + "\"}")
+            .statusCode());
   }
 }

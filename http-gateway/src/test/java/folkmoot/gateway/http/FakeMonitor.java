@@ -167,8 +167,8 @@ final class FakeMonitor implements Consumer<MonitorRequest> {
             Optional.empty(),
             Optional.of(
                 new NodeReport.Archive(Optional.of(5L), Optional.of("/mnt/a is full"), false)),
- Optional.of(NodeReport.Health.WELL),
- Optional.of(new TreeMap<>())),
+            Optional.of(NodeReport.Health.WELL),
+            Optional.of(new TreeMap<>())),
         new NodeReport.Links(
             new TreeSet<>(),
             new TreeSet<>(),

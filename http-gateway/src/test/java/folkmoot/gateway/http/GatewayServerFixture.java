@@ -1,5 +1,4 @@
 package folkmoot.gateway.http;
-import folkmoot.gateway.RoundTrips;
 
 import static folkmoot.gateway.TestSettings.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -18,6 +17,7 @@ import folkmoot.gateway.Gateway;
 import folkmoot.gateway.GatewaySettings;
 import folkmoot.gateway.KeyspaceCache;
 import folkmoot.gateway.PeerLocations;
+import folkmoot.gateway.RoundTrips;
 import folkmoot.gateway.TestSettings;
 import folkmoot.gateway.client.FanOutBudget;
 import folkmoot.gateway.client.StoreClient;
@@ -152,7 +152,7 @@ final class GatewayServerFixture implements AutoCloseable {
                     engine::tell,
                     forwarder,
                     new AttemptAges(IdempotencyRule.strict(), () -> 0, () -> Release.FIRST_LEVEL),
-RoundTrips.NONE,
+                    RoundTrips.NONE,
                     HoldRules.STANDARD,
                     SplitRules.STANDARD,
                     heap),
@@ -169,7 +169,8 @@ RoundTrips.NONE,
             gateway,
             keyspaces,
             new FanOutBudget(settings.limits().maxInFlight() / 2, heap),
-            new Coordinator(HoldRules.STANDARD, SplitRules.STANDARD, System::nanoTime, RoundTrips.NONE, 1));
+            new Coordinator(
+                HoldRules.STANDARD, SplitRules.STANDARD, System::nanoTime, RoundTrips.NONE, 1));
     services = new ServiceClient(store, watch -> {});
     ActorRef<CatalogRequest> catalog = kit.spawn(FakeCatalog.create(keyspaces, ready));
     ActorRef<WatchRequest> watching = kit.spawn(watches.create());

@@ -1,5 +1,4 @@
 package folkmoot.gateway.http;
-import folkmoot.gateway.RoundTrips;
 
 import static folkmoot.gateway.TestSettings.PATIENCE;
 import static folkmoot.gateway.http.GatewayServerFixture.json;
@@ -12,6 +11,7 @@ import folkmoot.gateway.CountedHeap;
 import folkmoot.gateway.FakeCatalog;
 import folkmoot.gateway.Gateway;
 import folkmoot.gateway.KeyspaceCache;
+import folkmoot.gateway.RoundTrips;
 import folkmoot.gateway.TestSettings;
 import folkmoot.gateway.client.FanOutBudget;
 import folkmoot.gateway.client.StoreClient;
@@ -185,7 +185,8 @@ class NodeTest {
                                   new Coordinator(
                                       HoldRules.STANDARD,
                                       SplitRules.STANDARD,
-                                      System::nanoTime, RoundTrips.NONE,
+                                      System::nanoTime,
+                                      RoundTrips.NONE,
                                       1)),
                               door.kit.<CatalogRequest>createTestProbe().getRef(),
                               door.kit.<WatchRequest>createTestProbe().getRef(),

@@ -1,5 +1,4 @@
 package folkmoot.gateway.services;
-import folkmoot.gateway.RoundTrips;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,6 +6,7 @@ import folkmoot.gateway.Answer;
 import folkmoot.gateway.CountedHeap;
 import folkmoot.gateway.Gateway;
 import folkmoot.gateway.KeyspaceCache;
+import folkmoot.gateway.RoundTrips;
 import folkmoot.gateway.client.FanOutBudget;
 import folkmoot.gateway.client.StoreClient;
 import folkmoot.gateway.hold.Coordinator;

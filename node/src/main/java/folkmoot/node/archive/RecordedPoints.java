@@ -49,7 +49,8 @@ final class RecordedPoints {
 
   /** Reads the names. {@link #takenOfTheseDisks} reads the answer. */
   static void read(StoreClient store, Consumer<Answer> onAnswer) {
-    store.submit(Keyspace.SYSTEM, new Operation.Read(KEY, ReadLevel.STRONG, 0), here(store), onAnswer);
+    store.submit(
+        Keyspace.SYSTEM, new Operation.Read(KEY, ReadLevel.STRONG, 0), here(store), onAnswer);
   }
 
   /** Tells which points were taken of these disks. It is empty if the read has failed. */

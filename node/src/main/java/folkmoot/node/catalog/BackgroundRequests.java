@@ -1,9 +1,4 @@
 package folkmoot.node.catalog;
-import java.util.function.UnaryOperator;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import java.util.function.Function;
-import java.util.EnumSet;
-import java.util.Set;
 
 import folkmoot.node.engine.Engine;
 import folkmoot.protocol.catalog.Catalog;
@@ -13,18 +8,23 @@ import folkmoot.protocol.client.CatalogReply;
 import folkmoot.protocol.client.CatalogRequest;
 import folkmoot.protocol.engine.raft.RaftStrategy;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
- * Makes the changes to the catalog that no client asks for. It has one request open for each {@link Task}.
+ * Makes the changes to the catalog that no client asks for. It has one request open for each {@link
+ * Task}.
  *
  * <p>Every node records the steps that its engines have finished. The node that leads the group
  * {@code system} also creates the keyspace {@code default}, records the public keys that keyspaces
@@ -102,7 +102,9 @@ final class BackgroundRequests {
       KeyspaceSettings settings =
           new KeyspaceSettings(
               RaftStrategy.RAFT.strategy(), nodes.sites(catalog).size(), 1, new TreeSet<>());
-      ask(Task.CREATE_DEFAULT, to -> new CatalogRequest.Create(Keyspace.DEFAULT, settings, PATIENCE, to));
+      ask(
+          Task.CREATE_DEFAULT,
+          to -> new CatalogRequest.Create(Keyspace.DEFAULT, settings, PATIENCE, to));
     } else if (planner.lacksKeys(catalog)) {
       ask(Task.RECORD_KEYS, to -> new CatalogRequest.RecordKeys(PATIENCE, to));
     } else if (!isOpen(Task.BEGIN_MOVES)) {

@@ -1,5 +1,4 @@
 package folkmoot.node.catalog;
-import java.util.Map;
 
 import folkmoot.protocol.Format;
 import folkmoot.protocol.backup.ExportKind;
@@ -24,6 +23,7 @@ import folkmoot.protocol.raft.SurvivorRule;
 import folkmoot.protocol.raft.Voter;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;

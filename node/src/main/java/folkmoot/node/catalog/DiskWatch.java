@@ -32,7 +32,13 @@ final class DiskWatch {
    * @param disk of the volunteer
    * @param neededBytes that the copies on the silent disk took; 0 if this node has never heard it
    */
-  record Candidate(Voter lost, Voter volunteer, Duration waitingTime, Duration timeLeft, DiskUse disk, long neededBytes) {
+  record Candidate(
+      Voter lost,
+      Voter volunteer,
+      Duration waitingTime,
+      Duration timeLeft,
+      DiskUse disk,
+      long neededBytes) {
 
     /** Says why the volunteer cannot take the copies, as a clause that can follow "because". */
     Optional<String> lackOfRoom() {
@@ -147,7 +153,15 @@ final class DiskWatch {
             .heard()
             .offer()
             .waitFor(hasSameId, isBeside(member, nodes.entry(offered).location(), topology))
-            .map(wait -> new Candidate(disk, offered, wait, timeLeft(wait, disk, volunteer), volunteer.heard().disk(), neededBytes))
+            .map(
+                wait ->
+                    new Candidate(
+                        disk,
+                        offered,
+                        wait,
+                        timeLeft(wait, disk, volunteer),
+                        volunteer.heard().disk(),
+                        neededBytes))
             .ifPresent(candidates::add);
       }
     }

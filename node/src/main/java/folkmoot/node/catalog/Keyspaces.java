@@ -1,5 +1,4 @@
 package folkmoot.node.catalog;
-import folkmoot.protocol.catalog.CatalogWriteRule;
 
 import folkmoot.gateway.Gateway;
 import folkmoot.gateway.KeyspaceCache;
@@ -15,6 +14,7 @@ import folkmoot.protocol.DiskUse;
 import folkmoot.protocol.FormatHolds;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.CatalogRule;
+import folkmoot.protocol.catalog.CatalogWriteRule;
 import folkmoot.protocol.catalog.CopyLimit;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.NodeLocation;
@@ -35,7 +35,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -47,7 +46,8 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 /**
  * Applies the catalog of keyspaces at one node: tells the engines which groups to serve, and the
  * gateway which keyspaces there are. The catalog is a value in the Raft group {@code system}. Each
- * request to show or change it gets a {@link CatalogRequestHandler}, and one {@link CatalogWriter} writes all changes.
+ * request to show or change it gets a {@link CatalogRequestHandler}, and one {@link CatalogWriter}
+ * writes all changes.
  */
 public final class Keyspaces {
 

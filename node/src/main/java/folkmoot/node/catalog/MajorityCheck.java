@@ -1,5 +1,4 @@
 package folkmoot.node.catalog;
-import java.util.function.Consumer;
 
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.client.RequestOptions;
@@ -10,6 +9,7 @@ import java.util.Iterator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -50,9 +50,14 @@ final class MajorityCheck {
 
   /** Does the same, and also tells of each group that has answered. */
   static Behavior<Answered> create(
-      StoreClient store, SortedMap<String, Operation> reads, Consumer<String> onSuccess, Consumer<Optional<String>> then) {
+      StoreClient store,
+      SortedMap<String, Operation> reads,
+      Consumer<String> onSuccess,
+      Consumer<Optional<String>> then) {
     return Behaviors.setup(
-        context -> new MajorityCheck(context.getSelf(), store, reads, onSuccess, then).start(reads.size()));
+        context ->
+            new MajorityCheck(context.getSelf(), store, reads, onSuccess, then)
+                .start(reads.size()));
   }
 
   private Behavior<Answered> start(int reads) {

@@ -1,16 +1,16 @@
 package folkmoot.node.catalog;
-import folkmoot.protocol.catalog.Catalog;
-import folkmoot.protocol.placement.DamagedSurvivor;
 
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.KeyspaceCache;
 import folkmoot.gateway.client.StoreClient;
 import folkmoot.protocol.Format;
+import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.CatalogReply;
 import folkmoot.protocol.client.CatalogRequest;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.placement.DamagedSurvivor;
 import folkmoot.protocol.placement.PlacementRule;
 import folkmoot.protocol.raft.Configuration;
 import folkmoot.protocol.raft.LogStatus;
@@ -211,8 +211,7 @@ final class RecoveryHandler {
 
   private void survives(Keyspace.Group group, LogStatus copy) {
     catalogsMayDiffer |= group.id().equals(Keyspace.SYSTEM);
-    survivors.add(
-        CatalogReply.Survivor.of(group.id(), copy.replica(), copy.log().lastIndex()));
+    survivors.add(CatalogReply.Survivor.of(group.id(), copy.replica(), copy.log().lastIndex()));
   }
 
   private void nothingLeft(String group) {
@@ -220,7 +219,8 @@ final class RecoveryHandler {
   }
 
   private boolean isBeyondRecovery(String group) {
-    return survivors.stream().anyMatch(each -> each.group().equals(group) && each.replica().isEmpty());
+    return survivors.stream()
+        .anyMatch(each -> each.group().equals(group) && each.replica().isEmpty());
   }
 
   private Behavior<Command> takeOverNext() {
@@ -283,7 +283,10 @@ final class RecoveryHandler {
     ActorRef<Command> self = context.getSelf();
     context.spawnAnonymous(
         RecoveryCheck.create(
-            store, groups, left.isNegative() ? Duration.ZERO : left, silent -> self.tell(new Checked(silent))));
+            store,
+            groups,
+            left.isNegative() ? Duration.ZERO : left,
+            silent -> self.tell(new Checked(silent))));
     return Behaviors.receive(Command.class)
         .onMessage(Checked.class, checked -> onChecked(checked, after))
         .onMessage(Deadline.class, over -> Behaviors.same())

@@ -1,5 +1,4 @@
 package folkmoot.node.catalog;
-import folkmoot.protocol.raft.Configuration;
 
 import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Catalog;
@@ -12,6 +11,7 @@ import folkmoot.protocol.client.CatalogReply;
 import folkmoot.protocol.engine.raft.RaftStrategy;
 import folkmoot.protocol.membership.DiskAssignments;
 import folkmoot.protocol.placement.PlacementRule;
+import folkmoot.protocol.raft.Configuration;
 import folkmoot.protocol.raft.LogStatus;
 import folkmoot.protocol.raft.SurvivorRule;
 import folkmoot.protocol.raft.Voter;
@@ -114,7 +114,8 @@ record RecoveryPlanner(NodePlanner membership, SortedSet<String> lost, Catalog c
   boolean canElect(Keyspace.Group group, List<LogStatus> copies) {
     List<Voter> mute =
         copies.stream().filter(copy -> !copy.votes()).map(LogStatus::replica).toList();
-    return Configuration.of(group.settled()).isQuorum(copy -> !isGone(copy) && !mute.contains(copy));
+    return Configuration.of(group.settled())
+        .isQuorum(copy -> !isGone(copy) && !mute.contains(copy));
   }
 
   /** Returns the nodes that have kept their copies of a group. */

@@ -3,14 +3,12 @@ package folkmoot.node.catalog;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.NodeEntry;
-import folkmoot.protocol.catalog.PlannedMove;
 import folkmoot.protocol.catalog.Topology;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.engine.EngineType;
 import folkmoot.protocol.engine.EngineTypes;
 import folkmoot.protocol.engine.raft.RaftStrategy;
 import folkmoot.protocol.placement.DiskRepairRule;
-import folkmoot.protocol.placement.PlacementRule;
 import folkmoot.protocol.raft.Voter;
 import java.util.Optional;
 import java.util.Set;
@@ -83,7 +81,10 @@ final class RepairPlanner {
                 naming(
                     rule.withoutMajority(before, lostId, types, heard),
                     "too few other copies of these groups answer: "))
-        .or(() -> naming(awaitedMoves(), "these groups are still moving away from another lost disk: "))
+        .or(
+            () ->
+                naming(
+                    awaitedMoves(), "these groups are still moving away from another lost disk: "))
         .or(
             () ->
                 planner

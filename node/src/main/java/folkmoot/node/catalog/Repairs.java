@@ -4,7 +4,6 @@ import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.Topology;
 import folkmoot.protocol.monitor.RepairReport;
-import folkmoot.protocol.placement.DiskRepairRule;
 import folkmoot.protocol.placement.PlacementRule;
 import java.time.Duration;
 import java.util.Comparator;

@@ -184,8 +184,7 @@ final class Splitter {
       SplitFailure cause = failure.get();
       write(now -> now.with(now.splits().cancelled(cause)));
     } else if (stage == SplitStage.FILLING) {
-      if (longestFill.isEmpty()
-          && survey.mayClose(rule, ChronoUnit.FOREVER.getDuration(), waited))
+      if (longestFill.isEmpty() && survey.mayClose(rule, ChronoUnit.FOREVER.getDuration(), waited))
         longestFill = Optional.of(rule.longestFill(waited));
       Duration stalled = Duration.ofNanos(store.coordinator().nanos() - advancedNanos);
       boolean allAnswer = bestPercents.size() == survey.copies().size();

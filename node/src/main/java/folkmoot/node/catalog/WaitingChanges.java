@@ -9,7 +9,6 @@ import java.util.Deque;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /** Holds the changes that wait for the {@link CatalogWriter}, in a bounded queue for each kind. */
 final class WaitingChanges {
@@ -44,7 +43,7 @@ final class WaitingChanges {
         .filter(queue -> !queue.isEmpty())
         .findFirst()
         .orElseThrow()
-.removeFirst();
+        .removeFirst();
   }
 
   List<Change> all() {

@@ -1,8 +1,9 @@
 /**
  * Keeps the catalog of keyspaces at one node. The catalog is a value in the Raft group {@code
  * system}: {@link folkmoot.node.catalog.Keyspaces} applies each new version of it, and a {@link
- * folkmoot.node.catalog.CatalogRequestHandler} handles one request to show or change it. One {@link folkmoot.node.catalog.CatalogWriter} writes the changes of all requests. The rules
- * for settings and placement are in {@code folkmoot.protocol.catalog}.
+ * folkmoot.node.catalog.CatalogRequestHandler} handles one request to show or change it. One {@link
+ * folkmoot.node.catalog.CatalogWriter} writes the changes of all requests. The rules for settings
+ * and placement are in {@code folkmoot.protocol.catalog}.
  *
  * <table>
  * <caption>Messages</caption>

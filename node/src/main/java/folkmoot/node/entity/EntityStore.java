@@ -195,6 +195,7 @@ record EntityStore(StoreClient client) {
 
   private void submit(
       String group, Operation operation, boolean mayForward, Consumer<Answer> then) {
-    client.submit(group, operation, RequestOptions.of(client.timeout(TIMEOUT), mayForward, ""), then);
+    client.submit(
+        group, operation, RequestOptions.of(client.timeout(TIMEOUT), mayForward, ""), then);
   }
 }

@@ -1,7 +1,7 @@
 package folkmoot.node.entity;
-import folkmoot.gateway.client.StoreClient;
 
 import folkmoot.gateway.KeyspaceCache;
+import folkmoot.gateway.client.StoreClient;
 import folkmoot.node.time.Clock;
 import folkmoot.protocol.Format;
 import folkmoot.protocol.client.CatalogReply;
@@ -52,7 +52,11 @@ final class FormatGate {
     this.level = level;
     keyspaces = parts.client().keyspaces();
     clock = parts.clock();
-    actor = parts.spawner().spawn(asking(parts.catalog(), parts.client()), "entity-format-" + level, Props.empty());
+    actor =
+        parts
+            .spawner()
+            .spawn(
+                asking(parts.catalog(), parts.client()), "entity-format-" + level, Props.empty());
   }
 
   /** Starts the gates of these features. Those with the same level share one. */
@@ -87,7 +91,8 @@ final class FormatGate {
               command -> {
                 if (command instanceof Raise raise) {
                   if (waiting.isEmpty())
-                    catalog.accept(new CatalogRequest.RaiseLevel(level, store.timeout(TIMEOUT), replies));
+                    catalog.accept(
+                        new CatalogRequest.RaiseLevel(level, store.timeout(TIMEOUT), replies));
                   waiting.add(raise.then());
                 } else {
                   obstacle = Optional.of(obstacleIn(((Replied) command).reply()));

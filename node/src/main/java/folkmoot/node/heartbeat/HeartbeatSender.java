@@ -89,7 +89,9 @@ public final class HeartbeatSender {
     // A heartbeat waits for its turn, and so does its echo.
     int waits = Math.max(0, HeartbeatTargets.beatsPerRound(others.size()) - 1);
     heartbeatTable.setLag(interval.plus(SCHEDULER_TICK).multipliedBy(2L * waits));
-    heartbeatTable.roundTrips().setEchoDelay(interval.plus(SCHEDULER_TICK).multipliedBy(1L + waits));
+    heartbeatTable
+        .roundTrips()
+        .setEchoDelay(interval.plus(SCHEDULER_TICK).multipliedBy(1L + waits));
     return Behaviors.same();
   }
 

@@ -61,7 +61,9 @@ public final class QuotaDisk extends ForwardingDisk {
     untilProbe = PAUSE;
   }
 
-  /** Asks for the free space, and writes the probe if that is due. It may wait long for the disk. */
+  /**
+   * Asks for the free space, and writes the probe if that is due. It may wait long for the disk.
+   */
   public void look(Duration elapsed) throws IOException {
     shownBytes = disk.usableBytes();
     if (!isLimited()) return;

@@ -130,7 +130,8 @@ final class HelloSender {
                 Optional.empty(),
                 Optional.of(settings.entityDetails().get()),
                 Optional.empty(),
-                Optional.of(settings.repair()), Optional.empty(),
+                Optional.of(settings.repair()),
+                Optional.empty(),
                 Optional.empty()));
   }
 

@@ -1,12 +1,11 @@
 package folkmoot.node.monitor;
-import java.util.function.ToLongFunction;
-import folkmoot.node.health.NodeHealth;
 
 import folkmoot.gateway.Gateway;
 import folkmoot.gateway.GatewaySample;
 import folkmoot.gateway.KeyspaceCache;
 import folkmoot.gateway.MonitorRequest;
 import folkmoot.node.faults.FaultInjector;
+import folkmoot.node.health.NodeHealth;
 import folkmoot.node.heartbeat.PeerLiveness;
 import folkmoot.node.membership.PeerEntry;
 import folkmoot.node.settings.NodeSettings;
@@ -40,6 +39,7 @@ import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -197,7 +197,10 @@ public final class Monitor {
 
   private void onTick() {
     watchedTicks = Math.max(0, watchedTicks - 1);
-    if (++ticksSinceReport >= ticksToReport || isInDemand() || nodes.haveLinksChanged() || builder.hasHealthChanged()) collect();
+    if (++ticksSinceReport >= ticksToReport
+        || isInDemand()
+        || nodes.haveLinksChanged()
+        || builder.hasHealthChanged()) collect();
   }
 
   private boolean isInDemand() {

@@ -1,7 +1,7 @@
 package folkmoot.node.monitor;
-import folkmoot.node.health.NodeHealth;
 
 import folkmoot.gateway.GatewaySample;
+import folkmoot.node.health.NodeHealth;
 import folkmoot.protocol.backup.ArchiveStatus;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.DiskRoom;
@@ -129,8 +129,8 @@ final class ReportBuilder {
             Optional.of(node.protection()),
             Optional.of(node.keyspaces().diskOf(node.self().nodeId()).waiting()),
             node.archive().get().map(ReportBuilder::archive),
- Optional.of(reportedHealth),
- Optional.of(receivedBytes()));
+            Optional.of(reportedHealth),
+            Optional.of(receivedBytes()));
     commits.clear();
     return new NodeReport(
         ++sequence,

@@ -51,6 +51,6 @@ final class ReportPace {
         host.repairs(),
         host.archive().flatMap(NodeReport.Archive::problem),
         host.waitingForRoom(),
- host.health());
+        host.health());
   }
 }

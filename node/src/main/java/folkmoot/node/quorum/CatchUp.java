@@ -313,7 +313,7 @@ final class CatchUp {
     partition.merge(
         current.after, new PartitionReader.Page(keys.changes(), keys.through()), keys.seen());
     for (Change change : keys.changes())
- room.onReceived(change.key().length() + StateValues.bytes(change.state()));
+      room.onReceived(change.key().length() + StateValues.bytes(change.state()));
     partition.pass(keys.timeMicros());
     boolean isLast = keys.through().isEmpty();
     partition.claim(rules.claim().claim(SeenWrites.NONE, current.target, isLast));

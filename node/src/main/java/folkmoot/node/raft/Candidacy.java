@@ -1,9 +1,9 @@
 package folkmoot.node.raft;
-import folkmoot.protocol.raft.RaftMessage;
-import folkmoot.protocol.raft.Fitness;
 
 import folkmoot.node.journal.FreeSpace;
 import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.raft.Fitness;
+import folkmoot.protocol.raft.RaftMessage;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
 

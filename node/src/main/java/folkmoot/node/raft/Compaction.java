@@ -1,6 +1,6 @@
 package folkmoot.node.raft;
-import folkmoot.protocol.catalog.Keyspace;
 
+import folkmoot.protocol.catalog.Keyspace;
 import java.util.function.LongSupplier;
 
 /** Lets go of the log that is neither needed to start again nor by anybody else (Raft §7). */
@@ -56,7 +56,10 @@ final class Compaction {
         replica
             .rules()
             .compaction()
-            .through(flushedIndex, Math.max(pinned, spareThrough()), Math.min(held.getAsLong(), archived()));
+            .through(
+                flushedIndex,
+                Math.max(pinned, spareThrough()),
+                Math.min(held.getAsLong(), archived()));
     if (through <= log.terms().base().index()) return;
     log.compact(through);
     replica.meters().compactions.add(1);
@@ -66,8 +69,11 @@ final class Compaction {
   private long spareThrough() {
     Keyspace.Group wanted = replica.peers().wanted();
     if (wanted.move().isPresent()
-        && replica.membership().rules().reconfigure().keepsLog(wanted.members(), replica.configuration()))
-      return 0;
+        && replica
+            .membership()
+            .rules()
+            .reconfigure()
+            .keepsLog(wanted.members(), replica.configuration())) return 0;
     DurableLog log = replica.log();
     long spareEntries = replica.settings().snapshots().spareEntries();
     return Math.max(log.lastIndex() - spareEntries, log.sizes().spareThrough());

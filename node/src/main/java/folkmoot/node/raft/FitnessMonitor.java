@@ -1,9 +1,9 @@
 package folkmoot.node.raft;
-import folkmoot.protocol.metrics.MeterFamily;
-import folkmoot.protocol.metrics.Gauge;
 
-import folkmoot.node.health.NodeHealth;
 import folkmoot.node.engine.EngineContext;
+import folkmoot.node.health.NodeHealth;
+import folkmoot.protocol.metrics.Gauge;
+import folkmoot.protocol.metrics.MeterFamily;
 import folkmoot.protocol.raft.Fitness;
 import folkmoot.protocol.raft.SlowNodeRule;
 import java.util.function.LongSupplier;

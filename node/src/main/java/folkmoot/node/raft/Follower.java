@@ -1,10 +1,10 @@
 package folkmoot.node.raft;
-import folkmoot.protocol.raft.Fitness;
 
 import folkmoot.protocol.Invariants;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.Role;
 import folkmoot.protocol.raft.AppendRule;
+import folkmoot.protocol.raft.Fitness;
 import folkmoot.protocol.raft.LogEntry;
 import folkmoot.protocol.raft.LogPosition;
 import folkmoot.protocol.raft.LogTerms;
@@ -288,7 +288,8 @@ final class Follower extends NonLeaderRole {
     else if (!granted
         && waitsForTurn()
         && replica.votes().compareLogWith(request) > 0
-        && replica.candidacy().mayStandAtOnce(Fitness.SLOW.rank())) replica.transitions().preCandidate(true);
+        && replica.candidacy().mayStandAtOnce(Fitness.SLOW.rank()))
+      replica.transitions().preCandidate(true);
   }
 
   private boolean waitsForTurn() {

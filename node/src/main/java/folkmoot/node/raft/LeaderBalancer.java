@@ -67,7 +67,7 @@ public final class LeaderBalancer {
             .filter(
                 group -> engine.directory().group(group).flatMap(Keyspace.Group::move).isEmpty())
             .map(group -> new Transfer(group, plan.leaders().get(group)))
-.filter(transfer -> isSteady(transfer.nodeId(), now))
+            .filter(transfer -> isSteady(transfer.nodeId(), now))
             .limit(Math.min(MOST_AT_ONCE, plan.excess(engine.self().nodeId(), led)))
             .toList();
     return last;

@@ -1,8 +1,8 @@
 package folkmoot.node.raft;
-import folkmoot.protocol.metrics.Meters;
-import folkmoot.protocol.metrics.MeterFamily;
-import folkmoot.protocol.metrics.Counter;
 
+import folkmoot.protocol.metrics.Counter;
+import folkmoot.protocol.metrics.MeterFamily;
+import folkmoot.protocol.metrics.Meters;
 import folkmoot.protocol.raft.Fitness;
 import folkmoot.protocol.raft.FitnessRules;
 import folkmoot.protocol.raft.SlowNodeRule;

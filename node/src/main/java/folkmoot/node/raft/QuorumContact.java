@@ -49,9 +49,9 @@ final class QuorumContact {
             .allowance()
             .plus(replica.listing().graceForPauseOf(replica.self()));
     return replica
-        .rules()
-        .pause()
-        .stepsDown(pausedNanos, allowance, timing.electionMax(), timing.checkQuorum())
+            .rules()
+            .pause()
+            .stepsDown(pausedNanos, allowance, timing.electionMax(), timing.checkQuorum())
         && replica.fitnessRules().ranking().mayBeReplaced(replica.configuration(), replica.self());
   }
 

@@ -1,7 +1,4 @@
 package folkmoot.node.raft;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import java.util.function.LongSupplier;
-import folkmoot.protocol.raft.FitnessRules;
 
 import folkmoot.node.engine.Engine;
 import folkmoot.node.engine.EngineContext;
@@ -25,6 +22,7 @@ import folkmoot.protocol.engine.raft.RaftStrategy;
 import folkmoot.protocol.hold.HoldRules;
 import folkmoot.protocol.raft.BackOffRule;
 import folkmoot.protocol.raft.FailoverRule;
+import folkmoot.protocol.raft.FitnessRules;
 import folkmoot.protocol.raft.MembershipRules;
 import folkmoot.protocol.raft.RaftRules;
 import folkmoot.protocol.split.SplitRules;
@@ -36,9 +34,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
  * Serves the keyspaces whose partitions are Raft groups. It also keeps the catalog of all
@@ -138,24 +138,25 @@ public final class RaftEngine implements Engine, KeepsStates {
             new NodeFitness(dependencies.rules().fitness(), context.meters()),
             new PlannedLeaders(context.directory(), dependencies.facts()::avoidingLeadership),
             new CatchUpPlaces(dependencies.host().heap()));
-    Behavior<Command> groups = RaftGroups.create(
-        context,
-        new RaftGroups.Dependencies(
-            (group, notices) -> replica(context, group, shared, notices),
-            absent(context),
-            dependencies.node(),
-            dependencies
-                .placement()
-                .balanceAfter()
-                .map(
-                    after ->
-                        new LeaderBalancer(
-                            context,
-                            dependencies.facts().heartbeats(),
-                            after,
-                            dependencies.facts()::avoidingLeadership)),
-            () -> timing.electionMax().multipliedBy(4L * timeouts.factor()),
-            upToDate));
+    Behavior<Command> groups =
+        RaftGroups.create(
+            context,
+            new RaftGroups.Dependencies(
+                (group, notices) -> replica(context, group, shared, notices),
+                absent(context),
+                dependencies.node(),
+                dependencies
+                    .placement()
+                    .balanceAfter()
+                    .map(
+                        after ->
+                            new LeaderBalancer(
+                                context,
+                                dependencies.facts().heartbeats(),
+                                after,
+                                dependencies.facts()::avoidingLeadership)),
+                () -> timing.electionMax().multipliedBy(4L * timeouts.factor()),
+                upToDate));
     return Behaviors.setup(
         parent -> {
           startMonitor(context, shared.fitness(), parent);

@@ -1,7 +1,6 @@
 package folkmoot.node.raft;
-import folkmoot.protocol.raft.Fitness;
-import folkmoot.node.health.NodeHealth;
 
+import folkmoot.node.health.NodeHealth;
 import folkmoot.node.heartbeat.HeartbeatTable;
 import folkmoot.node.heartbeat.PeerLiveness;
 import folkmoot.node.journal.Journal;
@@ -22,6 +21,7 @@ import folkmoot.protocol.hold.HoldState;
 import folkmoot.protocol.metrics.Meters;
 import folkmoot.protocol.monitor.EngineReport;
 import folkmoot.protocol.raft.FailoverRule;
+import folkmoot.protocol.raft.Fitness;
 import folkmoot.protocol.raft.LogPosition;
 import folkmoot.protocol.raft.RaftMessage;
 import folkmoot.protocol.raft.RaftRules;

@@ -1,5 +1,4 @@
 package folkmoot.node.raft;
-import folkmoot.protocol.raft.FitnessRules;
 
 import folkmoot.node.journal.Journal;
 import folkmoot.node.raft.RaftReplica.Command;
@@ -14,6 +13,7 @@ import folkmoot.protocol.metrics.Meters;
 import folkmoot.protocol.raft.BackOffRule;
 import folkmoot.protocol.raft.Configuration;
 import folkmoot.protocol.raft.FailoverRule;
+import folkmoot.protocol.raft.FitnessRules;
 import folkmoot.protocol.raft.RaftMessage;
 import folkmoot.protocol.raft.RaftRules;
 import folkmoot.protocol.raft.TermRule;

@@ -126,7 +126,9 @@ final class ReplicaStats {
     commits.note(index, replica.clock().nanos());
   }
 
-  /** Returns when this replica learned that an unapplied entry is committed, or else the fallback. */
+  /**
+   * Returns when this replica learned that an unapplied entry is committed, or else the fallback.
+   */
   long committedNanos(long index, long fallback) {
     return commits.when(index, fallback);
   }

@@ -206,7 +206,8 @@ record StepAttempt(
       store.submit(keyspace.groups().get(ofMarker).id(), write, RequestOptions.of(timeout), then);
       return;
     }
-    Duration usual = Duration.ofMillis(Math.max(timeout.toMillis(), LEAST_MILLIS_ACROSS_PARTITIONS));
+    Duration usual =
+        Duration.ofMillis(Math.max(timeout.toMillis(), LEAST_MILLIS_ACROSS_PARTITIONS));
     // The home is asked, then the others, and then the home again.
     timeout = store.coordinator().roundTrips().forAttempts(usual, 3);
     store

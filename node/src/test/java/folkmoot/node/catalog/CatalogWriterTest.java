@@ -1,10 +1,8 @@
 package folkmoot.node.catalog;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import org.apache.pekko.actor.typed.Behavior;
-import com.typesafe.config.ConfigFactory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.typesafe.config.ConfigFactory;
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.Gateway;
 import folkmoot.node.store.StateStore.Versioned;
@@ -20,7 +18,6 @@ import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.client.Role;
 import folkmoot.protocol.data.Precondition;
 import folkmoot.protocol.raft.Voter;
-import folkmoot.protocol.token.Point;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -31,6 +28,8 @@ import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.ManualTime;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -53,7 +52,8 @@ class CatalogWriterTest {
   private final TestProbe<Gateway.Command> gateway = kit.createTestProbe();
   private final TestProbe<CatalogReply> client = kit.createTestProbe();
   private final ActorRef<Keyspaces.Command> keyspaces =
-      KeyspacesTest.start(kit, kit.spawn(withoutTimers(gateway.getRef())), VOTERS, new ManualClock());
+      KeyspacesTest.start(
+          kit, kit.spawn(withoutTimers(gateway.getRef())), VOTERS, new ManualClock());
 
   private final class ManualClock implements Clock {
     @Override

@@ -1,6 +1,4 @@
 package folkmoot.node.catalog;
-import folkmoot.protocol.catalog.CatalogWriteRule;
-import folkmoot.gateway.RoundTrips;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,6 +6,7 @@ import folkmoot.gateway.Answer;
 import folkmoot.gateway.CountedHeap;
 import folkmoot.gateway.Gateway;
 import folkmoot.gateway.KeyspaceCache;
+import folkmoot.gateway.RoundTrips;
 import folkmoot.gateway.client.FanOutBudget;
 import folkmoot.gateway.client.StoreClient;
 import folkmoot.gateway.hold.Coordinator;
@@ -20,6 +19,7 @@ import folkmoot.node.watch.Watches;
 import folkmoot.protocol.DiskUse;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.CatalogRule;
+import folkmoot.protocol.catalog.CatalogWriteRule;
 import folkmoot.protocol.catalog.CopyLimit;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceSettings;
@@ -88,10 +88,15 @@ class KeyspacesTest {
                 founders,
                 new StoreClient(
                     SELF.nodeId(),
-gateway,
+                    gateway,
                     cache,
                     new FanOutBudget(1, CountedHeap.smallest()),
-                    new Coordinator(HoldRules.STANDARD, SplitRules.STANDARD, System::nanoTime, RoundTrips.NONE, 1)),
+                    new Coordinator(
+                        HoldRules.STANDARD,
+                        SplitRules.STANDARD,
+                        System::nanoTime,
+                        RoundTrips.NONE,
+                        1)),
                 new EngineRouter(cache, List.of()),
                 kit.<GroupStorage.Command>createTestProbe().getRef(),
                 kit.<Watches.Command>createTestProbe().getRef(),
@@ -105,7 +110,7 @@ gateway,
                 new CopyLimit(HeapShares.SMALLEST.heapBytes(), 0),
                 Duration.ofMinutes(1),
                 new Random(1),
-clock,
+                clock,
                 catalog -> {})));
   }
 

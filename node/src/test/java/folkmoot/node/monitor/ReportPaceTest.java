@@ -39,8 +39,8 @@ class ReportPaceTest {
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
- Optional.of(health),
- Optional.empty());
+            Optional.of(health),
+            Optional.empty());
     return new NodeReport(
         sequence,
         5000,

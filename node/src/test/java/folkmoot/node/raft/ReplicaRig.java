@@ -1,5 +1,4 @@
 package folkmoot.node.raft;
-import folkmoot.protocol.raft.FitnessRules;
 
 import static folkmoot.node.Poll.PATIENCE;
 
@@ -21,6 +20,7 @@ import folkmoot.protocol.hold.HoldRules;
 import folkmoot.protocol.metrics.Meters;
 import folkmoot.protocol.raft.Configuration;
 import folkmoot.protocol.raft.FailoverRule;
+import folkmoot.protocol.raft.FitnessRules;
 import folkmoot.protocol.raft.HardState;
 import folkmoot.protocol.raft.LogEntry;
 import folkmoot.protocol.raft.LogTerms;

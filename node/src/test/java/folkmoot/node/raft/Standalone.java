@@ -1,5 +1,4 @@
 package folkmoot.node.raft;
-import folkmoot.protocol.raft.FitnessRules;
 
 import folkmoot.gateway.CountedHeap;
 import folkmoot.node.journal.Journal;
@@ -11,6 +10,7 @@ import folkmoot.protocol.heap.Heap;
 import folkmoot.protocol.hold.HoldRules;
 import folkmoot.protocol.metrics.Meters;
 import folkmoot.protocol.raft.FailoverRule;
+import folkmoot.protocol.raft.FitnessRules;
 import folkmoot.protocol.raft.MembershipRules;
 import folkmoot.protocol.raft.Voter;
 import folkmoot.protocol.split.Seal;

@@ -132,7 +132,10 @@ final class WireSamples {
             Optional.of(new TreeMap<>(Map.of("account", new TypeDetails(1, List.of("owner"))))),
             Optional.of(true),
             Optional.of(new RepairOffer(Optional.of(30_000L), Optional.empty())),
-Optional.of(new DiskUse(1 << 20, 3 << 20, true, new TreeSet<>(List.of("k.1.0"))).with(new DiskUse.Delay(true))), Optional.of(2)));
+            Optional.of(
+                new DiskUse(1 << 20, 3 << 20, true, new TreeSet<>(List.of("k.1.0")))
+                    .with(new DiskUse.Delay(true))),
+            Optional.of(2)));
     all.add(new RaftMessage.TimeoutNow("default", 3, N1, Optional.of(1)));
     operations().forEach(it -> all.add(request(it)));
     faults().forEach(all::add);
@@ -619,8 +622,9 @@ Optional.of(new DiskUse(1 << 20, 3 << 20, true, new TreeSet<>(List.of("k.1.0")))
             Optional.of(new TreeSet<>(List.of("k.1.0"))),
             Optional.of(
                 new NodeReport.Archive(Optional.of(5L), Optional.of("/mnt/a is full"), true)),
- Optional.of(new NodeReport.Health(true, Optional.of("a sync of the log"), List.of("g"))),
- Optional.of(new TreeMap<>(Map.of("g", 9L)))),
+            Optional.of(
+                new NodeReport.Health(true, Optional.of("a sync of the log"), List.of("g"))),
+            Optional.of(new TreeMap<>(Map.of("g", 9L)))),
         new NodeReport.Links(
             new TreeSet<>(List.of("n2")),
             new TreeSet<>(),

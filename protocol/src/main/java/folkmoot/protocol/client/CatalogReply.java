@@ -1,11 +1,11 @@
 package folkmoot.protocol.client;
-import folkmoot.protocol.placement.DamagedSurvivor;
 
 import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.NodeEntry;
 import folkmoot.protocol.catalog.PlannedMove;
 import folkmoot.protocol.catalog.Topology;
+import folkmoot.protocol.placement.DamagedSurvivor;
 import folkmoot.protocol.raft.Voter;
 import java.util.List;
 import java.util.Optional;
@@ -128,7 +128,8 @@ public sealed interface CatalogReply {
    *
    * @param damage is present if a damaged copy is why the group cannot go on
    */
-  record Survivor(String group, Optional<Voter> replica, long lastIndex, Optional<DamagedSurvivor> damage) {
+  record Survivor(
+      String group, Optional<Voter> replica, long lastIndex, Optional<DamagedSurvivor> damage) {
     public static Survivor of(String group, Voter replica, long lastIndex) {
       return new Survivor(group, Optional.of(replica), lastIndex, Optional.empty());
     }

@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.apache.pekko.actor.typed.ActorRef;
 
@@ -100,8 +99,7 @@ public sealed interface CatalogRequest {
    *
    * @param step returns the catalog as it is if the checks of the repair do not hold for it
    */
-  record Repair(
-      UnaryOperator<Catalog> step, Duration timeLeft, ActorRef<CatalogReply> replyTo)
+  record Repair(UnaryOperator<Catalog> step, Duration timeLeft, ActorRef<CatalogReply> replyTo)
       implements CatalogRequest {}
 
   /** A moving group has done what this revision asks for. The last step ends the move. */

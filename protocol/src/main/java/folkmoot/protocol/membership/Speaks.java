@@ -1,9 +1,9 @@
 package folkmoot.protocol.membership;
-import folkmoot.protocol.raft.Fitness;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import folkmoot.protocol.DiskUse;
 import folkmoot.protocol.Release;
+import folkmoot.protocol.raft.Fitness;
 import folkmoot.protocol.wire.WireMessage;
 import java.util.List;
 import java.util.Optional;
@@ -49,7 +49,7 @@ public record Speaks(
     Optional<Boolean> avoidsLeading,
     Optional<RepairOffer> repair,
     Optional<DiskUse> disk,
- Optional<Integer> fitnessRank)
+    Optional<Integer> fitnessRank)
     implements WireMessage {
   /** The channel on which a node expects it. */
   public static final String CHANNEL = "speaks";
@@ -98,7 +98,8 @@ public record Speaks(
         entityDetails,
         avoidsLeading,
         repair,
-        disk, fitnessRank);
+        disk,
+        fitnessRank);
   }
 
   /** Returns this as a node says it that holds the format. */
@@ -118,7 +119,8 @@ public record Speaks(
         entityDetails,
         avoidsLeading,
         repair,
-        disk, fitnessRank);
+        disk,
+        fitnessRank);
   }
 
   public Speaks withDisk(DiskUse use) {
@@ -137,13 +139,31 @@ public record Speaks(
         entityDetails,
         avoidsLeading,
         repair,
-        Optional.of(use), fitnessRank);
+        Optional.of(use),
+        fitnessRank);
   }
 
-  /** Returns this with the fitness of the sender. Older releases read only that it avoids leading. */
+  /**
+   * Returns this with the fitness of the sender. Older releases read only that it avoids leading.
+   */
   public Speaks withFitness(Fitness fitness) {
-    return new Speaks(diskId, incarnation, level, release, publicKey, httpPort, startId, heard, plugins, entities, hold, entityDetails,
-        Optional.of(fitness != Fitness.WELL), repair, disk, Optional.of(fitness.rank()));
+    return new Speaks(
+        diskId,
+        incarnation,
+        level,
+        release,
+        publicKey,
+        httpPort,
+        startId,
+        heard,
+        plugins,
+        entities,
+        hold,
+        entityDetails,
+        Optional.of(fitness != Fitness.WELL),
+        repair,
+        disk,
+        Optional.of(fitness.rank()));
   }
 
   /** Returns how fit the sender is to lead, as far as its release says that. */

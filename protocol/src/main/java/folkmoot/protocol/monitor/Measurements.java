@@ -67,9 +67,18 @@ final class Measurements {
       case REPAIR_BLOCKED -> blockedRepairs();
       case ARCHIVE_LAG ->
           Measurement.of(archiveProblem(seen, true), "No node has an archive that lags.");
-      case DISK_HANGS -> counted(DiskTrouble.hanging(reports), "The disk hangs at ", "No disk hangs.");
-      case SLOW_DISK -> counted(DiskTrouble.slow(reports), "The disk is slow, so the log lags behind the majority, at ", "No log lags behind the majority because of its disk.");
-      case MOVE_STALLED -> counted(moves.stalled(), "These moves have made no progress for a minute: ", "No move has stalled.");
+      case DISK_HANGS ->
+          counted(DiskTrouble.hanging(reports), "The disk hangs at ", "No disk hangs.");
+      case SLOW_DISK ->
+          counted(
+              DiskTrouble.slow(reports),
+              "The disk is slow, so the log lags behind the majority, at ",
+              "No log lags behind the majority because of its disk.");
+      case MOVE_STALLED ->
+          counted(
+              moves.stalled(),
+              "These moves have made no progress for a minute: ",
+              "No move has stalled.");
       case DISK_LOW -> disks();
       case LESS_GUARDED -> lessGuarded();
       case CRDT_MEMORY -> crdtMemory();

@@ -57,7 +57,8 @@ public record NodeReport(
    * @param waitingForRoom the groups whose copies do not fit on the disk; empty below level 19
    * @param archive empty if the node has no target
    * @param health empty at release 1.0.0 and older ones
-   * @param receivedBytes by the copies of moving groups since they were opened; empty as {@code health} is
+   * @param receivedBytes by the copies of moving groups since they were opened; empty as {@code
+   *     health} is
    */
   public record Host(
       long uptimeMs,
@@ -71,8 +72,8 @@ public record NodeReport(
       Optional<Protection> protection,
       Optional<SortedSet<String>> waitingForRoom,
       Optional<Archive> archive,
- Optional<Health> health,
- Optional<SortedMap<String, Long>> receivedBytes) {
+      Optional<Health> health,
+      Optional<SortedMap<String, Long>> receivedBytes) {
 
     boolean isFull() {
       return disk.orElse(DiskRoom.AMPLE) != DiskRoom.AMPLE;

@@ -65,9 +65,9 @@ public enum Runbook {
               check.staleReads(),
               check.bandwidth(),
               check.repairs(),
- check.hangingDisks(),
- check.slowDisks(),
- check.stalledMoves());
+              check.hangingDisks(),
+              check.slowDisks(),
+              check.stalledMoves());
       case SPLIT_BRAIN ->
           List.of(
               check.leaders(),

@@ -29,13 +29,15 @@ import java.util.function.Predicate;
  *
  * <ul>
  *   <li><b>A minority acts, or a leader that was paused:</b> The leader must hear a majority of the
- *       members. It counts silence in its own ticks, since it began to lead. It writes only while the nodes and the groups of that disk are as it has checked them.
+ *       members. It counts silence in its own ticks, since it began to lead. It writes only while
+ *       the nodes and the groups of that disk are as it has checked them.
  *   <li><b>The new disk hides the silence of the old one:</b> Silence is counted by disk. The
  *       volunteer must have answered for 30 s.
  *   <li><b>A needed disk is given up:</b> The leader must hear a majority of each group of that
  *       disk. The group must also answer a majority read, since the catalog counts copies that are
  *       still empty. No group may lose a copy.
- *   <li><b>Repairs overlap, or two dead nodes block each other:</b> A repair waits for the moves of an earlier one, for a limited time, and for no other moves.
+ *   <li><b>Repairs overlap, or two dead nodes block each other:</b> A repair waits for the moves of
+ *       an earlier one, for a limited time, and for no other moves.
  *   <li><b>A PBFT member forgets its votes:</b> Only a spare replaces it, which begins a new epoch.
  *   <li><b>A disk is shut out, and its successor gets no vote:</b> All other members must allow
  *       format 5.

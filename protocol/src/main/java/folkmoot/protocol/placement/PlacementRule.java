@@ -1,5 +1,4 @@
 package folkmoot.protocol.placement;
-import java.util.function.Function;
 
 import folkmoot.protocol.catalog.Ancestry;
 import folkmoot.protocol.catalog.Catalog;
@@ -25,9 +24,11 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 
 /**
- * Moves the groups of a catalog towards their places, a few at a time. Moves that replace a lost disk have slots of their own, with the same limits, so that they wait for no other move.
+ * Moves the groups of a catalog towards their places, a few at a time. Moves that replace a lost
+ * disk have slots of their own, with the same limits, so that they wait for no other move.
  *
  * @param moves how many groups move at a time
  * @param movesPerNode in how many of these moves one node takes part
@@ -166,7 +167,8 @@ public record PlacementRule(EngineTypes types, CatalogRule rule, int moves, int 
   private Function<Target, MoveSlots> freeSlots(Topology topology) {
     SortedSet<Voter> existing = topology.disksIn(NodeEntry.State.MEMBER, NodeEntry.State.LEAVING);
     MoveSlots ordinary = new MoveSlots(moves, movesPerNode);
-    MoveSlots ofRepairs = rule.repairsHaveOwnSlots() ? new MoveSlots(moves, movesPerNode) : ordinary;
+    MoveSlots ofRepairs =
+        rule.repairsHaveOwnSlots() ? new MoveSlots(moves, movesPerNode) : ordinary;
     return target -> target.hasLostCopy(existing) ? ofRepairs : ordinary;
   }
 

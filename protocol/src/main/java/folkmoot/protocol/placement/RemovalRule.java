@@ -1,12 +1,12 @@
 package folkmoot.protocol.placement;
-import folkmoot.protocol.raft.LogStatus;
-import java.util.List;
-import java.util.Optional;
 
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.engine.EngineTypes;
+import folkmoot.protocol.raft.LogStatus;
 import folkmoot.protocol.raft.Voter;
+import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -48,8 +48,8 @@ public interface RemovalRule {
   }
 
   /**
-   * Tells whether a group must answer a majority read before a recovery reports success. One that is
-   * listed as beyond recovery never would.
+   * Tells whether a group must answer a majority read before a recovery reports success. One that
+   * is listed as beyond recovery never would.
    */
   default boolean mustAnswerAfterRecovery(boolean isBeyondRecovery) {
     return !isBeyondRecovery;

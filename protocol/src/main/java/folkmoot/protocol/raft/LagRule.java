@@ -16,11 +16,12 @@ public interface LagRule {
 
   /**
    * Tells whether a write lags: it waits over 100 ms longer, and over three times as long, as the
-   * majority needs. Twice as long is normal among equal disks, since a write that just misses a sync
-   * waits for that one and for its own.
+   * majority needs. Twice as long is normal among equal disks, since a write that just misses a
+   * sync waits for that one and for its own.
    *
    * @param waitedNanos how long the oldest entry has waited for this disk
-   * @param majorityNanos how long it has waited to be committed, or a later entry, if that is longer
+   * @param majorityNanos how long it has waited to be committed, or a later entry, if that is
+   *     longer
    * @param lateNanos how late this replica handles its messages, which is no fault of the disk
    */
   default boolean lags(long waitedNanos, long majorityNanos, long lateNanos) {
@@ -29,8 +30,8 @@ public interface LagRule {
   }
 
   /**
-   * Tells whether a process is starved: it stood still for two thirds of a time, and got less than a
-   * quarter of a core. One that gets more is busy, and the next leader would be just as busy.
+   * Tells whether a process is starved: it stood still for two thirds of a time, and got less than
+   * a quarter of a core. One that gets more is busy, and the next leader would be just as busy.
    */
   default boolean isStarved(long elapsedNanos, long stoodStillNanos, long processorNanos) {
     return 3 * stoodStillNanos > 2 * elapsedNanos && 4 * processorNanos < elapsedNanos;

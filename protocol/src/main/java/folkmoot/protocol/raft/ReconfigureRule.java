@@ -54,8 +54,8 @@ public interface ReconfigureRule {
 
   /**
    * Tells whether a copy keeps as much of its log as the journal allows. Only the leader knows of
-   * the snapshot that a new copy fetches, but that is in vain unless the next leader's log continues
-   * it, too.
+   * the snapshot that a new copy fetches, but that is in vain unless the next leader's log
+   * continues it, too.
    */
   default boolean keepsLog(SortedSet<Voter> wanted, Configuration present) {
     return !wanted.stream().allMatch(present::isVoter);

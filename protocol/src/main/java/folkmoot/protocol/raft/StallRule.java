@@ -4,14 +4,14 @@ import java.time.Duration;
 
 /**
  * Decides when a state counts as stalled: it applies nothing, although committed entries are on its
- * disk. Its reads or its syncs may hang while the log still works, and Raft notices nothing of that.
- * A stalled replica is {@link Fitness#UNABLE}, so a leader offers its group.
+ * disk. Its reads or its syncs may hang while the log still works, and Raft notices nothing of
+ * that. A stalled replica is {@link Fitness#UNABLE}, so a leader offers its group.
  *
  * <p>Two other things look the same to the leader, and must not move the leadership:
  *
  * <ul>
- *   <li>A long entry, or a stall of writes, holds up all replicas. So a follower declines if its own
- *       state has waited for half of {@code slow-disk-timeout}.
+ *   <li>A long entry, or a stall of writes, holds up all replicas. So a follower declines if its
+ *       own state has waited for half of {@code slow-disk-timeout}.
  *   <li>Too many reads hold up whichever replica leads. Such a wait ends, so a replica bears twice
  *       the longest wait that has ended in the last five minutes, up to 10 s.
  * </ul>

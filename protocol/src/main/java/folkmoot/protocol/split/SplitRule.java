@@ -13,8 +13,8 @@ import java.util.Arrays;
  *       copies a page into staged states. A batch that changes a copied record changes the copy,
  *       too. A restart, a snapshot or a load begins the fill again.
  *   <li><b>closed:</b> It begins when all replicas have filled, or a majority of each parent if the
- *       others get no further or stay down. The parent refuses new holds, freezes and messages for other
- *       partitions. Relays ignore full inboxes.
+ *       others get no further or stay down. The parent refuses new holds, freezes and messages for
+ *       other partitions. Relays ignore full inboxes.
  *   <li><b>sealed:</b> It begins when no parent has a hold or an outgoing message. The parent
  *       refuses reads and writes, and its time stands still. Each replica makes its children
  *       durable, with the term and index of the seal.

@@ -24,7 +24,8 @@ class SpeaksTest {
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
-        Optional.empty(), Optional.empty());
+        Optional.empty(),
+        Optional.empty());
   }
 
   /** Every node would read it from the catalog. */

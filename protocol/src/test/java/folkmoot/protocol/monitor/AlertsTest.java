@@ -1,9 +1,9 @@
 package folkmoot.protocol.monitor;
-import folkmoot.protocol.catalog.PlannedMove;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.catalog.PlannedMove;
 import folkmoot.protocol.client.DiskRoom;
 import folkmoot.protocol.monitor.Alert.State;
 import folkmoot.protocol.raft.Voter;
@@ -91,9 +91,16 @@ class AlertsTest {
           cluster.node(2).repairs =
               List.of(new RepairReport("node-3", "node-3", RepairReport.BLOCKED, "It waits."));
       case SLOW_LINK -> cluster.node(2).slow = ObservedCluster.ids(4);
-      case DISK_HANGS -> cluster.node(2).health = new NodeReport.Health(true, Optional.of("a sync of the log"), List.of(GROUP));
-      case SLOW_DISK -> cluster.node(2).health = new NodeReport.Health(true, Optional.empty(), List.of());
-      case MOVE_STALLED -> cluster.moves = List.of(new PlannedMove(GROUP, ObservedCluster.ids(4), ObservedCluster.ids(1), true, false));
+      case DISK_HANGS ->
+          cluster.node(2).health =
+              new NodeReport.Health(true, Optional.of("a sync of the log"), List.of(GROUP));
+      case SLOW_DISK ->
+          cluster.node(2).health = new NodeReport.Health(true, Optional.empty(), List.of());
+      case MOVE_STALLED ->
+          cluster.moves =
+              List.of(
+                  new PlannedMove(
+                      GROUP, ObservedCluster.ids(4), ObservedCluster.ids(1), true, false));
       case DISK_LOW -> cluster.node(2).room = DiskRoom.LOW;
       case NO_REDUNDANCY -> cluster.cut(4, 5);
       case REPLICATION_LAG -> lag(1001);
@@ -142,8 +149,14 @@ class AlertsTest {
   void theAlertOfAHangingDiskNamesTheNodeAndWhatHangs() {
     cause(AlertType.DISK_HANGS);
     cluster.node(4).health = new NodeReport.Health(false, Optional.empty(), List.of(GROUP));
-    assertThat(new Redaction(name -> false).apply(cluster.assessment()).alerts().get(AlertType.DISK_HANGS).text())
-        .isEqualTo("The disk hangs at node-2 (a sync of the log does not return) and node-4 (nothing is applied to default.1.0).");
+    assertThat(
+            new Redaction(name -> false)
+                .apply(cluster.assessment())
+                .alerts()
+                .get(AlertType.DISK_HANGS)
+                .text())
+        .isEqualTo(
+            "The disk hangs at node-2 (a sync of the log does not return) and node-4 (nothing is applied to default.1.0).");
   }
 
   @Test

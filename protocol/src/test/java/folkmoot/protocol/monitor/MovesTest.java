@@ -1,5 +1,4 @@
 package folkmoot.protocol.monitor;
-import java.util.function.LongUnaryOperator;
 
 import static folkmoot.protocol.monitor.ObservedCluster.ids;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -13,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.LongUnaryOperator;
 import org.junit.jupiter.api.Test;
 
 /** The monitor shows a move from node-1 to node-4, and takes it for no failure. */
@@ -69,7 +69,8 @@ class MovesTest {
     beginMove();
     Alerts alerts = Alerts.NONE;
     for (int time = 0; time < 30; time++) {
-      cluster.node(3).moving = List.of(new EngineReport.Moving(GROUP, "snapshot", lag.applyAsLong(time)));
+      cluster.node(3).moving =
+          List.of(new EngineReport.Moving(GROUP, "snapshot", lag.applyAsLong(time)));
       long received = bytes.applyAsLong(time);
       cluster.node(4).receivedBytes.ifPresent(told -> told.put(GROUP, received));
       alerts = cluster.after(alerts, 6);
@@ -96,12 +97,14 @@ class MovesTest {
 
   @Test
   void aCopyThatSlowlyMakesUpForABurstRaisesNone() {
-    assertThat(stallAlert(time -> time < 3 ? 10 : 900 - time, time -> 0).state()).isEqualTo(Alert.State.OK);
+    assertThat(stallAlert(time -> time < 3 ? 10 : 900 - time, time -> 0).state())
+        .isEqualTo(Alert.State.OK);
   }
 
   @Test
   void theAlertEndsWhenTheMoveGoesOn() {
-    assertThat(stallAlert(time -> 900, time -> Math.max(20, time)).state()).isEqualTo(Alert.State.OK);
+    assertThat(stallAlert(time -> 900, time -> Math.max(20, time)).state())
+        .isEqualTo(Alert.State.OK);
   }
 
   @Test

@@ -92,8 +92,8 @@ final class ObservedCluster {
                   protection,
                   Optional.of(waitingForRoom),
                   archive,
- Optional.of(health),
- receivedBytes),
+                  Optional.of(health),
+                  receivedBytes),
               new NodeReport.Links(reaches, reaches, faults, Optional.of(slow)),
               NodeReport.Groups.of(replicas, silentReplicas, moving),
               traffic,
@@ -218,7 +218,8 @@ final class ObservedCluster {
   }
 
   Assessment assessment(Alerts alerts) {
-    return new Assessment("c", 0, seenFrom(1), AvailabilityRule.now(seenFrom(1)), alerts, List.of());
+    return new Assessment(
+        "c", 0, seenFrom(1), AvailabilityRule.now(seenFrom(1)), alerts, List.of());
   }
 
   /** Changes the first group of each keyspace. */

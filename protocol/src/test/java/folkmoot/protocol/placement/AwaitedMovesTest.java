@@ -1,16 +1,16 @@
 package folkmoot.protocol.placement;
-import folkmoot.protocol.catalog.KeyspaceSettings;
-import java.time.Duration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.catalog.KeyspaceSettings;
 import folkmoot.protocol.catalog.NodeEntry;
 import folkmoot.protocol.catalog.NodeLocation;
 import folkmoot.protocol.catalog.Topology;
 import folkmoot.protocol.engine.EngineTypes;
 import folkmoot.protocol.raft.Voter;
+import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;

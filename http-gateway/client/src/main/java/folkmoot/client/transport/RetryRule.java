@@ -1,16 +1,16 @@
 package folkmoot.client.transport;
-import java.util.concurrent.TimeUnit;
 
 import folkmoot.client.transport.CallState.Next;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Decides after each attempt whether a call is done, has failed, has an unknown outcome, or is sent
  * again, and which headers the next attempt has. The Java client, {@code moot} and the clients of
- * the simulator all ask this rule. They only choose nodes, send, pause and keep the deadline. The rule
- * also says what an error means for the node of the next calls.
+ * the simulator all ask this rule. They only choose nodes, send, pause and keep the deadline. The
+ * rule also says what an error means for the node of the next calls.
  *
  * <p>A write is applied at most once, because a call that may be applied keeps its idempotency key,
  * its stamp and its bundle, and is not sent again if it has no key.
@@ -178,7 +178,9 @@ public interface RetryRule {
    */
   default long avoidNanos(long lastNanos, long usedNanos) {
     long second = TimeUnit.SECONDS.toNanos(1);
-    return usedNanos > 60 * second ? second : Math.max(second, Math.min(2 * lastNanos, 16 * second));
+    return usedNanos > 60 * second
+        ? second
+        : Math.max(second, Math.min(2 * lastNanos, 16 * second));
   }
 
   /**

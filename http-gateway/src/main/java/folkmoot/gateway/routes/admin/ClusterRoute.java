@@ -193,12 +193,15 @@ public final class ClusterRoute {
   }
 
   private static JsonWriter shown(CatalogReply.Survivor each) {
-    JsonWriter shown = new JsonWriter(120)
-        .field("group", each.group())
-        .field("survivor", each.nodeId().orElse(null))
-        .field("lastIndex", each.lastIndex());
+    JsonWriter shown =
+        new JsonWriter(120)
+            .field("group", each.group())
+            .field("survivor", each.nodeId().orElse(null))
+            .field("lastIndex", each.lastIndex());
     return each.damage()
-        .map(damage -> shown
+        .map(
+            damage ->
+                shown
                     .field("damagedCopy", damage.nodeId())
                     .field("olderCopy", damage.olderCopy().orElse(null))
                     .field("advice", damage.advice(each.group())))

@@ -1,7 +1,7 @@
 package folkmoot.gateway.routes.backup;
-import folkmoot.gateway.hold.CutAnswers;
 
 import folkmoot.gateway.Answer;
+import folkmoot.gateway.hold.CutAnswers;
 import folkmoot.gateway.hold.CutId;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Cursors;

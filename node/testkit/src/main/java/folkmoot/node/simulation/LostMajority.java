@@ -79,7 +79,8 @@ final class LostMajority implements Workload {
     run.clients.forEach(ClientLoop::stop);
     run.log.keepOnly(
         List.of("recovery", "failure", "no storm", "nonce", "field", "version", "archive"));
-    if (sparesDamaged) damageOneOf(machines.stream().filter(each -> !survivors.contains(each)).toList());
+    if (sparesDamaged)
+      damageOneOf(machines.stream().filter(each -> !survivors.contains(each)).toList());
     cluster.loseMajority();
     Configuration members = Configuration.of(cluster.memberDisks());
     for (SimulatedMachine machine : machines) {
@@ -97,8 +98,12 @@ final class LostMajority implements Workload {
   private void damageOneOf(List<SimulatedMachine> machines) {
     for (SimulatedMachine machine : machines) {
       if (cluster.isAnyDamaged() || !cluster.memberDisks().contains(machine.voter)) continue;
-      boolean isHit = chance.nextBoolean() ? cluster.rot(machine, chance) : cluster.rotState(machine, choices -> choices - 1);
-      if (isHit && machine.isAlive() && chance.nextBoolean()) cluster.machines().crash(machine, 100);
+      boolean isHit =
+          chance.nextBoolean()
+              ? cluster.rot(machine, chance)
+              : cluster.rotState(machine, choices -> choices - 1);
+      if (isHit && machine.isAlive() && chance.nextBoolean())
+        cluster.machines().crash(machine, 100);
     }
     if (cluster.isAnyDamaged()) run.faults.count("damaged_survivor");
   }
@@ -166,7 +171,8 @@ final class LostMajority implements Workload {
       if (each.replica().isPresent()) continue;
       run.log.check(
           each.damage().isPresent() || !applied.containsKey(each.group()),
-          "recovery: it overlooks a copy: %s", each);
+          "recovery: it overlooks a copy: %s",
+          each);
       run.faults.count("group_without_survivor");
       String name = Keyspace.nameOf(each.group());
       ask(to -> new CatalogRequest.Drop(name, TIMEOUT, to));

@@ -1,14 +1,14 @@
 package folkmoot.node.simulation;
-import java.util.TreeSet;
-import java.util.SortedSet;
-import java.util.Set;
-import folkmoot.protocol.raft.Configuration;
 
 import folkmoot.node.simulation.machine.ViolationLog;
+import folkmoot.protocol.raft.Configuration;
 import folkmoot.protocol.raft.Voter;
 import java.time.Duration;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.ToIntFunction;
 
 /**

@@ -1,5 +1,4 @@
 package folkmoot.node.simulation;
-import java.util.function.BooleanSupplier;
 
 import folkmoot.gateway.CountedHeap;
 import folkmoot.gateway.Exposure;
@@ -64,6 +63,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.typed.ActorRef;

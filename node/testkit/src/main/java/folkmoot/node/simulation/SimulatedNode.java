@@ -137,7 +137,8 @@ final class SimulatedNode implements NodeActors.Guardian {
             actors.entities().map(entities -> entities.table().ownDetails()),
             Optional.of(environment.avoidsLeading()),
             Optional.of(environment.repairOffer()),
-            Optional.of(actors.diskUse()).filter(any -> cluster.announcesRoom), Optional.empty());
+            Optional.of(actors.diskUse()).filter(any -> cluster.announcesRoom),
+            Optional.empty());
     Speaks unpinned = environment.knowsRanks ? plain.withFitness(actors.fitness()) : plain;
     return environment
         .maxFormat()

@@ -36,7 +36,8 @@ import java.util.function.Consumer;
  *   <li>A majority has finished each child before the catalog creates it, and no restart destroys a
  *       finished one.
  *   <li>Both splits are completed while the clients work, in the times of the {@link
- *       ProgressJudge}, unless a node is lost for good. At the end, no partition is closed, and no disk has a parent or a staged state.
+ *       ProgressJudge}, unless a node is lost for good. At the end, no partition is closed, and no
+ *       disk has a parent or a staged state.
  * </ul>
  */
 public final class SplitSimulation {

@@ -1,17 +1,17 @@
 package folkmoot.node.simulation;
-import org.junit.jupiter.params.provider.MethodSource;
-import java.util.stream.Stream;
-import java.util.List;
-import java.time.Duration;
-import folkmoot.protocol.catalog.CatalogWriteRule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.node.NodeRules;
 import folkmoot.node.simulation.CatalogWriteStories.Story;
+import folkmoot.protocol.catalog.CatalogWriteRule;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** A node has one write of the catalog under way, and each rule of that is needed. */
 @Tag("slow")

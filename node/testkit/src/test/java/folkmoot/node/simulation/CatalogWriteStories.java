@@ -1,6 +1,4 @@
 package folkmoot.node.simulation;
-import java.util.TreeMap;
-import java.util.SortedMap;
 
 import folkmoot.node.NodeRules;
 import folkmoot.node.raft.RaftReplica;
@@ -24,7 +22,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;

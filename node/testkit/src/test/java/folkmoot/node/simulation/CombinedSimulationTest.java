@@ -10,9 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import folkmoot.node.simulation.GroupsSimulation.Plan;
 import folkmoot.node.simulation.machine.SimulatedMachine;
 import folkmoot.node.store.DiskBudget;
-import folkmoot.protocol.Rules;
 import folkmoot.protocol.archive.ArchiveRule;
-import folkmoot.protocol.split.SplitCommand;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
@@ -21,7 +19,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -121,9 +118,7 @@ class CombinedSimulationTest {
 
   /** Tries the seeds that draw the needed workloads, and few others, since those cost time. */
   private static MutantHunt hunt(
-      String mistake,
-      Set<WorkloadKind> needed,
-      Consumer<GroupsSimulation> breakNodes) {
+      String mistake, Set<WorkloadKind> needed, Consumer<GroupsSimulation> breakNodes) {
     return new MutantHunt(
         "combined: " + mistake,
         seed ->
@@ -131,8 +126,7 @@ class CombinedSimulationTest {
                 && !WorkloadKind.drawnBy(seed).contains(WorkloadKind.RECOVERY)
                 && cheapPlan(seed).workloads().size() <= 5,
         seed -> {
-          GroupsSimulation run =
-              new GroupsSimulation(seed, cheapPlan(seed), Optional.empty());
+          GroupsSimulation run = new GroupsSimulation(seed, cheapPlan(seed), Optional.empty());
           run.workloads.add(0, () -> breakNodes.accept(run));
           return run.runSeed().violations();
         },

@@ -1,11 +1,11 @@
 package folkmoot.node.simulation;
-import folkmoot.gateway.Answer;
 
 import static folkmoot.node.simulation.SplitStoryCluster.MAJORITY;
 import static folkmoot.node.simulation.SplitStoryCluster.keyIn;
 import static folkmoot.node.simulation.SplitStoryCluster.reply;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import folkmoot.gateway.Answer;
 import folkmoot.gateway.client.RequestOptions;
 import folkmoot.node.NodeRules;
 import folkmoot.node.raft.RaftSettings;
@@ -129,11 +129,7 @@ class FarNodeTest {
         });
     List<Answer> answers = new ArrayList<>();
     for (int rival = 0; rival < 3; rival++)
-      cluster.send(
-          cluster.followerBeside(far),
-          batch(),
-          OPTIONS,
-          answers::add);
+      cluster.send(cluster.followerBeside(far), batch(), OPTIONS, answers::add);
     cluster.until("all are answered", () -> answers.size() == 3);
     assertThat(resolved).as("the times at which a hold was found abandoned").isEmpty();
     answers.forEach(answer -> reply(answer, ClientReply.Ran.class));
@@ -167,8 +163,14 @@ class FarNodeTest {
     Duration delay = Duration.ofMillis(400);
     for (SimulatedMachine other : cluster.members()) {
       if (other.equals(machine)) continue;
-      cluster.world.network().narrow(other.address(), machine.address(), new NarrowLink(1L << 30, delay));
-      cluster.world.network().narrow(machine.address(), other.address(), new NarrowLink(1L << 30, delay));
+      cluster
+          .world
+          .network()
+          .narrow(other.address(), machine.address(), new NarrowLink(1L << 30, delay));
+      cluster
+          .world
+          .network()
+          .narrow(machine.address(), other.address(), new NarrowLink(1L << 30, delay));
     }
     cluster.pass(5000);
     return far;

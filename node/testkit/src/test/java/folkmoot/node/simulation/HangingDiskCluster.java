@@ -32,7 +32,9 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 
-/** Runs a keyspace of one partition on all nodes, with the times of production. Nodes count from 0. */
+/**
+ * Runs a keyspace of one partition on all nodes, with the times of production. Nodes count from 0.
+ */
 final class HangingDiskCluster extends SimulatedCluster {
   private static final String KEYSPACE = "data";
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -53,13 +55,18 @@ final class HangingDiskCluster extends SimulatedCluster {
   HangingDiskCluster(long seed, String strategy, NodeRules rules) {
     super(
         Machines.World.of(seed, Optional.empty()),
-        new Machines.Settings(strategy.equals("pbft") ? 4 : 3, 0, 0, SimulatedConnections.Kind.PROMPT));
+        new Machines.Settings(
+            strategy.equals("pbft") ? 4 : 3, 0, 0, SimulatedConnections.Kind.PROMPT));
     this.strategy = strategy;
     this.rules = rules;
     startAll();
     pass(3000);
-    KeyspaceSettings settings = new KeyspaceSettings(strategy, members().size(), 1, new TreeSet<>());
-    actors(0).tellCatalog(new Keyspaces.Asked(new CatalogRequest.Create(KEYSPACE, settings, TIMEOUT, system().nobody())));
+    KeyspaceSettings settings =
+        new KeyspaceSettings(strategy, members().size(), 1, new TreeSet<>());
+    actors(0)
+        .tellCatalog(
+            new Keyspaces.Asked(
+                new CatalogRequest.Create(KEYSPACE, settings, TIMEOUT, system().nobody())));
     pass(3000);
     for (int node : nodes()) assertThat(put(node).isServed()).as("a first put").isTrue();
   }
@@ -72,7 +79,10 @@ final class HangingDiskCluster extends SimulatedCluster {
         Settings usual = super.settings();
         return settings(
             new RaftEngine.Settings(
-                Conditions.TIMING, usual.raft().limits(), RaftSettings.Memory.DEFAULT, RaftSettings.Snapshots.DEFAULT),
+                Conditions.TIMING,
+                usual.raft().limits(),
+                RaftSettings.Memory.DEFAULT,
+                RaftSettings.Snapshots.DEFAULT),
             new JournalSettings(64 << 10, 16 << 10),
             PlacementSettings.DEFAULT);
       }
@@ -102,7 +112,8 @@ final class HangingDiskCluster extends SimulatedCluster {
         node,
         KEYSPACE,
         strategy.equals("quorum")
-            ? new Operation.EngineCall("put", "k", new TreeMap<>(Map.of("w", "quorum")), value, true)
+            ? new Operation.EngineCall(
+                "put", "k", new TreeMap<>(Map.of("w", "quorum")), value, true)
             : new Operation.Put("k", value, new WriteConcern.Majority()));
   }
 
@@ -111,14 +122,16 @@ final class HangingDiskCluster extends SimulatedCluster {
         node,
         KEYSPACE,
         strategy.equals("quorum")
-            ? new Operation.EngineCall("read", "k", new TreeMap<>(Map.of("r", "quorum")), new byte[0], false)
+            ? new Operation.EngineCall(
+                "read", "k", new TreeMap<>(Map.of("r", "quorum")), new byte[0], false)
             : new Operation.Read("k", ReadLevel.STRONG, 0));
   }
 
   /** Asks as the route {@code /health/ready} does, which waits for a second. */
   String whyNotReady(int node) {
     Result result = ask(node, Keyspace.DEFAULT, new Operation.Describe(0));
-    return result.millis() < 1000 && result.answer().clientReply().orElse(null) instanceof NodeStatus status
+    return result.millis() < 1000
+            && result.answer().clientReply().orElse(null) instanceof NodeStatus status
         ? status.notReadyReason()
         : "it does not answer";
   }

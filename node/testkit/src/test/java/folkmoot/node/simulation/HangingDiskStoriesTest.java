@@ -28,7 +28,16 @@ class HangingDiskStoriesTest {
 
   /** Each node has its turn, so one of them is the leader or the primary. */
   @ParameterizedTest
-  @CsvSource({"raft, 0", "raft, 1", "raft, 2", "quorum, 1", "pbft, 0", "pbft, 1", "pbft, 2", "pbft, 3"})
+  @CsvSource({
+    "raft, 0",
+    "raft, 1",
+    "raft, 2",
+    "quorum, 1",
+    "pbft, 0",
+    "pbft, 1",
+    "pbft, 2",
+    "pbft, 3"
+  })
   void aNodeWhoseDiskHangsKeepsNobodyWaiting(String strategy, int sick) {
     oneDiskHangs(strategy, sick, NodeRules.STANDARD);
   }
@@ -59,10 +68,15 @@ class HangingDiskStoriesTest {
       results.add(cluster.get(node));
     }
     if (isRefused)
-      assertThat(results).allMatch(each -> each.answer() instanceof Answer.CannotServe no && no.reason().equals(REASON));
+      assertThat(results)
+          .allMatch(
+              each -> each.answer() instanceof Answer.CannotServe no && no.reason().equals(REASON));
     else assertThat(results).allMatch(Result::isServed);
     // The simulated disks are late now and then by themselves.
-    assertThat(results).filteredOn(each -> each.millis() >= PROMPT_MILLIS).as("late answers at node %d", node).hasSizeLessThan(2);
+    assertThat(results)
+        .filteredOn(each -> each.millis() >= PROMPT_MILLIS)
+        .as("late answers at node %d", node)
+        .hasSizeLessThan(2);
   }
 
   @Test
@@ -74,7 +88,8 @@ class HangingDiskStoriesTest {
     try (HangingDiskCluster cluster = new HangingDiskCluster(1, "raft", rules)) {
       cluster.nodes().forEach(node -> cluster.hang(node, 8000));
       for (int round = 0; round < 4; round++)
-        for (int node : cluster.nodes()) assertThat(cluster.whyNotReady(node)).as("a node among equals").isEmpty();
+        for (int node : cluster.nodes())
+          assertThat(cluster.whyNotReady(node)).as("a node among equals").isEmpty();
     }
   }
 
@@ -96,7 +111,8 @@ class HangingDiskStoriesTest {
             return false;
           }
         };
-    assertThatThrownBy(() -> oneDiskHangs("raft", 0, NodeRules.STANDARD.with(mutant))).hasMessageContaining("the sick node");
+    assertThatThrownBy(() -> oneDiskHangs("raft", 0, NodeRules.STANDARD.with(mutant)))
+        .hasMessageContaining("the sick node");
   }
 
   @Test
@@ -108,6 +124,7 @@ class HangingDiskStoriesTest {
             return true;
           }
         };
-    assertThatThrownBy(() -> allDisksHang(NodeRules.STANDARD.with(mutant))).hasMessageContaining("a node among equals");
+    assertThatThrownBy(() -> allDisksHang(NodeRules.STANDARD.with(mutant)))
+        .hasMessageContaining("a node among equals");
   }
 }

@@ -1,10 +1,4 @@
 package folkmoot.node.simulation;
-import folkmoot.protocol.raft.MembershipRules;
-import folkmoot.protocol.raft.ReconfigureRule;
-import folkmoot.protocol.raft.Configuration;
-import folkmoot.protocol.raft.Voter;
-import folkmoot.protocol.Rules;
-import java.util.SortedSet;
 
 import static folkmoot.node.simulation.SplitStoryCluster.MAJORITY;
 import static folkmoot.node.simulation.SplitStoryCluster.NAME;
@@ -14,14 +8,20 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import folkmoot.node.NodeRules;
 import folkmoot.node.raft.RaftSettings;
+import folkmoot.protocol.Rules;
 import folkmoot.protocol.catalog.KeyspaceChange;
 import folkmoot.protocol.catalog.KeyspaceContent;
 import folkmoot.protocol.client.CatalogRequest;
+import folkmoot.protocol.raft.Configuration;
+import folkmoot.protocol.raft.MembershipRules;
+import folkmoot.protocol.raft.ReconfigureRule;
 import folkmoot.protocol.raft.SnapshotMessage;
+import folkmoot.protocol.raft.Voter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
@@ -47,7 +47,8 @@ class MoveAcrossLeadersTest {
             return false;
           }
         };
-    assertThatThrownBy(() -> move(NodeRules.STANDARD.with(Rules.replace(MembershipRules.PAPER, thrifty))))
+    assertThatThrownBy(
+            () -> move(NodeRules.STANDARD.with(Rules.replace(MembershipRules.PAPER, thrifty))))
         .hasMessageContaining("the transfers");
   }
 
@@ -82,7 +83,9 @@ class MoveAcrossLeadersTest {
     }
   }
 
-  /** Writes until the copies have flushed and compacted past the snapshot, and returns the leader. */
+  /**
+   * Writes until the copies have flushed and compacted past the snapshot, and returns the leader.
+   */
   private static int write(SplitStoryCluster cluster) {
     int leader = 0;
     for (int round = 0; round < 30; round++) {

@@ -63,8 +63,7 @@ class ProgressJudgeTest {
 
   @Test
   void noJobWaitsForEver() {
-    assertThat(
-            verdict(at -> List.of(job("a", State.WAITING, 0), job("b" + at, State.RUNNING, 0))))
+    assertThat(verdict(at -> List.of(job("a", State.WAITING, 0), job("b" + at, State.RUNNING, 0))))
         .startsWith("601 progress: a has not ended");
   }
 

@@ -1,15 +1,4 @@
 package folkmoot.node.simulation;
-import org.junit.jupiter.api.Tag;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
-import folkmoot.protocol.split.SplitCommand;
-import folkmoot.protocol.Rules;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.Optional;
-import org.junit.jupiter.params.provider.MethodSource;
-import java.util.EnumSet;
-import java.time.Duration;
-import folkmoot.protocol.raft.ConfigurationEntry;
 
 import static folkmoot.node.simulation.WorkloadKind.ALTER;
 import static folkmoot.node.simulation.WorkloadKind.BUNDLES;
@@ -18,8 +7,19 @@ import static folkmoot.node.simulation.WorkloadKind.SPLITS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.node.simulation.GroupsSimulation.Plan;
+import folkmoot.protocol.Rules;
+import folkmoot.protocol.raft.ConfigurationEntry;
 import folkmoot.protocol.raft.ReconfigureRule;
+import folkmoot.protocol.split.SplitCommand;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Combined seeds find splits and moves that harm no data, and only fail to get on. */
 @Tag("slow")
@@ -44,7 +44,12 @@ class ProgressMutantsTest {
             run -> run.conditions.journal().batchBytes() == 1 && run.slowSync().toMillis() > 100,
             SplitWaitsForAll::new,
             "the split of"),
-        hunt("a split gives up by itself", SPLIT, run -> true, NeverSwaps::new, "without a fault: Too few"),
+        hunt(
+            "a split gives up by itself",
+            SPLIT,
+            run -> true,
+            NeverSwaps::new,
+            "without a fault: Too few"),
         hunt("a split stays sealed", SPLIT, run -> true, StaysSealed::new, "has been sealed"));
   }
 

@@ -1,11 +1,4 @@
 package folkmoot.node.simulation;
-import folkmoot.protocol.raft.LogStatus;
-import folkmoot.protocol.placement.RemovalRule;
-import folkmoot.protocol.placement.DamagedSurvivor;
-import java.util.Optional;
-import folkmoot.protocol.client.ClientReply;
-import folkmoot.protocol.token.SessionToken;
-import folkmoot.protocol.client.ReadLevel;
 
 import static folkmoot.node.simulation.SplitStoryCluster.MAJORITY;
 import static folkmoot.node.simulation.SplitStoryCluster.NAME;
@@ -20,10 +13,17 @@ import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceSettings;
 import folkmoot.protocol.client.CatalogReply;
 import folkmoot.protocol.client.CatalogRequest;
+import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.client.ReadLevel;
+import folkmoot.protocol.placement.DamagedSurvivor;
+import folkmoot.protocol.placement.RemovalRule;
+import folkmoot.protocol.raft.LogStatus;
 import folkmoot.protocol.raft.SurvivorRule;
+import folkmoot.protocol.token.SessionToken;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -163,9 +163,11 @@ class RecoveryResultTest {
     int[] more = Arrays.copyOf(lost, lost.length + 1);
     assertThat(survivorOf(recover(1, false, more)).nodeId()).contains("node-2");
     cluster.put(1, "other", "3", MAJORITY);
-    assertThat(SplitStoryCluster.reply(
-                cluster.read(1, "key", ReadLevel.STRONG, SessionToken.EMPTY),
-                ClientReply.Found.class).value())
+    assertThat(
+            SplitStoryCluster.reply(
+                    cluster.read(1, "key", ReadLevel.STRONG, SessionToken.EMPTY),
+                    ClientReply.Found.class)
+                .value())
         .containsExactly('1');
   }
 

@@ -60,7 +60,8 @@ final class SickNodeCluster extends SplitStoryCluster {
 
   private void keepPutting(int partition) {
     long began = world.time().nowNanos();
-    Operation put = new Operation.Put(keyIn(partition, partitions, "k"), new byte[] {'1'}, MAJORITY);
+    Operation put =
+        new Operation.Put(keyIn(partition, partitions, "k"), new byte[] {'1'}, MAJORITY);
     send(
         gateway,
         put,

@@ -42,7 +42,9 @@ class SilentCutCopiesTest {
       cluster.machines().pause(cluster.members().get(node), 7000);
     CutId.Renewal unconfirmed = renew();
     assertThat(unconfirmed.isOpen()).isFalse();
-    assertThat(unconfirmed.refusal()).as("the refusal").containsInstanceOf(Answer.CannotServe.class);
+    assertThat(unconfirmed.refusal())
+        .as("the refusal")
+        .containsInstanceOf(Answer.CannotServe.class);
     assertThat(renew().isOpen()).isTrue();
   }
 
@@ -85,11 +87,13 @@ class SilentCutCopiesTest {
 
   private void take(CutRule rule) {
     cluster =
-        new SplitStoryCluster(1, 3, NodeRules.STANDARD.with(Rules.replace(HoldRules.STANDARD, rule)));
+        new SplitStoryCluster(
+            1, 3, NodeRules.STANDARD.with(Rules.replace(HoldRules.STANDARD, rule)));
     cluster.start(2);
     cluster.put(0, "key", "1", MAJORITY);
     Cut.Result taken =
-        cluster.await(then -> new Cut(cluster.client(0), cluster.keyspace(), TIMEOUT, then).start());
+        cluster.await(
+            then -> new Cut(cluster.client(0), cluster.keyspace(), TIMEOUT, then).start());
     cut = ((Cut.Taken) taken).id();
     cluster.pass(1000);
   }

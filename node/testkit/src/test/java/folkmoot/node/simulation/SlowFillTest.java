@@ -1,10 +1,10 @@
 package folkmoot.node.simulation;
-import folkmoot.node.simulation.machine.SimulatedMachine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import folkmoot.node.NodeRules;
+import folkmoot.node.simulation.machine.SimulatedMachine;
 import folkmoot.protocol.Rules;
 import folkmoot.protocol.split.SplitRule;
 import folkmoot.protocol.split.SplitRules;
