@@ -27,7 +27,7 @@ CASES = [
     Case("pbft", "pbft", "hung-syncs", leads=True, gate=None, goal=5, nodes=4),
 ]
 FULL_LOAD, SLOW_DISKS = "full-load", "three-slow-disks"
-HAND_OVERS = "folkmoot_raft_slow_transfers_total"
+HAND_OVERS = "folkmoot_raft_leadership_offers_total"
 WARMUP_FACTOR = 5
 # A new client first has to connect, and to learn who leads.
 SETTLE_SECONDS = 3

@@ -21,7 +21,7 @@ from faults.sick_figures import (
 )
 
 # The alerts that say what is wrong with a node. Others, such as `replication_lag`, name only an effect.
-CAUSES = frozenset({"slow_node", "disk_hung"})
+CAUSES = frozenset({"slow_node", "disk_hangs"})
 
 
 @dataclass(frozen=True)

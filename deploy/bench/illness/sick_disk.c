@@ -17,6 +17,7 @@
  *                              flushed and not cached, so write 48 MiB of small random values first, and then get or
  *                              overwrite the oldest keys.
  *   no-space node-1            Each write and allocation fails with ENOSPC, while the file system shows room.
+ *   no-quota node-1            The same with EDQUOT.
  *
  * The JDK and RocksDB sync with fsync and fdatasync, and the JDK also with writes to a file opened with O_SYNC.
  * RocksDB reads tables with pread. Neither maps a file of a data folder.
@@ -135,9 +136,10 @@ static void before_read(int file) {
 }
 
 static bool has_space(int file) {
-  if (!has(file, "no-space")) return true;
+  int error = has(file, "no-space") ? ENOSPC : has(file, "no-quota") ? EDQUOT : 0;
+  if (!error) return true;
   count_hit();
-  errno = ENOSPC;
+  errno = error;
   return false;
 }
 
@@ -193,5 +195,5 @@ int fallocate(int file, int mode, off_t at, off_t bytes) {
 }
 
 int posix_fallocate(int file, off_t at, off_t bytes) {
-  return has_space(file) ? REAL(posix_fallocate)(file, at, bytes) : ENOSPC;
+  return has_space(file) ? REAL(posix_fallocate)(file, at, bytes) : errno;
 }

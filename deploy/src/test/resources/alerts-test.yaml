@@ -245,11 +245,11 @@ tests:
 
   - interval: 1m
     input_series:
-      - series: 'folkmoot_disk_slow{job="folkmoot-bad"}'
+      - series: 'folkmoot_raft_slow_node{job="folkmoot-bad"}'
         values: 1x30
-      - series: 'folkmoot_disk_slow{job="folkmoot-good"}'
+      - series: 'folkmoot_raft_slow_node{job="folkmoot-good"}'
         values: 0x16 1x9
     promql_expr_test:
-      - expr: count by (job) (ALERTS{alertname="FolkmootLogLags",alertstate="firing"})
+      - expr: count by (job) (ALERTS{alertname="FolkmootSlowNode",alertstate="firing"})
         eval_time: 20m
         exp_samples: [{ labels: '{job="folkmoot-bad"}', value: 1 }]

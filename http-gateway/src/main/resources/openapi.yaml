@@ -4113,9 +4113,9 @@ components:
           anyOf:
             - type: "null"
             - type: object
-              required: [slow, hangingCall, stalledGroups]
+              required: [slowBecause, hangingCall, stalledGroups]
               properties:
-                slow: { type: boolean, description: "Its log lags behind the majority." }
+                slowBecause: { type: [string, "null"], description: "Says why the node is slow." }
                 hangingCall: { type: [string, "null"], description: "Names the call to its disk that does not return." }
                 stalledGroups: { type: array, items: { type: string }, description: "Some of the groups whose states apply nothing." }
         archive:

@@ -49,12 +49,12 @@ groups:
           summary: 'The disk of {{ $labels.instance }} hangs.'
           runbook: moot runbook replication-lag
 
-      - alert: FolkmootLogLags
-        expr: folkmoot_disk_slow == 1
+      - alert: FolkmootSlowNode
+        expr: folkmoot_raft_slow_node == 1
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: 'The disk of {{ $labels.instance }} is slower than those of the majority.'
+          summary: '{{ $labels.instance }} has a slow disk, or gets too little processor time.'
           runbook: moot runbook replication-lag
 
       - alert: FolkmootFollowerLags

@@ -13,6 +13,7 @@ import folkmoot.node.statemachine.StateMachine;
 import folkmoot.node.store.DiskBudget;
 import folkmoot.node.store.ReadBudget;
 import folkmoot.node.transport.SendBudget;
+import folkmoot.protocol.DiskUse;
 import folkmoot.protocol.engine.EngineTypes;
 import folkmoot.protocol.membership.DiskAssignments;
 import java.util.List;
@@ -95,6 +96,7 @@ public final class Engines {
             assigned,
             nodeId -> nodeId.equals(self) ? Optional.of(disk.replica()) : peers.replica(nodeId),
             peers::notJoined,
+            () -> peers.heardDisks().stream().anyMatch(DiskUse::hangs),
             sendBudget,
             reads,
             host("crdt", ConfigFactory.empty()).heap()));
@@ -137,7 +139,7 @@ public final class Engines {
             rows.exist(),
             () -> DiskReserve.of(environment).guard(rows.open().get()),
             host::placeOf,
-            host::heard,
+            peers::heardWithWorkingDisks,
             host::starting,
             host.diskThreads(),
             host.diskThreads(),

@@ -304,11 +304,19 @@ final class PeerDirectory implements RaftReplica.NodeFacts, PeerLocations, Keysp
   }
 
   /** Returns what the other nodes that were heard lately have said of their disks. */
-  SortedMap<String, DiskUse> heardDisks() {
-    SortedMap<String, DiskUse> disks = new TreeMap<>();
-    for (Voter peer : votersHeard())
-      if (!peer.nodeId().equals(self)) disks.put(peer.nodeId(), diskOf(peer.nodeId()));
-    return disks;
+  List<DiskUse> heardDisks() {
+    return votersHeard().stream()
+        .map(Voter::nodeId)
+        .filter(id -> !id.equals(self))
+        .map(this::diskOf)
+        .toList();
+  }
+
+  /** Returns the nodes that were heard lately, without those that say that their disks hang. */
+  SortedSet<Voter> heardWithWorkingDisks() {
+    SortedSet<Voter> heard = votersHeard();
+    heard.removeIf(peer -> diskOf(peer.nodeId()).hangs());
+    return heard;
   }
 
   void readFormatLevelFrom(IntSupplier source) {

@@ -15,6 +15,7 @@ import folkmoot.protocol.heap.Heap;
 import folkmoot.protocol.membership.DiskAssignments;
 import folkmoot.protocol.wire.WireMessage;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.Behavior;
@@ -29,6 +30,7 @@ public final class CrdtEngine implements Engine {
    * @param replicas the replica ids of other nodes
    * @param notJoined why this node is not in the Pekko Cluster, over which values spread; empty if
    *     it is
+   * @param isAnyDiskHanging tells whether another node says that its disk hangs
    */
   public record Dependencies(
       CrdtDisk disk,
@@ -36,6 +38,7 @@ public final class CrdtEngine implements Engine {
       Consumer<DiskAssignments> assigned,
       UpdateContext.Replicas replicas,
       Supplier<String> notJoined,
+      BooleanSupplier isAnyDiskHanging,
       SendBudget sendBudget,
       ReadBudget answers,
       Heap heap) {}
@@ -83,6 +86,7 @@ public final class CrdtEngine implements Engine {
         (node, message) ->
             context.transport().tell(new Transport.Send(node, message, deliveryOf(message))),
         context.directory()::catalog,
+        dependencies.isAnyDiskHanging(),
         context.random(),
         context.clock(),
         context.meters(),

@@ -93,7 +93,13 @@ final class CrdtParts {
             dependencies.clock());
     this.quorums =
         new QuorumRequests(
-            distributed, windows, entries, groups, timers, dependencies.random().nextLong());
+            distributed,
+            windows,
+            entries,
+            groups,
+            timers,
+            dependencies.isAnyDiskHanging(),
+            dependencies.random().nextLong());
 
     var fences = spawnWriter(FenceWriter.create(dependencies.disk()), "fences");
     this.moves =

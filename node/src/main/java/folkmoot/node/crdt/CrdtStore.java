@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -97,6 +98,7 @@ public final class CrdtStore {
    * @param node is told which groups are closed or have moved
    * @param network sends to a node
    * @param catalog as this node knows it
+   * @param isAnyDiskHanging tells whether another node says that its disk hangs
    * @param sendBudget counts what the replicator has sent and other nodes have not confirmed
    * @param answers counts large answers until the gateway has taken them
    */
@@ -109,6 +111,7 @@ public final class CrdtStore {
       org.apache.pekko.actor.typed.ActorRef<Engine.Notice> node,
       BiConsumer<String, WireMessage> network,
       Supplier<Optional<Catalog>> catalog,
+      BooleanSupplier isAnyDiskHanging,
       RandomGenerator random,
       Clock clock,
       Meters meters,

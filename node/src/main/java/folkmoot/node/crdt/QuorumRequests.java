@@ -12,6 +12,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongFunction;
@@ -30,8 +31,8 @@ import org.apache.pekko.cluster.ddata.Replicator.UpdateResponse;
  * class asks the copies itself and counts their disks by the {@link CopyRule}. An answer from a
  * later revision does not count, so a node with an old catalog cannot complete an old quorum.
  *
- * <p>It also asks the copies itself while a node is slow or far. It takes the first answers of all
- * copies, and its messages pass the flow control of the links.
+ * <p>It also asks the copies itself while a node is slow or far, or its disk hangs. It takes the
+ * first answers of all copies, and its messages pass the flow control of the links.
  */
 final class QuorumRequests {
   private static final int LONGEST_PAUSE_TICKS = 8;
@@ -62,6 +63,7 @@ final class QuorumRequests {
   private final LocalEntries entries;
   private final CrdtGroups groups;
   private final TimerScheduler<Engine.Command> timers;
+  private final BooleanSupplier isAnyDiskHanging;
   private final SortedMap<Long, Request> open = new TreeMap<>();
   private long nextId;
 
@@ -74,12 +76,14 @@ final class QuorumRequests {
       LocalEntries entries,
       CrdtGroups groups,
       TimerScheduler<Engine.Command> timers,
+      BooleanSupplier isAnyDiskHanging,
       long firstId) {
     this.replicator = replicator;
     this.windows = windows;
     this.entries = entries;
     this.groups = groups;
     this.timers = timers;
+    this.isAnyDiskHanging = isAnyDiskHanging;
     this.nextId = firstId;
   }
 
@@ -157,7 +161,8 @@ final class QuorumRequests {
         || groups.revision(group) > 0
         || groups.isBehind(group)
         || groups.hasTopology()
-        || windows.isAnySlow();
+        || windows.isAnySlow()
+        || isAnyDiskHanging.getAsBoolean();
   }
 
   private void begin(

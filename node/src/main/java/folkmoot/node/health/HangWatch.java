@@ -10,9 +10,6 @@ import folkmoot.protocol.metrics.Meters;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -20,7 +17,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
  * Looks at the open calls to the disk at short intervals, and keeps {@link NodeHealth} up to date
- * with what hangs here and at other nodes. It never touches the disk.
+ * with what hangs. It never touches the disk.
  */
 public final class HangWatch {
   /** The actor takes only the message of its own timer. */
@@ -40,7 +37,7 @@ public final class HangWatch {
       Supplier<List<OpenCall>> calls,
       HangingDiskRule rule,
       Duration timeout,
-      Supplier<SortedMap<String, DiskUse>> others,
+      Supplier<List<DiskUse>> others,
       Runnable announce,
       Clock clock,
       Meters meters) {}
@@ -49,7 +46,6 @@ public final class HangWatch {
   private final Dependencies node;
   private final CallWaits waits;
   private final Gauge hanging;
-  private final Gauge slow;
   private long lookedNanos;
 
   private HangWatch(ActorContext<Look> context, Dependencies node) {
@@ -57,9 +53,10 @@ public final class HangWatch {
     this.context = context;
     this.node = node;
     this.waits = new CallWaits(node.rule(), node.timeout());
-    MeterFamily family = MeterFamily.of(node.meters(), "folkmoot_disk_");
-    this.hanging = family.gauge("hanging", "1 while a call to the disk of this node hangs.");
-    this.slow = family.gauge("slow", "1 while the log of this node lags behind the majority.");
+    this.hanging =
+        MeterFamily.of(node.meters(), "folkmoot_disk_")
+            .gauge("hanging", "1 while a call to the disk of this node hangs.");
+    hanging.set(0);
     this.lookedNanos = node.clock().nanos();
   }
 
@@ -76,14 +73,8 @@ public final class HangWatch {
   }
 
   private Behavior<Look> onLook() {
-    int late = 0;
-    SortedSet<String> hangingPeers = new TreeSet<>();
-    SortedMap<String, DiskUse> others = node.others().get();
-    for (var other : others.entrySet()) {
-      if (other.getValue().wasLate()) late++;
-      if (other.getValue().hangs()) hangingPeers.add(other.getKey());
-    }
-    node.health().setHangingPeers(hangingPeers);
+    List<DiskUse> others = node.others().get();
+    int late = (int) others.stream().filter(DiskUse::wasLate).count();
     long now = node.clock().nanos();
     waits.look(
         node.calls().get(),
@@ -101,7 +92,6 @@ public final class HangWatch {
     boolean isNews = hasChanged || waits.wasLate() != health.wasLate();
     health.setHangingCall(call);
     health.setLate(waits.isLate(), waits.wasLate());
-    slow.set(health.isSlow() ? 1 : 0);
     if (isNews) node.announce().run();
     if (!hasChanged) return;
     hanging.set(call.isPresent() ? 1 : 0);

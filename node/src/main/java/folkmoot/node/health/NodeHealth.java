@@ -1,6 +1,5 @@
 package folkmoot.node.health;
 
-import java.util.Collections;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
@@ -13,21 +12,27 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class NodeHealth {
   private final Set<String> stalledGroups = ConcurrentHashMap.newKeySet();
-  private volatile boolean isSlow;
+  private volatile Optional<String> slowBecause = Optional.empty();
   private volatile boolean refusesWrites;
   private volatile Optional<String> hangingCall = Optional.empty();
   private volatile boolean isLate;
   private volatile boolean wasLate;
-  private volatile SortedSet<String> hangingPeers = Collections.emptySortedSet();
 
-  /** Records whether the log of this node lags behind the majority. */
-  public void setSlow(boolean isSlow) {
-    this.isSlow = isSlow;
+  /**
+   * Records why this node is slow, such as "its disk lags behind the majority", or that it is not.
+   */
+  public void setSlowBecause(Optional<String> cause) {
+    slowBecause = cause;
   }
 
-  /** Tells whether the log of this node lags behind the majority. Such a node still serves. */
+  /** Returns why this node is slow. Such a node still serves. */
+  public Optional<String> slowBecause() {
+    return slowBecause;
+  }
+
+  /** Tells whether this node is slow, whatever the cause. */
   public boolean isSlow() {
-    return isSlow;
+    return slowBecause.isPresent();
   }
 
   /**
@@ -67,15 +72,6 @@ public final class NodeHealth {
   /** Tells whether a call was late within the last seconds. */
   public boolean wasLate() {
     return wasLate;
-  }
-
-  void setHangingPeers(SortedSet<String> nodeIds) {
-    hangingPeers = Collections.unmodifiableSortedSet(nodeIds);
-  }
-
-  /** Returns the other nodes that say that their disks hang. */
-  public SortedSet<String> hangingPeers() {
-    return hangingPeers;
   }
 
   /** Records whether the disk refuses writes, although the file system shows room. */

@@ -155,7 +155,7 @@ final class ReportBuilder {
   private NodeReport.Health health() {
     NodeHealth health = node.health();
     return new NodeReport.Health(
-        health.isSlow(), health.hangingCall(), List.copyOf(health.stalledGroups()));
+        health.slowBecause(), health.hangingCall(), List.copyOf(health.stalledGroups()));
   }
 
   private SortedMap<String, Long> receivedBytes() {

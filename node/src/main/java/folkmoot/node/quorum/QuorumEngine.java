@@ -28,7 +28,7 @@ public final class QuorumEngine implements Engine {
    * @param hasData whether a keyspace of this engine has ever had data on this disk
    * @param store opens these data
    * @param datacenters where nodes are, by node id
-   * @param heard the other nodes that were heard lately
+   * @param heard the other nodes that were heard lately, and whose disks do not hang
    * @param starting answers while the node knows of no keyspaces
    * @param disk where the disk is written: a sync takes a thread for long
    * @param replicas where replicas run: they read the disk

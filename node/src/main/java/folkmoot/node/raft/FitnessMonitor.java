@@ -6,6 +6,7 @@ import folkmoot.protocol.metrics.Gauge;
 import folkmoot.protocol.metrics.MeterFamily;
 import folkmoot.protocol.raft.Fitness;
 import folkmoot.protocol.raft.SlowNodeRule;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
@@ -41,6 +42,9 @@ final class FitnessMonitor {
   private final Gauge slow;
   private SlowNodeRule.Verdict verdict = SlowNodeRule.Verdict.WELL;
 
+  /** The process was starved since it last kept up. Its writes then lag, too, on any disk. */
+  private boolean wasStarved;
+
   private FitnessMonitor(
       ActorContext<Tick> context, EngineContext engine, Dependencies dependencies) {
     context.setLoggerName(FitnessMonitor.class);
@@ -57,7 +61,7 @@ final class FitnessMonitor {
             context.getSystem().classicSystem().scheduler());
     this.slow =
         MeterFamily.of(engine.meters(), "folkmoot_raft_")
-            .gauge("slow_node", "1 while this node lags behind the majority, else 0.");
+            .gauge("slow_node", "1 while this node is slow, else 0.");
     slow.set(0);
     rank();
   }
@@ -83,13 +87,16 @@ final class FitnessMonitor {
     boolean wasSlow = verdict.isSlow();
     SlowNodeRule.Finding finding = fitness.endInterval(isStarved);
     verdict = fitness.rules().slowNode().next(verdict, finding, engine.clock().nanos());
-    if (verdict.isSlow() != wasSlow) report(isStarved);
+    wasStarved = verdict.streak() > 0 && (wasStarved || isStarved);
+    if (verdict.isSlow() != wasSlow) report();
     rank();
     return Behaviors.same();
   }
 
-  private void report(boolean isStarved) {
-    health.setSlow(verdict.isSlow());
+  private void report() {
+    String cause =
+        wasStarved ? "it gets too little processor time" : "its disk lags behind the majority";
+    health.setSlowBecause(verdict.isSlow() ? Optional.of(cause) : Optional.empty());
     slow.set(verdict.isSlow() ? 1 : 0);
     String nodeId = engine.self().nodeId();
     if (!verdict.isSlow()) {
@@ -101,7 +108,7 @@ final class FitnessMonitor {
         .warn(
             "{} is slow: {}. It leaves the leaderships to others until it has kept up for {} s",
             nodeId,
-            isStarved ? "it gets too little processor time" : "its disk lags behind the majority",
+            cause,
             verdict.recovery().toSeconds());
   }
 

@@ -222,6 +222,7 @@ final class Peers implements AutoCloseable {
                             })),
                     Peers.this::send,
                     () -> catalog,
+                    () -> false,
                     new Random(),
                     Clock.system(),
                     Meters.NONE,

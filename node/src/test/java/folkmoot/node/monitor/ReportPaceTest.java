@@ -79,7 +79,7 @@ class ReportPaceTest {
   @Test
   void aDiskThatFallsIllEndsTheSilence() {
     settle();
-    health = new NodeReport.Health(true, Optional.empty(), List.of());
+    health = new NodeReport.Health(Optional.of("its disk lags"), Optional.empty(), List.of());
     assertThat(idle(99)).isPresent();
   }
 

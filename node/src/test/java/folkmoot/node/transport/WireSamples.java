@@ -623,7 +623,8 @@ final class WireSamples {
             Optional.of(
                 new NodeReport.Archive(Optional.of(5L), Optional.of("/mnt/a is full"), true)),
             Optional.of(
-                new NodeReport.Health(true, Optional.of("a sync of the log"), List.of("g"))),
+                new NodeReport.Health(
+                    Optional.of("its disk lags"), Optional.of("a sync of the log"), List.of("g"))),
             Optional.of(new TreeMap<>(Map.of("g", 9L)))),
         new NodeReport.Links(
             new TreeSet<>(List.of("n2")),

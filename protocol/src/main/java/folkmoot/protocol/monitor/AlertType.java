@@ -14,7 +14,7 @@ public enum AlertType {
   DISK_LOW(0, "", Runbook.REPLICATION_LAG),
   NO_REDUNDANCY(10, "", Runbook.REPLICATION_LAG),
   REPAIR_BLOCKED(0, "", Runbook.REPLICATION_LAG),
-  SLOW_DISK(0, "", Runbook.REPLICATION_LAG),
+  SLOW_NODE(0, "", Runbook.REPLICATION_LAG),
   MOVE_STALLED(0, "", Runbook.REPLICATION_LAG),
   ARCHIVE_LAG(0, "", Runbook.ARCHIVE),
   LESS_GUARDED(0, "", Runbook.ACCESS),

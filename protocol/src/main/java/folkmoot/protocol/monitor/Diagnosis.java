@@ -158,11 +158,11 @@ final class Diagnosis {
         "Look at the kernel log of that machine and at its storage. The other nodes serve meanwhile, and the node goes on by itself when its disk answers. If it does not, stop the node and replace the disk.");
   }
 
-  RunbookStep slowDisks() {
+  RunbookStep slowNodes() {
     return ofAlert(
-        "slow disks",
-        AlertType.SLOW_DISK,
-        "Take other load off that disk, or replace it. The node leaves its leaderships to the others, and takes its share again once it has kept up for a while.");
+        "slow nodes",
+        AlertType.SLOW_NODE,
+        "Take other load off that machine, replace its disk, or raise its CPU quota. The node leaves its leaderships to the others, and takes its share again once it has kept up for a while.");
   }
 
   RunbookStep stalledMoves() {
@@ -202,7 +202,7 @@ final class Diagnosis {
         "disk speed",
         slowest.text(),
         Remedy.advice(
-            "Take other load off that disk, or replace it. A restart of the node moves its leaderships to other nodes."));
+            "Take other load off that machine, replace its disk, or raise its CPU quota. A restart of the node moves its leaderships to other nodes."));
   }
 
   RunbookStep transfers() {

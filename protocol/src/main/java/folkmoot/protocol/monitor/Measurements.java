@@ -68,12 +68,9 @@ final class Measurements {
       case ARCHIVE_LAG ->
           Measurement.of(archiveProblem(seen, true), "No node has an archive that lags.");
       case DISK_HANGS ->
-          counted(DiskTrouble.hanging(reports), "The disk hangs at ", "No disk hangs.");
-      case SLOW_DISK ->
-          counted(
-              DiskTrouble.slow(reports),
-              "The disk is slow, so the log lags behind the majority, at ",
-              "No log lags behind the majority because of its disk.");
+          counted(SickNodes.hanging(reports), "The disk hangs at ", "No disk hangs.");
+      case SLOW_NODE ->
+          counted(SickNodes.slow(reports), "These nodes are slow: ", "No node is slow.");
       case MOVE_STALLED ->
           counted(
               moves.stalled(),

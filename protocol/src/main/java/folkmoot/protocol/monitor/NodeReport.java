@@ -93,14 +93,15 @@ public record NodeReport(
   public record Protection(boolean tokens, boolean insecure) {}
 
   /**
-   * Says what is wrong with the disk of the node.
+   * Says what is wrong with the node or its disk.
    *
-   * @param slow whether its log lags behind the majority
+   * @param slowBecause says why the node is slow, as a clause
    * @param hangingCall names the call to the disk that does not return
    * @param stalledGroups some of those whose states apply nothing, although entries are committed
    */
-  public record Health(boolean slow, Optional<String> hangingCall, List<String> stalledGroups) {
-    public static final Health WELL = new Health(false, Optional.empty(), List.of());
+  public record Health(
+      Optional<String> slowBecause, Optional<String> hangingCall, List<String> stalledGroups) {
+    public static final Health WELL = new Health(Optional.empty(), Optional.empty(), List.of());
     private static final int MAX_STALLED = 8;
 
     public Health {

@@ -66,7 +66,7 @@ public enum Runbook {
               check.bandwidth(),
               check.repairs(),
               check.hangingDisks(),
-              check.slowDisks(),
+              check.slowNodes(),
               check.stalledMoves());
       case SPLIT_BRAIN ->
           List.of(

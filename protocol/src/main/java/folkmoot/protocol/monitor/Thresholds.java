@@ -32,7 +32,7 @@ public record Thresholds(
           CRDT_MEMORY,
           REPAIR_BLOCKED,
           MOVE_STALLED,
-          SLOW_DISK,
+          SLOW_NODE,
           SLOW_LINK ->
           0;
       case HOLD_STUCK -> Duration.ofSeconds(30).toMillis();

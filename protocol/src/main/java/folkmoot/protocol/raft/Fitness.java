@@ -37,8 +37,4 @@ public enum Fitness {
     if (isSlow) return SLOW;
     return avoidsLeading ? AVOIDING : WELL;
   }
-
-  public boolean isBetterThan(Fitness other) {
-    return rank < other.rank;
-  }
 }

@@ -93,9 +93,11 @@ class AlertsTest {
       case SLOW_LINK -> cluster.node(2).slow = ObservedCluster.ids(4);
       case DISK_HANGS ->
           cluster.node(2).health =
-              new NodeReport.Health(true, Optional.of("a sync of the log"), List.of(GROUP));
-      case SLOW_DISK ->
-          cluster.node(2).health = new NodeReport.Health(true, Optional.empty(), List.of());
+              new NodeReport.Health(
+                  Optional.of("its disk lags"), Optional.of("a sync of the log"), List.of(GROUP));
+      case SLOW_NODE ->
+          cluster.node(2).health =
+              new NodeReport.Health(Optional.of("its disk lags"), Optional.empty(), List.of());
       case MOVE_STALLED ->
           cluster.moves =
               List.of(
@@ -148,7 +150,8 @@ class AlertsTest {
   @Test
   void theAlertOfAHangingDiskNamesTheNodeAndWhatHangs() {
     cause(AlertType.DISK_HANGS);
-    cluster.node(4).health = new NodeReport.Health(false, Optional.empty(), List.of(GROUP));
+    cluster.node(4).health =
+        new NodeReport.Health(Optional.empty(), Optional.empty(), List.of(GROUP));
     assertThat(
             new Redaction(name -> false)
                 .apply(cluster.assessment())
@@ -162,7 +165,8 @@ class AlertsTest {
   @Test
   void aFullDiskIsNeitherSlowNorHanging() {
     cluster.node(2).room = DiskRoom.NONE;
-    cluster.node(2).health = new NodeReport.Health(true, Optional.empty(), List.of(GROUP));
+    cluster.node(2).health =
+        new NodeReport.Health(Optional.of("its disk lags"), Optional.empty(), List.of(GROUP));
     assertThat(cluster.after(Alerts.NONE, 1).all())
         .filteredOn(alert -> alert.state().notifies())
         .extracting(Alert::name)

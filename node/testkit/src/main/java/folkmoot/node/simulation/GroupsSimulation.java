@@ -347,7 +347,7 @@ public final class GroupsSimulation extends SimulationDriver {
     go(Duration.ofSeconds(keepsNodeDown() || plan.has(BACKUPS) ? 4 : 2));
   }
 
-  /** A split needs all replicas, so only seeds without one keep a node down. */
+  /** A split waits a minute for a replica that is down, which would make its seeds much longer. */
   boolean keepsNodeDown() {
     return split.isEmpty() && lots.sometimes("minority", true, false);
   }

@@ -44,6 +44,7 @@ class MutantSeedsTest {
             SplitSeedsTest.hunts(),
             CombinedSimulationTest.hunts(),
             ProgressMutantsTest.hunts(),
+            CatalogWriteSimulationTest.hunts(),
             RepairSimulationTest.hunts(),
             StampSimulationTest.hunts(),
             LateServiceCallsTest.hunts(),

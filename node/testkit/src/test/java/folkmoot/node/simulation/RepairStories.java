@@ -51,7 +51,7 @@ final class RepairStories extends SimulatedCluster {
     REDIRECTED_MOVE(5, 0, RepairStories::redirectedMove),
     ORDINARY_MOVES(5, 0, RepairStories::ordinaryMoves),
     BUSY_CATALOG(3, 0, RepairStories::busyCatalog),
-    REMOVED_MEANWHILE(5, 0, RepairStories::removedMeanwhile),
+    REMOVED_MEANWHILE(7, 0, RepairStories::removedMeanwhile),
     SECOND_LOSS_OF_FIVE_COPIES(5, 0, RepairStories::secondLossOfFiveCopies),
     SECOND_LOSS_OF_THREE_COPIES(5, 0, RepairStories::secondLossOfThreeCopies),
     MOVE_ONTO_THE_SILENT_DISK(5, 1, cluster -> cluster.moveOntoTheSilentDisk(true)),
@@ -239,11 +239,12 @@ final class RepairStories extends SimulatedCluster {
     List<SimulatedMachine> dead = followers().subList(0, 2);
     world.network().weather(new SimulatedNetwork.Weather(0, 0, 0, 50));
     dead.forEach(machines()::crash);
-    until("both are replaced", () -> dead.stream().noneMatch(each -> isMember(each.voter)));
+    until("one is replaced", () -> dead.stream().anyMatch(each -> !isMember(each.voter)));
+    pass(WAIT / 2);
     require(
-        catalog.groups().stream()
-            .allMatch(group -> dead.stream().anyMatch(each -> !group.isAt(each.voter.nodeId()))),
+        dead.stream().anyMatch(each -> isMember(each.voter)),
         "the second repair waits for the moves of the first");
+    until("both are replaced", () -> dead.stream().noneMatch(each -> isMember(each.voter)));
     until("all moves end", () -> pending.isEmpty());
   }
 
@@ -309,8 +310,17 @@ final class RepairStories extends SimulatedCluster {
     require(catalog.find("late").isPresent(), "a repair undoes no other change");
   }
 
+  /** The node has no copies, so no move holds the repair up after the removal. */
   private void removedMeanwhile() {
-    SimulatedMachine lost = followers().get(0);
+    move(Keyspace.DEFAULT, members().subList(0, 3));
+    until("the groups have moved", () -> catalog.topology().isPresent() && pending.isEmpty());
+    SimulatedMachine lost =
+        followers().stream()
+            .filter(
+                each ->
+                    catalog.groups().stream().noneMatch(group -> group.isAt(each.voter.nodeId())))
+            .findFirst()
+            .orElseThrow();
     machines().wipe(lost);
     until("the repair is checked", () -> reports().contains(RepairReport.CHECKING));
     remove(lost);

@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 
-/** Finds the nodes whose disks hang or are slow, by what they report of themselves. */
-final class DiskTrouble {
-  private DiskTrouble() {}
+/** Finds the nodes that are slow or whose disks hang, by what they report of themselves. */
+final class SickNodes {
+  private SickNodes() {}
 
   /** Names each node with what hangs. A state that waits for room is left to {@code disk_low}. */
   static List<String> hanging(SortedMap<String, NodeReport> reports) {
@@ -29,8 +29,8 @@ final class DiskTrouble {
     reports.forEach(
         (node, report) -> {
           NodeReport.Health health = report.host().health().orElse(NodeReport.Health.WELL);
-          if (health.slow() && health.hangingCall().isEmpty() && !report.host().isFull())
-            found.add(node);
+          if (health.hangingCall().isEmpty() && !report.host().isFull())
+            health.slowBecause().ifPresent(cause -> found.add(node + " (" + cause + ")"));
         });
     return found;
   }

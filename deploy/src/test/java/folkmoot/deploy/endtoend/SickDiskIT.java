@@ -1,0 +1,162 @@
+package folkmoot.deploy.endtoend;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import folkmoot.deploy.endtoend.LocalClusterExtension.Said;
+import folkmoot.node.Poll;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * A preloaded library makes the disk of the first node ill. The node says so, and the others serve.
+ */
+@Tag("long")
+@EnabledOnOs(OS.LINUX)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class SickDiskIT {
+  @RegisterExtension
+  static final LocalClusterExtension ground =
+      LocalClusterExtension.unhurried(3, "-Dfolkmoot.journal.reserve-bytes=8MiB");
+
+  private static List<RawNode> nodes;
+  private static RawNode sick;
+  private static RawNode witness;
+  private static int acknowledged;
+
+  @BeforeAll
+  static void startNodes() throws IOException, InterruptedException {
+    Path library = compileLibrary();
+    nodes = RawNode.three(ground);
+    sick =
+        nodes
+            .get(0)
+            .start(Map.of("LD_PRELOAD", library.toString(), "SICK_DISK", control().toString()));
+    witness = nodes.get(1).start();
+    nodes.get(2).start();
+    for (RawNode node : nodes) Poll.until(node::toString, node::isReady);
+  }
+
+  private static Path compileLibrary() throws IOException, InterruptedException {
+    Path library = Files.createDirectories(ground.home()).resolve("sick_disk.so");
+    ProcessBuilder compiler =
+        new ProcessBuilder(
+            "cc",
+            "-shared",
+            "-fPIC",
+            "-o",
+            library.toString(),
+            "bench/illness/sick_disk.c",
+            "-ldl");
+    try {
+      assertThat(compiler.start().waitFor()).as("the exit code of cc").isZero();
+    } catch (IOException missing) {
+      assumeTrue(System.getenv("REQUIRE_TOOLS") != null, "cc is not installed");
+      throw missing;
+    }
+    return library;
+  }
+
+  private static Path control() {
+    return ground.home().resolve("illness");
+  }
+
+  @AfterEach
+  void afterTheCureTheNodeIsReadyAndHasAllWrites() throws IOException {
+    Files.delete(control());
+    writeUntil(
+        () -> sick.isReady() && alert("disk_hangs").isEmpty() && alert("disk_low").isEmpty());
+    Poll.until(
+        sick::toString,
+        () ->
+            Http.get(sick.port(), "/key/count?consistency=eventual").json().path("value").asInt()
+                >= acknowledged);
+  }
+
+  @Test
+  @Order(1)
+  void aNodeWithSlowSyncsIsNamed() throws IOException {
+    Files.writeString(control(), "slow-syncs node-1 1000");
+    writeUntil(() -> alert("slow_node").contains("node-1"));
+    Poll.until(
+        sick::toString,
+        () ->
+            Http.status(witness.port())
+                .orElseThrow()
+                .path("leaderId")
+                .asText()
+                .matches("node-[23]"));
+    assertThat(Http.get(sick.port(), "/metrics").text()).contains("folkmoot_raft_slow_node 1");
+  }
+
+  @Test
+  @Order(2)
+  void aNodeWhoseSyncsHangIsLiveButNotReady() throws IOException {
+    Files.writeString(control(), "hung-syncs node-1");
+    writeUntil(() -> alert("disk_hangs").contains("node-1 (a "));
+    assertThat(Http.get(sick.port(), "/health/ready").text())
+        .contains("The disk of this node hangs");
+    assertThat(Http.get(sick.port(), "/health/live").status()).isEqualTo(200);
+
+    assertThat(moot("status").out()).containsPattern("node-1.*The disk of this node hangs");
+    moot("put", "other", "17");
+    assertThat(moot("get", "other").out()).contains("17");
+  }
+
+  @ParameterizedTest
+  @Order(3)
+  @ValueSource(strings = {"no-space", "no-quota"})
+  void aQuotaCountsAsAFullDisk(String illness) throws IOException {
+    Files.writeString(control(), illness + " node-1");
+    writeUntil(() -> alert("disk_low").contains("node-1") && !sick.isReady());
+    moot("put", "other", "18");
+  }
+
+  /** The sick node has the first URL. */
+  private static Said moot(String... words) {
+    String urls =
+        nodes.stream()
+            .map(node -> "http://127.0.0.1:" + node.port())
+            .collect(Collectors.joining(","));
+    Said said = ground.moot(Map.of("MOOT_URL", urls), words);
+    assertThat(said.code()).as(said.toString()).isZero();
+    return said;
+  }
+
+  /** Only a disk that is used can show an illness. */
+  private static void writeUntil(BooleanSupplier holds) {
+    Poll.until(
+        () -> Http.get(witness.port(), "/v1/alerts").text() + sick,
+        () -> {
+          if (Http.put(witness.port(), "/key/count", String.valueOf(acknowledged + 1)).ok())
+            acknowledged++;
+          return holds.getAsBoolean();
+        });
+  }
+
+  /** Returns the text of an alert that fires, or else empty text. */
+  private static String alert(String name) {
+    for (JsonNode alert : Http.get(witness.port(), "/v1/alerts").json().path("alerts"))
+      if (alert.path("name").asText().equals(name) && alert.path("state").asText().equals("firing"))
+        return alert.path("text").asText();
+    return "";
+  }
+}
