@@ -61,6 +61,8 @@ public final class KeyspaceBody {
   record Wanted(String name, KeyspaceSettings settings) {}
 
   /**
+   * Reads the body of a request to create a keyspace.
+   *
    * @throws BadRequest if {@code text} is no JSON, or a field is unknown or not of its form
    */
   public static Wanted parse(byte[] text, int maxDepth, EngineTypes types) throws BadRequest {
