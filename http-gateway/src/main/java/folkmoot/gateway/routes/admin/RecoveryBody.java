@@ -13,7 +13,7 @@ record RecoveryBody(SortedSet<String> lost, boolean isPreview, boolean keepsPosi
 
   static RecoveryBody parse(byte[] text, int maxDepth) throws BadRequest {
     if (text.length == 0) throw invalid("The body is empty");
-    SortedSet<String> lost = new TreeSet<>();
+    TreeSet<String> lost = new TreeSet<>();
     JsonFields.Check form =
         (fields, name) -> {
           if (name.equals("lost")) fields.forEachText(name, lost::add);

@@ -36,6 +36,8 @@ public final class OpsBody {
   record Wanted(ReplicatedType<?> type, Update update) {}
 
   /**
+   * Reads the body of a request to update a value.
+   *
    * @throws BadRequest if {@code text} is no JSON, there is no such type or operation, or a field
    *     is missing, of no use to the operation, or not of its form
    */
