@@ -105,6 +105,7 @@ final class BankWorkload implements Workload {
   private final EntityQueries queries;
   private final IndexJudge indexJudge;
   private final boolean lacksCode;
+  private final int maxBacklog;
   private final String conditions;
 
   /** The versions that were installed after the start, by their nodes. */
@@ -146,6 +147,7 @@ final class BankWorkload implements Workload {
             // The bank is small, and its walks and shared commits must still meet faults.
             Rules.replace(plan.rules().scaledDown(), new ShortQuarantine()),
             chance.nextInt(4) == 0);
+    maxBacklog = parts.maxBacklog();
     nodes = nodesWith.apply(parts);
     nodes.delaySomeJobs();
     nodes.installActivities(List.of(SimulatedBank.printer(driver.lots.of("printer", 0))));
@@ -436,7 +438,11 @@ final class BankWorkload implements Workload {
   @Override
   public void settle() {
     if (upgrades) withCode().forEach(machine -> install(machine, lastVersion()));
-    driver.goUntil(() -> driver.unserved().isEmpty(), Duration.ofMillis(500), 120);
+    // A long load may fill the queue of parked commands, which only an operator can shorten.
+    for (int step = 0; step < 120 && log.none() && !driver.unserved().isEmpty(); step++) {
+      if (step >= 10 && nodes.parked().size() >= maxBacklog) repairs.discardBroken();
+      driver.go(Duration.ofMillis(500));
+    }
   }
 
   @Override

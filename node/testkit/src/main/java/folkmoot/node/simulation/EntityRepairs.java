@@ -89,6 +89,22 @@ final class EntityRepairs {
         });
   }
 
+  /** Deletes the parked commands that can never succeed. Nobody waits for their answers. */
+  void discardBroken() {
+    for (ScanRange.Item item : nodes.storedInAll(StreamKeys.events(EntityKeys.PARKED))) {
+      Message message = Parked.decode(StreamEvent.of(item).data()).message();
+      if (!message.command().equals("Break")) continue;
+      Due due = Due.ofEvent(item, data -> message);
+      submit(
+          message.to(),
+          ServiceClient.write(
+              new Transaction(List.of(due.isThere()), due.deletion(), List.of(), 0)),
+          answer -> {
+            if (hasSucceeded(answer)) nodes.cluster.machines().count("parked_discarded");
+          });
+    }
+  }
+
   private void tellHost(String command, ScanRange.Item item, String event) {
     EntityId entity = Call.of(item).onFailure().to();
     submit(

@@ -464,14 +464,12 @@ public final class GroupsSimulation extends SimulationDriver {
     }
     if (!plan.isCombined()) go(Duration.ofSeconds(5));
     // After a back-off a damaged copy may be repaired only now, and its term deposes a leader.
-    boolean backsOff = backsOff();
-    if (backsOff || plan.isCombined()) awaited.add(settled::recovering);
+    awaited.add(settled::recovering);
     if (movesCopies() || plan.isCombined()) awaited.add(settled::unfinished);
     if (plan.isCombined()) awaited.add(() -> unserved().stream().map(Object::toString).toList());
-    // Only the balance of the leaders gets more time on a seed whose nodes back off.
-    if (movesCopies() && !backsOff) awaited.add(settled::unbalanced);
     super.settle();
-    if (movesCopies() && backsOff) await(settled::unbalanced, SETTLE_SECONDS + BACK_OFF_SECONDS);
+    // A node that has backed off moves no leaders, so only their balance gets more time.
+    if (movesCopies()) await(settled::unbalanced, SETTLE_SECONDS + BACK_OFF_SECONDS);
     settled.beginQuiet();
     go(QUIET);
     if (log.none()) settled.inspect(cluster.system());

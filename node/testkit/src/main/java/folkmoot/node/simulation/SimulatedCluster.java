@@ -76,6 +76,8 @@ abstract class SimulatedCluster implements Machines.Processes, AutoCloseable {
       latestCatalog = CatalogCodec.decode(announced.value().value());
       onCatalog.run();
     }
+    if (notice instanceof RaftReplica.FitnessChanged)
+      world.findings().note("the fitness of %s is now %s", node.machine, node.actors.fitness());
     node.actors.onRaftNotice(notice);
   }
 
