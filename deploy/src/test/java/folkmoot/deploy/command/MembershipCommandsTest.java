@@ -84,7 +84,9 @@ class MembershipCommandsTest extends TwoStubs {
   })
   void aRefusalChangesNothingHere(int status, String code, int exitCode) {
     Cluster before = cluster();
-    play(answer(status, "{'error':'No','code':'" + code + "'}"));
+    Answer refusal = answer(status, "{'error':'No','code':'" + code + "'}");
+    play(refusal);
+    second.play(asked -> refusal);
     assertThat(shell.run("node", "remove", "n3")).isEqualTo(exitCode);
     assertThat(cluster()).isEqualTo(before);
   }

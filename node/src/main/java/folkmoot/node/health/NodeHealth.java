@@ -1,5 +1,6 @@
 package folkmoot.node.health;
 
+import folkmoot.protocol.health.DiskCall;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
@@ -14,7 +15,7 @@ public final class NodeHealth {
   private final Set<String> stalledGroups = ConcurrentHashMap.newKeySet();
   private volatile Optional<String> slowBecause = Optional.empty();
   private volatile boolean refusesWrites;
-  private volatile Optional<String> hangingCall = Optional.empty();
+  private volatile Optional<DiskCall> hangingCall = Optional.empty();
   private volatile boolean isLate;
   private volatile boolean wasLate;
 
@@ -49,14 +50,19 @@ public final class NodeHealth {
     return new TreeSet<>(stalledGroups);
   }
 
-  /** Records which call to the disk hangs, such as "a sync of the log", or that none does. */
-  public void setHangingCall(Optional<String> call) {
+  /** Records which call to the disk hangs, or that none does. */
+  void setHangingCall(Optional<DiskCall> call) {
     hangingCall = call;
   }
 
-  /** Returns the call to the disk that hangs. */
+  /** Names the call to the disk that hangs, such as "a sync of the log". */
   public Optional<String> hangingCall() {
-    return hangingCall;
+    return hangingCall.map(DiskCall::inWords);
+  }
+
+  /** Tells whether a call hangs that keeps this node from storing entries and votes. */
+  public boolean logHangs() {
+    return hangingCall.filter(DiskCall::stopsLog).isPresent();
   }
 
   void setLate(boolean isLate, boolean wasLate) {

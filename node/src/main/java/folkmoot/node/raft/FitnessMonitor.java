@@ -40,6 +40,7 @@ final class FitnessMonitor {
   private final NodeHealth health;
   private final StarvationDetector starvation;
   private final Gauge slow;
+  private Fitness announced = Fitness.WELL;
   private SlowNodeRule.Verdict verdict = SlowNodeRule.Verdict.WELL;
 
   /** The process was starved since it last kept up. Its writes then lag, too, on any disk. */
@@ -113,10 +114,11 @@ final class FitnessMonitor {
   }
 
   private void rank() {
-    boolean avoids = dependencies.facts().avoidingLeadership().contains(engine.self().nodeId());
-    Fitness next = Fitness.of(avoids, verdict.isSlow(), health.cannotServe());
-    if (next == fitness.get()) return;
-    fitness.set(next);
+    fitness.setAvoidsLeading(
+        dependencies.facts().avoidingLeadership().contains(engine.self().nodeId()));
+    Fitness next = fitness.get();
+    if (next == announced) return;
+    announced = next;
     dependencies.onChange().run();
   }
 

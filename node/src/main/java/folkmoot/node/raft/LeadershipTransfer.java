@@ -134,8 +134,9 @@ final class LeadershipTransfer {
   /** Returns true if a voter is worth an offer. Only a leader that cannot serve waits for any. */
   boolean hasFitterVoter() {
     Fitness own = replica.candidacy().fitness();
-    return own != Fitness.WELL
-        && ranking.mayOffer(own, successors.canElectWithout(replica.self()))
+    if (own == Fitness.WELL) return false;
+    boolean votesLate = own == Fitness.SLOW || replica.facts().health().logHangs();
+    return ranking.mayOffer(votesLate, successors.canElectWithoutLeader())
         && successors.upTo(ranking.worstRankForOffer(own)).stream()
             .anyMatch(voter -> own == Fitness.UNABLE || successors.isClose(voter));
   }

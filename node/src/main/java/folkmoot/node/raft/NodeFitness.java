@@ -1,5 +1,6 @@
 package folkmoot.node.raft;
 
+import folkmoot.node.health.NodeHealth;
 import folkmoot.protocol.metrics.Counter;
 import folkmoot.protocol.metrics.MeterFamily;
 import folkmoot.protocol.metrics.Meters;
@@ -10,16 +11,18 @@ import java.util.concurrent.atomic.LongAdder;
 
 /**
  * Joins the replicas of a node with its {@link FitnessMonitor}. They count their writes here, and
- * read the fitness that the monitor has made of them. It is used by many threads.
+ * read the fitness of the node. It is used by many threads.
  */
 public final class NodeFitness {
   private final FitnessRules rules;
+  private final NodeHealth health;
   private final Counter offers;
   private final LongAdder lagging = new LongAdder();
   private final LongAdder keepingUp = new LongAdder();
-  private volatile Fitness fitness = Fitness.WELL;
+  private volatile boolean avoidsLeading;
 
-  NodeFitness(FitnessRules rules, Meters meters) {
+  NodeFitness(FitnessRules rules, NodeHealth health, Meters meters) {
+    this.health = health;
     this.rules = rules;
     this.offers =
         MeterFamily.of(meters, "folkmoot_raft_")
@@ -31,11 +34,11 @@ public final class NodeFitness {
   }
 
   Fitness get() {
-    return fitness;
+    return Fitness.of(avoidsLeading, health.isSlow(), health.cannotServe());
   }
 
-  void set(Fitness next) {
-    fitness = next;
+  void setAvoidsLeading(boolean avoids) {
+    avoidsLeading = avoids;
   }
 
   void countWrite(boolean lags) {

@@ -135,7 +135,8 @@ public final class RaftEngine implements Engine, KeepsStates {
         new Shared(
             throttle,
             timeouts,
-            new NodeFitness(dependencies.rules().fitness(), context.meters()),
+            new NodeFitness(
+                dependencies.rules().fitness(), dependencies.facts().health(), context.meters()),
             new PlannedLeaders(context.directory(), dependencies.facts()::avoidingLeadership),
             new CatchUpPlaces(dependencies.host().heap()));
     Behavior<Command> groups =

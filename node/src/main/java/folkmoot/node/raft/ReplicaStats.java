@@ -63,6 +63,13 @@ final class ReplicaStats {
   private LagClock lagClock = new LagClock();
 
   private Optional<String> leaderId = Optional.empty();
+
+  /** The term whose leader this replica knows, or 0. */
+  private long ledTerm;
+
+  /** When a term last began while this replica had a leader, as it does in a transfer. */
+  private OptionalLong transferNanos = OptionalLong.empty();
+
   private long firstOwnIndex;
   private long token;
   private long lastSize;
@@ -75,6 +82,9 @@ final class ReplicaStats {
   }
 
   void leaderIs(Optional<String> current) {
+    if (current.isEmpty() && ledTerm > 0 && replica.term() > ledTerm)
+      transferNanos = OptionalLong.of(replica.clock().nanos());
+    ledTerm = current.isPresent() ? replica.term() : 0;
     if (current.isEmpty() || current.equals(leaderId)) return;
     leaderId = current;
     meters.leadershipChanges.add(1);
@@ -309,7 +319,14 @@ final class ReplicaStats {
     if (view.role() == Role.LEARNER && !replica.settings().group().equals(Keyspace.SYSTEM)) {
       return "this disk has no vote in the cluster: the node observes until it is made a member";
     }
-    return view.leaderId().isEmpty() ? "no leader is known" : facts.notReady();
+    return view.leaderId().isEmpty() && !awaitsTransfer() ? "no leader is known" : facts.notReady();
+  }
+
+  /** A gateway waits for the next leader, so a transfer must not make all nodes unready at once. */
+  private boolean awaitsTransfer() {
+    return transferNanos.isPresent()
+        && replica.clock().nanos() - transferNanos.getAsLong()
+            < replica.settings().timing().electionMax().toNanos();
   }
 
   private int canLoseMoreNodes() {

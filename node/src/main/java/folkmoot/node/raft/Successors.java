@@ -64,6 +64,21 @@ final class Successors {
         .isQuorum(voter -> !voter.equals(absent) && contact.answers(voter));
   }
 
+  /**
+   * Returns true if the others could elect one of them. If the log of this node hangs, so may that
+   * of a node with late calls, before that node can know it.
+   */
+  boolean canElectWithoutLeader() {
+    boolean logHangs = replica.facts().health().logHangs();
+    return replica
+        .countedConfiguration()
+        .isQuorum(
+            voter ->
+                !voter.equals(replica.self())
+                    && contact.answers(voter)
+                    && !(logHangs && replica.facts().diskWasLate(voter.nodeId())));
+  }
+
   void beginAttempt() {
     asked = Optional.empty();
     turnNanos = replica.clock().nanos();

@@ -3,6 +3,7 @@ package folkmoot.node.raft;
 import static folkmoot.node.Poll.PATIENCE;
 
 import folkmoot.gateway.CountedHeap;
+import folkmoot.node.health.NodeHealth;
 import folkmoot.node.journal.Journal;
 import folkmoot.node.statemachine.StateMachine;
 import folkmoot.node.statemachine.StateMachineSettings;
@@ -69,7 +70,7 @@ final class ReplicaRig implements AutoCloseable {
   final TestProbe<RaftReplica.Notice> notices = kit.createTestProbe();
   final TestProbe<ClientReply> client = kit.createTestProbe();
   private final TestProbe<ClientReply> steps = kit.createTestProbe();
-  final NodeFitness fitness = new NodeFitness(FitnessRules.STANDARD, Meters.NONE);
+  final NodeFitness fitness = new NodeFitness(FitnessRules.STANDARD, new NodeHealth(), Meters.NONE);
   final Heap heap = CountedHeap.smallest();
   final ActorRef<RaftReplica.Command> replica;
 

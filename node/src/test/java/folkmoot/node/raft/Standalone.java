@@ -1,6 +1,7 @@
 package folkmoot.node.raft;
 
 import folkmoot.gateway.CountedHeap;
+import folkmoot.node.health.NodeHealth;
 import folkmoot.node.journal.Journal;
 import folkmoot.node.store.CatchUpPlaces;
 import folkmoot.node.store.DiskBudget;
@@ -84,7 +85,7 @@ final class Standalone {
         membership(),
         WriteLoad.standard(),
         Optional.empty(),
-        new NodeFitness(FitnessRules.STANDARD, Meters.NONE),
+        new NodeFitness(FitnessRules.STANDARD, new NodeHealth(), Meters.NONE),
         START,
         HoldRules.STANDARD,
         new CatchUpPlaces(heap),

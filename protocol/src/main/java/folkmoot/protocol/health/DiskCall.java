@@ -24,6 +24,15 @@ public enum DiskCall {
     return words;
   }
 
+  /** Tells whether the node can store no entry and no vote while this call hangs. */
+  public boolean stopsLog() {
+    return this == LOG_SYNC
+        || this == LOG_WRITE
+        || this == LOG_READ
+        || this == LOG_SEGMENT
+        || this == FREE_SPACE;
+  }
+
   /** Tells whether a sound disk may need seconds for it, since it waits for many megabytes. */
   boolean isLarge() {
     return this == LOG_SEGMENT || this == STATE_WRITE;

@@ -52,13 +52,15 @@ public interface FitnessRule {
   }
 
   /**
-   * Tells whether a leader may make an offer at all. If every majority needs the slow node, its
-   * successor would be just as slow, and the slow vote could make the election fail.
+   * Tells whether a leader may make an offer at all. If every majority needs a sick disk, its
+   * successor would write no sooner. The late vote could also make the election fail, and then
+   * nobody would even serve reads.
    *
+   * @param votesLate the leader is slow, or its log hangs
    * @param othersAreMajority the voters that answer are a majority without the leader
    */
-  default boolean mayOffer(Fitness leader, boolean othersAreMajority) {
-    return leader != Fitness.SLOW || othersAreMajority;
+  default boolean mayOffer(boolean votesLate, boolean othersAreMajority) {
+    return !votesLate || othersAreMajority;
   }
 
   /**

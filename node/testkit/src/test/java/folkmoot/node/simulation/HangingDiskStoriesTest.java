@@ -80,6 +80,18 @@ class HangingDiskStoriesTest {
   }
 
   @Test
+  void theOtherNodesStayReadyWhileALeaderHandsOver() {
+    for (int sick = 0; sick < 3; sick++)
+      try (HangingDiskCluster cluster = new HangingDiskCluster(1, "raft", NodeRules.STANDARD)) {
+        cluster.hang(sick, 30_000);
+        cluster.pass(1000);
+        long end = cluster.world.time().nowNanos() + Duration.ofSeconds(1).toNanos();
+        for (int probe = 0; cluster.world.time().nowNanos() < end; probe++)
+          assertThat(cluster.whyNotReady((sick + 1 + probe % 2) % 3)).isEmpty();
+      }
+  }
+
+  @Test
   void disksThatStandStillTogetherLeaveAllNodesReady() {
     allDisksHang(NodeRules.STANDARD);
   }

@@ -187,7 +187,7 @@ class SickNodeMutantsTest {
             "no leader changes",
             new FitnessRule() {
               @Override
-              public boolean mayOffer(Fitness leader, boolean othersAreMajority) {
+              public boolean mayOffer(boolean votesLate, boolean othersAreMajority) {
                 return true;
               }
             }),

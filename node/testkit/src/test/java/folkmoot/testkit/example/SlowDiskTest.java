@@ -39,13 +39,11 @@ class SlowDiskTest {
   }
 
   @Test
-  void aLeaderThatHasNothingToWriteStays() {
-    long term = leader.term();
+  void aLeaderThatHasNothingToWriteHandsOverToo() {
     cluster.run(Duration.ofSeconds(1));
     cluster.hangDisk(leader, HANGS);
-    cluster.run(HANGS);
-    assertThat(leader.leads()).isTrue();
-    assertThat(leader.term()).isEqualTo(term);
+    cluster.run(Duration.ofSeconds(2));
+    assertThat(others).anyMatch(TestNode::leads);
     cluster.verify();
   }
 
