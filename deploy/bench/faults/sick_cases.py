@@ -5,7 +5,7 @@ import time
 
 from clusters import systems
 from faults.sick_client import KEYS, VALUE_BYTES
-from faults.sick_cluster import STARVED, SickCluster, name_of, patiently
+from faults.sick_cluster import SHARED, STARVED, SickCluster, name_of, patiently
 from faults.sick_figures import BASELINE_SECONDS, Illness, least_numbers
 from faults.sick_report import Calm, Case, Probes, Record, Recovery
 from harness.command import say
@@ -51,9 +51,10 @@ def prepare(cluster: SickCluster, case: Case, options: argparse.Namespace) -> No
         else:
             cluster.create(name=keyspace, strategy=case.engine, replicas=cluster.nodes)
         say(f"warming up {case.engine} for {options.warmup} s")
-        # Each node takes its turn as the first URL, since any of them may have to stand in for the sick one.
+        # Any node may have to stand in for the sick one, so each takes its turn as the first URL, and leads Raft keys.
+        warmed = SHARED if case.engine == "raft" else keyspace
         for node in range(cluster.nodes):
-            cluster.paced.begin(case.engine, keyspace, WARMUP_FACTOR * options.rate, ports_from(cluster, node))
+            cluster.paced.begin(case.engine, warmed, WARMUP_FACTOR * options.rate, ports_from(cluster, node))
             time.sleep(options.warmup / cluster.nodes)
             cluster.paced.end()
     systems.await_true("ready nodes that lead their shares", lambda: all(

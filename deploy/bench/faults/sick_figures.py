@@ -85,8 +85,11 @@ def marks(calls: Sequence[Call], illness: Illness) -> str:
 
 
 def normal_after(judged: str) -> int | None:
-    """Returns the end of the last second that was not normal, or None if too few normal ones follow."""
-    end = len(judged.rstrip(NORMAL))
+    """Returns the end of the last second that was not normal, or None if too few normal ones follow.
+
+    Healthy nodes have a slightly slow second now and then, so a single one between normal ones is no relapse.
+    """
+    end = len(judged.replace(NORMAL + SLOW + NORMAL, NORMAL * 3).rstrip(NORMAL))
     return end if len(judged) - end >= LASTING_SECONDS else None
 
 

@@ -56,7 +56,11 @@ class NormalTest(unittest.TestCase):
         self.assertEqual(normal(load(read=lambda second: 3 if second < 7 else 1)), 7)
 
     def test_a_relapse_counts_from_its_end(self):
-        self.assertEqual(normal(load(write=lambda second: 9 if second in (0, 1, 17) else 1)), 18)
+        self.assertEqual(normal(load(write=lambda second: 9 if second in (0, 1, 16, 17) else 1)), 18)
+
+    def test_a_single_second_is_a_relapse_only_if_it_is_very_slow(self):
+        self.assertEqual(normal(load(write=lambda second: 9 if second in (0, 17) else 1)), 1)
+        self.assertEqual(normal(load(write=lambda second: 11 if second == 17 else 1)), 18)
 
     def test_ten_normal_seconds_must_follow(self):
         self.assertEqual(normal(load(write=lambda second: 9 if second < 20 else 1)), 20)
