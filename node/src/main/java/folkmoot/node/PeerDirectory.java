@@ -152,11 +152,6 @@ final class PeerDirectory implements RaftReplica.NodeFacts, PeerLocations, Keysp
   }
 
   @Override
-  public boolean diskWasLate(String nodeId) {
-    return diskOf(nodeId).wasLate();
-  }
-
-  @Override
   public boolean knowsRanks(String nodeId) {
     return Optional.ofNullable(spoken.get(nodeId)).flatMap(Speaks::fitnessRank).isPresent();
   }

@@ -18,6 +18,10 @@ final class QuotaWatch {
   record Look() {}
 
   static final Duration INTERVAL = Duration.ofMillis(100);
+
+  /** A compaction may need more room than the probe, and then fails again after each restart. */
+  static final Duration LEAST_AGE = Duration.ofMinutes(1);
+
   private static final Logger LOG = LoggerFactory.getLogger(QuotaWatch.class);
 
   private final QuotaDisk disk;
@@ -26,6 +30,8 @@ final class QuotaWatch {
   private final Runnable restart;
   private long refusals;
   private boolean awaitsRestart;
+  private boolean hasRestarted;
+  private Duration age = Duration.ZERO;
 
   /**
    * @param restart starts the node again, for a database that takes no write until then
@@ -67,6 +73,10 @@ final class QuotaWatch {
     health.setRefusesWrites(disk.isLimited() || awaitsRestart);
     if (disk.isLimited() && !wasLimited)
       LOG.warn("the disk refuses writes, although it shows free space: a quota may be used up");
-    if (wasLimited && !disk.isLimited() && awaitsRestart) restart.run();
+    age = age.plus(INTERVAL);
+    if (awaitsRestart && !disk.isLimited() && !hasRestarted && age.compareTo(LEAST_AGE) >= 0) {
+      hasRestarted = true;
+      restart.run();
+    }
   }
 }

@@ -30,6 +30,7 @@ final class CallWaits {
   private SortedMap<Long, Wait> waits = new TreeMap<>();
   private Optional<DiskCall> hanging = Optional.empty();
   private Duration sinceHanging = Duration.ZERO;
+  private Duration sinceFound = Duration.ZERO;
   private Duration sinceLate;
 
   CallWaits(HangingDiskRule rule, Duration timeout) {
@@ -47,6 +48,7 @@ final class CallWaits {
     Duration longest = interval().multipliedBy(2);
     Duration counted = elapsed.compareTo(longest) < 0 ? elapsed : longest;
     sinceLate = sinceLate.plus(counted);
+    sinceFound = sinceFound.plus(counted);
     sinceHanging = sinceHanging.plus(counted);
     if (sinceHanging.compareTo(timeout.multipliedBy(TIMEOUTS_OF_HANGING)) >= 0)
       hanging = Optional.empty();
@@ -56,7 +58,10 @@ final class CallWaits {
       next.put(call.id(), new Wait(call.cpuNanos(), waited));
       if (rule.isLate(waited, timeout)) sinceLate = Duration.ZERO;
       if (!rule.hangs(call.kind(), waited, others, timeout)) continue;
-      if (hanging.isEmpty()) hanging = Optional.of(call.kind());
+      if (hanging.isEmpty() || (call.kind().stopsLog() && !hanging.get().stopsLog())) {
+        hanging = Optional.of(call.kind());
+        sinceFound = Duration.ZERO;
+      }
       sinceHanging = Duration.ZERO;
     }
     waits = next;
@@ -79,7 +84,15 @@ final class CallWaits {
     return sinceLate.compareTo(timeout.multipliedBy(TIMEOUTS_OF_LATENESS)) < 0;
   }
 
-  /** Returns the first call that was found to hang, until none has hung for a short time. */
+  /** Returns how long ago the {@link #hanging} call was found. */
+  Duration sinceFound() {
+    return sinceFound;
+  }
+
+  /**
+   * Returns the first call that was found to hang, until none has hung for a short time. One that
+   * stops the log goes before the others.
+   */
   Optional<DiskCall> hanging() {
     return hanging;
   }

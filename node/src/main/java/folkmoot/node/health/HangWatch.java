@@ -90,7 +90,7 @@ public final class HangWatch {
     Optional<String> call = waits.hanging().map(DiskCall::inWords);
     boolean hasChanged = !call.equals(health.hangingCall());
     boolean isNews = hasChanged || waits.wasLate() != health.wasLate();
-    health.setHangingCall(waits.hanging());
+    health.setHangingCall(waits.hanging(), waits.sinceFound());
     health.setLate(waits.isLate(), waits.wasLate());
     if (isNews) node.announce().run();
     if (!hasChanged) return;

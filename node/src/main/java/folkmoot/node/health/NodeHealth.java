@@ -1,6 +1,7 @@
 package folkmoot.node.health;
 
 import folkmoot.protocol.health.DiskCall;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
@@ -16,6 +17,7 @@ public final class NodeHealth {
   private volatile Optional<String> slowBecause = Optional.empty();
   private volatile boolean refusesWrites;
   private volatile Optional<DiskCall> hangingCall = Optional.empty();
+  private volatile Duration hangingFor = Duration.ZERO;
   private volatile boolean isLate;
   private volatile boolean wasLate;
 
@@ -50,8 +52,9 @@ public final class NodeHealth {
     return new TreeSet<>(stalledGroups);
   }
 
-  /** Records which call to the disk hangs, or that none does. */
-  void setHangingCall(Optional<DiskCall> call) {
+  /** Records which call to the disk hangs, if any does, and how long ago that was found. */
+  void setHangingCall(Optional<DiskCall> call, Duration since) {
+    hangingFor = since;
     hangingCall = call;
   }
 
@@ -60,9 +63,9 @@ public final class NodeHealth {
     return hangingCall.map(DiskCall::inWords);
   }
 
-  /** Tells whether a call hangs that keeps this node from storing entries and votes. */
-  public boolean logHangs() {
-    return hangingCall.filter(DiskCall::stopsLog).isPresent();
+  /** Returns how long ago a call was found to hang, if it keeps this node from storing votes. */
+  public Optional<Duration> logHangsFor() {
+    return hangingCall.filter(DiskCall::stopsLog).map(call -> hangingFor);
   }
 
   void setLate(boolean isLate, boolean wasLate) {

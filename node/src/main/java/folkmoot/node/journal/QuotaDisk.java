@@ -5,8 +5,8 @@ import java.time.Duration;
 
 /**
  * Shows the room that a node really has, if its disk refuses writes while the file system shows
- * free space. After a refusal there is none. Later it writes a probe file to measure the room,
- * until that exceeds the reserve. So a quota has the effects of a full disk.
+ * free space. After a refusal there is none. Later it writes a probe file now and then, until more
+ * than the reserve fits. So a quota has the effects of a full disk.
  *
  * <p>Any thread may use the disk, and one calls {@link #look}.
  */
@@ -21,7 +21,7 @@ public final class QuotaDisk extends ForwardingDisk {
 
   private final Disk disk;
   private final long reserveBytes;
-  private volatile long limitBytes = Long.MAX_VALUE;
+  private volatile boolean isLimited;
   private volatile long shownBytes;
   private Duration untilProbe = Duration.ZERO;
 
@@ -42,12 +42,12 @@ public final class QuotaDisk extends ForwardingDisk {
 
   /** Returns the room as it was last measured, without asking the disk. */
   public long lastUsableBytes() {
-    return Math.min(limitBytes, shownBytes);
+    return isLimited ? 0 : shownBytes;
   }
 
   /** Tells whether there is less room than the file system shows. */
   public boolean isLimited() {
-    return limitBytes != Long.MAX_VALUE;
+    return isLimited;
   }
 
   /** A write was refused. A disk that shows that it is full needs no limit. */
@@ -57,7 +57,7 @@ public final class QuotaDisk extends ForwardingDisk {
 
   /** Shows no room until the next probe. */
   public void setNoRoom() {
-    limitBytes = 0;
+    isLimited = true;
     untilProbe = PAUSE;
   }
 
@@ -70,8 +70,13 @@ public final class QuotaDisk extends ForwardingDisk {
     untilProbe = untilProbe.minus(elapsed);
     if (untilProbe.compareTo(Duration.ZERO) > 0) return;
     long wanted = Math.max(PIECE_BYTES, reserveBytes + reserveBytes / 8);
+    if (shownBytes < wanted) {
+      // The file system shows the shortage itself, and a probe would use up the reserve.
+      isLimited = false;
+      return;
+    }
     long written = probe(wanted);
-    limitBytes = written == wanted ? Long.MAX_VALUE : written;
+    isLimited = written < wanted;
     shownBytes = disk.usableBytes();
     untilProbe = PAUSE.plusSeconds(written / PIECE_BYTES);
   }

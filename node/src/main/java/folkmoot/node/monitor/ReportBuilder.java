@@ -154,8 +154,10 @@ final class ReportBuilder {
 
   private NodeReport.Health health() {
     NodeHealth health = node.health();
-    return new NodeReport.Health(
-        health.slowBecause(), health.hangingCall(), List.copyOf(health.stalledGroups()));
+    // Without a late call, a state waits for a thread or for the heap, and the disk is not to
+    // blame.
+    List<String> stalled = health.wasLate() ? List.copyOf(health.stalledGroups()) : List.of();
+    return new NodeReport.Health(health.slowBecause(), health.hangingCall(), stalled);
   }
 
   private SortedMap<String, Long> receivedBytes() {

@@ -60,7 +60,7 @@ final class Candidacy {
   }
 
   /** Returns false if it could lead, but its log or its state could not serve clients. */
-  boolean canServe() {
+  private boolean canServe() {
     return replica.health().room() == FreeSpace.AMPLE
         && !replica.rebuild().isOn()
         && !replica.stall().isStalled();

@@ -135,7 +135,7 @@ final class LeadershipTransfer {
   boolean hasFitterVoter() {
     Fitness own = replica.candidacy().fitness();
     if (own == Fitness.WELL) return false;
-    boolean votesLate = own == Fitness.SLOW || replica.facts().health().logHangs();
+    boolean votesLate = own == Fitness.SLOW || replica.facts().health().logHangsFor().isPresent();
     return ranking.mayOffer(votesLate, successors.canElectWithoutLeader())
         && successors.upTo(ranking.worstRankForOffer(own)).stream()
             .anyMatch(voter -> own == Fitness.UNABLE || successors.isClose(voter));

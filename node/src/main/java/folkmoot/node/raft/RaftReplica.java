@@ -215,11 +215,6 @@ public final class RaftReplica {
       return Fitness.WELL;
     }
 
-    /** Returns true if another node has said that a call to its disk was late a short time ago. */
-    default boolean diskWasLate(String nodeId) {
-      return false;
-    }
-
     /** Returns true if the release of another node reads the rank in a request to stand. */
     default boolean knowsRanks(String nodeId) {
       return false;

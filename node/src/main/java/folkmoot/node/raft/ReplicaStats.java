@@ -43,6 +43,8 @@ final class ReplicaStats {
   /** A status waits so long for the state machine, which is half the time of a readiness probe. */
   private static final long SUMMARY_NANOS = Duration.ofMillis(500).toNanos();
 
+  private static final long RECENT_SIZE_NANOS = Duration.ofMinutes(1).toNanos();
+
   private record Asked(ClientRequest request, boolean wantsKeys, long sinceNanos) {}
 
   private final Replica replica;
@@ -73,6 +75,7 @@ final class ReplicaStats {
   private long firstOwnIndex;
   private long token;
   private long lastSize;
+  private OptionalLong sizeNanos = OptionalLong.empty();
 
   ReplicaStats(Replica replica, StateMachineRef stateMachine, RaftReplica.NodeFacts facts) {
     this.replica = replica;
@@ -246,9 +249,13 @@ final class ReplicaStats {
     return !asked.isEmpty();
   }
 
-  /** A state machine that is busy, as in a write stall, does not make its node unready. */
+  /**
+   * A state machine that is busy, as in a write stall, does not make its node unready. The answer
+   * has its last count of keys, so that must be recent.
+   */
   private void answerOverdue() {
     long now = replica.clock().nanos();
+    if (sizeNanos.isEmpty() || now - sizeNanos.getAsLong() > RECENT_SIZE_NANOS) return;
     for (Iterator<Asked> all = asked.values().iterator(); all.hasNext(); ) {
       Asked each = all.next();
       if (now - each.sinceNanos() < SUMMARY_NANOS) return;
@@ -267,6 +274,7 @@ final class ReplicaStats {
 
   void summarized(StateMachine.Summary summary) {
     lastSize = summary.size();
+    sizeNanos = OptionalLong.of(replica.clock().nanos());
     Asked waiting = asked.remove(summary.token());
     if (waiting != null) answer(waiting.request(), summary);
   }

@@ -1,6 +1,8 @@
 package folkmoot.node.raft;
 
+import folkmoot.protocol.DiskUse;
 import folkmoot.protocol.raft.Voter;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -8,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Chooses whom a leader asks to stand: the fittest voter that has the whole log, and the next one
@@ -66,17 +69,22 @@ final class Successors {
 
   /**
    * Returns true if the others could elect one of them. If the log of this node hangs, so may that
-   * of a node with late calls, before that node can know it.
+   * of a node with late calls. That node gets one more {@code slow-disk-timeout} to say so.
    */
   boolean canElectWithoutLeader() {
-    boolean logHangs = replica.facts().health().logHangs();
+    Optional<Duration> hung = replica.facts().health().logHangsFor();
+    boolean isRecent =
+        hung.filter(time -> time.compareTo(replica.settings().timing().diskPatience()) < 0)
+            .isPresent();
+    Predicate<DiskUse> mayHang =
+        disk -> hung.isPresent() && (isRecent ? disk.wasLate() : disk.hangs());
     return replica
         .countedConfiguration()
         .isQuorum(
             voter ->
                 !voter.equals(replica.self())
                     && contact.answers(voter)
-                    && !(logHangs && replica.facts().diskWasLate(voter.nodeId())));
+                    && !mayHang.test(replica.facts().diskOf(voter.nodeId())));
   }
 
   void beginAttempt() {

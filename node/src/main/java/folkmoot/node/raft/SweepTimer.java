@@ -1,5 +1,6 @@
 package folkmoot.node.raft;
 
+import folkmoot.protocol.raft.Fitness;
 import java.time.Duration;
 
 /**
@@ -67,7 +68,7 @@ final class SweepTimer {
 
   /** No message reports the changes that these parts wait for. */
   private boolean awaitsChange() {
-    return !replica.candidacy().canServe()
+    return replica.candidacy().fitness() == Fitness.UNABLE
         || replica.stall().isWaiting()
         || replica.split().applied().isRunning()
         || compaction.isOverdue();

@@ -33,7 +33,7 @@ class CallWaitsTest {
     "STATE_READ, 2, 2, 9600",
     "LOG_SYNC, 0, 0, 9600",
     "ROW_WRITE, 2, 0, 1200",
-    "CRDT_WRITE, 4, 2, 60000",
+    "CRDT_WRITE, 4, 1, 60000",
     "STATE_WRITE, 2, 0, 4800",
     "LOG_SEGMENT, 1, 1, 9600"
   })
@@ -41,6 +41,16 @@ class CallWaitsTest {
     assertThat(millisUntilItHangs(new Others(heard, late), at -> new OpenCall(kind, 1, 0)))
         .isEqualTo(millis);
     assertThat(waits.hanging()).contains(kind);
+  }
+
+  @Test
+  void aCallThatStopsTheLogGoesBeforeAnEarlierOne() {
+    millisUntilItHangs(WELL, at -> new OpenCall(DiskCall.STATE_READ, 1, 0));
+    List<OpenCall> both =
+        List.of(new OpenCall(DiskCall.STATE_READ, 1, 0), new OpenCall(DiskCall.LOG_SYNC, 2, 0));
+    for (int look = 0; look < 15; look++) waits.look(both, WELL, waits.interval());
+    assertThat(waits.hanging()).contains(DiskCall.LOG_SYNC);
+    assertThat(waits.sinceFound()).hasMillis(200);
   }
 
   @Test

@@ -32,15 +32,18 @@ public interface HangingDiskRule {
     return waited.compareTo(timeout.dividedBy(4)) >= 0;
   }
 
-  /** Two more late disks are taken for the other replicas of a group that has too much load. */
-  default boolean doBetter(Others others) {
-    return others.late() < Math.min(2, others.heard());
+  /**
+   * Two more late disks are taken for the other replicas of a group that has too much load. For a
+   * call that RocksDB may hold back, one is enough, since a group may have only two.
+   */
+  default boolean doBetter(DiskCall call, Others others) {
+    return others.late() < Math.min(call.mayStall() ? 1 : 2, others.heard());
   }
 
   /** Tells whether a call hangs that has made no progress for this time. */
   default boolean hangs(DiskCall call, Duration waited, Others others, Duration timeout) {
     int timeouts;
-    if (doBetter(others)) timeouts = call.isLarge() ? 4 : 1;
+    if (doBetter(call, others)) timeouts = call.isLarge() ? 4 : 1;
     else timeouts = call.mayStall() ? 50 : 8;
     return waited.compareTo(timeout.multipliedBy(timeouts)) >= 0;
   }

@@ -79,6 +79,18 @@ class HangingDiskStoriesTest {
         .hasSizeLessThan(2);
   }
 
+  /** No write is under way, by which the leader could see that the others are faster. */
+  @Test
+  void aHangingLeaderHandsOverBesideANodeWhoseCallsAreLate() {
+    for (int sick = 0; sick < 3; sick++)
+      try (HangingDiskCluster cluster = new HangingDiskCluster(1, "raft", NodeRules.STANDARD)) {
+        cluster.hang(sick, 30_000);
+        cluster.hang((sick + 1) % 3, 600);
+        cluster.pass(4000);
+        assertThat(cluster.put((sick + 2) % 3).isServed()).isTrue();
+      }
+  }
+
   @Test
   void theOtherNodesStayReadyWhileALeaderHandsOver() {
     for (int sick = 0; sick < 3; sick++)
@@ -98,6 +110,7 @@ class HangingDiskStoriesTest {
 
   private static void allDisksHang(NodeRules rules) {
     try (HangingDiskCluster cluster = new HangingDiskCluster(1, "raft", rules)) {
+      cluster.nodes().forEach(cluster::whyNotReady);
       cluster.nodes().forEach(node -> cluster.hang(node, 8000));
       for (int round = 0; round < 4; round++)
         for (int node : cluster.nodes())
@@ -132,7 +145,7 @@ class HangingDiskStoriesTest {
     HangingDiskRule mutant =
         new HangingDiskRule() {
           @Override
-          public boolean doBetter(Others others) {
+          public boolean doBetter(DiskCall call, Others others) {
             return true;
           }
         };
