@@ -139,7 +139,8 @@ class CheckRelease(unittest.TestCase):
 
     def test_after_a_fix_only_the_failed_seed_runs_again(self):
         self.assertRegex(self.check("seeds --seeds 1000", 1, BROKEN="combined"),
-                         "(?s)add this line to deploy/failed-seeds.txt: --seeds 5\n.*passed: 999 seeds.*FAILED: deploy/moot simulate --seeds 5")
+                         "(?s)add this line to deploy/failed-seeds.txt: --seeds 5\n.*"
+                         "passed: 999 seeds.*FAILED: deploy/moot simulate --seeds 5")
         (self.root / "fix").write_text("a")
         self.commit()
         self.check("seeds --seeds 1000 --since HEAD~", 1, AGAIN="7")

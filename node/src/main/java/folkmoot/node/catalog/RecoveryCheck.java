@@ -38,7 +38,7 @@ final class RecoveryCheck {
 
   private final ActorContext<Command> context;
   private final StoreClient store;
-  private final SortedSet<String> unconfirmed;
+  private final TreeSet<String> unconfirmed;
   private final Consumer<Optional<String>> then;
   private Optional<String> lastSilent = Optional.empty();
 
@@ -106,7 +106,8 @@ final class RecoveryCheck {
   }
 
   private Behavior<Command> end() {
-    then.accept(lastSilent.filter(unconfirmed::contains).or(unconfirmed.stream()::findFirst));
+    then.accept(
+        lastSilent.filter(unconfirmed::contains).or(() -> unconfirmed.stream().findFirst()));
     return Behaviors.stopped();
   }
 }

@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * Keeps track of the calls that the threads of one node make to its disk. A call takes no lock and
  * reads no clock, since each get makes one: {@link HangWatch} looks for those that stay open.
  */
+@SuppressWarnings("EnumOrdinal") // The number of a kind never leaves this class.
 public final class DiskCalls {
   /** Uses the disk, and returns a result. */
   @FunctionalInterface

@@ -7,6 +7,7 @@ import folkmoot.protocol.raft.SlowNodeRule.Verdict;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -14,15 +15,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Each letter is an interval of 250 ms: L lags, K keeps up, and a dot is idle. */
 class SlowNodeRuleTest {
   private static final SlowNodeRule RULE = SlowNodeRule.STANDARD;
+  private static final Map<Character, Finding> FINDINGS =
+      Map.of('L', Finding.LAGS, 'K', Finding.KEEPS_UP, '.', Finding.IDLE);
   private static final String ONSET = "LLLLLLLL";
 
   private Verdict verdict = Verdict.WELL;
   private long now;
 
   private boolean isSlowAfter(String intervals) {
-    for (char interval : intervals.toCharArray()) {
+    for (int at = 0; at < intervals.length(); at++) {
       now += SlowNodeRule.INTERVAL.toNanos();
-      verdict = RULE.next(verdict, Finding.values()[".KL".indexOf(interval)], now);
+      verdict = RULE.next(verdict, FINDINGS.get(intervals.charAt(at)), now);
     }
     return verdict.isSlow();
   }
