@@ -99,12 +99,12 @@ final class SplitOperator implements Workload {
     long number = now.splits().runningNumber();
     Map<String, Long> marks = judge.marks(number);
     return List.of(
-        wanted,
         new Job(
             "the split of " + name + " into " + name + "." + number,
             State.RUNNING,
             marks,
-            List.of(marks, now)));
+            List.of(marks, now)),
+        wanted);
   }
 
   /** Asks for the splits, and does not wait for them. */
