@@ -15,7 +15,9 @@ import java.util.regex.Pattern;
  */
 enum DiskWriters {
   /** The journal tells its owners the {@code FreeSpace}, and they refuse writes by it. */
-  LOG("ChannelFile ForwardingDisk Segment SegmentWriter"),
+  LOG("ChannelFile ForwardingDisk Segment SegmentWriter WatchedDisk"),
+  /** It probes a quota only while the file system shows room, and removes its file at once. */
+  QUOTA("QuotaDisk"),
   /** They apply what a log has admitted, and the state machine waits while the disk refuses. */
   STATE("RocksStateStore SortedFiles"),
   /** {@code DiskBudget} admits a snapshot or a split, and each of its parts is checked again. */

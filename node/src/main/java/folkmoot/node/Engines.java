@@ -13,11 +13,12 @@ import folkmoot.node.statemachine.StateMachine;
 import folkmoot.node.store.DiskBudget;
 import folkmoot.node.store.ReadBudget;
 import folkmoot.node.transport.SendBudget;
-import folkmoot.protocol.DiskUse;
 import folkmoot.protocol.engine.EngineTypes;
 import folkmoot.protocol.membership.DiskAssignments;
+import folkmoot.protocol.raft.Voter;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
 import java.util.function.Consumer;
 
 /** Creates the replication engines of a node. A new built-in engine gets a method here. */
@@ -76,7 +77,7 @@ public final class Engines {
             environment.settings().placement(),
             environment.stateMachine(),
             environment.writeLoad(),
-            environment::processorNanos,
+            host::processorNanos,
             environment.hasGrown()));
   }
 
@@ -86,6 +87,7 @@ public final class Engines {
    * @param assigned is told which disk each node is on, once this node has written it down
    */
   Engine crdt(ServerEnvironment server, Consumer<DiskAssignments> assigned) {
+    EngineHost host = host("crdt", ConfigFactory.empty());
     CrdtDisk disk = server.data().crdt();
     disk.guard(DiskReserve.of(server)::storesWritesOfOthers);
     String self = server.self().nodeId();
@@ -96,10 +98,10 @@ public final class Engines {
             assigned,
             nodeId -> nodeId.equals(self) ? Optional.of(disk.replica()) : peers.replica(nodeId),
             peers::notJoined,
-            () -> peers.heardDisks().stream().anyMatch(DiskUse::hangs),
+            () -> !host.hanging().isEmpty(),
             sendBudget,
             reads,
-            host("crdt", ConfigFactory.empty()).heap()));
+            host.heap()));
   }
 
   public Engine pbft() {
@@ -139,7 +141,7 @@ public final class Engines {
             rows.exist(),
             () -> DiskReserve.of(environment).guard(rows.open().get()),
             host::placeOf,
-            peers::heardWithWorkingDisks,
+            () -> heardWithWorkingDisks(host),
             host::starting,
             host.diskThreads(),
             host.diskThreads(),
@@ -148,5 +150,11 @@ public final class Engines {
             host.heap(),
             host.disk(),
             environment.quorumObserver()));
+  }
+
+  private static SortedSet<Voter> heardWithWorkingDisks(EngineHost host) {
+    SortedSet<Voter> heard = host.heard();
+    heard.removeAll(host.hanging());
+    return heard;
   }
 }

@@ -74,6 +74,18 @@ record NodeHost(
   }
 
   @Override
+  public SortedSet<Voter> hanging() {
+    SortedSet<Voter> hanging = heard();
+    hanging.removeIf(peer -> !peers.diskOf(peer.nodeId()).hangs());
+    return hanging;
+  }
+
+  @Override
+  public long processorNanos() {
+    return environment.processorNanos();
+  }
+
+  @Override
   public PeerLiveness heartbeats() {
     return peers.heartbeatsForPlugin();
   }

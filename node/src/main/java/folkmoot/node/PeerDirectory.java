@@ -312,13 +312,6 @@ final class PeerDirectory implements RaftReplica.NodeFacts, PeerLocations, Keysp
         .toList();
   }
 
-  /** Returns the nodes that were heard lately, without those that say that their disks hang. */
-  SortedSet<Voter> heardWithWorkingDisks() {
-    SortedSet<Voter> heard = votersHeard();
-    heard.removeIf(peer -> diskOf(peer.nodeId()).hangs());
-    return heard;
-  }
-
   void readFormatLevelFrom(IntSupplier source) {
     formatLevel = source;
   }

@@ -226,7 +226,7 @@ final class CatalogRequestHandler {
     CatalogWriter.Change change =
         new CatalogWriter.Change(
             request,
-            Map.copyOf(keyCounts),
+            new TreeMap<>(keyCounts),
             deadlineNanos,
             context.messageAdapter(CatalogWriter.Outcome.class, TurnEnded::new));
     writer.tell(new CatalogWriter.Submit(change, read, plan));

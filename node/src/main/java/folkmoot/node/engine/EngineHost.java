@@ -15,6 +15,7 @@ import folkmoot.protocol.raft.Voter;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.TreeSet;
 import org.apache.pekko.actor.typed.Props;
 
 /**
@@ -68,6 +69,18 @@ public interface EngineHost {
 
   /** Returns the other nodes that were heard lately. */
   SortedSet<Voter> heard();
+
+  /** Returns those of the {@link #heard} nodes that say that their disks hang. */
+  @Internal
+  default SortedSet<Voter> hanging() {
+    return new TreeSet<>();
+  }
+
+  /** Returns the processor time that this process has used. */
+  @Internal
+  default long processorNanos() {
+    return 0;
+  }
 
   /** Returns when heartbeats were last exchanged with other nodes. */
   PeerLiveness heartbeats();

@@ -5,7 +5,6 @@ import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.NodeEntry;
 import folkmoot.protocol.catalog.PlannedMove;
 import folkmoot.protocol.catalog.Topology;
-import folkmoot.protocol.placement.DamagedSurvivor;
 import folkmoot.protocol.raft.Voter;
 import java.util.List;
 import java.util.Optional;

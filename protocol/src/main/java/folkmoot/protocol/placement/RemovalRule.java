@@ -2,6 +2,7 @@ package folkmoot.protocol.placement;
 
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.client.DamagedSurvivor;
 import folkmoot.protocol.engine.EngineTypes;
 import folkmoot.protocol.raft.LogStatus;
 import folkmoot.protocol.raft.Voter;

@@ -2,6 +2,7 @@ package folkmoot.node.simulation;
 
 import folkmoot.node.NodeRules;
 import folkmoot.node.engine.Engine;
+import folkmoot.node.health.OpenCall;
 import folkmoot.node.raft.RaftEngine;
 import folkmoot.node.raft.RaftReplica;
 import folkmoot.node.raft.ReplicaObserver;
@@ -26,6 +27,7 @@ import folkmoot.protocol.store.StateRules;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
@@ -58,6 +60,9 @@ final class RaftCluster extends SimulatedCluster {
 
   /** Is set before the nodes start, so that their invariants can end with the loss. */
   boolean mayLoseMajority;
+
+  /** Without this, a node notices a hanging disk only by the writes of its Raft groups. */
+  boolean watchesDiskCalls = true;
 
   /** Then nodes volunteer for repairs even while a disk is damaged. */
   boolean volunteersBesideDamage;
@@ -249,6 +254,11 @@ final class RaftCluster extends SimulatedCluster {
                   throw failed.getCause();
                 }
               });
+    }
+
+    @Override
+    public List<OpenCall> openCalls() {
+      return watchesDiskCalls ? super.openCalls() : List.of();
     }
 
     @Override

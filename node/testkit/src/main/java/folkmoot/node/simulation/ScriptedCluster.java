@@ -83,6 +83,8 @@ public final class ScriptedCluster implements AutoCloseable {
             GroupInvariants.of(RaftCluster.GROUP, invariants),
             rules,
             Optional.empty());
+    // The tests of users rely on an idle leader that stays while its disk hangs.
+    cluster.watchesDiskCalls = false;
     livenessInvariant =
         new LivenessInvariant(world, cluster, invariants, conditions.snapshots().spareEntries());
     cluster.startAll();

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import folkmoot.gateway.Answer;
 import folkmoot.node.NodeRules;
 import folkmoot.node.simulation.HangingDiskCluster.Result;
+import folkmoot.protocol.client.HangingDisk;
 import folkmoot.protocol.health.DiskCall;
-import folkmoot.protocol.health.HangingDisk;
 import folkmoot.protocol.health.HangingDiskRule;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -88,6 +88,18 @@ class HangingDiskStoriesTest {
         cluster.hang((sick + 1) % 3, 600);
         cluster.pass(4000);
         assertThat(cluster.put((sick + 2) % 3).isServed()).isTrue();
+      }
+  }
+
+  /** A successor would need the vote of a hanging disk, so the group would have no leader. */
+  @Test
+  void whileTwoOfThreeDisksHangTheThirdNodeStillReads() {
+    for (int well = 0; well < 3; well++)
+      try (HangingDiskCluster cluster = new HangingDiskCluster(1, "raft", NodeRules.STANDARD)) {
+        cluster.pass(1000);
+        for (int other = 1; other <= 2; other++) cluster.hang((well + other) % 3, 30_000);
+        cluster.pass(5000);
+        assertThat(cluster.get(well).isServed()).as("a read at node %d", well).isTrue();
       }
   }
 

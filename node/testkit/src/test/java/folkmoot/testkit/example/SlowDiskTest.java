@@ -39,11 +39,13 @@ class SlowDiskTest {
   }
 
   @Test
-  void aLeaderThatHasNothingToWriteHandsOverToo() {
+  void aLeaderThatHasNothingToWriteStays() {
+    long term = leader.term();
     cluster.run(Duration.ofSeconds(1));
     cluster.hangDisk(leader, HANGS);
-    cluster.run(Duration.ofSeconds(2));
-    assertThat(others).anyMatch(TestNode::leads);
+    cluster.run(HANGS);
+    assertThat(leader.leads()).isTrue();
+    assertThat(leader.term()).isEqualTo(term);
     cluster.verify();
   }
 

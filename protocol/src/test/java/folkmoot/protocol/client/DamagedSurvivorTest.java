@@ -1,4 +1,4 @@
-package folkmoot.protocol.placement;
+package folkmoot.protocol.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

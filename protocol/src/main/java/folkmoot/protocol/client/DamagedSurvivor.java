@@ -1,5 +1,6 @@
-package folkmoot.protocol.placement;
+package folkmoot.protocol.client;
 
+import folkmoot.protocol.Internal;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.raft.LogStatus;
 import java.util.Comparator;
@@ -13,6 +14,7 @@ import java.util.Optional;
  * @param nodeId of the most complete damaged copy
  * @param olderCopy the node with the best sound copy, if there is one
  */
+@Internal
 public record DamagedSurvivor(String nodeId, Optional<String> olderCopy) {
 
   /** Finds it among copies of which none can go on. A new copy is only empty, and not damaged. */
