@@ -179,7 +179,10 @@ class KeyCommandsTest {
 
   @Test
   void aReadThatIsTooLateIsUnavailableNotUnknown() {
-    first.play(asked -> new Answer(504, "{\"error\":\"too late\"}"));
+    Answer late = new Answer(504, "{\"error\":\"too late\"}");
+    first.play(asked -> late);
+    assertThat(shell.run("get", "a")).as("the second node answers").isZero();
+    second.play(asked -> late);
     assertThat(shell.run("get", "a")).isEqualTo(5);
   }
 

@@ -3,6 +3,7 @@ package folkmoot.node.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
 import folkmoot.protocol.client.ClientReply;
@@ -160,7 +161,11 @@ class WireCodecTest {
     for (WireMessage sample : inCbor()) {
       for (RecordComponent component : sample.getClass().getRecordComponents()) {
         ObjectNode fields = fieldsOf(sample);
-        assertThat(fields.remove(component.getName())).as("%s", component).isNotNull();
+        // Such a field is left out when it is absent, for a release that would refuse it.
+        boolean mayBeLeftOut = component.getAccessor().isAnnotationPresent(JsonInclude.class);
+        assertThat(fields.remove(component.getName()) != null || mayBeLeftOut)
+            .as("%s", component)
+            .isTrue();
         byte[] bytes = withFields(sample, fields);
         if (component.getType().equals(Optional.class)) {
           optional.add(component.getName());

@@ -119,7 +119,7 @@ final class RaftFault extends Fault {
    * A leader does not run for just as long as the others take to elect another, and what they had
    * answered before stays on its way until they have.
    */
-  private void leaveBehind() {
+  void leaveBehind() {
     SimulatedMachine leader = primary();
     int forMillis = 160 + chance.nextInt(180);
     int untilReleased = 160 + chance.nextInt(forMillis);

@@ -91,6 +91,9 @@ final class ManyGroupsCluster extends SplitStoryCluster {
 
   ManyGroupsCluster(long seed, int nodes, Scene scene, NodeRules rules) {
     super(seed, nodes, rules);
+    // With a put every 2 ms, the random delays of a simulated disk can fill a window of 64
+    // messages. A follower that is so far behind rightly keeps its group from slow heartbeats.
+    window = 1024;
     this.scene = scene;
   }
 

@@ -28,6 +28,10 @@ final class RaftTargets {
           fault -> fault.partitions.cutOff(fault.primary(), 500),
           drawn -> !drawn.gateways() && drawn.faultPauseMillis() == 1000);
 
+  /** The echoes of an old round reach a leader when another one has committed. */
+  static final MutationTarget<Simulation.Plan> LEADERS_LEFT_BEHIND =
+      under(RaftFault::leaveBehind, drawn -> drawn.faultPauseMillis() == 1000);
+
   /** Gateways send their writes again to the next leader. */
   static final MutationTarget<Simulation.Plan> CRASHING_LEADERS =
       under(

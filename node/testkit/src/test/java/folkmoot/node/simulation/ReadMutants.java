@@ -15,7 +15,11 @@ final class ReadMutants extends MutantFamily {
   }
 
   private void reads() {
-    add("thesis §6.4", "a read waits for a round that was sent before it came", rounds(0));
+    add(
+        RaftTargets.LEADERS_LEFT_BEHIND,
+        "thesis §6.4",
+        "a read waits for a round that was sent before it came",
+        rounds(0));
     add("thesis §6.4", "a refusal in this term echoes a round of an earlier one", echoing());
     add("thesis §6.4", "a leader answers reads without a round", rounds(-1_000_000));
     add(

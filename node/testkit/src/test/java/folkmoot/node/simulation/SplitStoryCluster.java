@@ -76,8 +76,6 @@ class SplitStoryCluster extends SimulatedCluster {
   static final int REMEMBERED_KEYS = 100;
   static final int MAX_BACKLOG = 20;
 
-  private static final RaftSettings.Limits LIMITS =
-      new RaftSettings.Limits(128 << 10, 64, 8 << 20, 16 << 20, 1000, 4 << 20, 4 << 20, 1000);
   private static final RaftSettings.Memory MEMORY =
       new RaftSettings.Memory(new Keeping(REMEMBERED_KEYS, 600_000), new Keeping(1024, 600_000));
 
@@ -92,6 +90,9 @@ class SplitStoryCluster extends SimulatedCluster {
   RaftSettings.Snapshots snapshots = RaftSettings.Snapshots.DEFAULT;
 
   RaftSettings.Timing timing = Conditions.TIMING;
+
+  /** A leader has at most so many messages on their way to a follower. */
+  int window = 64;
 
   /** Only frames cross a narrow link. */
   boolean sendsFrames;
@@ -391,6 +392,11 @@ class SplitStoryCluster extends SimulatedCluster {
                         && send.message().channel().endsWith(each.group()));
   }
 
+  private RaftSettings.Limits limits() {
+    return new RaftSettings.Limits(
+        128 << 10, window, 8 << 20, 16 << 20, 1000, 4 << 20, 4 << 20, 1000);
+  }
+
   @Override
   SimulatedEnvironment environment(SimulatedMachine machine) {
     return new SimulatedEnvironment(machine, world, rulesOf(machine), sendsFrames) {
@@ -413,7 +419,7 @@ class SplitStoryCluster extends SimulatedCluster {
       public Settings settings() {
         Settings usual = super.settings();
         return new Settings(
-            new RaftEngine.Settings(timing, LIMITS, MEMORY, snapshots),
+            new RaftEngine.Settings(timing, limits(), MEMORY, snapshots),
             new JournalSettings(1 << 20, 256 << 10),
             WatchSettings.DEFAULT,
             usual.placement(),
