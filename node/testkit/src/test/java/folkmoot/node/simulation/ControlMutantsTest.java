@@ -51,8 +51,18 @@ class ControlMutantsTest {
       seeds("entities,subscriptions,splits");
 
   record Mutant(MutationTarget<?> target, String violation, String mistake, Object rule) {
+    /** A seed on which another effect of the mistake comes first does not count. */
     MutantHunt hunt() {
-      return target.hunt("controls: " + mistake, rule);
+      MutantHunt any = target.hunt("controls: " + mistake, rule);
+      return new MutantHunt(
+          any.mutant(),
+          any.suits(),
+          seed ->
+              any.broken().apply(seed).stream()
+                  .limit(1)
+                  .filter(first -> first.startsWith(violation + ": "))
+                  .toList(),
+          any.sound());
     }
 
     @Override
