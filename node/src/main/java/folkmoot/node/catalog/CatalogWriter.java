@@ -60,7 +60,7 @@ final class CatalogWriter {
   private record EmptyWriteEnded(long untilNanos, Answer answer) implements Command {}
 
   /**
-   * What a request wants to have written.
+   * Describes the change that a request wants to have written.
    *
    * @param keyCounts the idempotency keys of the groups that were asked for a split
    */
@@ -74,7 +74,7 @@ final class CatalogWriter {
     }
   }
 
-  /** What became of a change. */
+  /** Says how a change has ended. */
   sealed interface Outcome {}
 
   /** The catalog of this version was written. After a preparation, the request is planned again. */

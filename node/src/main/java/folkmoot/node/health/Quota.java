@@ -8,7 +8,7 @@ public final class Quota {
 
   /**
    * Tells whether the message of a failed call ends with the text of that error, such as "Disk
-   * quota exceeded". What stands before the last colon may be the name of a file.
+   * quota exceeded". The text before the last colon may be the name of a file.
    */
   public static boolean isExceededIn(String message) {
     String error = message.substring(message.lastIndexOf(':') + 1);
