@@ -86,10 +86,11 @@ public interface SplitRule {
 
   /**
    * Returns how much longer a fill may stall while a replica does not answer. A node that only
-   * restarts then fills its children itself, which costs less than fetching them.
+   * restarts then fills its children itself, which costs less than fetching them. A replica that
+   * still waits for its first snapshot is silent, too, so this must stay short.
    */
   default Duration timeToRestart() {
-    return Duration.ofMinutes(1);
+    return Duration.ofSeconds(15);
   }
 
   /**

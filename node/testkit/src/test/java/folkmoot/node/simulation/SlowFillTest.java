@@ -63,7 +63,10 @@ class SlowFillTest {
     split(new Paced());
   }
 
-  /** The node returns after the split, and fetches the new partitions. */
+  /**
+   * The node returns after the split, and fetches the new partitions. In seed 5904, the silent
+   * replica was a slow one that still fetched the state of the last split.
+   */
   private static void splitBesideADeadNode(SplitRule rule) {
     try (SplitStoryCluster cluster =
         new SplitStoryCluster(
@@ -73,9 +76,10 @@ class SlowFillTest {
       SimulatedMachine dead = cluster.members().get(cluster.followerBeside(0));
       cluster.machines().crash(dead);
       cluster.beginSplit(2);
-      cluster.pass(50_000);
+      cluster.pass(15_000);
       assertThat(cluster.keyspace().splits().running()).as("it awaits a restart").isPresent();
-      cluster.awaitSwap();
+      cluster.pass((int) ProgressJudge.MOST_STALL.toMillis() - 15_000);
+      assertThat(cluster.keyspace().splits().running()).as("the split ends").isEmpty();
       cluster.machines().start(dead);
       cluster.pass(1000);
       cluster.awaitAllCopies();
