@@ -82,6 +82,12 @@ final class RawNode {
     return run(command, changes);
   }
 
+  /** Starts it from the build of a launcher that {@link Release} has returned. */
+  RawNode startRelease(Path launcher, Map<String, String> changes) {
+    Installation released = new Installation(launcher.resolveSibling("target/folkmoot"));
+    return run(released.nodeCommand(ground.nodeOptions()), changes);
+  }
+
   /** Starts its main class without the launcher. */
   RawNode startMain(Map<String, String> changes) {
     Installation installation = ground.installation();

@@ -1,14 +1,11 @@
 package folkmoot.deploy.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import folkmoot.deploy.endtoend.LocalClusterExtension.Said;
 import folkmoot.node.Poll;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
@@ -37,6 +34,7 @@ class SickDiskIT {
   static final LocalClusterExtension ground =
       LocalClusterExtension.unhurried(3, "-Dfolkmoot.journal.reserve-bytes=8MiB");
 
+  private static SickDisk disk;
   private static List<RawNode> nodes;
   private static RawNode sick;
   private static RawNode witness;
@@ -44,44 +42,17 @@ class SickDiskIT {
 
   @BeforeAll
   static void startNodes() throws IOException, InterruptedException {
-    Path library = compileLibrary();
+    disk = new SickDisk(ground.home());
     nodes = RawNode.three(ground);
-    sick =
-        nodes
-            .get(0)
-            .start(Map.of("LD_PRELOAD", library.toString(), "SICK_DISK", control().toString()));
+    sick = nodes.get(0).start(disk.environment());
     witness = nodes.get(1).start();
     nodes.get(2).start();
     for (RawNode node : nodes) Poll.until(node::toString, node::isReady);
   }
 
-  private static Path compileLibrary() throws IOException, InterruptedException {
-    Path library = Files.createDirectories(ground.home()).resolve("sick_disk.so");
-    ProcessBuilder compiler =
-        new ProcessBuilder(
-            "cc",
-            "-shared",
-            "-fPIC",
-            "-o",
-            library.toString(),
-            "bench/illness/sick_disk.c",
-            "-ldl");
-    try {
-      assertThat(compiler.start().waitFor()).as("the exit code of cc").isZero();
-    } catch (IOException missing) {
-      assumeTrue(System.getenv("REQUIRE_TOOLS") != null, "cc is not installed");
-      throw missing;
-    }
-    return library;
-  }
-
-  private static Path control() {
-    return ground.home().resolve("illness");
-  }
-
   @AfterEach
   void afterTheCureTheNodeIsReadyAndHasAllWrites() throws IOException {
-    Files.delete(control());
+    disk.cure();
     writeUntil(
         () -> sick.isReady() && alert("disk_hangs").isEmpty() && alert("disk_low").isEmpty());
     Poll.until(
@@ -94,7 +65,7 @@ class SickDiskIT {
   @Test
   @Order(1)
   void aNodeWithSlowSyncsIsNamed() throws IOException {
-    Files.writeString(control(), "slow-syncs node-1 1000");
+    disk.infect("slow-syncs node-1 1000");
     writeUntil(() -> alert("slow_node").contains("node-1"));
     Poll.until(
         sick::toString,
@@ -110,7 +81,7 @@ class SickDiskIT {
   @Test
   @Order(2)
   void aNodeWhoseSyncsHangIsLiveButNotReady() throws IOException {
-    Files.writeString(control(), "hung-syncs node-1");
+    disk.infect("hung-syncs node-1");
     writeUntil(() -> alert("disk_hangs").contains("node-1 (a "));
     assertThat(Http.get(sick.port(), "/health/ready").text())
         .contains("The disk of this node hangs");
@@ -125,7 +96,7 @@ class SickDiskIT {
   @Order(3)
   @ValueSource(strings = {"no-space", "no-quota"})
   void aQuotaCountsAsAFullDisk(String illness) throws IOException {
-    Files.writeString(control(), illness + " node-1");
+    disk.infect(illness + " node-1");
     writeUntil(() -> alert("disk_low").contains("node-1") && !sick.isReady());
     moot("put", "other", "18");
   }

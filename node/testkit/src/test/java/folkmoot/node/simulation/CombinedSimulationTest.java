@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The workloads run together, and find faults that show only where they meet. */
 @Tag("slow")
@@ -51,6 +52,13 @@ class CombinedSimulationTest {
           kind -> drawn.contains(kind) && report.faults().containsKey(kind.probes().get(0)));
     }
     assertThat(left).isEmpty();
+  }
+
+  /** Their loads fill the queue of parked commands, and make the nodes back off. */
+  @ParameterizedTest
+  @ValueSource(longs = {20132, 20182})
+  void aClusterSettlesAfterALongLoad(long seed) {
+    assertThat(sound(seed).violations()).isEmpty();
   }
 
   @Test
