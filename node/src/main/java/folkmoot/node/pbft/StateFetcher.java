@@ -1,6 +1,7 @@
 package folkmoot.node.pbft;
 
 import folkmoot.node.statemachine.StateMachine;
+import folkmoot.node.store.ChunkWindow;
 import folkmoot.protocol.pbft.Hash;
 import folkmoot.protocol.pbft.PbftMessage.FetchChunk;
 import folkmoot.protocol.pbft.PbftMessage.FetchState;
@@ -69,6 +70,7 @@ final class StateFetcher {
   private final ActorRef<StateMachine.Event> stored;
   private final SortedMap<String, Optional<Hash>> offers = new TreeMap<>();
   private final Deque<String> sources = new ArrayDeque<>();
+  private final ChunkWindow window = new ChunkWindow(StateProvider.WINDOW_CHUNKS);
   private Hash content = Hash.ZERO;
   private MessageDigest digest = Hash.sha256();
   private boolean isLast;
@@ -199,7 +201,7 @@ final class StateFetcher {
 
   private void fetch() {
     // Most states fit into their first chunk.
-    int chunks = offset == 0 ? 1 : StateProvider.WINDOW_CHUNKS - unstored;
+    int chunks = offset == 0 ? 1 : window.chunks() - unstored;
     while (!isLast && askedEnd < offset + (long) chunks * StateProvider.CHUNK_BYTES) {
       parts.signer().send(List.of(sources.peek()), new FetchChunk(transfer, askedEnd));
       askedEnd += StateProvider.CHUNK_BYTES;
@@ -245,6 +247,7 @@ final class StateFetcher {
             && chunk.offset() == offset
             && !isLast;
     if (!isNext) return Behaviors.same();
+    window.onChunk(parts.clock().nanos());
     digest.update(bytes);
     offset += bytes.length;
     isLast = chunk.isLast();

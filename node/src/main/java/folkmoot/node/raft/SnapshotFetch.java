@@ -1,6 +1,7 @@
 package folkmoot.node.raft;
 
 import folkmoot.node.statemachine.StateMachine;
+import folkmoot.node.store.ChunkWindow;
 import folkmoot.node.store.DiskBudget;
 import folkmoot.node.store.GroupAccount;
 import folkmoot.node.transport.Transport;
@@ -10,6 +11,7 @@ import folkmoot.protocol.raft.SnapshotMessage.SnapshotChunk;
 import folkmoot.protocol.raft.Voter;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.zip.CRC32C;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -20,8 +22,8 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
  * Fetches one snapshot from one source and has the state machine stage it. It asks for as many
- * chunks as the state machine keeps up with, asks again for what does not come, and ends with one
- * report to the replica, in whatever role that is then.
+ * chunks as the link and the state machine keep up with, asks again for what does not come, and
+ * ends with one report to the replica, in whatever role that is then.
  */
 final class SnapshotFetch {
   sealed interface Command {}
@@ -47,8 +49,14 @@ final class SnapshotFetch {
    * @param number of the transfer, ascending over all lives of this replica
    * @param leastIndex the snapshot must be as far as this
    * @param room that it may take on the disk
+   * @param throttle applies until a {@link Throttle} says otherwise
    */
-  record Order(long number, Voter source, long leastIndex, DiskBudget.Room room) {}
+  record Order(
+      long number,
+      Voter source,
+      long leastIndex,
+      DiskBudget.Room room,
+      Optional<SnapshotThrottle> throttle) {}
 
   private static final int BEATS_TO_ASK_AGAIN = 4;
 
@@ -63,12 +71,14 @@ final class SnapshotFetch {
   private final ActorRef<Transport.Command> transport;
   private final ActorRef<RaftReplica.Command> replica;
   private final GroupAccount unstaged;
+  private final LongSupplier nanos;
+  private final ChunkWindow window;
   private final SnapshotMeters meters;
   private final ActorRef<StateMachine.Staged> taken;
   private final ActorRef<StateMachine.Completed> completed;
   private final CRC32C whole = new CRC32C();
   private Optional<LogPosition> end = Optional.empty();
-  private Optional<SnapshotThrottle> throttle = Optional.empty();
+  private Optional<SnapshotThrottle> throttle;
   private boolean allCame;
   private int came;
   private int staged;
@@ -83,16 +93,20 @@ final class SnapshotFetch {
       ActorRef<Transport.Command> transport,
       ActorRef<RaftReplica.Command> replica,
       GroupAccount unstaged,
+      LongSupplier nanos,
       SnapshotMeters meters) {
     this.context = context;
     context.setLoggerName(SnapshotFetch.class);
     this.timers = timers;
     this.settings = settings;
     this.order = order;
+    this.throttle = order.throttle();
     this.stateMachine = stateMachine;
     this.transport = transport;
     this.replica = replica;
     this.unstaged = unstaged;
+    this.nanos = nanos;
+    this.window = new ChunkWindow(settings.snapshots().window());
     this.meters = meters;
     this.taken = context.messageAdapter(StateMachine.Staged.class, Taken::new);
     this.completed = context.messageAdapter(StateMachine.Completed.class, Completed::new);
@@ -105,6 +119,7 @@ final class SnapshotFetch {
       ActorRef<Transport.Command> transport,
       ActorRef<RaftReplica.Command> replica,
       GroupAccount unstaged,
+      LongSupplier nanos,
       SnapshotMeters meters) {
     return Behaviors.setup(
         context ->
@@ -119,6 +134,7 @@ final class SnapshotFetch {
                             transport,
                             replica,
                             unstaged,
+                            nanos,
                             meters)
                         .begin()));
   }
@@ -187,8 +203,13 @@ final class SnapshotFetch {
                 order.number(),
                 order.leastIndex(),
                 staged,
-                askedInVain > 1 ? 1 : settings.snapshots().window(),
+                askedInVain > 1 ? 1 : chunksToAskFor(),
                 again)));
+  }
+
+  /** A move leaves room on the link for others. A copy that is needed takes all that it can get. */
+  private int chunksToAskFor() {
+    return throttle.isPresent() ? window.chunks() : settings.snapshots().window();
   }
 
   private Behavior<Command> onAskAgain() {
@@ -215,6 +236,7 @@ final class SnapshotFetch {
       replica.tell(new RaftReplica.FetchBegun(order.number(), chunk.lastIndex()));
     }
     came++;
+    window.onChunk(nanos.getAsLong());
     countUnstaged();
     askedInVain = 0;
     meters.fetchedBytes.add(chunk.bytes().length);

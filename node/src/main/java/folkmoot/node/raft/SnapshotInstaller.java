@@ -90,20 +90,20 @@ final class SnapshotInstaller {
     long logBytes = replica.settings().snapshots().spareBytes();
     if (replica.membership().room().fits(ROOM_PER_LOG_BYTE * logBytes)) return false;
     fetch(leader, 1, "the disk may have no room for the leader's log");
-    adjustThrottle();
     return true;
   }
 
   private void adjustThrottle() {
-    boolean throttles = !isUrgent && isSlowedDown(replica.peers().wanted(), replica.self());
-    if (fetching.isEmpty() || throttles == isThrottled) return;
-    isThrottled = throttles;
-    fetching
-        .get()
-        .fetch()
-        .tell(
-            new SnapshotFetch.Throttle(
-                throttles ? Optional.of(replica.membership().throttle()) : Optional.empty()));
+    Optional<SnapshotThrottle> throttle = throttle();
+    if (fetching.isEmpty() || throttle.isPresent() == isThrottled) return;
+    isThrottled = throttle.isPresent();
+    fetching.get().fetch().tell(new SnapshotFetch.Throttle(throttle));
+  }
+
+  private Optional<SnapshotThrottle> throttle() {
+    return !isUrgent && isSlowedDown(replica.peers().wanted(), replica.self())
+        ? Optional.of(replica.membership().throttle())
+        : Optional.empty();
   }
 
   /** Fetches at full speed until a snapshot is installed. */
@@ -157,11 +157,12 @@ final class SnapshotInstaller {
     if (!room.mayFetch()) return;
     giveUp();
     started++;
-    isThrottled = false;
+    Optional<SnapshotThrottle> throttle = throttle();
+    isThrottled = throttle.isPresent();
     askedNanos = replica.clock().nanos();
     SnapshotFetch.Order order =
         new SnapshotFetch.Order(
-            (replica.settings().incarnation() << 32) + started, source, leastIndex, room);
+            (replica.settings().incarnation() << 32) + started, source, leastIndex, room, throttle);
     replica
         .context()
         .getLog()
@@ -183,6 +184,7 @@ final class SnapshotInstaller {
                     replica.transport(),
                     replica.context().getSelf(),
                     new GroupAccount(heap.account(Share.UNSYNCED_WRITES)),
+                    replica.clock()::nanos,
                     meters),
                 "snapshot-" + order.number());
     fetching = Optional.of(new Fetching(order, fetch, 0));

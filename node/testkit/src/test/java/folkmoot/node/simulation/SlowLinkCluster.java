@@ -22,6 +22,7 @@ import folkmoot.node.simulation.machine.SimulatedConnections;
 import folkmoot.node.simulation.machine.SimulatedMachine;
 import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.catalog.KeyspaceChange;
 import folkmoot.protocol.catalog.KeyspaceSettings;
 import folkmoot.protocol.catalog.PlacementSettings;
 import folkmoot.protocol.client.CatalogRequest;
@@ -41,6 +42,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
@@ -171,6 +173,18 @@ final class SlowLinkCluster extends SimulatedCluster {
       return;
     if (changed.view().role() == Role.LEADER) ledBySlowNode.add(changed.group());
     else ledBySlowNode.remove(changed.group());
+  }
+
+  /** Begins to move the keyspace to the first so many nodes. */
+  void moveToFirst(int nodes) {
+    SortedSet<String> ids = new TreeSet<>();
+    members().subList(0, nodes).forEach(machine -> ids.add(machine.voter.nodeId()));
+    KeyspaceChange change =
+        new KeyspaceChange(Optional.of(nodes), Optional.of(ids), Optional.empty(), new TreeMap<>());
+    first()
+        .tellCatalog(
+            new Keyspaces.Asked(
+                new CatalogRequest.Alter(KEYSPACE, change, TIMEOUT, system().nobody())));
   }
 
   void setAvoidLeadingAtTheSlowNode(boolean avoids) {

@@ -88,6 +88,25 @@ class SlowLinkTest {
     }
   }
 
+  /** The heartbeats and entries of all other groups wait behind its chunks. */
+  @Test
+  void aMoveDoesNotFillANarrowLink() {
+    try (SlowLinkCluster cluster = new SlowLinkCluster(1, "raft", 1, SHORT_LOG)) {
+      cluster.connectTheSlowNode(2 * MEGABIT);
+      cluster.run(Duration.ofSeconds(3));
+      cluster.moveToFirst(2);
+      cluster.run(Duration.ofSeconds(10));
+      write(cluster, keys(30));
+      cluster.run(Duration.ofSeconds(3));
+
+      cluster.moveToFirst(3);
+
+      cluster.runUntil("the new copy", () -> cluster.slowNodeHas("key-1029"));
+      Duration queued = Duration.ofMillis(cluster.mostQueuedInRemoting() * 8000 / (2 * MEGABIT));
+      assertThat(queued).isLessThan(Duration.ofMillis(600));
+    }
+  }
+
   @Test
   void chunksThatWaitForASlowDiskAreNotSentAgain() {
     try (SlowLinkCluster cluster = new SlowLinkCluster(1, "raft", 1, SHORT_LOG)) {
