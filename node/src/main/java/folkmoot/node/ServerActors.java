@@ -188,6 +188,15 @@ final class ServerActors implements NodeActors.Guardian {
     boolean joins = settings.where().joins() || !addresses.isEmpty();
     addresses.addAll(settings.where().addresses());
     DataDirectory data = environment.data();
+    ActorRef<Runnable> rosterWriter =
+        spawn(
+            Behaviors.receiveMessage(
+                write -> {
+                  write.run();
+                  return Behaviors.same();
+                }),
+            "roster-writer",
+            DispatcherSelector.blocking());
     return spawn(
         Bootstrap.create(
             new BootstrapSettings(
@@ -219,6 +228,7 @@ final class ServerActors implements NodeActors.Guardian {
                 node.heartbeatTable,
                 environment.clock()::nanos,
                 settings.membership().helloIntervalSettled()),
+            rosterWriter::tell,
             context.messageAdapter(Bootstrap.Outcome.class, Node.Bootstrapped::new)),
         "bootstrap",
         Props.empty());

@@ -21,6 +21,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -55,10 +56,13 @@ public final class CrdtDisk implements AutoCloseable {
 
   private final Path folder;
   private final SyncedRocks database;
-  private final SortedSet<String> names = new TreeSet<>();
+
+  /** Actors that must not wait for the disk read it, so it needs no lock. */
+  private final SortedSet<String> names = new ConcurrentSkipListSet<>();
+
   private ReplicaId replica;
   private boolean hasCompact;
-  private DiskAssignments disks = DiskAssignments.NONE;
+  private volatile DiskAssignments disks = DiskAssignments.NONE;
   private volatile SortedMap<String, Fence> fences = new TreeMap<>();
   private volatile String trouble = "";
   private volatile BooleanSupplier hasRoom = () -> true;
@@ -187,7 +191,7 @@ public final class CrdtDisk implements AutoCloseable {
   }
 
   /** On which disks nodes are, as far as it is noted here. */
-  public synchronized DiskAssignments disks() {
+  public DiskAssignments disks() {
     return disks;
   }
 
@@ -275,20 +279,20 @@ public final class CrdtDisk implements AutoCloseable {
    *
    * @param inUse false if it was deleted
    */
-  synchronized void is(String entry, boolean inUse) {
+  void is(String entry, boolean inUse) {
     if (inUse) names.add(entry);
     else names.remove(entry);
   }
 
   /** The names of entries in use of which this is true. */
-  public synchronized SortedSet<String> names(Predicate<String> chosen) {
+  public SortedSet<String> names(Predicate<String> chosen) {
     SortedSet<String> some = new TreeSet<>();
     for (String name : names) if (chosen.test(name)) some.add(name);
     return some;
   }
 
   /** Returns at most so many of the chosen names in use that come after this one. */
-  synchronized List<String> namesAfter(String after, Predicate<String> chosen, int most) {
+  List<String> namesAfter(String after, Predicate<String> chosen, int most) {
     List<String> some = new ArrayList<>();
     for (String name : names.tailSet(after + '\0')) {
       if (some.size() == most) break;

@@ -1,5 +1,6 @@
 package folkmoot.node.membership;
 
+import folkmoot.node.journal.Disk;
 import folkmoot.protocol.membership.DiskAssignments;
 import folkmoot.protocol.membership.Hello;
 import folkmoot.protocol.membership.LocalNode;
@@ -9,6 +10,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.Executor;
 
 /**
  * Knows the members of the cluster and their disks, and so to which addresses this node says Hello.
@@ -28,12 +30,17 @@ final class AddressBook {
   /** All that the contacts name. Collecting it takes the square of their number. */
   private Optional<SortedSet<String>> named = Optional.empty();
 
-  private RosterFile saved;
+  private final Executor writes;
+
+  /** The file has this content, or will have it. A failed write resets it, on another thread. */
+  private volatile RosterFile saved;
+
   private NodeRoster roster;
   private DiskAssignments disks;
   private long round;
 
-  AddressBook(BootstrapSettings settings, Identity identity) {
+  AddressBook(BootstrapSettings settings, Identity identity, Executor writes) {
+    this.writes = writes;
     this.settings = settings;
     this.identity = identity;
     this.saved = RosterFile.read(identity.disk());
@@ -74,7 +81,13 @@ final class AddressBook {
     boolean isNeeded = roster.isFromCatalog() || disks.of(identity.voter().nodeId()).isPresent();
     if (!isNeeded || identity.founding().isEmpty()) return;
     RosterFile now = new RosterFile(roster, disks);
-    if (!now.equals(saved) && now.write(identity.disk())) saved = now;
+    if (now.equals(saved)) return;
+    saved = now;
+    Disk disk = identity.disk();
+    writes.execute(
+        () -> {
+          if (!now.write(disk)) saved = RosterFile.NONE;
+        });
   }
 
   /** Notes that a node is there. If it belongs to a cluster, its peers are greeted, too. */

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -140,13 +141,14 @@ public final class Bootstrap {
       ActorRef<Transport.Command> transport,
       BootstrapRule rule,
       HelloTurns turns,
+      Executor rosterWrites,
       ActorRef<? super Outcome> parent) {
     this.turns = turns;
     this.context = context;
     context.setLoggerName(Bootstrap.class);
     this.timers = timers;
     this.settings = settings;
-    this.book = new AddressBook(settings, identity);
+    this.book = new AddressBook(settings, identity, rosterWrites);
     this.identity = identity;
     this.transport = transport;
     this.hellos = new HelloSender(settings, identity, book, transport);
@@ -159,6 +161,7 @@ public final class Bootstrap {
    * Returns the actor for one start of a node.
    *
    * @param identity opened for this incarnation, and from now on written by this actor only
+   * @param rosterWrites runs one task after the other, on a thread that may wait for the disk
    */
   public static Behavior<Command> create(
       BootstrapSettings settings,
@@ -166,13 +169,22 @@ public final class Bootstrap {
       ActorRef<Transport.Command> transport,
       BootstrapRule rule,
       HelloTurns turns,
+      Executor rosterWrites,
       ActorRef<? super Outcome> parent) {
     return Behaviors.setup(
         context ->
             Behaviors.withTimers(
                 timers ->
                     new Bootstrap(
-                            context, timers, settings, identity, transport, rule, turns, parent)
+                            context,
+                            timers,
+                            settings,
+                            identity,
+                            transport,
+                            rule,
+                            turns,
+                            rosterWrites,
+                            parent)
                         .start()));
   }
 

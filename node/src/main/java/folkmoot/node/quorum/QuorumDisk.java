@@ -5,6 +5,10 @@ import folkmoot.node.store.RowStore.Row;
 import folkmoot.node.store.StoreFailedException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedSet;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -20,8 +24,15 @@ final class QuorumDisk {
   /** Write all of it or nothing, then answer. */
   record Write(long number, List<Row> rows, ActorRef<Event> replyTo) implements Command {}
 
-  /** Delete all rows of a group, after what is written before this. */
-  record Delete(String group) implements Command {}
+  /** Open the database, and pass it on. That takes syncs if it is new. */
+  record Open(Consumer<RowStore> then) implements Command {}
+
+  /**
+   * Delete all rows of the chosen groups, after what is written before this.
+   *
+   * @param damaged are the groups to choose from if damage hides which ones there are
+   */
+  record Delete(Predicate<String> isChosen, SortedSet<String> damaged) implements Command {}
 
   /** Comes after all writes that waited when the first of them was taken. */
   private enum Flush implements Command {
@@ -37,21 +48,22 @@ final class QuorumDisk {
   record Refused(long number, String reason) implements Event {}
 
   private final ActorContext<Command> context;
-  private final RowStore store;
+  private final Supplier<RowStore> store;
   private final List<Write> waiting = new ArrayList<>();
 
-  private QuorumDisk(ActorContext<Command> context, RowStore store) {
+  private QuorumDisk(ActorContext<Command> context, Supplier<RowStore> store) {
     this.context = context;
     this.store = store;
   }
 
-  static Behavior<Command> create(RowStore store) {
+  static Behavior<Command> create(Supplier<RowStore> store) {
     return Behaviors.setup(
         context -> {
           QuorumDisk disk = new QuorumDisk(context, store);
           return Behaviors.receive(Command.class)
               .onMessage(Write.class, disk::onWrite)
-              .onMessage(Delete.class, delete -> disk.onDelete(delete.group()))
+              .onMessage(Open.class, disk::onOpen)
+              .onMessage(Delete.class, disk::onDelete)
               .onMessage(Flush.class, flush -> disk.onFlush())
               .build();
         });
@@ -63,16 +75,28 @@ final class QuorumDisk {
     return Behaviors.same();
   }
 
-  private Behavior<Command> onDelete(String group) {
+  private Behavior<Command> onOpen(Open open) {
+    open.then().accept(store.get());
+    return Behaviors.same();
+  }
+
+  private Behavior<Command> onDelete(Delete delete) {
     onFlush();
+    RowStore rows = store.get();
+    StoreFailedException.unlessDamaged(() -> Rows.groups(rows), delete::damaged).stream()
+        .filter(delete.isChosen())
+        .forEach(this::delete);
+    return Behaviors.same();
+  }
+
+  private void delete(String group) {
     Rows rows = new Rows(group);
     try {
-      store.delete(rows.begin(), rows.end());
+      store.get().delete(rows.begin(), rows.end());
     } catch (StoreFailedException failed) {
       // The next start deletes them.
       context.getLog().warn("the disk does not delete {}: {}", group, failed.getMessage());
     }
-    return Behaviors.same();
   }
 
   private Behavior<Command> onFlush() {
@@ -80,7 +104,7 @@ final class QuorumDisk {
     List<Row> rows = new ArrayList<>();
     waiting.forEach(write -> rows.addAll(write.rows()));
     try {
-      store.write(rows);
+      store.get().write(rows);
       waiting.forEach(write -> write.replyTo().tell(new Written(write.number())));
     } catch (StoreFailedException failed) {
       if (failed.isForDamage()) throw failed;

@@ -6,6 +6,7 @@ import folkmoot.node.engine.GroupRedirector;
 import folkmoot.node.engine.UnavailableEngine;
 import folkmoot.node.store.CatchUpPlaces;
 import folkmoot.node.store.GroupAccount;
+import folkmoot.node.store.RowStore;
 import folkmoot.node.store.StoreFailedException;
 import folkmoot.node.transport.Transport;
 import folkmoot.protocol.backup.DamagedCopy;
@@ -31,6 +32,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.ChildFailed;
@@ -59,6 +61,7 @@ final class QuorumGroups {
   private final SortedMap<String, ActorRef<QuorumReplica.Command>> replicas = new TreeMap<>();
   private final ActorRef<ConflictMonitor.Command> monitor;
   private Optional<ActorRef<QuorumDisk.Command>> disk = Optional.empty();
+  private Optional<RowStore> store = Optional.empty();
 
   /** The storage name of each replica that runs or is still closing, by group. */
   private final SortedMap<String, String> storages = new TreeMap<>();
@@ -103,6 +106,7 @@ final class QuorumGroups {
         .onMessage(Engine.Execute.class, execute -> onExecute(execute.request()))
         .onMessage(Redirect.class, redirect -> onRedirect(redirect.request()))
         .onMessage(Engine.SetGroups.class, this::onSetGroups)
+        .onMessage(StoreOpened.class, this::onStoreOpened)
         .onMessage(Engine.Report.class, this::onReport)
         .onMessage(Engine.DeleteGroups.class, this::onDeleteGroups)
         .onMessage(Engine.PeersChanged.class, changed -> Behaviors.same())
@@ -167,6 +171,8 @@ final class QuorumGroups {
 
   // ---- which groups
 
+  private record StoreOpened(RowStore store) implements Engine.Command {}
+
   private Behavior<Engine.Command> onSetGroups(Engine.SetGroups next) {
     Engine.SetGroups before = wanted;
     wanted = next;
@@ -189,9 +195,13 @@ final class QuorumGroups {
     Roster roster = roster(group);
     String id = group.id();
     if (!roster.has(writer(group))) return;
-    if (!canOpenStore() || isDamaged(group)) {
+    if (isDamaged(group)) {
       // Nothing fills a damaged copy, and it must not take the other groups out of service.
       filled.add(id);
+      return;
+    }
+    if (store.isEmpty()) {
+      disk();
       return;
     }
     if (storages.putIfAbsent(id, group.storageOn(engine.self())) == null)
@@ -202,14 +212,10 @@ final class QuorumGroups {
           .tell(new QuorumReplica.Learn(roster, KeyRequest.Levels.of(wanted.settings().get(id))));
   }
 
-  private boolean canOpenStore() {
-    try {
-      if (!isAllDamaged) dependencies.store().get();
-    } catch (StoreFailedException failed) {
-      if (!failed.isForDamage()) throw failed;
-      stopAll(failed);
-    }
-    return !isAllDamaged;
+  private Behavior<Engine.Command> onStoreOpened(StoreOpened opened) {
+    store = Optional.of(opened.store());
+    wanted.groups().values().forEach(this::open);
+    return Behaviors.same();
   }
 
   private void stopAll(Throwable damage) {
@@ -217,6 +223,7 @@ final class QuorumGroups {
     isAllDamaged = true;
     replicas.values().forEach(replica -> replica.tell(new QuorumReplica.Close()));
     replicas.clear();
+    wanted.groups().values().forEach(this::open);
   }
 
   private Roster roster(Keyspace.Group group) {
@@ -247,7 +254,7 @@ final class QuorumGroups {
             QuorumStrategy.policy(settings),
             KeyRequest.Levels.of(settings),
             Progress.begin(writer(group), roster, isFounder, dependencies.rules().fill()),
-            dependencies.store().get(),
+            store.orElseThrow(),
             disk(),
             engine.transport(),
             engine.node(),
@@ -268,11 +275,14 @@ final class QuorumGroups {
             () -> filled.add(group.id())));
   }
 
+  /** The first call starts the actor, which opens the database: this one must not wait for that. */
   private ActorRef<QuorumDisk.Command> disk() {
     if (disk.isEmpty()) {
       ActorRef<QuorumDisk.Command> started =
-          context.spawn(QuorumDisk.create(dependencies.store().get()), "disk", dependencies.disk());
+          context.spawn(QuorumDisk.create(dependencies.store()), "disk", dependencies.disk());
       context.watch(started);
+      ActorRef<Engine.Command> self = context.getSelf();
+      started.tell(new QuorumDisk.Open(opened -> self.tell(new StoreOpened(opened))));
       disk = Optional.of(started);
     }
     return disk.get();
@@ -296,20 +306,11 @@ final class QuorumGroups {
 
   /** The disk deletes them after all that their replicas have still written. */
   private Behavior<Engine.Command> onDeleteGroups(Engine.DeleteGroups delete) {
-    if (!dependencies.hasData().getAsBoolean() || !canOpenStore()) return Behaviors.same();
-    for (String group : storedGroups())
-      if (delete.isDeleted().test(group) && !storages.containsValue(group))
-        disk().tell(new QuorumDisk.Delete(group));
+    if (isAllDamaged || !dependencies.hasData().getAsBoolean()) return Behaviors.same();
+    Set<String> inUse = Set.copyOf(storages.values());
+    Predicate<String> isChosen = delete.isDeleted().and(group -> !inUse.contains(group));
+    disk().tell(new QuorumDisk.Delete(isChosen, new TreeSet<>(damaged)));
     return Behaviors.same();
-  }
-
-  private SortedSet<String> storedGroups() {
-    try {
-      return Rows.groups(dependencies.store().get());
-    } catch (StoreFailedException failed) {
-      if (!failed.isForDamage()) throw failed;
-      return damaged;
-    }
   }
 
   // ---- the node

@@ -6,11 +6,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import folkmoot.crdt.MalformedValueException;
 import folkmoot.crdt.OrSet;
 import folkmoot.crdt.ReplicaId;
+import folkmoot.node.Poll;
 import folkmoot.node.store.rocks.SyncedRocks;
 import folkmoot.protocol.raft.Voter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -43,6 +47,28 @@ class CrdtDiskTest {
 
       disk.raise("group", new Fence(1, false));
       disk.write(new TreeSet<>(List.of("bucket")), List.of(Row.head("bucket", Rows.deleted())));
+      assertThat(disk.trouble()).isEmpty();
+    }
+  }
+
+  /** The actor that asks shares its thread with the HTTP server. */
+  @Test
+  void what_is_known_of_the_disk_does_not_wait_for_a_write() throws Exception {
+    List<Row> rows = List.of(Row.part("bucket", "key", OrSet.CODEC.encode(OrSet.EMPTY)));
+    try (CrdtDisk disk = CrdtDisk.open(folder, OWNER, 1)) {
+      disk.is("bucket", true);
+      Supplier<Boolean> knowsAll =
+          () ->
+              disk.names(any -> true).contains("bucket")
+                  && disk.namesAfter("", any -> true, 1).contains("bucket")
+                  && disk.disks().decisions() == 0;
+      // The guard is called in the middle of a write.
+      disk.guard(
+          () ->
+              CompletableFuture.supplyAsync(knowsAll)
+                  .completeOnTimeout(false, Poll.PATIENCE.toSeconds(), TimeUnit.SECONDS)
+                  .join());
+      disk.write(new TreeSet<>(), rows);
       assertThat(disk.trouble()).isEmpty();
     }
   }

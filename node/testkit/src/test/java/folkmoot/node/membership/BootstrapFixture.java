@@ -23,6 +23,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.FishingOutcomes;
@@ -62,6 +63,7 @@ final class BootstrapFixture {
     SimulatedDisk disk = new SimulatedDisk();
     DiskAssignments disks = DiskAssignments.NONE;
     boolean joins;
+    Executor rosterWrites = Runnable::run;
     String host;
     Voter voter;
     TestProbe<Bootstrap.Outcome> outcomes;
@@ -109,6 +111,7 @@ final class BootstrapFixture {
                   testKit.spawn(links(this)),
                   BootstrapRule.STRICT,
                   NoHeartbeats.turns(),
+                  rosterWrites,
                   outcomes.ref()));
       return this;
     }

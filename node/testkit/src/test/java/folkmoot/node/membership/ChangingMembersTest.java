@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.ManualTime;
 import org.junit.jupiter.api.AfterEach;
@@ -125,6 +126,21 @@ class ChangingMembersTest {
     d.start();
     rounds(1);
     sees(c, d);
+  }
+
+  @Test
+  void aNodeGoesOnWhileTheWriteOfItsRosterHangs() {
+    List<Runnable> hanging = new CopyOnWriteArrayList<>();
+    a.crash();
+    a.rosterWrites = hanging::add;
+    a.start();
+    members(a, b);
+    sees(a, joining("c", "c", "a"));
+    assertThat(RosterFile.read(a.disk)).isEqualTo(RosterFile.NONE);
+
+    assertThat(hanging).hasSize(1);
+    hanging.get(0).run();
+    assertThat(RosterFile.read(a.disk).roster().nodeIds()).containsExactly("a", "b");
   }
 
   @Test

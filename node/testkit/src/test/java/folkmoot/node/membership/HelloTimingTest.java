@@ -69,6 +69,7 @@ class HelloTimingTest {
             transport.ref(),
             BootstrapRule.STRICT,
             NoHeartbeats.turns(),
+            Runnable::run,
             parent.ref()));
     Transport.Register register = transport.expectMessageClass(Transport.Register.class);
     assertThat(register.channel()).isEqualTo(Hello.CHANNEL);

@@ -231,6 +231,7 @@ class FounderSimulationTest {
                       transport,
                       plan.rule(),
                       NoHeartbeats.turns(),
+                      Runnable::run,
                       context.getSelf()))));
       return Behaviors.receiveMessage(
           outcome -> {
