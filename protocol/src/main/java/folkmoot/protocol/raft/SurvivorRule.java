@@ -80,7 +80,9 @@ public final class SurvivorRule {
         voters.isVoter(best.get().replica())
             || copies.stream().anyMatch(copy -> canWin(copy, copies, mayVote));
     if (voters.isQuorum(mayVote) && (hasLeader || hasCandidate)) return new HasMajority(best.get());
-    if (hasLeader) return new Refuse("it has a leader");
+    if (hasLeader)
+      return new Refuse(
+          "it has a leader; if that node has just been lost, try again in a few seconds");
     for (Voter voter : voters.voters()) {
       if (!isGone.test(voter) && copies.stream().noneMatch(copy -> copy.replica().equals(voter)))
         return new Refuse("its copy on " + voter.nodeId() + " does not answer");

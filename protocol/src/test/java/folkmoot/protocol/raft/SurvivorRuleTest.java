@@ -108,7 +108,9 @@ class SurvivorRuleTest {
         .isEqualTo(new SurvivorRule.Refuse("its copy on b does not answer"));
     assertThat(
             decide(copy(0, 1, 1), new LogStatus(ALL.get(1), 1, longer, 2, FIVE, true, true, true)))
-        .isEqualTo(new SurvivorRule.Refuse("it has a leader"));
+        .isEqualTo(
+            new SurvivorRule.Refuse(
+                "it has a leader; if that node has just been lost, try again in a few seconds"));
     assertThat(
             decide(
                 copy(0, 1, 1), new LogStatus(ALL.get(1), 1, longer, 2, FIVE, false, false, true)))
