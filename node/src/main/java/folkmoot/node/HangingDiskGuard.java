@@ -8,6 +8,8 @@ import folkmoot.node.health.NodeHealth;
 import folkmoot.node.raft.RaftEngine;
 import folkmoot.protocol.backup.ExportRequest;
 import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.client.CatalogReply;
+import folkmoot.protocol.client.CatalogRequest;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.HangingDisk;
@@ -53,6 +55,13 @@ final class HangingDiskGuard {
                 HangingDisk.reason(call.get()),
                 new ClientReply.Served(self, role, leader)));
     return true;
+  }
+
+  /** Does the same for the catalog, whose requests wait until this node has applied it. */
+  boolean refuses(CatalogRequest request) {
+    Optional<String> reason = health.hangingCall().map(HangingDisk::reason);
+    reason.ifPresent(why -> request.replyTo().tell(new CatalogReply.Unavailable(why)));
+    return reason.isPresent();
   }
 
   private boolean needsDisk(ClientRequest request) {

@@ -265,6 +265,7 @@ public final class NodeActors {
                 environment.settings().raft().timing().diskPatience(),
                 peers::heardDisks,
                 () -> announceDisk.run(),
+                call -> watches.tell(new Watches.DiskHangs(call)),
                 environment.clock(),
                 environment.meters())),
         "hang-watch");
@@ -480,6 +481,8 @@ public final class NodeActors {
 
   /** Returns false if the catalog has not started. */
   public boolean tellCatalog(Keyspaces.Command command) {
+    if (command instanceof Keyspaces.Asked asked && hangingDisk.refuses(asked.request()))
+      return true;
     catalog.ifPresent(actor -> actor.tell(command));
     return catalog.isPresent();
   }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import folkmoot.deploy.endtoend.LocalClusterExtension.Said;
 import folkmoot.node.Poll;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
@@ -88,12 +89,32 @@ class SickDiskIT {
     assertThat(Http.get(sick.port(), "/health/live").status()).isEqualTo(200);
 
     assertThat(moot("status").out()).containsPattern("node-1.*The disk of this node hangs");
+    assertThat(Http.get(sick.port(), "/v1/keyspaces").text()).contains("hangs", "not_applied");
+    moot("ks", "create", "elsewhere");
     moot("put", "other", "17");
     assertThat(moot("get", "other").out()).contains("17");
   }
 
-  @ParameterizedTest
+  /** Each step needs the disk of the node for the first time, or beside a write that hangs. */
+  @Test
   @Order(3)
+  void aHangingNodeStaysLiveWhileKeyspacesComeAndGo() throws IOException {
+    moot("ks", "create", "merged", "--strategy", "crdt");
+    disk.infect("hung-syncs node-1");
+    String counted = "/v1/keyspaces/counted";
+    String settings = "{\"name\":\"counted\",\"strategy\":\"quorum\"}";
+    assertThat(Http.send(witness.port(), "POST", "/v1/keyspaces", settings).status())
+        .isEqualTo(201);
+    moot("crdt", "merged", "visits", "g_counter", "increment", "1");
+    assertThat(Http.send(witness.port(), "DELETE", counted, "").ok()).isTrue();
+    writeUntil(() -> alert("disk_hangs").contains("node-1"));
+    Poll.during(
+        Duration.ofSeconds(3),
+        () -> assertThat(Http.get(sick.port(), "/health/live").status()).isEqualTo(200));
+  }
+
+  @ParameterizedTest
+  @Order(4)
   @ValueSource(strings = {"no-space", "no-quota"})
   void aQuotaCountsAsAFullDisk(String illness) throws IOException {
     disk.infect(illness + " node-1");

@@ -10,6 +10,7 @@ import folkmoot.protocol.metrics.Meters;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -31,6 +32,7 @@ public final class HangWatch {
    * @param timeout the setting {@code slow-disk-timeout}
    * @param others what the other nodes that were heard lately have said of their disks
    * @param announce makes the node tell the others at once what it says of its disk
+   * @param onChange is told the call that hangs from now on, or that none does
    */
   public record Dependencies(
       NodeHealth health,
@@ -39,6 +41,7 @@ public final class HangWatch {
       Duration timeout,
       Supplier<List<DiskUse>> others,
       Runnable announce,
+      Consumer<Optional<String>> onChange,
       Clock clock,
       Meters meters) {}
 
@@ -95,7 +98,11 @@ public final class HangWatch {
     if (isNews) node.announce().run();
     if (!hasChanged) return;
     hanging.set(call.isPresent() ? 1 : 0);
-    if (call.isEmpty()) context.getLog().info("the disk answers again");
-    else context.getLog().warn("the disk hangs, so the node is not ready: {}", call.get());
+    node.onChange().accept(call);
+    if (call.isPresent())
+      context.getLog().warn("the disk hangs, so the node is not ready: {}", call.get());
+    else if (waits.isLate())
+      context.getLog().info("the disk is late, but does not count as hanging any more");
+    else context.getLog().info("the disk answers again");
   }
 }

@@ -3,6 +3,7 @@ package folkmoot.node.watch;
 import folkmoot.node.statemachine.StateMachine;
 import folkmoot.node.transport.Transport;
 import folkmoot.protocol.Internal;
+import folkmoot.protocol.client.HangingDisk;
 import folkmoot.protocol.client.WatchReply;
 import folkmoot.protocol.client.WatchReply.Reason;
 import folkmoot.protocol.client.WatchRequest;
@@ -51,6 +52,9 @@ public final class Watches {
 
   /** These nodes keep a group now. */
   public record GroupMoved(String group, SortedSet<String> nodes) implements Command {}
+
+  /** This call to the disk of the node hangs, so its copies get no changes; empty if none does. */
+  public record DiskHangs(Optional<String> call) implements Command {}
 
   private record Heard(Transport.Received received) implements Command {}
 
@@ -121,6 +125,7 @@ public final class Watches {
   private Optional<Consumer<CrdtFeed.Request>> merging = Optional.empty();
   private int readers;
   private boolean isStopping;
+  private Optional<String> hangingCall = Optional.empty();
 
   private Watches(
       ActorContext<Command> context,
@@ -160,6 +165,7 @@ public final class Watches {
         .onMessage(ServesMerging.class, this::onServesMerging)
         .onMessage(GroupMoved.class, this::onMoved)
         .onMessage(GroupIsGone.class, this::onGone)
+        .onMessage(DiskHangs.class, this::onDiskHangs)
         .onMessage(Heard.class, heard -> onHeard(heard.received()))
         .onMessage(StateMachineEnded.class, this::onStateMachineEnded)
         .onSignal(ChildFailed.class, Watches::onFailed)
@@ -169,9 +175,13 @@ public final class Watches {
 
   private Behavior<Command> onAsked(Asked asked) {
     if (asked.request() instanceof WatchRequest.Open open) {
-      refusal(open).ifPresentOrElse(why -> refuse(open.replyTo(), why), () -> begin(open));
+      outOfService()
+          .or(() -> refusal(open))
+          .ifPresentOrElse(why -> refuse(open.replyTo(), why), () -> begin(open));
     } else if (asked.request() instanceof WatchRequest.OpenMerging open) {
-      refusal().ifPresentOrElse(why -> refuse(open.replyTo(), why), () -> begin(open));
+      outOfService()
+          .or(this::refusal)
+          .ifPresentOrElse(why -> refuse(open.replyTo(), why), () -> begin(open));
     } else if (asked.request() instanceof WatchRequest.Abandon abandon) {
       for (Begun begun : watches.values())
         if (begun.client().equals(abandon.replyTo()))
@@ -188,8 +198,22 @@ public final class Watches {
     client.tell(why);
   }
 
+  /** Clients would take the silence for a time without changes, and stay with this node. */
+  private Behavior<Command> onDiskHangs(DiskHangs news) {
+    hangingCall = news.call();
+    if (hangingCall.isPresent()) watches.values().forEach(begun -> begun.end(Reason.CLOSED));
+    return Behaviors.same();
+  }
+
+  private Optional<WatchReply.Refused> outOfService() {
+    Optional<String> reason =
+        isStopping
+            ? Optional.of("This node is about to stop")
+            : hangingCall.map(HangingDisk::reason);
+    return reason.map(WatchReply.Unavailable::new);
+  }
+
   private Optional<WatchReply.Refused> refusal() {
-    if (isStopping) return Optional.of(new WatchReply.Unavailable("This node is about to stop"));
     if (merging.isEmpty()) return Optional.of(new WatchReply.Unavailable(NOT_YET));
     return tooMany();
   }
@@ -201,7 +225,6 @@ public final class Watches {
   }
 
   private Optional<WatchReply.Refused> refusal(WatchRequest.Open open) {
-    if (isStopping) return Optional.of(new WatchReply.Unavailable("This node is about to stop"));
     boolean isOther =
         open.seen()
             .filter(seen -> !seen.groups().keySet().equals(open.groups().keySet()))
@@ -354,7 +377,7 @@ public final class Watches {
 
   private void answer(WatchMessage.Question question, String toAddress) {
     Source source = sources.get(question.group());
-    if (source == null || isStopping || readers >= READERS * settings.most()) {
+    if (source == null || outOfService().isPresent() || readers >= READERS * settings.most()) {
       WatchMessage refused = new WatchMessage.Refused(question.group(), question.number());
       dependencies.transport().tell(new Transport.SendTo(toAddress, refused));
       return;

@@ -10,6 +10,7 @@ import folkmoot.gateway.CountedHeap;
 import folkmoot.node.statemachine.StateMachine;
 import folkmoot.node.time.SettledTime;
 import folkmoot.node.transport.Transport;
+import folkmoot.protocol.client.HangingDisk;
 import folkmoot.protocol.client.WatchReply;
 import folkmoot.protocol.client.WatchReply.Ended;
 import folkmoot.protocol.client.WatchReply.Events;
@@ -109,6 +110,22 @@ class WatchesTest {
     next(kept);
     group.apply(put("a", "1"));
     assertThat(told()).containsExactly("g-1-1 PUT a");
+  }
+
+  @Test
+  void a_node_whose_disk_hangs_ends_its_watches_and_takes_none() {
+    new Group("g");
+    next(open("", Optional.empty()));
+
+    watches.tell(new Watches.DiskHangs(Optional.of("a sync of the log")));
+
+    assertThat(client.expectMessageClass(WatchReply.Ended.class).reason())
+        .isEqualTo(WatchReply.Reason.CLOSED);
+    watches.tell(ask("", Optional.empty()));
+    assertThat(client.expectMessageClass(WatchReply.Unavailable.class).reason())
+        .isEqualTo(HangingDisk.reason("a sync of the log"));
+    watches.tell(new Watches.DiskHangs(Optional.empty()));
+    open("", Optional.empty());
   }
 
   @Test

@@ -74,7 +74,7 @@ public sealed interface WatchReply {
     SLOW,
     /** The node is about to stop. */
     STOPPING,
-    /** This node keeps the data no more, or its replica has ended. */
+    /** This node keeps the data no more, its replica has ended, or its disk hangs. */
     CLOSED
   }
 
