@@ -44,6 +44,11 @@ final class SickDisk {
     Files.writeString(control, illness);
   }
 
+  /** Returns how many calls have met an illness so far. */
+  long hits() {
+    return control.resolveSibling("illness.hits").toFile().length();
+  }
+
   void cure() throws IOException {
     Files.deleteIfExists(control);
   }

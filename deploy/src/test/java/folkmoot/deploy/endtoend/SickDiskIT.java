@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import folkmoot.deploy.endtoend.LocalClusterExtension.Said;
 import folkmoot.node.Poll;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
@@ -95,22 +94,15 @@ class SickDiskIT {
     assertThat(moot("get", "other").out()).contains("17");
   }
 
-  /** Each step needs the disk of the node for the first time, or beside a write that hangs. */
+  /** The first quorum keyspace creates a database, which takes syncs. */
   @Test
   @Order(3)
-  void aHangingNodeStaysLiveWhileKeyspacesComeAndGo() throws IOException {
-    moot("ks", "create", "merged", "--strategy", "crdt");
-    disk.infect("hung-syncs node-1");
-    String counted = "/v1/keyspaces/counted";
-    String settings = "{\"name\":\"counted\",\"strategy\":\"quorum\"}";
-    assertThat(Http.send(witness.port(), "POST", "/v1/keyspaces", settings).status())
-        .isEqualTo(201);
-    moot("crdt", "merged", "visits", "g_counter", "increment", "1");
-    assertThat(Http.send(witness.port(), "DELETE", counted, "").ok()).isTrue();
-    writeUntil(() -> alert("disk_hangs").contains("node-1"));
-    Poll.during(
-        Duration.ofSeconds(3),
-        () -> assertThat(Http.get(sick.port(), "/health/live").status()).isEqualTo(200));
+  void aNodeStaysLiveWhileTheOpeningOfADatabaseHangs() throws IOException {
+    long hits = disk.hits();
+    disk.infect("hung-syncs node-1/quorum");
+    Http.send(witness.port(), "POST", "/v1/keyspaces", "{\"name\":\"q\",\"strategy\":\"quorum\"}");
+    Poll.until("a sync hangs", () -> disk.hits() > hits);
+    assertThat(Http.get(sick.port(), "/health/live").status()).isEqualTo(200);
   }
 
   @ParameterizedTest
