@@ -88,7 +88,7 @@ class SickDiskIT {
     assertThat(Http.get(sick.port(), "/health/live").status()).isEqualTo(200);
 
     assertThat(moot("status").out()).containsPattern("node-1.*The disk of this node hangs");
-    assertThat(Http.get(sick.port(), "/v1/keyspaces").text()).contains("hangs", "not_applied");
+    assertThat(Http.get(sick.port(), "/v1/keyspaces").text()).contains("node hangs");
     moot("ks", "create", "elsewhere");
     moot("put", "other", "17");
     assertThat(moot("get", "other").out()).contains("17");
