@@ -39,6 +39,7 @@ import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Runs the seeds that were asked for, and tells what came of them. */
 public final class SeedRun {
@@ -351,6 +352,12 @@ public final class SeedRun {
       Duration real = Duration.ofNanos(System.nanoTime() - begun);
       terminal.clear();
       summary.failed().stream().limit(MOST_SHOWN).forEach(failed -> tell(failed, terminal));
+      if (summary.failed().size() > MOST_SHOWN)
+        terminal.say(
+            summary.failed().stream()
+                .skip(MOST_SHOWN)
+                .map(failed -> Long.toString(failed.seed()))
+                .collect(Collectors.joining(", ", "further seeds with a violation: ", "")));
       if (!summary.failed().isEmpty()) tellMore(summary.failed().get(0), terminal);
       summary.lines(range, real).forEach(terminal::say);
       terminal.result(summary.json(asked.options()));
