@@ -7,8 +7,10 @@ import folkmoot.protocol.raft.LogEntry;
 import folkmoot.protocol.raft.LogPosition;
 import folkmoot.protocol.raft.RaftMessage;
 import folkmoot.protocol.raft.Voter;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -190,6 +192,13 @@ final class ReconfigurationInvariants {
     learnedNanos.put(self, findings.nowNanos());
     if (isMoving) moving.put(self, new Round(0, 0));
     else moving.remove(self);
+  }
+
+  /** An only voter goes on leading after a pause, in which it could send nothing. */
+  void paused(Voter self, Duration span) {
+    if (believed.get(self).voters().equals(Set.of(self)))
+      moving.computeIfPresent(
+          self, (same, last) -> new Round(last.term(), last.nanos() + span.toNanos()));
   }
 
   /**

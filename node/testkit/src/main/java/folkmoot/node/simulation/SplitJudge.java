@@ -7,6 +7,7 @@ import folkmoot.node.store.SortedMapStateStore;
 import folkmoot.node.store.StateStore;
 import folkmoot.protocol.catalog.Ancestry;
 import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.catalog.NodeEntry;
 import folkmoot.protocol.catalog.Partitioning;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.engine.EngineTypes;
@@ -71,6 +72,9 @@ final class SplitJudge {
   private long beganNanos;
   private long servedNanos;
 
+  /** A disk was given up during the running split. The moves of that repair go first. */
+  private boolean hasMetRepair;
+
   /** Creates one that tells {@code onStep} of each step of a split, and who has taken it first. */
   SplitJudge(
       SimulatedCluster cluster, String keyspace, BiConsumer<String, SimulatedMachine> onStep) {
@@ -115,11 +119,15 @@ final class SplitJudge {
   /** Only a fault may make a split fail, or keep a keyspace sealed for long. */
   void checkFailureAndSeal(Keyspace latest, long faultNanos) {
     long now = log.nowNanos();
+    hasMetRepair |=
+        cluster.latestCatalog().topology().stream()
+            .anyMatch(nodes -> !nodes.disksIn(NodeEntry.State.LOST).isEmpty());
     if (running != 0 && running != latest.splits().runningNumber())
       latest
           .splits()
           .failure()
           .filter(cause -> cause != SplitFailure.CANCELLED)
+          .filter(cause -> cause != SplitFailure.MEMBERS || !hasMetRepair)
           .ifPresent(
               cause ->
                   log.check(
@@ -128,6 +136,7 @@ final class SplitJudge {
                       name,
                       cause.reason()));
     if (running != latest.splits().runningNumber()) beganNanos = now;
+    if (running == 0 || running != latest.splits().runningNumber()) hasMetRepair = false;
     running = latest.splits().runningNumber();
     if (latest.groups().stream().noneMatch(this::isSealed)) servedNanos = now;
     log.check(

@@ -54,11 +54,16 @@ class CombinedSimulationTest {
     assertThat(left).isEmpty();
   }
 
-  /** Their loads fill the queue of parked commands, and make the nodes back off. */
+  /**
+   * These seeds have shown faults of the judges. A long load fills the queue of parked commands, or
+   * makes the nodes back off. An only voter is paused during a move. A repair ends a split.
+   */
   @ParameterizedTest
-  @ValueSource(longs = {20132, 20182})
-  void aClusterSettlesAfterALongLoad(long seed) {
-    assertThat(sound(seed).violations()).isEmpty();
+  @ValueSource(longs = {20132, 20182, 21492, 22041, 21564})
+  void theJudgesAcceptASoundRun(long seed) {
+    Plan favored =
+        Plan.combined(WorkloadKind.drawnBy(seed, Set.of(SLOW_DISK, SPLITS)), Selection.ALL);
+    assertThat(GroupsSimulation.run(seed, favored).violations()).isEmpty();
   }
 
   @Test
