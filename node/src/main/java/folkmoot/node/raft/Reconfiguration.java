@@ -7,9 +7,7 @@ import folkmoot.protocol.raft.ConfigurationEntry;
 import folkmoot.protocol.raft.ReconfigureRule;
 import folkmoot.protocol.raft.Voter;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -21,16 +19,12 @@ import java.util.function.Predicate;
 final class Reconfiguration {
   private static final Duration REPORT_AGAIN = Duration.ofMillis(500);
 
-  private record Commit(long nanos, long index) {}
-
   private final Replica replica;
   private final long term;
   private final ReconfigureRule rule;
   private final FollowerTable followers;
   private final QuorumContact contact;
-
-  /** The commit index at the heartbeats of one check-quorum interval, the oldest first. */
-  private final Deque<Commit> recent = new ArrayDeque<>();
+  private final LearnerPace pace;
 
   private long nextReportNanos;
   private long changedNanos;
@@ -41,6 +35,7 @@ final class Reconfiguration {
     this.rule = replica.membership().rules().reconfigure();
     this.followers = followers;
     this.contact = contact;
+    this.pace = new LearnerPace(rule, replica.settings().timing().checkQuorum());
     this.nextReportNanos = replica.clock().nanos();
   }
 
@@ -72,23 +67,15 @@ final class Reconfiguration {
       report(wanted);
       return Optional.empty();
     }
-    long recentCommit = Math.max(adoptionIndex, recentCommit());
+    pace.onHeartbeat(replica.clock().nanos(), committed, adoptionIndex);
     return rule.next(
         new ReconfigureRule.Facts(
             replica.self(),
             latest,
             wanted.revision(),
             wanted.members(),
-            learner -> rule.isCaughtUp(followers.durable(learner), recentCommit, answers(learner)),
+            learner -> pace.isReady(learner, followers.durable(learner), answers(learner)),
             this::answers));
-  }
-
-  private long recentCommit() {
-    long now = replica.clock().nanos();
-    recent.add(new Commit(now, replica.commitIndex()));
-    while (now - recent.peek().nanos() > replica.settings().timing().checkQuorum().toNanos())
-      recent.poll();
-    return recent.peek().index();
   }
 
   /**

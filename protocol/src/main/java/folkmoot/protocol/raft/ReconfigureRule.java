@@ -1,5 +1,6 @@
 package folkmoot.protocol.raft;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -19,7 +20,8 @@ public interface ReconfigureRule {
    *
    * @param latest the last configuration in its log
    * @param revision of the group in the catalog of its node
-   * @param isReady whether a learner has {@linkplain #isCaughtUp caught up}
+   * @param isReady whether a learner has {@linkplain #isCaughtUp caught up} or {@linkplain
+   *     #keepsPace keeps pace}
    * @param answers whether a replica has answered lately
    */
   record Facts(
@@ -52,6 +54,21 @@ public interface ReconfigureRule {
     return answers && durable >= recentCommit;
   }
 
+  /** Returns how far behind the commits a learner may stay, and still count as keeping pace. */
+  default Duration steadyLag() {
+    return Duration.ofSeconds(5);
+  }
+
+  /**
+   * Tells whether a learner becomes a voter although it has not caught up. Under load, one with a
+   * slow disk never does. One that has stopped leaves the {@link #steadyLag} sooner than this.
+   *
+   * @param steadyFor for so long it has answered, and has been within that lag
+   */
+  default boolean keepsPace(Duration steadyFor) {
+    return steadyFor.compareTo(steadyLag().multipliedBy(2)) >= 0;
+  }
+
   /**
    * Tells whether a copy keeps as much of its log as the journal allows. Only the leader knows of
    * the snapshot that a new copy fetches, but that is in vain unless the next leader's log
@@ -69,6 +86,14 @@ public interface ReconfigureRule {
    */
   default int stepSize(boolean isExchange, int smaller) {
     return isExchange || smaller < 3 ? 1 : 2;
+  }
+
+  /**
+   * Tells whether all voters that leave do so in one step, once none is left to add. On the way
+   * from three voters to one, two would need a node that neither end needs.
+   */
+  default boolean shrinksAtOnce(int wanted) {
+    return wanted < 3;
   }
 
   /** Returns the configuration to append, for a leader that {@linkplain #mayChange may}. */
@@ -96,6 +121,7 @@ public interface ReconfigureRule {
 
   private SortedSet<Voter> step(SortedSet<Voter> voters, Facts facts) {
     List<Voter> joining = facts.wanted().stream().filter(each -> !voters.contains(each)).toList();
+    if (joining.isEmpty() && shrinksAtOnce(facts.wanted().size())) return facts.wanted();
     List<Voter> leaving = new ArrayList<>(voters);
     leaving.removeAll(facts.wanted());
     int size =
