@@ -3,6 +3,7 @@ package folkmoot.node.raft;
 import folkmoot.protocol.raft.Fitness;
 import folkmoot.protocol.raft.FitnessRule;
 import folkmoot.protocol.raft.RaftMessage;
+import folkmoot.protocol.raft.SlowDiskRule;
 import folkmoot.protocol.raft.Voter;
 import java.util.Comparator;
 import java.util.Optional;
@@ -100,7 +101,8 @@ final class LeadershipTransfer {
    * sweep.
    */
   Optional<TransferAttempt> forHealth(long now) {
-    if (!stepsDown() && replica.health().diskHangs() && othersAreFaster()) {
+    if (!stepsDown() && replica.health().diskHangs() && othersAreFaster(now)) {
+      replica.node().countOffer();
       replica.context().getLog().warn("the disk is slow: leadership of term {} is given up", term);
       if (!isUnderWay()) return Optional.of(stepDownFor(Optional.empty()));
       underWay = underWay.map(TransferAttempt::steppingDown);
@@ -141,15 +143,16 @@ final class LeadershipTransfer {
             .anyMatch(voter -> own == Fitness.UNABLE || successors.isClose(voter));
   }
 
-  private boolean othersAreFaster() {
-    return replica
-        .rules()
-        .slowDisk()
-        .givesUp(
-            replica.countedConfiguration(),
-            replica.self(),
-            followers::durable,
-            replica.log().waitingIndex());
+  private boolean othersAreFaster(long now) {
+    SlowDiskRule rule = replica.rules().slowDisk();
+    DurableLog log = replica.log();
+    long index = log.waitingIndex();
+    long waited = log.waitedNanos(now);
+    long began = now - waited;
+    long majority =
+        index > log.durableIndex() ? replica.stats().committedNanos(index, began) - began : 0;
+    return rule.isSlow(rule.blamedNanos(waited, majority), replica.timing().diskPatience())
+        && rule.givesUp(replica.countedConfiguration(), replica.self(), followers::durable, index);
   }
 
   private TransferAttempt offerTo(Optional<Voter> successor, int worstRank) {

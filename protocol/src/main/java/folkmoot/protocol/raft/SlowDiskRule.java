@@ -1,5 +1,6 @@
 package folkmoot.protocol.raft;
 
+import folkmoot.protocol.Internal;
 import java.time.Duration;
 import java.util.function.ToLongFunction;
 
@@ -8,9 +9,9 @@ import java.util.function.ToLongFunction;
  * leader on a disk that hangs is heard by all and deposed by none, and answers no write.
  *
  * <p>If the oldest write of a leader has waited for its disk for {@code slow-disk-timeout} (1.2 s)
- * while a majority of other disks is ahead, it accepts no more writes, transfers leadership, or
- * steps down. A replica does not start elections while its disk is slow, nor for {@code
- * slow-disk-timeout} afterwards; it still votes.
+ * plus three times what the majority needed, while a majority of other disks is ahead, it accepts
+ * no more writes, transfers leadership, or steps down. A replica does not start elections while its
+ * disk is slow, nor for {@code slow-disk-timeout} afterwards; it still votes.
  */
 public interface SlowDiskRule {
   /**
@@ -18,6 +19,18 @@ public interface SlowDiskRule {
    *     none is under way
    */
   boolean isSlow(long waitedNanos, Duration patience);
+
+  /**
+   * Returns how much of the wait of a leader's write counts against its disk. Among equally slow
+   * disks, the one that is beginning a new file of the log needs several syncs for one of the
+   * others.
+   *
+   * @param majorityNanos how long the same write took to be committed
+   */
+  @Internal
+  default long blamedNanos(long waitedNanos, long majorityNanos) {
+    return waitedNanos - 3 * majorityNanos;
+  }
 
   /**
    * Whether a replica may stand, of itself or because it is asked to.

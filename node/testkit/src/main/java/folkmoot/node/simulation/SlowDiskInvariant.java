@@ -106,8 +106,10 @@ final class SlowDiskInvariant {
     }
     long since = uselessSince.computeIfAbsent(self, voter -> log.nowNanos());
     long began = Math.max(since, oldest(self).orElseThrow().atNanos());
+    // Disks that need nearly as long as the leader's are no better.
+    long majorityNanos = began - oldest(self).orElseThrow().atNanos();
     log.check(
-        log.nowNanos() - began <= factors.of(self) * LEADING.toNanos(),
+        log.nowNanos() - began <= factors.of(self) * LEADING.toNanos() + 2 * majorityNanos,
         "slow disk: %s still leads term %s, and its disk has kept %s waiting, which others have",
         self,
         term,

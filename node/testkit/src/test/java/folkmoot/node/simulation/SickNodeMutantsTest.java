@@ -11,12 +11,15 @@ import folkmoot.protocol.raft.Fitness;
 import folkmoot.protocol.raft.FitnessRule;
 import folkmoot.protocol.raft.FitnessRules;
 import folkmoot.protocol.raft.LagRule;
+import folkmoot.protocol.raft.SlowDiskRule;
 import folkmoot.protocol.raft.SlowNodeRule;
 import folkmoot.protocol.raft.StallRule;
 import folkmoot.protocol.raft.Voter;
 import java.time.Duration;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -32,6 +35,40 @@ class SickNodeMutantsTest {
     assertThatThrownBy(() -> story.play(1, rules))
         .isInstanceOf(AssertionError.class)
         .hasMessageContaining(missed);
+  }
+
+  @Test
+  void aLeaderThatIgnoresWhatTheMajorityNeedsStepsDownAmongEquals() {
+    SlowDiskRule sound = SlowDiskRule.prompt();
+    SlowDiskRule hasty =
+        new SlowDiskRule() {
+          @Override
+          public boolean isSlow(long waitedNanos, Duration patience) {
+            return sound.isSlow(waitedNanos, patience);
+          }
+
+          @Override
+          public long blamedNanos(long waitedNanos, long majorityNanos) {
+            return waitedNanos;
+          }
+
+          @Override
+          public boolean mayStand(boolean slow) {
+            return sound.mayStand(slow);
+          }
+
+          @Override
+          public boolean givesUp(
+              Configuration configuration,
+              Voter leader,
+              ToLongFunction<Voter> durable,
+              long index) {
+            return sound.givesUp(configuration, leader, durable, index);
+          }
+        };
+    NodeRules rules = NodeRules.STANDARD.with(Rules.replace(NodeRules.STANDARD.raft(), hasty));
+    assertThatThrownBy(() -> SickNodeStory.ALL_DISKS_SLOW_BY_TURNS.play(1, rules))
+        .hasMessageContaining("no leader changes");
   }
 
   private static Arguments mutant(

@@ -112,6 +112,20 @@ enum SickNodeStory {
     }
   },
 
+  /** Now and then the leader needs three more syncs, as when it begins a new file of its log. */
+  ALL_DISKS_SLOW_BY_TURNS {
+    @Override
+    void play(SickNodeCluster cluster) {
+      cluster.begin(1);
+      cluster.nodes().forEach(node -> cluster.slowSyncs(node, 400));
+      for (int turn = 0; turn < 3; turn++) {
+        requireCalm(cluster, 8000);
+        cluster.machine(cluster.leader()).disk().hang(1100);
+      }
+      requireCalm(cluster, 4000);
+    }
+  },
+
   /** The disk of the leader stops a moment before the others, which commit one more entry. */
   ALL_DISKS_STOP {
     @Override
