@@ -129,6 +129,8 @@ public interface ReconfigureRule {
             !joining.isEmpty() && !leaving.isEmpty(),
             Math.min(voters.size(), facts.wanted().size()));
     List<Voter> added = joining.stream().filter(facts.isReady()).limit(size).toList();
+    // Four voters need three, which is more than three or five need of the same nodes.
+    if (leaving.isEmpty() && added.size() < Math.min(size, joining.size())) return voters;
     // The former copy of a node goes first, or that node would count twice for a majority. Voters
     // that do not answer follow, and the leader goes last.
     List<String> replacing = added.stream().map(Voter::nodeId).toList();

@@ -3,8 +3,11 @@ package folkmoot.protocol.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
 class ReconfigureRuleTest {
@@ -16,6 +19,28 @@ class ReconfigureRuleTest {
 
   private static SortedSet<Voter> voters(Voter... voters) {
     return new TreeSet<>(List.of(voters));
+  }
+
+  /** In seed 22444, the fourth voter and one of the first three failed. */
+  @Test
+  void threeVotersBecomeFiveInOneStep() {
+    Voter fifth = new Voter("e", "disk");
+    SortedSet<Voter> present = voters(SILENT, LEADER, FOLLOWER);
+    SortedSet<Voter> wanted = voters(SILENT, LEADER, FOLLOWER, NEW_DISK, fifth);
+    Function<Predicate<Voter>, Optional<ConfigurationEntry>> next =
+        isReady ->
+            new ReconfigureRule() {}.next(
+                new ReconfigureRule.Facts(
+                    LEADER,
+                    new ConfigurationEntry(0, Configuration.of(present)),
+                    1,
+                    wanted,
+                    isReady,
+                    any -> true));
+
+    assertThat(next.apply(fifth::equals)).isEmpty();
+    assertThat(next.apply(any -> true).orElseThrow().configuration().majorities())
+        .containsExactly(present, wanted);
   }
 
   /** With both disks of a node as voters, the group could bear no further failure. */
