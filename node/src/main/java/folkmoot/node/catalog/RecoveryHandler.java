@@ -272,7 +272,6 @@ final class RecoveryHandler {
             "The catalog is recovered, but not yet " + postponed.first() + ": repeat the request"));
   }
 
-  /** A group keeps its lost copies until it has a leader, so a repeated request checks it again. */
   private Behavior<Command> check(Catalog recovered) {
     RecoveryPlanner after = new RecoveryPlanner(planner.membership(), request.lost(), recovered);
     SortedSet<String> groups = new TreeSet<>();

@@ -133,15 +133,12 @@ record RecoveryPlanner(NodePlanner membership, SortedSet<String> lost, Catalog c
         || node != null && node.state() == NodeEntry.State.LOST && !heard().containsKey(nodeId);
   }
 
-  /** Returns the Raft groups that may have lost their majority, {@code system} first. */
+  /**
+   * Returns all Raft groups, {@code system} first. Even one that has all its disks may have lost
+   * its majority, since a copy with a damaged log has no vote.
+   */
   List<Keyspace.Group> suspects() {
-    return catalog.with(topology()).groups().stream()
-        .filter(this::isRaft)
-        .filter(
-            group ->
-                group.id().equals(Keyspace.SYSTEM)
-                    || group.copies().stream().anyMatch(this::isGone))
-        .toList();
+    return catalog.with(topology()).groups().stream().filter(this::isRaft).toList();
   }
 
   /** Returns the groups of other strategies that cannot go on. */
