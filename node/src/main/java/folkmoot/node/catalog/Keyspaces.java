@@ -123,6 +123,9 @@ public final class Keyspaces {
   /** A {@link MajorityCheck} has ended, and names the first group that has not answered. */
   record Checked(Optional<String> silentGroup) implements Command {}
 
+  /** A read of {@link SilentMoves} has ended. */
+  record MoveRead(String group, boolean isAnswered) implements Command {}
+
   /** The catalog has answered one of the {@link BackgroundRequests}. */
   record Replied(BackgroundRequests.Task task, CatalogReply reply) implements Command {}
 
@@ -186,6 +189,7 @@ public final class Keyspaces {
   private final DiskWatch disks;
   private final Repairs repairs;
   private final Splitters splitters;
+  private final SilentMoves silentMoves;
   private final CatalogRequestHandler.Parts handlerParts;
   private final List<Waiting> waiting = new ArrayList<>();
   private Catalog catalog = Catalog.EMPTY;
@@ -207,6 +211,7 @@ public final class Keyspaces {
     this.disks =
         new DiskWatch(dependencies.repair().rule(), dependencies.self(), dependencies.presence());
     this.repairs = new Repairs(context, dependencies, disks, background);
+    this.silentMoves = new SilentMoves(context, dependencies);
     this.splitters = new Splitters(context, dependencies.store());
   }
 
@@ -235,6 +240,7 @@ public final class Keyspaces {
         .onMessage(PlannerNow.class, this::onPlannerNow)
         .onMessage(Look.class, look -> onLook())
         .onMessage(Checked.class, this::onChecked)
+        .onMessage(MoveRead.class, this::onMoveRead)
         .onMessage(Replied.class, this::onReplied)
         .build();
   }
@@ -400,7 +406,8 @@ public final class Keyspaces {
             own.node().equals(dependencies.self())
                 ? own.with(dependencies.keyspaces().diskOf(self))
                 : own);
-    return new KnownNodes(dependencies.founders(), new TreeMap<>(seen), new TreeMap<>(heard));
+    return new KnownNodes(
+        dependencies.founders(), new TreeMap<>(seen), new TreeMap<>(heard), silentMoves.groups());
   }
 
   private CatalogPlanner planner() {
@@ -430,6 +437,7 @@ public final class Keyspaces {
   private Behavior<Command> onLeader(LeaderIs leader) {
     background.setLeader(leader.self());
     disks.setLeader(leader.self());
+    silentMoves.setLeader(leader.self());
     splitters.setLeader(leader.self(), catalog);
     return askForNext();
   }
@@ -443,11 +451,17 @@ public final class Keyspaces {
                     && !heard.containsKey(disk.nodeId())
                     && !dependencies.founders().contains(disk));
     repairs.look(catalog, planner());
+    silentMoves.look(catalog, disks.now());
     return askForNext();
   }
 
   private Behavior<Command> onChecked(Checked checked) {
     repairs.onChecked(checked.silentGroup(), catalog, nodes());
+    return Behaviors.same();
+  }
+
+  private Behavior<Command> onMoveRead(MoveRead read) {
+    silentMoves.onRead(read);
     return Behaviors.same();
   }
 

@@ -19,11 +19,20 @@ import java.util.TreeSet;
  * @param founders the first voters of the group {@code system}
  * @param seen where each disk has said that it is
  * @param heard the nodes that answer now, by node id
+ * @param silentGroups move, and have not answered their last read
  */
 record KnownNodes(
     SortedSet<Voter> founders,
     SortedMap<Voter, Keyspaces.Seen> seen,
-    SortedMap<String, Keyspaces.Heard> heard) {
+    SortedMap<String, Keyspaces.Heard> heard,
+    Set<String> silentGroups) {
+  KnownNodes(
+      SortedSet<Voter> founders,
+      SortedMap<Voter, Keyspaces.Seen> seen,
+      SortedMap<String, Keyspaces.Heard> heard) {
+    this(founders, seen, heard, Set.of());
+  }
+
   /** Returns the nodes of a catalog. Until their first change, they are the founders. */
   Topology topology(Catalog catalog) {
     if (catalog.topology().isPresent()) return catalog.topology().get();

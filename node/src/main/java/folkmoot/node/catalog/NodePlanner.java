@@ -175,7 +175,8 @@ record NodePlanner(
     for (NodeEntry node : topology.nodes().values())
       if (live.contains(node.disk()))
         topology = topology.with(nodes.entry(node.disk()).in(node.state()));
-    return placement.next(catalog.with(topology), live, plugins()::lacks, room()::lacks);
+    return placement.next(
+        catalog.with(topology), live, plugins()::lacks, room()::lacks, nodes.silentGroups());
   }
 
   CatalogReply show(Catalog catalog) {

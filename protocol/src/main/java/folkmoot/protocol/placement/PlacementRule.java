@@ -21,6 +21,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
@@ -119,6 +120,20 @@ public record PlacementRule(EngineTypes types, CatalogRule rule, int moves, int 
       SortedSet<Voter> heard,
       BiPredicate<String, String> lacks,
       BiPredicate<String, String> lacksRoom) {
+    return next(catalog, heard, lacks, lacksRoom, Set.of());
+  }
+
+  /**
+   * Does the same beside moves that take no slot.
+   *
+   * @param silentGroups answer no read, although enough of their disks answer
+   */
+  public Catalog next(
+      Catalog catalog,
+      SortedSet<Voter> heard,
+      BiPredicate<String, String> lacks,
+      BiPredicate<String, String> lacksRoom,
+      Set<String> silentGroups) {
     if (catalog.topology().isEmpty()) return catalog;
     Topology topology = catalog.topology().get();
     SortedSet<Voter> staying = topology.disksIn(NodeEntry.State.MEMBER);
@@ -129,7 +144,8 @@ public record PlacementRule(EngineTypes types, CatalogRule rule, int moves, int 
     Function<Target, MoveSlots> slotsOf = freeSlots(topology);
     for (Target target : targets)
       if (isWorking(target, withLost(target.group(), lost), heard)
-          && !awaitsRoom(target, target.group(), lacksRoom))
+          && !awaitsRoom(target, target.group(), lacksRoom)
+          && !silentGroups.contains(target.group().id()))
         slotsOf.apply(target).take(busyNodes(target, target.group(), heard));
     Catalog next = catalog;
     for (Target target : targets) {
