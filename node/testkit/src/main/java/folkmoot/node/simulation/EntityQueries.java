@@ -95,10 +95,15 @@ final class EntityQueries {
                 keyspace.get(),
                 type,
                 afterId,
-                pageSize,
+                nextPageSize(),
                 1 << 20,
                 RequestOptions.of(ATTEMPT)),
             result -> nodes.world.after(1, () -> onResult(attempt, result)));
+    }
+
+    /** A long load makes many entities, and tiny pages of them all would take most of a run. */
+    private int nextPageSize() {
+      return Math.max(pageSize, Math.min(found.size() / 3, 100));
     }
 
     private void onResult(int attempt, EntityQuery.Result result) {

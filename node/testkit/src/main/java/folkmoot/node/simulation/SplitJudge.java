@@ -15,6 +15,7 @@ import folkmoot.protocol.engine.raft.RaftStrategy;
 import folkmoot.protocol.entity.EntityId;
 import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.entity.EventKeys;
+import folkmoot.protocol.membership.DiskAssignments;
 import folkmoot.protocol.placement.PlacementRule;
 import folkmoot.protocol.raft.Voter;
 import folkmoot.protocol.split.Division;
@@ -75,6 +76,8 @@ final class SplitJudge {
   /** A disk was given up during the running split. The moves of that repair go first. */
   private boolean hasMetRepair;
 
+  private DiskAssignments disks = DiskAssignments.NONE;
+
   /** Creates one that tells {@code onStep} of each step of a split, and who has taken it first. */
   SplitJudge(
       SimulatedCluster cluster, String keyspace, BiConsumer<String, SimulatedMachine> onStep) {
@@ -120,8 +123,10 @@ final class SplitJudge {
   void checkFailureAndSeal(Keyspace latest, long faultNanos) {
     long now = log.nowNanos();
     hasMetRepair |=
-        cluster.latestCatalog().topology().stream()
-            .anyMatch(nodes -> !nodes.disksIn(NodeEntry.State.LOST).isEmpty());
+        !cluster.latestCatalog().disks().equals(disks)
+            || cluster.latestCatalog().topology().stream()
+                .anyMatch(nodes -> !nodes.disksIn(NodeEntry.State.LOST).isEmpty());
+    disks = cluster.latestCatalog().disks();
     if (running != 0 && running != latest.splits().runningNumber())
       latest
           .splits()

@@ -55,12 +55,13 @@ class CombinedSimulationTest {
   }
 
   /**
-   * These seeds have shown faults of the judges. A long load fills the queue of parked commands, or
-   * makes the nodes back off. An only voter is paused during a move. A repair ends a split.
+   * These seeds have failed, in this order: a long load fills the queue of parked commands, makes
+   * the nodes back off, or makes queries long. An only voter is paused during a move. A repair ends
+   * a split. A move without a majority holds a slot. A log turns out damaged after a recovery.
    */
   @ParameterizedTest
-  @ValueSource(longs = {20132, 20182, 21492, 22041, 21564})
-  void theJudgesAcceptASoundRun(long seed) {
+  @ValueSource(longs = {20132, 20182, 22260, 22041, 21564, 22227, 22211, 22715})
+  void aSeedThatHasFailedPasses(long seed) {
     Plan favored =
         Plan.combined(WorkloadKind.drawnBy(seed, Set.of(SLOW_DISK, SPLITS)), Selection.ALL);
     assertThat(GroupsSimulation.run(seed, favored).violations()).isEmpty();
