@@ -307,7 +307,7 @@ final class QuorumGroups {
   /** The disk deletes them after all that their replicas have still written. */
   private Behavior<Engine.Command> onDeleteGroups(Engine.DeleteGroups delete) {
     if (isAllDamaged || !dependencies.hasData().getAsBoolean()) return Behaviors.same();
-    Set<String> inUse = Set.copyOf(storages.values());
+    Set<String> inUse = new TreeSet<>(storages.values());
     Predicate<String> isChosen = delete.isDeleted().and(group -> !inUse.contains(group));
     disk().tell(new QuorumDisk.Delete(isChosen, new TreeSet<>(damaged)));
     return Behaviors.same();
