@@ -3,7 +3,9 @@ package folkmoot.protocol.checker.check;
 import folkmoot.protocol.checker.Budget;
 import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.Deque;
+import java.util.function.Function;
 
 /**
  * Looks for an order of one key's steps that respects real time and in which each step finds what
@@ -176,7 +178,29 @@ final class OrderSearch {
       if (step < 0 || plan.invoked[step] > deadline) continue;
       if (isUseful(step, deadline) && !hasAlike(moves, sure, step)) moves[count++] = step;
     }
+    if (count - sure > 1) sortByDistance(moves, sure, count, deadline);
     return Arrays.copyOf(moves, count);
+  }
+
+  /**
+   * Puts first the unknown steps that bring a counter nearest to the value that is needed next. All
+   * are still tried, but a sum of many increments is found long before all subsets are.
+   */
+  private void sortByDistance(int[] moves, int from, int to, long deadline) {
+    int due = remaining.first();
+    while (plan.returned[due] != deadline) due = remaining.next(due);
+    if (plan.needKind[due] != Plan.IS) return;
+    Long needed = plan.values.integer(plan.need[due]).orElse(null);
+    if (needed == null) return;
+    Function<Integer, Long> distance =
+        step ->
+            plan.values
+                .integer(plan.after(step, state))
+                .map(made -> Math.max(made, needed) - Math.min(made, needed))
+                .orElse(0L);
+    Integer[] steps = Arrays.stream(moves, from, to).boxed().toArray(Integer[]::new);
+    Arrays.sort(steps, Comparator.comparing(distance, Long::compareUnsigned));
+    for (int i = 0; i < steps.length; i++) moves[from + i] = steps[i];
   }
 
   /** Inserts by the time of the answer; of those alike only the first stays. */

@@ -268,6 +268,20 @@ class LinearizabilityTest {
         .hasMessageContaining("read_your_writes");
   }
 
+  /** A long outage leaves such a history. Trying the subsets in turn would take for ever. */
+  @Test
+  void aSumOfManyUnknownIncrementsIsFound() {
+    long huge = Long.MAX_VALUE / 2;
+    Told told = new Told();
+    for (int i = 0; i < 40; i++) {
+      long by = i % 8 == 0 ? huge : i % 8 == 1 ? -huge : i - 12;
+      told.maybeAdd("client-" + i, by, i, i + 1);
+    }
+    told.read("last", Long.toString(30 - 2 * huge), 100, 110);
+    assertThat(store.check(told.history(), Budget.ofSteps(10_000)))
+        .isInstanceOf(Verdict.Pass.class);
+  }
+
   @Test
   void actionThatTheModelHasNotIsRefused() {
     var history = new Told().write("a", "1", 0, 10).history();
