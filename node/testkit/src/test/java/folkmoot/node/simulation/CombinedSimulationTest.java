@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The workloads run together, and find faults that show only where they meet. */
 @Tag("slow")
@@ -51,6 +52,19 @@ class CombinedSimulationTest {
           kind -> drawn.contains(kind) && report.faults().containsKey(kind.probes().get(0)));
     }
     assertThat(left).isEmpty();
+  }
+
+  /**
+   * These seeds have failed, in this order: a long load fills the queue of parked commands, makes
+   * the nodes back off, or makes queries long. An only voter is paused during a move. A repair ends
+   * a split. A move without a majority holds a slot. A log turns out damaged after a recovery.
+   */
+  @ParameterizedTest
+  @ValueSource(longs = {20132, 20182, 22260, 22041, 21564, 22227, 22211, 22715})
+  void aSeedThatHasFailedPasses(long seed) {
+    Plan favored =
+        Plan.combined(WorkloadKind.drawnBy(seed, Set.of(SLOW_DISK, SPLITS)), Selection.ALL);
+    assertThat(GroupsSimulation.run(seed, favored).violations()).isEmpty();
   }
 
   @Test
