@@ -38,13 +38,11 @@ final class OrderSearch {
 
   private static final class Frame {
     final int placed;
-    final int state;
     final int[] moves;
     int next;
 
-    Frame(int placed, int state, int[] moves) {
+    Frame(int placed, int[] moves) {
       this.placed = placed;
-      this.state = state;
       this.moves = moves;
     }
   }
@@ -86,7 +84,7 @@ final class OrderSearch {
     Deque<Frame> stack = new ArrayDeque<>();
     observe();
     if (remaining.isEmpty()) return Answer.YES;
-    stack.push(new Frame(placed, state, moves()));
+    stack.push(new Frame(placed, moves()));
     seen.add(remaining.situation(state), unknown.used());
     while (!stack.isEmpty()) {
       Frame frame = stack.peek();
@@ -101,7 +99,7 @@ final class OrderSearch {
       observe();
       if (remaining.isEmpty()) return Answer.YES;
       if (seen.add(remaining.situation(state), unknown.used())) {
-        stack.push(new Frame(placed, state, moves()));
+        stack.push(new Frame(placed, moves()));
       }
     }
     return Answer.NO;
