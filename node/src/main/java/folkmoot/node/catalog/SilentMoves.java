@@ -18,7 +18,10 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
  * vote, although its node answers.
  */
 final class SilentMoves {
-  /** Each read has ended when the next one is sent. */
+  /**
+   * Each read has ended when the next one is sent. A group that is too slow for a read counts as
+   * silent until it answers one, and further moves may begin meanwhile.
+   */
   private static final Duration PAUSE = BackgroundRequests.PATIENCE.plusSeconds(1);
 
   private final ActorContext<Keyspaces.Command> context;
