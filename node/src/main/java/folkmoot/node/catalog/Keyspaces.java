@@ -25,6 +25,7 @@ import folkmoot.protocol.data.VersionRule;
 import folkmoot.protocol.membership.RepairOffer;
 import folkmoot.protocol.placement.PlacementRule;
 import folkmoot.protocol.placement.RemovalRule;
+import folkmoot.protocol.raft.LogStatus;
 import folkmoot.protocol.raft.SurvivorRule;
 import folkmoot.protocol.raft.Voter;
 import java.time.Duration;
@@ -123,8 +124,9 @@ public final class Keyspaces {
   /** A {@link MajorityCheck} has ended, and names the first group that has not answered. */
   record Checked(Optional<String> silentGroup) implements Command {}
 
-  /** A read of {@link SilentMoves} has ended. */
-  record MoveRead(String group, boolean isAnswered) implements Command {}
+  /** A question of {@link SilentMoves} has ended, perhaps without an answer. */
+  record CopyInspected(String group, String nodeId, Optional<LogStatus> status)
+      implements Command {}
 
   /** The catalog has answered one of the {@link BackgroundRequests}. */
   record Replied(BackgroundRequests.Task task, CatalogReply reply) implements Command {}
@@ -211,7 +213,7 @@ public final class Keyspaces {
     this.disks =
         new DiskWatch(dependencies.repair().rule(), dependencies.self(), dependencies.presence());
     this.repairs = new Repairs(context, dependencies, disks, background);
-    this.silentMoves = new SilentMoves(context, dependencies);
+    this.silentMoves = new SilentMoves(context.getSelf(), dependencies.store());
     this.splitters = new Splitters(context, dependencies.store());
   }
 
@@ -240,7 +242,7 @@ public final class Keyspaces {
         .onMessage(PlannerNow.class, this::onPlannerNow)
         .onMessage(Look.class, look -> onLook())
         .onMessage(Checked.class, this::onChecked)
-        .onMessage(MoveRead.class, this::onMoveRead)
+        .onMessage(CopyInspected.class, this::onCopyInspected)
         .onMessage(Replied.class, this::onReplied)
         .build();
   }
@@ -460,8 +462,8 @@ public final class Keyspaces {
     return Behaviors.same();
   }
 
-  private Behavior<Command> onMoveRead(MoveRead read) {
-    silentMoves.onRead(read);
+  private Behavior<Command> onCopyInspected(CopyInspected copy) {
+    silentMoves.onInspected(copy);
     return Behaviors.same();
   }
 

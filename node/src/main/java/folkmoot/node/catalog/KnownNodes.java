@@ -19,7 +19,7 @@ import java.util.TreeSet;
  * @param founders the first voters of the group {@code system}
  * @param seen where each disk has said that it is
  * @param heard the nodes that answer now, by node id
- * @param silentGroups move, and have not answered their last read
+ * @param silentGroups move, and have no leader because of a damaged copy
  */
 record KnownNodes(
     SortedSet<Voter> founders,

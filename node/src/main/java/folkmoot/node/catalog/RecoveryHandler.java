@@ -138,7 +138,7 @@ final class RecoveryHandler {
               // A node without a copy says so. One that is silent may have the best copy.
               if (told.answer() instanceof Answer.Timeout
                   || told.answer() instanceof Answer.TooMany) return silent(group, awaited);
-              status(told).ifPresent(copies::add);
+              status(told.nodeId(), told.answer()).ifPresent(copies::add);
               awaited.remove(told.nodeId());
               return awaited.isEmpty() ? decide(group, copies) : Behaviors.same();
             })
@@ -253,7 +253,9 @@ final class RecoveryHandler {
         .onMessage(
             Answered.class,
             told ->
-                status(told).filter(now -> now.log().end().term() >= term).isPresent()
+                status(told.nodeId(), told.answer())
+                        .filter(now -> now.log().end().term() >= term)
+                        .isPresent()
                     ? takeOverNext()
                     : end(unfinished))
         .onMessage(Deadline.class, over -> end(unfinished))
@@ -330,10 +332,10 @@ final class RecoveryHandler {
   }
 
   /** The gateway may ask this node instead of one that cannot serve, so the sender is checked. */
-  private static Optional<LogStatus> status(Answered told) {
-    return told.answer() instanceof Answer.Replied replied
+  static Optional<LogStatus> status(String nodeId, Answer told) {
+    return told instanceof Answer.Replied replied
             && replied.reply() instanceof ClientReply.EngineAnswer answer
-            && answer.served().nodeId().equals(told.nodeId())
+            && answer.served().nodeId().equals(nodeId)
         ? Optional.of(LogStatus.decode(answer.json()))
         : Optional.empty();
   }

@@ -1,82 +1,96 @@
 package folkmoot.node.catalog;
 
+import folkmoot.gateway.client.StoreClient;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.engine.raft.RaftStrategy;
+import folkmoot.protocol.raft.LogStatus;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.javadsl.ActorContext;
 
 /**
- * Finds the moves whose groups have no majority, while this node leads the catalog. They cause no
- * work, and must not hold up other moves. The catalog cannot tell: a copy with a damaged log has no
- * vote, although its node answers.
+ * Finds the moves whose groups cannot elect a leader because of a damaged copy, while this node
+ * leads the catalog. They cause no work, and must not hold up other moves. The catalog cannot tell:
+ * such a copy has no vote, although its node answers.
+ *
+ * <p>A copy that does not answer shows nothing. It may be busy, and further moves would slow it.
  */
 final class SilentMoves {
-  /**
-   * Each read has ended when the next one is sent. A group that is too slow for a read counts as
-   * silent until it answers one, and further moves may begin meanwhile.
-   */
+  /** Each question has ended when the next one is sent. */
   private static final Duration PAUSE = BackgroundRequests.PATIENCE.plusSeconds(1);
 
-  private final ActorContext<Keyspaces.Command> context;
-  private final Keyspaces.Dependencies dependencies;
-  private final SortedSet<String> silent = new TreeSet<>();
-  private Map<String, Duration> nextReads = new HashMap<>();
+  private static final Operation INSPECTION =
+      new Operation.EngineCall(LogStatus.INSPECT, "", new TreeMap<>(), new byte[0], false);
+
+  private record Copy(String group, String nodeId) {}
+
+  private final ActorRef<Keyspaces.Command> self;
+  private final StoreClient store;
+
+  /** These copies are damaged, and hear no leader. */
+  private final Set<Copy> stranded = new HashSet<>();
+
+  private Map<String, Duration> nextQuestions = new HashMap<>();
   private boolean leads;
 
-  SilentMoves(ActorContext<Keyspaces.Command> context, Keyspaces.Dependencies dependencies) {
-    this.context = context;
-    this.dependencies = dependencies;
+  SilentMoves(ActorRef<Keyspaces.Command> self, StoreClient store) {
+    this.self = self;
+    this.store = store;
   }
 
-  void setLeader(boolean self) {
-    leads = self;
+  void setLeader(boolean isLeader) {
+    leads = isLeader;
   }
 
-  /** Reads from each group that has been moving for a while. */
+  /** Asks the copies of each Raft group that has been moving for a while. */
   void look(Catalog catalog, Duration now) {
-    Map<String, Duration> before = nextReads;
-    nextReads = new HashMap<>();
-    for (Keyspace keyspace : catalog.keyspaces().values())
+    Map<String, Duration> before = nextQuestions;
+    nextQuestions = new HashMap<>();
+    for (Keyspace keyspace : catalog.keyspaces().values()) {
+      if (!leads || !keyspace.settings().strategy().equals(RaftStrategy.RAFT.strategy())) continue;
       for (Keyspace.Group group : keyspace.groups()) {
-        if (!leads || group.move().isEmpty()) continue;
+        if (group.move().isEmpty()) continue;
         Duration due = before.getOrDefault(group.id(), now.plus(PAUSE));
         boolean isDue = now.compareTo(due) >= 0;
-        nextReads.put(group.id(), isDue ? now.plus(PAUSE) : due);
-        if (isDue) read(keyspace, group.id());
+        nextQuestions.put(group.id(), isDue ? now.plus(PAUSE) : due);
+        if (isDue) group.settled().forEach(copy -> ask(group.id(), copy.nodeId()));
       }
-    silent.retainAll(nextReads.keySet());
+    }
+    stranded.removeIf(
+        copy ->
+            !nextQuestions.containsKey(copy.group())
+                || !catalog.anyGroup(copy.group()).orElseThrow().isAt(copy.nodeId()));
   }
 
-  private void read(Keyspace keyspace, String group) {
-    ActorRef<Keyspaces.Command> self = context.getSelf();
-    dependencies
-        .keyspaces()
-        .types()
-        .of(keyspace)
-        .filter(type -> type.hasLeaders())
-        .ifPresent(
-            type ->
-                context.spawnAnonymous(
-                    MajorityCheck.create(
-                        dependencies.store(),
-                        new TreeMap<>(Map.of(group, type.probe())),
-                        answered -> {},
-                        failed -> self.tell(new Keyspaces.MoveRead(group, failed.isEmpty())))));
+  private void ask(String group, String nodeId) {
+    store.submitAt(
+        group,
+        nodeId,
+        INSPECTION,
+        BackgroundRequests.PATIENCE,
+        answer ->
+            self.tell(
+                new Keyspaces.CopyInspected(
+                    group, nodeId, RecoveryHandler.status(nodeId, answer))));
   }
 
-  void onRead(Keyspaces.MoveRead read) {
-    if (read.isAnswered()) silent.remove(read.group());
-    else silent.add(read.group());
+  void onInspected(Keyspaces.CopyInspected told) {
+    Copy copy = new Copy(told.group(), told.nodeId());
+    if (told.status().filter(log -> !log.isSound() && !log.hearsLeader()).isPresent())
+      stranded.add(copy);
+    else stranded.remove(copy);
   }
 
   Set<String> groups() {
-    return new TreeSet<>(silent);
+    Set<String> groups = new TreeSet<>();
+    stranded.forEach(copy -> groups.add(copy.group()));
+    return groups;
   }
 }

@@ -126,7 +126,7 @@ public record PlacementRule(EngineTypes types, CatalogRule rule, int moves, int 
   /**
    * Does the same beside moves that take no slot.
    *
-   * @param silentGroups answer no read, although enough of their disks answer
+   * @param silentGroups have no leader, although enough of their disks answer
    */
   public Catalog next(
       Catalog catalog,

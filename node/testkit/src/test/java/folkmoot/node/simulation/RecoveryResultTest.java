@@ -137,6 +137,22 @@ class RecoveryResultTest {
     followAdvice(2);
   }
 
+  /** Seed 22715 has shown this. The lost node has no copy of the group. */
+  @Test
+  void aGroupThatHasAllItsDisksButADamagedLogIsNotLeftWithoutALeader() {
+    start(NodeRules.STANDARD, 5, 0, 1);
+    cluster.put(0, "key", "2", MAJORITY);
+    cluster.pass(3000);
+    SimulatedMachine damaged = cluster.members().get(0);
+    lose(0, 2, 3, 4);
+    assertThat(damaged.disk().rot(new Random(1))).isTrue();
+    cluster.machines().start(damaged);
+    cluster.pass(3000);
+
+    assertThat(survivorOf(recover(1, false, 2, 3, 4)).nodeId()).contains("node-2");
+    cluster.put(1, "other", "3", MAJORITY);
+  }
+
   @Test
   void aCopyThatDamageHasStoppedIsNamedAndTheOlderOneCanGoOn() {
     start(NodeRules.STANDARD, 5, 0, 1, 2, 3, 4);
