@@ -3,7 +3,10 @@ package folkmoot.deploy.distribution;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.deploy.SavedForm;
+import folkmoot.node.settings.Resources;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryPoolMXBean;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +30,20 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("long")
 class LaunchersTest {
   private static final Path SOURCES = Path.of("src/main/dist");
+
+  private static final long MIB = 1 << 20;
+
+  /** Prints the largest size of a survivor space, of the old generation, and of the shares. */
+  public static final class HeapSizes {
+    private HeapSizes() {}
+
+    public static void main(String[] none) {
+      for (String name : List.of("Survivor Space", "Tenured Gen"))
+        for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans())
+          if (pool.getName().equals(name)) System.out.println(pool.getUsage().getMax());
+      System.out.println(Resources.heapOfThisJvm().heapBytes());
+    }
+  }
 
   @TempDir Path folder;
   private Path home;
@@ -56,6 +73,10 @@ class LaunchersTest {
         "-XX:MaxHeapSize=64m              | MaxHeapSize = 67108864 | UseSerialGC = true",
         "-XX:MaxRAMPercentage=10          | MaxRAMPercentage = 10.000000 | ExitOnOutOfMemoryError = true",
         "-XX:MaxRAM=64g                   | MaxHeapSize = 17179869184 | UseG1GC = true",
+        "-XX:MaxRAM=64g                   | ClassUnloadingWithConcurrentMark = false | UseG1GC = true",
+        "-XX:MaxRAM=1g -Xmx200m           | MaxHeapSize = 209715200 | SurvivorRatio = 8",
+        "-XX:MaxRAM=1g -XX:SurvivorRatio=6 | SurvivorRatio = 6 | NewSize = 134217728",
+        "-XX:MaxRAM=1g -XX:+UseG1GC       | MaxHeapSize = 268435456 | UseG1GC = true",
         "-XX:+UseG1GC                     | MaxHeapSize = 402653184 | UseG1GC = true",
         "-XX:+UseParallelGC -Xmx200m      | MaxHeapSize = 209715200 | UseParallelGC = true",
         "-XX:MaxHeapFreeRatio=50          | MaxHeapFreeRatio = 50 | UseSerialGC = true",
@@ -67,12 +88,34 @@ class LaunchersTest {
     assertThat(lines).noneMatch(line -> line.contains("warning"));
   }
 
+  @Test
+  void aSmallMemoryLimitGetsTheSmallestHeap() throws IOException {
+    assertThat(finalFlags(Map.of("JAVA_OPTS", "-XX:MaxRAM=512m")))
+        .contains("MaxHeapSize = 159383552");
+  }
+
+  /** The release 1.0.0 has left the sizes of these heaps to the JVM. */
   @ParameterizedTest
-  @CsvSource({"1073741824, 268435456", "536870912, 159383552"})
-  void theHeapIsAQuarterOfAGivenMemoryLimitButNotTooSmall(long limit, long heap)
-      throws IOException {
-    assertThat(finalFlags(Map.of("JAVA_OPTS", "-XX:MaxRAM=" + limit)))
-        .contains("MaxHeapSize = " + heap);
+  @CsvSource({"640m, 15", "1000m, 24", "1g, 25", "1100m, 25", "2g, 25", "3333m, 25", "4g, 25"})
+  void aSerialHeapHasRoomForOpenWritesAndForAllThatFitsIntoThatOfTheJvm(
+      String memory, int survivorMib) throws IOException {
+    String limit = "-XX:MaxRAM=" + memory;
+    // With a size of the user, the launcher sets none.
+    long[] usual = sizes(limit, "-XX:MaxRAMPercentage=25");
+    long[] ours = sizes(limit);
+
+    assertThat(ours[0]).as("the survivor space").isGreaterThanOrEqualTo(survivorMib * MIB);
+    assertThat(ours[1]).as("the old generation").isGreaterThanOrEqualTo(usual[1]);
+    assertThat(ours[2]).as("the heap of the shares").isBetween(usual[2], usual[2] + 2 * MIB);
+  }
+
+  private long[] sizes(String... options) throws IOException {
+    List<String> arguments = new ArrayList<>(List.of(options));
+    arguments.addAll(
+        List.of("-cp", System.getProperty("java.class.path"), HeapSizes.class.getName()));
+    return run(Map.of(), "bin/folkmoot", arguments.toArray(String[]::new)).stream()
+        .mapToLong(Long::parseLong)
+        .toArray();
   }
 
   @Test

@@ -38,8 +38,11 @@ public record Resources(
     }
   }
 
-  static HeapShares heapOfThisJvm() {
-    return new HeapShares(Runtime.getRuntime().maxMemory());
+  /** The launcher enlarges the young generation, which is no room for lasting data. */
+  public static HeapShares heapOfThisJvm() {
+    long all = Runtime.getRuntime().maxMemory();
+    Long mib = Long.getLong("moot.shares.mib");
+    return new HeapShares(mib == null ? all : Math.min(all, mib * MIB));
   }
 
   public HeapShares heap() {
