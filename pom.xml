@@ -197,7 +197,7 @@
         <artifactId>rocksdbjni</artifactId>
         <version>${rocksdb.version}</version>
       </dependency>
-      <!-- The signatures of nodes: Ed25519 in a tenth of the time that the JDK takes. -->
+      <!-- The signatures of nodes: Ed25519 in a tenth of the time that the JDK takes. SipHash for the cache of known keys. -->
       <dependency>
         <groupId>org.bouncycastle</groupId>
         <artifactId>bcprov-jdk18on</artifactId>

@@ -51,6 +51,10 @@ final class Deduplicator {
     return keys.size();
   }
 
+  void close() {
+    keys.close();
+  }
+
   /** Applies an entry that time has come to, once. */
   Outcome apply(Change entry, StateBatch records) {
     long index = entry.index();

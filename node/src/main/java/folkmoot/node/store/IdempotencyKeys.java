@@ -18,6 +18,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
 /**
@@ -26,11 +27,11 @@ import java.util.function.Supplier;
  * are dropped before their keys. One more record has the highest stamp of all dropped keys, which
  * tells a late attempt from a new call.
  *
- * <p>The heap holds the order and the expiry of the keys, as far as the share of this group goes.
- * Beyond it, it holds only the oldest keys, and reads all records again when those are gone. The
- * share changes no result. All groups share a tenth of the heap, and at most 35 MiB, which is room
- * for about 500 000 keys. A group always keeps one key in 16 there, so a node with that room needs
- * more only beyond about 8 million keys.
+ * <p>The heap holds the order and the expiry of the keys, as far as the {@link IdempotencyRoom}
+ * goes. Beyond it, it holds only the oldest keys, and reads all records again when those are gone.
+ * The room changes no result. All groups share a tenth of the heap, and at most 35 MiB, which is
+ * room for about 500 000 keys. A group always keeps one key in 16 there, so a node with that room
+ * needs more only beyond about 8 million keys.
  */
 final class IdempotencyKeys {
   /**
@@ -46,7 +47,15 @@ final class IdempotencyKeys {
   private final HoldRule holdRule;
   private final RecordStateStore store;
   private final LargeAnswers largeAnswers;
+  private final IdempotencyRoom room;
+
+  /** Guards {@link #oldestFirst} and {@link #onDiskOnly}, which any group's thread may trim. */
+  private final ReentrantLock lock = new ReentrantLock();
+
   private IdempotencyQueue oldestFirst;
+
+  /** The room knows of so many keys in the heap. */
+  private volatile int counted;
 
   /** The number of keys that are newer than all of {@link #oldestFirst}. */
   private int onDiskOnly;
@@ -67,7 +76,10 @@ final class IdempotencyKeys {
         (key, stored) -> highestDropped = ByteBuffer.wrap(stored.value()).getLong());
     savedHighestDropped = highestDropped;
     load(Map.of());
-    trim();
+    this.room = store.idempotencyRoom();
+    count();
+    room.join(this);
+    room.enforce();
   }
 
   /**
@@ -105,27 +117,60 @@ final class IdempotencyKeys {
 
   /** Ends a batch. */
   void save(StateBatch into) {
-    trim();
+    room.enforce();
     if (highestDropped == savedHighestDropped) return;
     byte[] stamp = ByteBuffer.allocate(Long.BYTES).putLong(highestDropped).array();
     into.set(RecordLayout.HIGHEST_DROPPED_STAMP, RecordLayout.value(0, stamp));
     savedHighestDropped = highestDropped;
   }
 
-  /** Leaves the keys beyond the share of this group to the disk. */
-  private void trim() {
-    int most = Math.max(store.idempotencyKeysInHeap(), HeapShares.leastKeysInHeap(size()));
-    if (oldestFirst.size() <= most) return;
-    onDiskOnly += oldestFirst.size() - most;
-    oldestFirst.truncate(most);
+  /**
+   * Leaves the keys beyond this number to the disk. Any thread may call it. It does not wait for a
+   * group that is at work, whose disk may hang: that one enforces the room at the end of its batch.
+   */
+  void trim(int allowed) {
+    if (counted <= allowed || !lock.tryLock()) return;
+    try {
+      int most = Math.max(allowed, HeapShares.leastKeysInHeap(remembered()));
+      onDiskOnly += Math.max(0, oldestFirst.size() - most);
+      oldestFirst.truncate(most);
+      count();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private void count() {
+    room.count(oldestFirst.size() - counted);
+    counted = oldestFirst.size();
+  }
+
+  private <T> T locked(Supplier<T> work) {
+    lock.lock();
+    try {
+      return work.get();
+    } finally {
+      count();
+      lock.unlock();
+    }
+  }
+
+  /** Gives all its room back, when the state is closed or replaced. */
+  void close() {
+    room.leave(this);
+    locked(() -> oldestFirst = new IdempotencyQueue());
   }
 
   int size() {
+    return locked(this::remembered);
+  }
+
+  private int remembered() {
     return oldestFirst.size() + onDiskOnly;
   }
 
   int inHeap() {
-    return oldestFirst.size();
+    return counted;
   }
 
   private Kept oldest(StateBatch records) {
@@ -141,7 +186,17 @@ final class IdempotencyKeys {
       long logTime,
       StateBatch records,
       Supplier<Outcome> change) {
-    while (size() > 0 && !rule.isRemembered(oldest(records).untilMillis(), logTime))
+    return locked(() -> applyOnce(keyed, checksStamp, index, logTime, records, change));
+  }
+
+  private Outcome applyOnce(
+      Keyed keyed,
+      boolean checksStamp,
+      long index,
+      long logTime,
+      StateBatch records,
+      Supplier<Outcome> change) {
+    while (remembered() > 0 && !rule.isRemembered(oldest(records).untilMillis(), logTime))
       forgetOldest(records);
     byte[] key = RecordLayout.idempotencyKey(keyed.name());
     long stamp = keyed.stamp().orElse(0L);
@@ -182,7 +237,7 @@ final class IdempotencyKeys {
       if (onDiskOnly > 0) load(records.changed());
       oldestFirst.remove(keyed.name());
     }
-    while (size() >= keyed.keeping().most()) forgetOldest(records);
+    while (remembered() >= keyed.keeping().most()) forgetOldest(records);
     long until = logTime + keyed.keeping().millis();
     Outcome.First first = new Outcome.First(keyed.copies(), keyed.leader());
     if (onDiskOnly > 0) onDiskOnly++;
@@ -218,7 +273,7 @@ final class IdempotencyKeys {
    */
   private long span(Keyed keyed, long logTime, StateBatch records) {
     long lifetime = keyed.keeping().millis();
-    return size() < keyed.keeping().most()
+    return remembered() < keyed.keeping().most()
         ? lifetime
         : lifetime - Math.max(0, oldest(records).untilMillis() - logTime);
   }

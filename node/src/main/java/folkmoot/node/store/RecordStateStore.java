@@ -104,8 +104,7 @@ public abstract class RecordStateStore implements StateStore, StateBatch.Before 
    */
   protected abstract RecordCursor descending(byte[] lower, byte[] upper);
 
-  /** Returns the share of this group in the {@link IdempotencyKeys} that the heap may hold. */
-  protected abstract int idempotencyKeysInHeap();
+  protected abstract IdempotencyRoom idempotencyRoom();
 
   /** Lets go of what the store holds; called once. */
   protected abstract void release();
@@ -126,6 +125,7 @@ public abstract class RecordStateStore implements StateStore, StateBatch.Before 
     loads = new Loads(rules.loads(), this);
     holds = new Holds(rules, this, loads);
     split = new SplitState(rules.splits().stages(), this);
+    closeDeduplicator();
     deduplicator = new Deduplicator(rules, this, holds, split);
     stampLimit = new StampLimit(rules.once().idempotency(), this);
     expiries = new Expiries(rules.data().expiry(), this);
@@ -519,7 +519,13 @@ public abstract class RecordStateStore implements StateStore, StateBatch.Before 
     for (RecordSnapshot snapshot : List.copyOf(open)) snapshot.close();
     children.close();
     room.close();
+    closeDeduplicator();
     release();
+  }
+
+  /** A store that fails while it opens calls this, too. */
+  protected final void closeDeduplicator() {
+    if (deduplicator != null) deduplicator.close();
   }
 
   @Override

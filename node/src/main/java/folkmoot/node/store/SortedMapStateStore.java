@@ -54,8 +54,8 @@ public final class SortedMapStateStore extends RecordStateStore {
 
   /** What survives a crash: the flushed state, and perhaps more. */
   public static final class Medium {
-    /** A test may lower it. */
-    int idempotencyKeysInHeap = Integer.MAX_VALUE;
+    /** Without one, the heap holds all keys. */
+    Optional<IdempotencyRoom> idempotencyRoom = Optional.empty();
 
     private State flushed = State.EMPTY;
     private final List<State> applied = new ArrayList<>();
@@ -499,8 +499,8 @@ public final class SortedMapStateStore extends RecordStateStore {
   }
 
   @Override
-  protected int idempotencyKeysInHeap() {
-    return medium.idempotencyKeysInHeap;
+  protected IdempotencyRoom idempotencyRoom() {
+    return medium.idempotencyRoom.orElseGet(() -> new IdempotencyRoom(Integer.MAX_VALUE));
   }
 
   @Override

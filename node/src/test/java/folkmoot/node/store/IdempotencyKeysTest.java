@@ -5,17 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.node.store.StateStore.Change;
 import folkmoot.protocol.data.Transaction;
-import folkmoot.protocol.hold.HoldRules;
 import folkmoot.protocol.once.Digest;
 import folkmoot.protocol.once.Keeping;
 import folkmoot.protocol.once.Keyed;
 import folkmoot.protocol.once.Outcome;
-import folkmoot.protocol.store.StateRules;
 import folkmoot.protocol.store.StoreCommand;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** A group has more idempotency keys than its share of the heap holds. */
@@ -23,23 +23,25 @@ class IdempotencyKeysTest {
 
   @Test
   void theShareChangesNoAnswerAndNoRecord() {
-    for (int seed = 0; seed < 20; seed++) {
-      Random random = new Random(seed);
-      try (StateStore small = withShare(1 + seed % 4);
-          StateStore large = withShare(Integer.MAX_VALUE)) {
-        long index = 0;
-        long millis = 0;
-        for (int batch = 0; batch < 60; batch++) {
-          List<Change> changes = new ArrayList<>();
-          for (int left = 1 + random.nextInt(20); left > 0; left--) {
-            millis += random.nextInt(100) == 0 ? 150 : random.nextInt(3);
-            int most = random.nextInt(50) == 0 ? 10 : 40;
-            Keeping keeping = new Keeping(most, 20 + random.nextInt(200));
-            changes.add(increment(++index, millis, random.nextInt(60), keeping));
-          }
-          assertThat(small.apply(changes)).as("seed %d", seed).isEqualTo(large.apply(changes));
-          assertThat(small.contentHash()).as("seed %d", seed).isEqualTo(large.contentHash());
+    for (int seed = 0; seed < 20; seed++) compareWithUnlimited(withShare(1 + seed % 4), seed);
+  }
+
+  private static void compareWithUnlimited(StateStore small, int seed) {
+    Random random = new Random(seed);
+    try (small;
+        StateStore large = withShare(Integer.MAX_VALUE)) {
+      long index = 0;
+      long millis = 0;
+      for (int batch = 0; batch < 60; batch++) {
+        List<Change> changes = new ArrayList<>();
+        for (int left = 1 + random.nextInt(20); left > 0; left--) {
+          millis += random.nextInt(100) == 0 ? 150 : random.nextInt(3);
+          int most = random.nextInt(50) == 0 ? 10 : 40;
+          Keeping keeping = new Keeping(most, 20 + random.nextInt(200));
+          changes.add(increment(++index, millis, random.nextInt(60), keeping));
         }
+        assertThat(small.apply(changes)).as("seed %d", seed).isEqualTo(large.apply(changes));
+        assertThat(small.contentHash()).as("seed %d", seed).isEqualTo(large.contentHash());
       }
     }
   }
@@ -48,6 +50,41 @@ class IdempotencyKeysTest {
   void theHeapHoldsTheShareOrOneKeyInSixteen() {
     assertThat(inHeapOf(100, 10)).isEqualTo(10);
     assertThat(inHeapOf(320, 10)).isEqualTo(20);
+  }
+
+  @Test
+  void aGroupTakesWhatIdleOnesLeaveAndGivesItBackWhenItIsIdleItself() {
+    IdempotencyRoom room = new IdempotencyRoom(160);
+    List<StateStore> stores = Stream.generate(() -> in(room)).limit(10).toList();
+    fill(stores.get(0), 150);
+    assertThat(room.used()).isEqualTo(150);
+
+    fill(stores.get(1), 60);
+    assertThat(room.used()).isBetween(150L, 160L);
+    stores.get(0).close();
+    assertThat(room.used()).as("the keys of the second group").isEqualTo(60);
+
+    stores.subList(1, 10).forEach(StateStore::close);
+    assertThat(room.used()).isZero();
+  }
+
+  @Test
+  void groupsThatTakeTheRoomFromEachOtherOnTheirThreadsGiveTheSameAnswers() {
+    IdempotencyRoom room = new IdempotencyRoom(50);
+    List<CompletableFuture<Void>> groups = new ArrayList<>();
+    for (int group = 0; group < 4; group++) {
+      int seed = group;
+      groups.add(
+          CompletableFuture.runAsync(
+              () -> compareWithUnlimited(in(room), seed), task -> new Thread(task).start()));
+    }
+    groups.forEach(CompletableFuture::join);
+    assertThat(room.used()).isZero();
+  }
+
+  private static void fill(StateStore store, int keys) {
+    for (int key = 1; key <= keys; key++)
+      store.apply(List.of(increment(key, 0, key, new Keeping(1000, 1000))));
   }
 
   @Test
@@ -103,20 +140,26 @@ class IdempotencyKeysTest {
   }
 
   private static int inHeapOf(int keys, int share) {
-    try (StateStore store = withShare(share)) {
-      for (int key = 1; key <= keys; key++)
-        store.apply(List.of(increment(key, 0, key, new Keeping(1000, 1000))));
-      return new IdempotencyKeys(
-              StateRules.paper().once().idempotency(),
-              HoldRules.STANDARD.hold(),
-              (RecordStateStore) store)
-          .inHeap();
+    IdempotencyRoom room = new IdempotencyRoom(share);
+    SortedMapStateStore.Medium medium = new SortedMapStateStore.Medium();
+    try (StateStore store = SortedMapStateStore.open(medium)) {
+      fill(store, keys);
+      store.flush();
+    }
+    medium.idempotencyRoom = Optional.of(room);
+    try (StateStore reopened = SortedMapStateStore.open(medium)) {
+      assertThat(reopened.appliedIndex()).isEqualTo(keys);
+      return (int) room.used();
     }
   }
 
   private static StateStore withShare(int share) {
+    return in(new IdempotencyRoom(share));
+  }
+
+  private static StateStore in(IdempotencyRoom room) {
     SortedMapStateStore.Medium medium = new SortedMapStateStore.Medium();
-    medium.idempotencyKeysInHeap = share;
+    medium.idempotencyRoom = Optional.of(room);
     return SortedMapStateStore.open(medium);
   }
 

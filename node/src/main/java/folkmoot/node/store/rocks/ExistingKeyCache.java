@@ -1,19 +1,20 @@
 package folkmoot.node.store.rocks;
 
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.random.RandomGenerator;
+import org.bouncycastle.crypto.macs.SipHash128;
+import org.bouncycastle.crypto.params.KeyParameter;
 
 /**
  * Remembers keys that a store has, so that a put need not read the disk to find out whether its key
  * is new. One thread uses it, but the caches of all groups share one {@link Table}.
  *
- * <p>A key takes 8 bytes: 63 bits of a SHA-256 with a secret salt. Other bits choose a set of 8
- * slots. So a new key is taken for a known one with a probability of at most 2<sup>-60</sup>, and
- * no client can raise it. An undetected error of a checksum on the disk is far more likely.
+ * <p>A key takes 8 bytes: 63 bits of a SipHash-2-4 of 128 bits, whose key is a secret salt. Other
+ * bits choose a set of 8 slots. So a new key is taken for a known one with a probability of at most
+ * 2<sup>-60</sup>, and no client can raise it. An undetected error of a checksum on the disk is far
+ * more likely.
  *
  * <p>A ninth byte has the rough size of the value, by which the store estimates its garbage.
  *
@@ -70,8 +71,8 @@ final class ExistingKeyCache {
   }
 
   private final Table table;
-  private final MessageDigest sha256 = sha256();
-  private final byte[] salt = new byte[16];
+  private final SipHash128 sipHash = new SipHash128();
+  private final ByteBuffer hash = ByteBuffer.allocate(sipHash.getMacSize());
 
   /** Of the key that was hashed last. */
   private long fingerprint;
@@ -119,16 +120,19 @@ final class ExistingKeyCache {
 
   /** Forgets all keys: with a new salt, they have other fingerprints. */
   void clear() {
+    byte[] salt = new byte[16];
     table.salts.nextBytes(salt);
+    sipHash.init(new KeyParameter(salt));
   }
 
   /** Returns the slots among which it has found the set of the key. */
   private Slots hash(byte[] key) {
     Slots slots = table.slots;
-    sha256.update(salt);
-    ByteBuffer hash = ByteBuffer.wrap(sha256.digest(key));
-    fingerprint = hash.getLong() | 1;
-    firstSlot = SET_SLOTS * Math.floorMod(hash.getInt(), slots.fingerprints.length() / SET_SLOTS);
+    sipHash.update(key, 0, key.length);
+    sipHash.doFinal(hash.array(), 0);
+    fingerprint = hash.getLong(0) | 1;
+    firstSlot =
+        SET_SLOTS * Math.floorMod(hash.getInt(Long.BYTES), slots.fingerprints.length() / SET_SLOTS);
     return slots;
   }
 
@@ -136,13 +140,5 @@ final class ExistingKeyCache {
     for (int slot = firstSlot; slot < firstSlot + SET_SLOTS; slot++)
       if (slots.fingerprints.getOpaque(slot) == wanted) return slot;
     return -1;
-  }
-
-  private static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException("every Java platform has SHA-256", impossible);
-    }
   }
 }

@@ -77,15 +77,17 @@ final class Reclaimer implements AutoCloseable {
     } catch (RocksDBException failed) {
       LOG.debug("the limit of open files in {} stays for now: {}", folder, failed.getMessage());
     }
-    int delay =
-        CompactionDelays.files(
-            all.stream().filter(RocksFamily::hasEvents).count(), folder.toFile().getUsableSpace());
+    long usable = folder.toFile().getUsableSpace();
+    int ofEvents =
+        CompactionDelays.files(all.stream().filter(RocksFamily::hasEvents).count(), usable);
+    int ofKeys = CompactionDelays.filesOfKeys(all.size(), usable);
     for (RocksFamily family : all) {
       if (closed || family.isDamaged() || !family.tryUse()) continue;
       try {
         reclaim(family);
         collectBlobs(family);
-        if (family.hasEvents()) delays.set(database, family, delay);
+        if (family.hasEvents()) delays.set(database, family, ofEvents);
+        else if (family.isBusy()) delays.set(database, family, ofKeys);
       } catch (RocksDBException failed) {
         if (!closed && !family.isRetired())
           LOG.warn("deleted data in {} stay for now: {}", folder, failed.getMessage());

@@ -8,10 +8,13 @@ import org.rocksdb.ColumnFamilyHandle;
  * uses it any more.
  */
 final class RocksFamily {
+  private static final int BUSY_FLUSHES = 3;
+
   private final String name;
   private final ColumnFamilyHandle handle;
   private final Garbage garbage;
   private final AtomicInteger openSnapshots = new AtomicInteger();
+  private final AtomicInteger flushes = new AtomicInteger();
   private int uses;
   private boolean retired;
   private boolean closed;
@@ -60,6 +63,15 @@ final class RocksFamily {
   /** Returns true if events were appended to it since it was opened. */
   boolean hasEvents() {
     return hasEvents;
+  }
+
+  void countFlush() {
+    flushes.updateAndGet(count -> Math.min(count + 1, BUSY_FLUSHES));
+  }
+
+  /** Returns true if it was flushed several times since it was opened. */
+  boolean isBusy() {
+    return flushes.get() == BUSY_FLUSHES;
   }
 
   /** Like {@link #use}, but returns false if the family is dropped. */

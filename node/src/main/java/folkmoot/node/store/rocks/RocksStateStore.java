@@ -2,6 +2,7 @@ package folkmoot.node.store.rocks;
 
 import folkmoot.node.store.AppliedPoint;
 import folkmoot.node.store.ChildStaging;
+import folkmoot.node.store.IdempotencyRoom;
 import folkmoot.node.store.RecordCursor;
 import folkmoot.node.store.RecordLayout;
 import folkmoot.node.store.RecordLayout.Progress;
@@ -457,6 +458,7 @@ final class RocksStateStore extends RecordStateStore {
     // A tolerant RocksDB does not repeat a flush that has failed.
     if (flushStartedAt > flushedIndex() && !stores.damage().isTolerant()) return;
     if (flush(starting)) flushStartedAt = appliedIndex();
+    own.countFlush();
   }
 
   /**
@@ -488,8 +490,8 @@ final class RocksStateStore extends RecordStateStore {
   }
 
   @Override
-  protected int idempotencyKeysInHeap() {
-    return stores.idempotencyKeyShare();
+  protected IdempotencyRoom idempotencyRoom() {
+    return stores.idempotencyRoom();
   }
 
   @Override
@@ -615,6 +617,7 @@ final class RocksStateStore extends RecordStateStore {
   }
 
   private void letGo() {
+    closeDeduplicator();
     List.of(unlogged, reading, scanning, persisted, waiting, starting)
         .forEach(org.rocksdb.AbstractNativeReference::close);
     own.leave();

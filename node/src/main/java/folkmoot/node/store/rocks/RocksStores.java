@@ -1,6 +1,7 @@
 package folkmoot.node.store.rocks;
 
 import folkmoot.node.health.DiskCalls;
+import folkmoot.node.store.IdempotencyRoom;
 import folkmoot.node.store.StateStore;
 import folkmoot.node.store.StateStores;
 import folkmoot.node.store.StoreFailedException;
@@ -74,7 +75,7 @@ public final class RocksStores implements AutoCloseable {
     RocksDB.loadLibrary();
   }
 
-  private final int idempotencyKeys;
+  private final IdempotencyRoom idempotencyRoom;
   private final RocksDB database;
   private final RocksFamilies families;
   private final Reclaimer reclaimer;
@@ -109,7 +110,7 @@ public final class RocksStores implements AutoCloseable {
       RocksSettings settings,
       RandomGenerator secrets) {
     this.existingKeys = new ExistingKeyCache.Table(FIRST_KNOWN_KEYS, KNOWN_KEYS, secrets);
-    this.idempotencyKeys = settings.idempotencyKeys();
+    this.idempotencyRoom = new IdempotencyRoom(settings.idempotencyKeys());
     this.database = database;
     this.families = families;
     this.reclaimer = reclaimer;
@@ -274,9 +275,8 @@ public final class RocksStores implements AutoCloseable {
     return BUFFERED_BYTES / Math.max(1, openStores);
   }
 
-  /** Returns how many idempotency keys of one group may stay in the heap. */
-  int idempotencyKeyShare() {
-    return idempotencyKeys / Math.max(1, openStores);
+  IdempotencyRoom idempotencyRoom() {
+    return idempotencyRoom;
   }
 
   /** Hands out no more stores; does not flush. */
@@ -503,7 +503,8 @@ public final class RocksStores implements AutoCloseable {
         owned,
         new ColumnFamilyOptions()
             .setTableFormatConfig(tables)
-            .setWriteBufferSize(settings.writeBufferBytes() / 2)
+            // A memtable that fills just before its group flushes would leave a second, small file.
+            .setWriteBufferSize(settings.writeBufferBytes() / 4 * 3)
             .setMaxWriteBufferNumber(4)
             // Of the memory for all groups each takes a block, however little it has. Memtables
             // have no filter, because it would take its memory even while they are empty.

@@ -56,6 +56,31 @@ class CompactionDelaysTest {
     assertThat(CompactionDelays.files(0, 1000 * GIB)).isZero();
   }
 
+  @Test
+  void filesOfKeysWaitOnlyAmongFewPartitionsThatAllHaveRoom() {
+    assertThat(CompactionDelays.filesOfKeys(24, 24 * GIB)).isEqualTo(4);
+    assertThat(CompactionDelays.filesOfKeys(24, 23 * GIB)).isZero();
+    assertThat(CompactionDelays.filesOfKeys(25, 1000 * GIB)).isZero();
+  }
+
+  @Test
+  void aBusyPartitionKeepsSevenFlushedFiles() {
+    assumeTrue(folder.toFile().getUsableSpace() > 4 * GIB);
+    try (RocksStores stores = RocksStores.open(folder, RocksSettings.DEFAULT, new Random(1));
+        StateStore store = stores.store("group", StateRules.paper())) {
+      for (int file = 1; file <= 7; file++) {
+        store.apply(
+            List.of(
+                new Change(
+                    file, 1, 0, Optional.of(new StoreCommand.Put("key", new byte[] {'1'})))));
+        store.startFlush();
+        store.flush();
+        stores.reclaimer().reclaimNow();
+      }
+      assertThat(files()).isEqualTo(7);
+    }
+  }
+
   /** A store that has just been opened has the options of the releases. */
   @Test
   void filesOfEventsWaitAndOpenWithoutTheDelay() {
