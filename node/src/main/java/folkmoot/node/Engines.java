@@ -125,6 +125,7 @@ public final class Engines {
             environment.threads(NodeEnvironment.Pool.PBFT),
             host.diskThreads(),
             environment.pbftKeptBytes(),
+            environment.pbftSpareLogBytes(),
             (engine, group) -> environment.pbftObserver(group),
             host.reads(),
             host.heap(),

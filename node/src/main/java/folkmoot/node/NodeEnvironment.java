@@ -202,6 +202,10 @@ public interface NodeEnvironment {
     return PbftEngine.KEPT_BYTES;
   }
 
+  default long pbftSpareLogBytes() {
+    return PbftEngine.SPARE_LOG_BYTES;
+  }
+
   default int quorumPartBytes() {
     return QuorumEngine.PART_BYTES;
   }

@@ -31,8 +31,12 @@ final class RawNode {
    * @param number from 1
    */
   RawNode(LocalClusterExtension ground, int number) {
+    this(ground, number, 3);
+  }
+
+  RawNode(LocalClusterExtension ground, int number, int nodes) {
     this.ground = ground;
-    cluster = plan(ground, 3);
+    cluster = plan(ground, nodes);
     node = cluster.node("node-" + number);
   }
 

@@ -164,7 +164,9 @@ final class ActiveReplica
 
   Behavior<Command> start() {
     timers.startTimerWithFixedDelay(new PbftReplica.Tick(), TICK);
-    dependencies.observer().opened(parts.self(), promises.records(), executor.sent());
+    dependencies
+        .observer()
+        .opened(parts.self(), promises.records(), executor.sent(), !lostLog.isSilent());
     MessageVerifier.listen(context, dependencies, parts);
     takeUp();
     executed(executor.last().sequence(), Hash.ofDigest(executor.last().history()));
@@ -462,6 +464,8 @@ final class ActiveReplica
     agreement.forgetThrough(sequence);
     views.progressed();
     truncate(begins);
+    // The batches of a flush would else stay until the next flush begins.
+    if (executor.flushed() < sequence) stateMachine.tell(new StateMachine.ReportFlushed());
     if (begins) receiveEarly();
     proposer.propose(false);
   }

@@ -52,6 +52,7 @@ public final class PbftEngine implements ServesWithoutDisk, Engine {
    * @param disk where snapshots are read
    * @param keptBytes most bytes of batches before the stable checkpoint that the replicas of the
    *     node keep for others, which else need a whole state
+   * @param spareLogBytes a log may have so much more than twice what its replica keeps
    * @param observers choose who is told the steps of the replicas
    * @param reads counts large answers until the gateway has taken them
    * @param diskBudget limits the states that the node fetches
@@ -66,6 +67,7 @@ public final class PbftEngine implements ServesWithoutDisk, Engine {
       Props crypto,
       Props disk,
       long keptBytes,
+      long spareLogBytes,
       Observers observers,
       ReadBudget reads,
       Heap heap,
@@ -74,6 +76,9 @@ public final class PbftEngine implements ServesWithoutDisk, Engine {
 
   /** The usual {@code keptBytes}. */
   public static final long KEPT_BYTES = 4 << 20;
+
+  /** The usual {@code spareLogBytes}. */
+  public static final long SPARE_LOG_BYTES = 1 << 20;
 
   private final Dependencies dependencies;
   private final Set<String> upToDate = ConcurrentHashMap.newKeySet();

@@ -263,6 +263,7 @@ final class PbftGroups {
             dependencies.crypto(),
             dependencies.disk(),
             () -> dependencies.keptBytes() / Math.max(1, groupCount.get()),
+            dependencies.spareLogBytes(),
             limits.newReplica(),
             dependencies.diskBudget().roomOf(group.id()),
             dependencies.storesWrites(),

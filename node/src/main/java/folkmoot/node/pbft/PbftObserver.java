@@ -17,8 +17,9 @@ public interface PbftObserver {
    *
    * @param records that say all that its log says
    * @param sequence of the last batch in its state
+   * @param isWhole false if it has lost a part of its log
    */
-  default void opened(String self, List<LogRecord> records, long sequence) {}
+  default void opened(String self, List<LogRecord> records, long sequence, boolean isWhole) {}
 
   /**
    * A replica has given these records to its journal.

@@ -101,6 +101,7 @@ final class PbftReplica {
    * @param crypto where signatures are verified: it takes a thread for long
    * @param disk where snapshots are read
    * @param keptBytes most bytes of batches before the stable checkpoint that are kept for others
+   * @param spareLogBytes the log may have so much more than twice what the replica keeps
    * @param formatLevel of the catalog, as this node knows it
    * @param observer is told each step
    * @param upToDate is run once, see {@link StartLag}
@@ -123,6 +124,7 @@ final class PbftReplica {
       Props crypto,
       Props disk,
       LongSupplier keptBytes,
+      long spareLogBytes,
       ReplicaMemory memory,
       DiskBudget.Room room,
       BooleanSupplier storesWrites,

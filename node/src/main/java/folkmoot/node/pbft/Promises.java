@@ -204,6 +204,19 @@ final class Promises {
     return batchBytes + (long) PROOF_BYTES * committed.size();
   }
 
+  /** Returns the lowest number of which a batch, or the proof of its commit, is kept. */
+  long firstKept() {
+    return Math.min(
+        batches.isEmpty() ? Long.MAX_VALUE : batches.firstKey(),
+        committed.isEmpty() ? Long.MAX_VALUE : committed.firstKey());
+  }
+
+  /** Returns the highest such number, or 0. */
+  long lastKept() {
+    return Math.max(
+        batches.isEmpty() ? 0 : batches.lastKey(), committed.isEmpty() ? 0 : committed.lastKey());
+  }
+
   /** Records that say all of this again, in an order in which they can be applied. */
   List<LogRecord> records() {
     List<LogRecord> records = new ArrayList<>();

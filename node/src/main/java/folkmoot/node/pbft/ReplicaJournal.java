@@ -5,6 +5,7 @@ import folkmoot.protocol.pbft.DurabilityRule;
 import folkmoot.protocol.pbft.DurabilityRule.Revealed;
 import folkmoot.protocol.pbft.LogRecord;
 import folkmoot.protocol.pbft.LogRecordCodec;
+import folkmoot.protocol.pbft.LogStartRule;
 import folkmoot.protocol.pbft.PbftLimits;
 import folkmoot.protocol.raft.HardState;
 import folkmoot.protocol.raft.LogEntry;
@@ -26,17 +27,24 @@ import org.apache.pekko.actor.typed.ActorRef;
  * that has lost a part of its log still knows which view it may have left.
  */
 final class ReplicaJournal {
-  /** A log that is smaller is not worth a new beginning. */
-  private static final long LEAST_BYTES = 1 << 20;
 
   /** What waits for a write. */
   private record Held(long write, Runnable action) {}
 
   private record Unsynced(long write, long bytes) {}
 
+  /**
+   * The log may begin with it, once the batches up to {@code lastKept} are forgotten.
+   *
+   * @param after the entry before it
+   */
+  private record Restatement(LogPosition after, long offset, long lastKept) {}
+
   private final String storage;
   private final long firstTerm;
   private final DurabilityRule rule;
+  private final LogStartRule startRule;
+  private final long spareBytes;
   private final Promises promises;
   private final BooleanSupplier isSilent;
   private final ActorRef<Journal.Command> journal;
@@ -46,6 +54,7 @@ final class ReplicaJournal {
   private final Deque<Held> held = new ArrayDeque<>();
   private final ReplicaMemory memory;
   private final Deque<Unsynced> unsynced = new ArrayDeque<>();
+  private final Deque<Restatement> restatements = new ArrayDeque<>();
   private long unsyncedBytes;
   private long lastIndex;
   private long lastTerm;
@@ -55,10 +64,18 @@ final class ReplicaJournal {
   /** The write of the latest record about a view; 0 if that was in the log from the start. */
   private long viewWrite;
 
-  /** Bytes since the log began, and those that it had then. */
-  private long bytes;
+  /** The end of the log. Offsets count the bytes from where it began when it was opened. */
+  private long offset;
 
-  private long bytesAtBegin;
+  private long startOffset;
+
+  /** The size with which the log was written anew; 0 if its start has moved since. */
+  private long rewrittenBytes;
+
+  /** The offset of the latest restatement, and its size. */
+  private long restatedAt;
+
+  private long restatedBytes;
 
   /**
    * @param isSilent true while the replica may promise nothing: it is joining, or has lost a part
@@ -79,6 +96,8 @@ final class ReplicaJournal {
     this.self = dependencies.self();
     this.observer = dependencies.observer();
     this.rule = dependencies.rules().durability();
+    this.startRule = dependencies.rules().logStart();
+    this.spareBytes = dependencies.spareLogBytes();
     this.memory = dependencies.memory();
     this.isSilent = isSilent;
     this.promises = promises;
@@ -86,7 +105,7 @@ final class ReplicaJournal {
     this.replyTo = replyTo;
     this.lastIndex = last.index();
     this.lastTerm = last.term();
-    this.bytes = bytes;
+    this.offset = bytes;
     memory.batches().set(promises.bytes());
   }
 
@@ -112,30 +131,60 @@ final class ReplicaJournal {
   }
 
   /**
-   * Begins the log anew with what still holds, if it has grown enough for that.
+   * Keeps the log short. It moves the start to a restatement of the promises, so that no batch is
+   * written twice. Only a log that is still mostly forgotten records is written anew, as when a
+   * batch far ahead holds the start back.
    *
-   * @param now true if the journal needs the room
+   * @param now true if the log must be written anew, because the journal or the heap needs the room
    */
   void compact(boolean now) {
-    if (!now && bytes < LEAST_BYTES + 2 * bytesAtBegin) return;
-    bytes = 0;
-    write(promises.records(), true, Optional.of(new LogPosition(lastTerm, lastIndex)));
-    bytesAtBegin = bytes;
+    Optional<Restatement> start = Optional.empty();
+    while (!restatements.isEmpty()
+        && startRule.mayBeginAt(restatements.peek().lastKept(), promises.firstKept()))
+      start = Optional.of(restatements.remove());
+    if (start.isPresent()) {
+      startOffset = start.get().offset();
+      rewrittenBytes = 0;
+    }
+    long needed = Math.max(promises.bytes() + restatedBytes, rewrittenBytes);
+    Optional<LogPosition> base = start.map(Restatement::after);
+    if (now || offset - startOffset >= spareBytes + 2 * needed) rewrite();
+    else if (offset - restatedAt >= spareBytes / 4 + 8 * restatedBytes) restate(base);
+    else if (base.isPresent()) write(List.of(), false, base);
+  }
+
+  private void rewrite() {
+    restatements.clear();
+    startOffset = offset;
+    write(promises.records(), true, Optional.of(end()));
+    rewrittenBytes = offset - startOffset;
+  }
+
+  /** It is one write, since its first records alone would take back the accepted proposals. */
+  private void restate(Optional<LogPosition> base) {
+    restatements.add(new Restatement(end(), offset, promises.lastKept()));
+    restatedAt = offset;
+    write(promises.records().stream().filter(startRule::restates).toList(), false, base);
+    restatedBytes = offset - restatedAt;
+  }
+
+  private LogPosition end() {
+    return new LogPosition(lastTerm, lastIndex);
   }
 
   private void write(List<LogRecord> records, boolean withTerm, Optional<LogPosition> base) {
     long term = firstTerm + promises.view();
     List<LogEntry> entries = new ArrayList<>();
-    long before = bytes;
+    long before = offset;
     for (LogRecord record : records) {
       byte[] encoded = LogRecordCodec.encode(record);
       entries.add(LogEntry.of(term, ++lastIndex, 0, LogEntry.Kind.COMMAND, "", 0, encoded));
-      bytes += encoded.length;
+      offset += encoded.length;
     }
-    lastTerm = term;
+    if (!entries.isEmpty()) lastTerm = term;
     writes++;
-    unsynced.add(new Unsynced(writes, bytes - before));
-    countUnsynced(bytes - before);
+    unsynced.add(new Unsynced(writes, offset - before));
+    countUnsynced(offset - before);
     Optional<HardState> state =
         withTerm ? Optional.of(new HardState(term, Optional.empty())) : Optional.empty();
     observer.written(self, writes, records);

@@ -67,11 +67,16 @@ final class StateFlusher {
     if (reportedIndex < store.appliedIndex()) startTimer();
   }
 
-  /** Tells the replica how far the state is flushed, if that is further than it knows. */
+  /** Reports the progress, and counts the bytes for the next flush from now on. */
   void report() {
+    reportProgress();
+    unflushedBytes = 0;
+  }
+
+  /** Tells the replica how far the state is flushed, if that is further than it knows. */
+  void reportProgress() {
     long flushed = store.flushedIndex();
     if (flushed > reportedIndex) replica.tell(new Flushed(flushed));
-    unflushedBytes = 0;
     reportedIndex = flushed;
   }
 

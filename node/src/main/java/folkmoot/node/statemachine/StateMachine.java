@@ -70,6 +70,8 @@ import org.apache.pekko.actor.typed.Behavior;
  *     <td>an overview of the state, for status and comparison of replicas</td></tr>
  * <tr><td>FlushNow</td><td>replica</td><td>StateMachine</td>
  *     <td>flush at once, so that the log can be compacted</td></tr>
+ * <tr><td>ReportFlushed</td><td>replica</td><td>StateMachine</td>
+ *     <td>tell of a flush that has ended, without waiting for the next</td></tr>
  * <tr><td>OpenSnapshot → SnapshotOpened</td><td>SnapshotSender</td><td>StateMachine</td>
  *     <td>the present state, for another replica</td></tr>
  * <tr><td>Stage → Staged, Complete → Completed</td><td>SnapshotFetch</td><td>StateMachine</td>
@@ -150,6 +152,9 @@ public final class StateMachine {
 
   /** Flush what is applied, and tell how far that has come. */
   public record FlushNow() implements Command {}
+
+  /** Tell how far the flushes have come, if that is further than the replica knows. */
+  public record ReportFlushed() implements Command {}
 
   /** Asks for the state of this moment, to be closed by who asks. */
   public record OpenSnapshot(long token, ActorRef<? super SnapshotOpened> replyTo)

@@ -174,6 +174,7 @@ final class StateMachineBehavior {
         .onMessage(Summarize.class, then(reader::summarize))
         .onMessage(FlushDue.class, then(due -> flusher.flush()))
         .onMessage(FlushNow.class, then(now -> flusher.flush()))
+        .onMessage(StateMachine.ReportFlushed.class, then(asked -> flusher.reportProgress()))
         .onMessage(OpenSnapshot.class, then(reader::openSnapshot))
         .onMessage(StateMachine.ExportIdle.class, then(idle -> exports.close(idle.id())))
         .onMessage(Stage.class, then(snapshots::stage))

@@ -24,7 +24,8 @@ public record PbftRules(
     ReplyRule reply,
     RequestRule request,
     CorruptLogRule corruptLog,
-    ExchangeRule exchange) {
+    ExchangeRule exchange,
+    LogStartRule logStart) {
 
   /** The rules of the paper, and what others have learned since. */
   public static PbftRules paper() {
@@ -46,7 +47,8 @@ public record PbftRules(
         ReplyRule.paper(),
         RequestRule.strict(),
         CorruptLogRule.silent(),
-        ExchangeRule.standard());
+        ExchangeRule.standard(),
+        LogStartRule.STRICT);
   }
 
   /**

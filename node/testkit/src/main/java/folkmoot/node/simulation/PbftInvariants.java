@@ -96,8 +96,13 @@ final class PbftInvariants implements PbftObserver {
   }
 
   @Override
-  public void opened(String self, List<LogRecord> records, long sequence) {
-    logs.computeIfAbsent(self, joining -> new PbftMemberLog()).opened(records, sequence);
+  public void opened(String self, List<LogRecord> records, long sequence, boolean isWhole) {
+    PbftMemberLog own = logs.computeIfAbsent(self, joining -> new PbftMemberLog());
+    if (isWhole && isCorrect(self))
+      own.firstLost(new ReopenedPbftLog(records, sequence))
+          .ifPresent(
+              lost -> log.check(false, "log: %s starts again without its durable %s", self, lost));
+    own.opened(records, sequence);
   }
 
   @Override

@@ -7,6 +7,7 @@ import folkmoot.protocol.pbft.PbftMessage.Commit;
 import folkmoot.protocol.pbft.PbftMessage.Prepare;
 import folkmoot.protocol.pbft.PbftMessage.ViewChange;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -22,6 +23,10 @@ final class PbftMemberLog {
   private record Pending(long write, LogRecord record) {}
 
   private final Deque<Pending> pending = new ArrayDeque<>();
+
+  /** The records that the member has found at its start, or has made durable since. */
+  private final List<LogRecord> durable = new ArrayList<>();
+
   private final Set<Prepare> accepted = new HashSet<>();
   private final Set<Prepare> prepared = new HashSet<>();
   private final Set<Long> committed = new HashSet<>();
@@ -51,7 +56,12 @@ final class PbftMemberLog {
     while (!pending.isEmpty() && pending.peek().write() <= write) keep(pending.poll().record());
   }
 
+  Optional<LogRecord> firstLost(ReopenedPbftLog found) {
+    return durable.stream().filter(record -> !found.covers(record)).findFirst();
+  }
+
   private void keep(LogRecord record) {
+    durable.add(record);
     if (record instanceof LogRecord.Accepted next) {
       accepted.add(next.proposal().message());
     } else if (record instanceof LogRecord.Prepared next) {
@@ -75,6 +85,7 @@ final class PbftMemberLog {
   /** Another life begins: what was not durable is lost, but for what the member has found. */
   void opened(List<LogRecord> records, long sequence) {
     pending.clear();
+    durable.clear();
     view = 0;
     isEntered = true;
     for (LogRecord record : records) written(0, record);

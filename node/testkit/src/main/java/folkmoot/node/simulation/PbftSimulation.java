@@ -56,6 +56,7 @@ import java.util.stream.IntStream;
  *   <li>After every step: no two correct members have executed different blocks. None of them
  *       contradicts what it has signed before, or sends a message before the data for it is on its
  *       disk.
+ *   <li>A member that starts again finds all in its log that it still needs.
  *   <li>No member takes over a state that only faulty members offer.
  *   <li>At the end, every client of a correct node is served, all correct members have the same
  *       state, and the answers of the clients are linearizable.
@@ -149,6 +150,7 @@ public final class PbftSimulation extends SimulationDriver {
   private final PbftCluster cluster;
   private final PbftFaults faults;
   private int absences;
+  private boolean restartsOften;
   private final List<Judges.Ended> ended = new ArrayList<>();
 
   private PbftSimulation(long seed, Plan plan, Optional<Consumer<String>> trace, Weather healed) {
@@ -239,6 +241,24 @@ public final class PbftSimulation extends SimulationDriver {
     return simulation.runSeed();
   }
 
+  /** Runs a seed in which members restart so briefly that the group orders many batches. */
+  static Simulation.Report runWithRestarts(long seed, Plan plan) {
+    PbftSimulation simulation = new PbftSimulation(seed, plan, Optional.empty(), Weather.FAIR);
+    simulation.restartsOften = true;
+    return simulation.runSeed();
+  }
+
+  private void planRestarts() {
+    Random chance = lots.of("restarts", 0);
+    for (int millis = 1000; millis < plan.faulty().toMillis(); millis += chance.nextInt(3000)) {
+      List<SimulatedMachine> victims =
+          chance.nextInt(5) == 0
+              ? cluster.members()
+              : List.of(cluster.members().get(chance.nextInt(nodes)));
+      world.after(millis, () -> victims.forEach(machine -> cluster.machines().crash(machine, 50)));
+    }
+  }
+
   private void crashACorrectMember() {
     cluster.machines().crash(cluster.members().get(machines(false).get(0)), 4000);
   }
@@ -252,6 +272,7 @@ public final class PbftSimulation extends SimulationDriver {
   void disturb() {
     for (int absence = 0; absence < absences; absence++)
       world.after(1000 + 6000 * absence, this::crashACorrectMember);
+    if (restartsOften) planRestarts();
     Random rot = lots.of("rots", 0);
     boolean rots = adversaries.isEmpty() && rot.nextBoolean() && (spares == 0 || rot.nextBoolean());
     if (spares > 0) {
@@ -327,6 +348,9 @@ public final class PbftSimulation extends SimulationDriver {
     } catch (IllegalArgumentException noAnswer) {
       log.violated("answer: %s", noAnswer.getMessage());
     }
+    // Most batches are ordered after the faults, and a log shows what it lacks only at a start.
+    cluster.members().forEach(machine -> cluster.machines().crash(machine, 50));
+    go(Duration.ofSeconds(1));
   }
 
   @Override

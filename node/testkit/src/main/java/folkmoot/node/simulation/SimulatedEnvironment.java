@@ -304,6 +304,12 @@ class SimulatedEnvironment implements NodeEnvironment {
     return new StateMachineSettings(4096, Duration.ofMillis(700));
   }
 
+  /** The start of a log moves after a few dozen small batches. */
+  @Override
+  public long pbftSpareLogBytes() {
+    return 64 << 10;
+  }
+
   @Override
   public StateStores states() {
     return storage -> {

@@ -10,6 +10,8 @@ import folkmoot.protocol.pbft.DurabilityRule;
 import folkmoot.protocol.pbft.DurabilityRule.Revealed;
 import folkmoot.protocol.pbft.ExchangeRule;
 import folkmoot.protocol.pbft.Hash;
+import folkmoot.protocol.pbft.LogRecord;
+import folkmoot.protocol.pbft.LogStartRule;
 import folkmoot.protocol.pbft.Members;
 import folkmoot.protocol.pbft.NewViewRule;
 import folkmoot.protocol.pbft.PbftLimits;
@@ -125,6 +127,32 @@ final class PbftMutants {
   /** Returns the mutant that only a network brings out which stays slow. */
   static PbftMutant ofSlowNetworks() {
     return of("§4.5.2: a member waits for a short time, which does not double", impatient());
+  }
+
+  /** Returns the mutants that only a restart brings out, after the start of a log has moved. */
+  static List<PbftMutant> ofLogStarts() {
+    return List.of(
+        of(
+            "§4.3: the start of the log passes batches that are not flushed",
+            new LogStartRule() {
+              @Override
+              public boolean mayBeginAt(long lastKeptThen, long firstKeptNow) {
+                return true;
+              }
+            }),
+        of("§4.3: a restatement lacks the view", restatingNo(LogRecord.ViewEntered.class)),
+        of(
+            "§4.3: a restatement lacks the accepted proposals",
+            restatingNo(LogRecord.Accepted.class)));
+  }
+
+  private static LogStartRule restatingNo(Class<? extends LogRecord> kind) {
+    return new LogStartRule() {
+      @Override
+      public boolean restates(LogRecord record) {
+        return !kind.isInstance(record) && LogStartRule.STRICT.restates(record);
+      }
+    };
   }
 
   /** Returns the mutants that only an exchange of members brings out. */

@@ -24,6 +24,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 class PbftSimulationTest {
   private static final int SEEDS = Integer.getInteger("folkmoot.simulation.pbft.seeds", 30);
 
+  /** Under random faults, a group orders too few batches for the start of its log to move. */
+  private static final PbftSimulation.Plan BUSY =
+      PbftSimulation.Plan.usual().only(Selection.ALL.withFaults(List.of()));
+
   private static SortedMap<Long, Simulation.Report> reports;
 
   @BeforeAll
@@ -49,6 +53,17 @@ class PbftSimulationTest {
   void aNodeAsksTheGroupItself() {
     for (long seed : new long[] {100_068, 100_182})
       assertThat(PbftSimulation.run(seed, PbftSimulation.Plan.usual()).violations()).isEmpty();
+  }
+
+  @Test
+  void membersRestartAndChangeViewsWhileTheStartOfTheirLogMoves() {
+    int viewChanges = 0;
+    for (long seed = 1; seed <= SEEDS / 5; seed++) {
+      Simulation.Report report = PbftSimulation.runWithRestarts(seed, BUSY);
+      assertThat(report.violations()).as("seed %d", seed).isEmpty();
+      viewChanges += report.termsLed();
+    }
+    assertThat(viewChanges).isGreaterThan(SEEDS / 5);
   }
 
   /** A fault that never comes about tests nothing. */
@@ -89,7 +104,12 @@ class PbftSimulationTest {
                 usual.withNodes(4).withFixedMembers().only(Selection.ALL.withFaults(List.of())),
                 (seed, plan) -> PbftSimulation.runWithAbsences(seed, plan).violations())
             .on(PbftSimulation::keepsNoBatches);
+    MutationTarget<PbftSimulation.Plan> restarting =
+        new MutationTarget<>(
+            BUSY, (seed, plan) -> PbftSimulation.runWithRestarts(seed, plan).violations());
     return Stream.of(
+            PbftMutants.ofLogStarts().stream()
+                .map(mutant -> restarting.hunt(mutant.toString(), mutant.rules())),
             hunts(usual.withFixedMembers(), PbftMutants.all()),
             Stream.of(slow.hunt(impatient.toString(), impatient.rules())),
             Stream.of(forgetful.hunt(gullible.toString(), gullible.rules())),
