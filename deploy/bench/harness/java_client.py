@@ -1,4 +1,7 @@
-"""One JVM that loads a cluster through the Java client. It has the heap and the collector of SOFAJRaft's client."""
+"""One JVM that loads a cluster through its Java client, which is jetcd for etcd.
+
+It has the heap and the collector of SOFAJRaft's client.
+"""
 import json
 import os
 import subprocess
@@ -19,15 +22,26 @@ def client_jars(cluster: systems.Cluster) -> list[str]:
     return [str(jar) for name in JARS for jar in libraries.glob(name + "-[0-9]*.jar")]
 
 
+def figures(told: dict[str, Any], load: Any, seconds: int) -> dict[str, Any]:
+    """Returns what load.lua would say of a run of CallLoad, and the longest time without a success."""
+    return {**jraft_system.as_wrk(dict(told["micros"]), told["failed"], load.connections, seconds),
+            "pause_ms": told["pause_micros"] / 1000}
+
+
 class JavaClient:
     def __init__(self, cluster: systems.Cluster) -> None:
-        path = os.pathsep.join([cluster.folder, *client_jars(cluster)])
-        jvm.run(jvm.tool("javac"), "-cp", path, "-d", cluster.folder, f"{BENCH}/library/LibraryLoad.java")
-        leader = cluster.ports[cluster.await_leader()]
-        urls = [f"http://127.0.0.1:{port}" for port in sorted(cluster.ports, key=lambda port: port != leader)]
+        if isinstance(cluster, systems.Etcd):
+            source, jars = Path(BENCH, "jetcd/JetcdLoad.java"), [os.path.join(jvm.jars("jetcd"), "*")]
+        else:
+            source, jars = Path(BENCH, "library/LibraryLoad.java"), client_jars(cluster)
+        path = os.pathsep.join([cluster.folder, *jars])
+        jvm.run(jvm.tool("javac"), "-cp", path, "-d", cluster.folder, str(source), f"{BENCH}/library/CallLoad.java")
+        self.leader = cluster.await_leader()
+        ports = sorted(cluster.ports, key=lambda port: port != cluster.ports[self.leader])
+        urls = [f"http://127.0.0.1:{port}" for port in ports]
         self.process = subprocess.Popen(
             [jvm.tool("java"), "-Xms1g", "-Xmx1g", "-XX:+UseParallelGC", *cluster.client_options,
-             "-cp", path, "LibraryLoad", *urls],
+             "-cp", path, source.stem, *urls],
             text=True, stdin=subprocess.PIPE, stdout=subprocess.PIPE)
 
     def run(self, load: Any, seconds: int) -> dict[str, Any]:
@@ -39,8 +53,7 @@ class JavaClient:
         line = next((line for line in self.process.stdout if line.startswith("BENCH ")), None)
         if line is None:
             raise systems.NotStarted("the Java client has ended")
-        told = json.loads(line.removeprefix("BENCH "))
-        return {**jraft_system.as_wrk(dict(told["micros"]), told["failed"], load.connections, seconds),
+        return {**figures(json.loads(line.removeprefix("BENCH ")), load, seconds),
                 "client_cpu_s": processes.cpu_seconds(self.process.pid) - cpu}
 
     def stop(self) -> None:

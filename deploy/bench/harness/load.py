@@ -9,7 +9,7 @@ from collections.abc import Callable
 from typing import Any
 
 from clusters import systems
-from harness import java_client, processes
+from harness import java_client, processes, wire_load
 from harness.paths import BENCH
 
 VALUE_BYTES = 256
@@ -20,13 +20,15 @@ class Load:
     """
     What is asked, of whom, by how many connections; a level of reads is one of Folkmoot's. A keyspace is named if
     it is not the one that the cluster is there for. With `java`, the Java client keeps that many calls open.
+    With `wire`, wire_load.c asks instead of wrk. With either, etcd is asked by gRPC, and a `paced-put` begins as many
+    calls a second as there are `connections`.
     The operation `mixed` puts and gets in equal parts. A `command` goes to a counter, with a new idempotency key.
     Only a `Checkout` and its peers know the operations `ask`, `command` and `persist`, and a delay between the nodes.
     """
 
     def __init__(self, operation="put", target="leader", connections=64, keys=10_000, level=None, keyspace=None,
-                 value_bytes=VALUE_BYTES, java=False, delay_ms=0):
-        self.java, self.delay_ms = java, delay_ms
+                 value_bytes=VALUE_BYTES, java=False, delay_ms=0, wire=False):
+        self.java, self.delay_ms, self.wire = java, delay_ms, wire
         self.operation, self.level = operation, level
         self.keyspace = keyspace
         self.target = target
@@ -49,7 +51,12 @@ class Load:
 
     def run(self, cluster, seconds):
         """What the client says of so many seconds: see `done` in load.lua."""
+        if self.wire:
+            return wire_load.run(cluster, self, seconds)
         if self.java:
+            if isinstance(cluster, systems.Etcd) and cluster.client and cluster.client.leader != self.leader(cluster):
+                cluster.client.stop()  # jetcd would go on asking a follower.
+                cluster.client = None
             cluster.client = cluster.client or java_client.JavaClient(cluster)
             return cluster.client.run(self, seconds)
         return cluster.run(self, seconds) or said_by(*self.wrk(cluster, seconds))
@@ -96,7 +103,8 @@ class Load:
         resident = [processes.resident_mib(pid) for pid in cluster.pids]
         return {"system": cluster.name, "nodes": cluster.nodes, "operation": self.operation,
                 **({"level": self.level} if self.level else {}),
-                **({"client": "java"} if self.java else {}),
+                **({"client": "java" if self.java else "wire"} if self.java or self.wire else {}),
+                **({"pause_ms": said["pause_ms"]} if "pause_ms" in said else {}),
                 **({"keyspace": self.keyspace} if self.keyspace else {}),
                 "target": self.target, "connections": self.connections, "keys": self.keys,
                 "value_bytes": self.value_bytes, "at": at, "busiest_threads": busiest,

@@ -50,6 +50,7 @@ KEYS = 10_000
 MILLION = 1_000_000
 PBFT = ("pbft", 4, 0)
 QUORUM = ("quorum", 3, 0)
+PACE = 2500
 
 # The release comes first, while both sides are of the same age.
 BUNDLES = {
@@ -70,8 +71,22 @@ BUNDLES = {
     "restate": Shared("restate", Load("command", "all", keyspace="objects")),
 }
 
+# etcd is asked by gRPC. The loads by HTTP come first, so that no client of Java idles beside them.
+GRPC = {
+    "grpc-put": against_etcd(Load(wire=True)),
+    "grpc-one": against_etcd(Load(connections=1, wire=True)),
+    "grpc-paced": against_etcd(Load("paced-put", connections=PACE, wire=True)),
+    "grpc-get": against_etcd(Load("get", wire=True)),
+    "jetcd-put": against_etcd(Load(java=True)),
+    "jetcd-many": against_etcd(Load(connections=1024, java=True)),
+    "jetcd-get": against_etcd(Load("get", java=True)),
+    "jetcd-one": against_etcd(Load(connections=1, java=True)),
+    "jetcd-paced": against_etcd(Load("paced-put", connections=PACE, java=True)),
+}
+
 WORKS = {
     **BUNDLES,
+    **GRPC,
     "put": against_etcd(Load()),
     "spread": Work({"leader": (("folkmoot", 3, KEYS), Load()), "spread": (("folkmoot", 3, KEYS), Load(target="all"))}),
     "get-leader": against_etcd(Load("get")),
@@ -116,7 +131,7 @@ TRIALS = ("failover", "restart", "steady", "killed", "mixed_killed", "pbft_views
           "quorum_failover", "quorum_catch_up", "backup", "cold")
 
 # These works run first and in this order, so that each finds the warm clusters of the one before.
-SHARING = ("put", "many", "one", "get-leader", "get-follower", "large", "spread", "session", "failover",
+SHARING = ("put", "many", "one", "get-leader", "get-follower", *GRPC, "large", "spread", "session", "failover",
            "pbft", "pbft-one", "pbft_views", "pbft_failover",
            "mixed", "quorum", "quorum-spread", "increments", "mixed_killed", "quorum_failover", *BUNDLES)
 
@@ -127,11 +142,22 @@ ENGINES = ("mixed", "mixed-p95", "mixed-killed", "quorum", "quorum-p95", "increm
 
 # The rows of the README's chart: what each is called there, and its peer.
 README = {
-    "put": ("Durable writes per second", "etcd"),
-    "put-p99": ("99th percentile of their latency", "etcd"),
-    "get-leader": ("Linearizable reads per second", "etcd"),
-    "large": ("Writes of 64 KiB per second", "etcd"),
-    "one": ("Latency of one writer", "etcd"),
+    "jetcd-put": ("Java client: writes, 64 open", "etcd, jetcd"),
+    "jetcd-many": ("Java client: writes, 1 024 open", "etcd, jetcd"),
+    "jetcd-get": ("Java client: reads, 64 open", "etcd, jetcd"),
+    "jetcd-one": ("Java client: one writer", "etcd, jetcd"),
+    "jetcd-p99": ("Java client: p99 at 2 500 writes/s", "etcd, jetcd"),
+    "jetcd-p999": ("Java client: p99.9 at that rate", "etcd, jetcd"),
+    "grpc-put": ("HTTP: writes, 64 open", "etcd, gRPC"),
+    "grpc-get": ("HTTP: reads, 64 open", "etcd, gRPC"),
+    "grpc-one": ("HTTP: one writer", "etcd, gRPC"),
+    "grpc-p99": ("HTTP: p99 at 2 500 writes/s", "etcd, gRPC"),
+    "grpc-p999": ("HTTP: p99.9 at that rate", "etcd, gRPC"),
+    "put": ("HTTP: writes, 64 open", "etcd, JSON"),
+    "put-p99": ("HTTP: p99 of these writes", "etcd, JSON"),
+    "get-leader": ("HTTP: reads, 64 open", "etcd, JSON"),
+    "large": ("HTTP: writes of 64 KiB", "etcd, JSON"),
+    "one": ("HTTP: median latency of one writer", "etcd, JSON"),
     "memory": ("Memory of a node, MiB", "etcd"),
     "failover": ("Pause after the leader is killed, ms", "etcd"),
     "backup": ("Backup of 1 GiB, s", "etcd"),
@@ -230,6 +256,19 @@ def outage(record: Record) -> Any:
 
 
 ROWS = [
+    Row("jetcd-put", "puts/s of the Java client with 64 calls open, compared with jetcd", "jetcd-put", rps, 2, 3,
+        more=True),
+    Row("jetcd-many", "the same with 1 024 calls open", "jetcd-many", rps, 2.4, 3.5, more=True),
+    Row("jetcd-get", "the same for linearizable gets/s with 64 calls open", "jetcd-get", rps, 4.5, 6, more=True),
+    Row("jetcd-one", "the same for puts/s with one call open", "jetcd-one", rps, None, 1, more=True),
+    Row("jetcd-p99", "99th percentile latency of 2 500 such puts a second, ms", "jetcd-paced", field("p99_ms"),
+        None, 1),
+    Row("jetcd-p999", "their 99.9th percentile, ms", "jetcd-paced", field("p999_ms"), None, 1),
+    Row("grpc-put", "HTTP puts/s with 64 calls open, compared with gRPC", "grpc-put", rps, 0.75, 1, more=True),
+    Row("grpc-get", "the same for linearizable gets/s", "grpc-get", rps, 1.3, 2, more=True),
+    Row("grpc-one", "the same for puts/s with one call open", "grpc-one", rps, 0.55, 1, more=True),
+    Row("grpc-p99", "99th percentile latency of 2 500 such puts a second, ms", "grpc-paced", field("p99_ms"), None, 1),
+    Row("grpc-p999", "their 99.9th percentile, ms", "grpc-paced", field("p999_ms"), None, 1),
     Row("put", "puts/s at the leader", "put", rps, None, 2.8, more=True),
     Row("put-p99", "99th percentile latency of these puts, ms", "put", field("p99_ms"), 0.9, 0.5),
     Row("put-cpu", "CPU seconds per 1000 of these puts, all servers", "put", field("cpu_s_per_1000"), 0.33, 0.28),

@@ -319,7 +319,7 @@ class Asking(unittest.TestCase):
         return said.getvalue()
 
     def test_what_cannot_be_asked_is_told(self):
-        self.assertIn("there are put", self.refused("nonsense"))
+        self.assertIn("there are jetcd-put", self.refused("nonsense"))
         self.assertIn("--pairs is at least 1", self.refused("--pairs", "0"))
         self.assertIn("whole", self.refused("--publish", "--quick"))
 
