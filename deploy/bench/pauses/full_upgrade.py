@@ -59,18 +59,21 @@ def limits(cluster: SteadyCluster) -> dict[str, float]:
     return {share: float(limit) for share, limit in found if share != "work"}
 
 
-def load_until(cluster: SteadyCluster, load: Load, ended: Event) -> tuple[int, int]:
-    answers = failed = 0
+def load_until(cluster: SteadyCluster, load: Load, ended: Event) -> str:
+    """Returns what became of the puts."""
+    answers = failed = silent = 0
     while not ended.is_set():
-        said = load.run(cluster, ROUND_SECONDS)
-        answers, failed = answers + said["answers"], failed + said["not2xx"]
-    return answers - failed, failed
+        try:
+            said = load.run(cluster, ROUND_SECONDS)
+            answers, failed = answers + said["answers"], failed + said["not2xx"]
+        except systems.NoAnswer:
+            silent += 1
+    return f"{answers - failed} large puts, {failed} failed, {silent} rounds of {ROUND_SECONDS} s without an answer"
 
 
-def upgrade(cluster: SteadyCluster, options: argparse.Namespace) -> tuple[int, int]:
-    """Returns how many large puts have succeeded and failed, until a warm-up after the last restart."""
+def upgrade(cluster: SteadyCluster, options: argparse.Namespace) -> str:
+    """The load goes on for a warm-up after the last restart. Returns what became of its puts."""
     ended = Event()
-    LARGE.run(cluster, ROUND_SECONDS)
     cluster.launcher = options.checkout.resolve() / "deploy/moot"
     with ThreadPoolExecutor(1) as thread:
         puts = thread.submit(load_until, cluster, LARGE, ended)
@@ -98,7 +101,7 @@ def run(options: argparse.Namespace, running: Running) -> bool:
     keyspaces = fill_with_copies(cluster)
     copies = sum(len(cluster.leaders(name)) for name in keyspaces)
     before = limits(cluster)
-    done, failed = upgrade(cluster, options)
+    puts = upgrade(cluster, options)
     if len(cluster.living()) < cluster.nodes:
         print(f"full-upgrade: only {len(cluster.living())} nodes live")
         return False
@@ -106,9 +109,11 @@ def run(options: argparse.Namespace, running: Running) -> bool:
         await_serving(cluster, name)
     unread = sum(cluster.get(0, f"/v1/keyspaces/counters/keys/r{number}?r=all")[0] != 200
                  for number in range(registers))
+    served = LARGE.run(cluster, ROUND_SECONDS)
+    full = sum(each.is_full for each in cluster.take_collections())
     after = limits(cluster)
     smaller = [share for share, limit in before.items() if after[share] < limit]
     print(f"full-upgrade: {copies} idle partitions serve; {unread} of {registers} registers cannot be read; "
-          f"{len(smaller)} of {len(before)} shares are smaller; {done} large puts, {failed} failed; "
+          f"{len(smaller)} of {len(before)} shares are smaller; {puts}; {full} full collections; "
           f"{cluster.highest_resident_mib():.0f} MiB", flush=True)
-    return bool(before) and not unread and not smaller
+    return bool(before) and served["answers"] > served["not2xx"] and not unread and not smaller
