@@ -55,7 +55,7 @@ class Case:
                     cluster.take_collections(), cluster.highest_resident_mib())
 
     def meets_gate(self, seen: Seen) -> bool:
-        return self.most_elections is None or seen.elections <= self.most_elections
+        return not seen.failed and (self.most_elections is None or seen.elections <= self.most_elections)
 
 
 def partitions(keyspace: str, count: int, **settings: str) -> Callable[[SteadyCluster], None]:

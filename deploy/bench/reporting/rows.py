@@ -131,7 +131,7 @@ TRIALS = ("failover", "restart", "steady", "killed", "mixed_killed", "pbft_views
           "quorum_failover", "quorum_catch_up", "backup", "cold")
 
 # These works run first and in this order, so that each finds the warm clusters of the one before.
-SHARING = ("put", "many", "one", "get-leader", "get-follower", *GRPC, "large", "spread", "session", "failover",
+SHARING = ("put", "many", "one", "get-leader", "get-follower", "large", "spread", "session", "failover", *GRPC,
            "pbft", "pbft-one", "pbft_views", "pbft_failover",
            "mixed", "quorum", "quorum-spread", "increments", "mixed_killed", "quorum_failover", *BUNDLES)
 

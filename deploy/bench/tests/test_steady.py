@@ -1,4 +1,5 @@
 """The table of `steady`, and its load of C against a server of the test."""
+import dataclasses
 import http.server
 import json
 import shutil
@@ -34,8 +35,10 @@ class Table(unittest.TestCase):
         seen = steady_cases.Case(load, lambda _: None).run(cluster, 1, 10)
 
         self.assertEqual(seen.row("small"), "| small | 100 | 10 | 1 | 5 | 70 | 40 | 1 | 1 | 180 | 480 |")
-        self.assertFalse(steady_cases.CASES["small"].meets_gate(seen))
-        self.assertTrue(steady_cases.CASES["large"].meets_gate(seen))
+        self.assertFalse(steady_cases.CASES["large"].meets_gate(seen))
+        without_failures = dataclasses.replace(seen, failed=0)
+        self.assertFalse(steady_cases.CASES["small"].meets_gate(without_failures))
+        self.assertTrue(steady_cases.CASES["large"].meets_gate(without_failures))
 
 
 class RefusesOneKey(http.server.BaseHTTPRequestHandler):

@@ -304,5 +304,6 @@ int main(int count, char **words) {
   counts_until = is_paced ? INT64_MAX : end;
   if (is_paced) keep_pace(calls, seconds, start);
   else keep_open(calls, end);
+  if (micros() - last_success > longest_pause) longest_pause = micros() - last_success;
   report();
 }

@@ -23,6 +23,8 @@ public record Resources(
   /** Work in progress takes heap, so a small node stays small on a machine with many cores. */
   private static final long HEAP_PER_CORE = 64 * MIB;
 
+  private static final String SHARES_MIB = "moot.shares.mib";
+  private static final int LEAST_SHARES_MIB = 128;
   private static final int CORES_OF_A_SMALL_NODE = 8;
   private static final int MOST_THREADS = 1024;
   private static final long MOST_BYTES = 1L << 40;
@@ -41,8 +43,17 @@ public record Resources(
   /** The launcher enlarges the young generation, which is no room for lasting data. */
   public static HeapShares heapOfThisJvm() {
     long all = Runtime.getRuntime().maxMemory();
-    Long mib = Long.getLong("moot.shares.mib");
-    return new HeapShares(mib == null ? all : Math.min(all, mib * MIB));
+    String mib = System.getProperty(SHARES_MIB);
+    return new HeapShares(mib == null ? all : Math.min(all, sharedBytes(mib)));
+  }
+
+  static long sharedBytes(String mib) {
+    if (!mib.matches("[0-9]{1,9}") || Long.parseLong(mib) < LEAST_SHARES_MIB)
+      throw new RefusedSetting(
+          SHARES_MIB,
+          mib,
+          "allowed is a number of MiB without a unit, at least " + LEAST_SHARES_MIB);
+    return Long.parseLong(mib) * MIB;
   }
 
   public HeapShares heap() {

@@ -53,4 +53,13 @@ class ResourcesTest {
         .isInstanceOf(RefusedSetting.class)
         .hasMessageContainingAll("resources.write-buffer-bytes", "auto, or a size from 4 MiB");
   }
+
+  @Test
+  void theSizeOfTheSharesIsANumberOfMib() {
+    assertThat(Resources.sharedBytes("248")).isEqualTo(248L << 20);
+    for (String mistake : new String[] {"248m", "0", "", "-248"})
+      assertThatThrownBy(() -> Resources.sharedBytes(mistake))
+          .isInstanceOf(RefusedSetting.class)
+          .hasMessageContaining("without a unit");
+  }
 }

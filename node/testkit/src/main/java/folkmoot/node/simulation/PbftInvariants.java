@@ -98,7 +98,12 @@ final class PbftInvariants implements PbftObserver {
   @Override
   public void opened(String self, List<LogRecord> records, long sequence, boolean isWhole) {
     PbftMemberLog own = logs.computeIfAbsent(self, joining -> new PbftMemberLog());
-    if (isWhole && isCorrect(self))
+    // The copy of a joining node is deleted if its exchange is cancelled, and it may join again.
+    boolean isNewCopy =
+        !members.contains(self)
+            && sequence == 0
+            && records.stream().allMatch(LogRecord.EpochEntered.class::isInstance);
+    if (isWhole && !isNewCopy && isCorrect(self))
       own.firstLost(new ReopenedPbftLog(records, sequence))
           .ifPresent(
               lost -> log.check(false, "log: %s starts again without its durable %s", self, lost));

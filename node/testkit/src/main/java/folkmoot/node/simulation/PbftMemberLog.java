@@ -6,6 +6,7 @@ import folkmoot.protocol.pbft.LogRecord;
 import folkmoot.protocol.pbft.PbftMessage.Commit;
 import folkmoot.protocol.pbft.PbftMessage.Prepare;
 import folkmoot.protocol.pbft.PbftMessage.ViewChange;
+import folkmoot.protocol.pbft.Signed;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -62,9 +63,8 @@ final class PbftMemberLog {
 
   private void keep(LogRecord record) {
     durable.add(record);
-    if (record instanceof LogRecord.Accepted next) {
-      accepted.add(next.proposal().message());
-    } else if (record instanceof LogRecord.Prepared next) {
+    accepted.addAll(proposalsOf(record));
+    if (record instanceof LogRecord.Prepared next) {
       Prepare message = next.proof().message();
       prepared.add(message);
       highest.merge(message.sequence(), message.view(), Math::max);
@@ -74,9 +74,6 @@ final class PbftMemberLog {
       left.add(next.view());
     } else if (record instanceof LogRecord.ViewEntered next) {
       entered.add(next.view());
-      next.newView()
-          .ifPresent(
-              begun -> begun.message().prepares().forEach(each -> accepted.add(each.message())));
     } else if (record instanceof LogRecord.Stable next) {
       stable = Math.max(stable, next.proof().message().sequence());
     }
@@ -113,10 +110,16 @@ final class PbftMemberLog {
   boolean isKnown(Prepare proposal) {
     return accepted.contains(proposal)
         || pending.stream()
-            .anyMatch(
-                each ->
-                    each.record() instanceof LogRecord.Accepted next
-                        && next.proposal().message().equals(proposal));
+            .flatMap(each -> proposalsOf(each.record()).stream())
+            .anyMatch(proposal::equals);
+  }
+
+  /** A member accepts the proposals of a NEW-VIEW by entering its view. */
+  private static List<Prepare> proposalsOf(LogRecord record) {
+    if (record instanceof LogRecord.Accepted next) return List.of(next.proposal().message());
+    if (!(record instanceof LogRecord.ViewEntered next) || next.newView().isEmpty())
+      return List.of();
+    return next.newView().get().message().prepares().stream().map(Signed::message).toList();
   }
 
   /** The latest checkpoint that the member knows to be stable. */

@@ -66,6 +66,16 @@ class PbftSimulationTest {
     assertThat(viewChanges).isGreaterThan(SEEDS / 5);
   }
 
+  /**
+   * A restatement repeats the proposals of a NEW-VIEW that is not durable yet, and a node joins
+   * again with a new copy. The judge took both for mistakes.
+   */
+  @Test
+  void aLogMayRepeatOldProposalsAndThatOfAJoiningNodeMayBeDeleted() {
+    assertThat(PbftSimulation.runWithRestarts(52, BUSY).violations()).isEmpty();
+    assertThat(PbftSimulation.run(54, PbftSimulation.Plan.usual()).violations()).isEmpty();
+  }
+
   /** A fault that never comes about tests nothing. */
   @Test
   void everyKindOfFaultComesAbout() {
