@@ -27,13 +27,14 @@ def path(cluster: systems.Cluster, load: Load) -> tuple[object, ...]:
 def warm_up(cluster: systems.Cluster, load: Load, seconds: int, settle: int = SETTLE, rounds: int = MOST_ROUNDS) -> int:
     """
     A kind of load that is new to the cluster runs for `seconds`, and then in rounds of a sixth of that until the
-    compilers are quiet. Any other runs only for `settle` seconds. A server without a compiler gets one round.
+    compilers are quiet. Any other runs only for `settle` seconds. A server without a compiler gets one round,
+    unless its client is of Java.
     Returns the share of the compilers in the last round, in %.
     """
     taken = path(cluster, load)
     if taken in cluster.warm_paths:
         seconds = min(seconds, settle)
-    elif not cluster.compiles:
+    elif not cluster.compiles and not load.java:
         seconds = max(seconds // 6, 1)
     say(f"warming up {cluster.name} for {seconds} s")
     unmeasured(cluster, load, seconds)
