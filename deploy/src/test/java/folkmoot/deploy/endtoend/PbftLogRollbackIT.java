@@ -50,6 +50,7 @@ class PbftLogRollbackIT {
 
     nodes.forEach(RawNode::kill);
     nodes.forEach(node -> node.startRelease(previous, Map.of()));
+    for (RawNode node : nodes) Poll.until(node::toString, node::isReady);
 
     put(port, PUTS);
     for (int key = PUTS; key >= 0; key -= 16) {
