@@ -166,7 +166,12 @@ final class ActiveReplica
     timers.startTimerWithFixedDelay(new PbftReplica.Tick(), TICK);
     dependencies
         .observer()
-        .opened(parts.self(), promises.records(), executor.sent(), !lostLog.isSilent());
+        .opened(
+            parts.self(),
+            dependencies.storage(),
+            promises.records(),
+            executor.sent(),
+            !lostLog.isSilent());
     MessageVerifier.listen(context, dependencies, parts);
     takeUp();
     executed(executor.last().sequence(), Hash.ofDigest(executor.last().history()));

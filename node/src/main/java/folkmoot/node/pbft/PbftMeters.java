@@ -68,7 +68,8 @@ public final class PbftMeters implements PbftObserver {
   }
 
   @Override
-  public void opened(String self, List<LogRecord> records, long sequence, boolean isWhole) {
+  public void opened(
+      String self, String storage, List<LogRecord> records, long sequence, boolean isWhole) {
     executed = sequence;
     // The gauge outlives the replica, and each epoch begins with view 0.
     viewGauge.set(view);

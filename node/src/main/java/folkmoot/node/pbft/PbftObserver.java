@@ -15,11 +15,13 @@ public interface PbftObserver {
   /**
    * A replica has read its disk.
    *
+   * @param storage the name of its log; a node that joins again has another one
    * @param records that say all that its log says
    * @param sequence of the last batch in its state
    * @param isWhole false if it has lost a part of its log
    */
-  default void opened(String self, List<LogRecord> records, long sequence, boolean isWhole) {}
+  default void opened(
+      String self, String storage, List<LogRecord> records, long sequence, boolean isWhole) {}
 
   /**
    * A replica has given these records to its journal.

@@ -82,7 +82,7 @@ class PbftMetersTest {
 
   @Test
   void theFirstViewIsNoChange() {
-    meters.opened(SELF, List.of(), 0, true);
+    meters.opened(SELF, "log", List.of(), 0, true);
     writes(entered(0));
     assertThat(value("view")).isZero();
     assertThat(value("view_changes_total")).isZero();
@@ -103,7 +103,7 @@ class PbftMetersTest {
 
   @Test
   void whatTheLogSaysAtTheStartIsNotCountedAgain() {
-    meters.opened(SELF, List.of(entered(3)), 70, true);
+    meters.opened(SELF, "log", List.of(entered(3)), 70, true);
     executes(70);
     writes(entered(3));
     assertThat(value("view")).isEqualTo(3);

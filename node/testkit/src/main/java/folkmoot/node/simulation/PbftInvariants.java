@@ -58,6 +58,9 @@ final class PbftInvariants implements PbftObserver {
   private final Set<Said> signed = new HashSet<>();
   private final SortedMap<String, PbftMemberLog> logs = new TreeMap<>();
 
+  /** The log that each node has opened last. */
+  private final Map<String, String> storages = new HashMap<>();
+
   /** By view: the members that have said that they leave it. */
   private final TreeMap<Long, Set<String>> suspecting = new TreeMap<>();
 
@@ -96,14 +99,17 @@ final class PbftInvariants implements PbftObserver {
   }
 
   @Override
-  public void opened(String self, List<LogRecord> records, long sequence, boolean isWhole) {
+  public void opened(
+      String self, String storage, List<LogRecord> records, long sequence, boolean isWhole) {
     PbftMemberLog own = logs.computeIfAbsent(self, joining -> new PbftMemberLog());
-    // The copy of a joining node is deleted if its exchange is cancelled, and it may join again.
+    // The copy of a joining node is deleted if its exchange is cancelled. An old catalog opens it
+    // again.
     boolean isNewCopy =
         !members.contains(self)
             && sequence == 0
             && records.stream().allMatch(LogRecord.EpochEntered.class::isInstance);
-    if (isWhole && !isNewCopy && isCorrect(self))
+    boolean isSameLog = storage.equals(storages.put(self, storage));
+    if (isSameLog && isWhole && !isNewCopy && isCorrect(self))
       own.firstLost(new ReopenedPbftLog(records, sequence))
           .ifPresent(
               lost -> log.check(false, "log: %s starts again without its durable %s", self, lost));

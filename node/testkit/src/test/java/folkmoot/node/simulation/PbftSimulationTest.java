@@ -73,7 +73,8 @@ class PbftSimulationTest {
   @Test
   void aLogMayRepeatOldProposalsAndThatOfAJoiningNodeMayBeDeleted() {
     assertThat(PbftSimulation.runWithRestarts(52, BUSY).violations()).isEmpty();
-    assertThat(PbftSimulation.run(54, PbftSimulation.Plan.usual()).violations()).isEmpty();
+    for (long seed : new long[] {54, 56})
+      assertThat(PbftSimulation.run(seed, PbftSimulation.Plan.usual()).violations()).isEmpty();
   }
 
   /** A fault that never comes about tests nothing. */
