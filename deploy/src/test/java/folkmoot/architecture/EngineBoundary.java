@@ -43,6 +43,7 @@ final class EngineBoundary {
           "stateMachine",
           "writeLoad",
           "pbftKeptBytes",
+          "pbftSpareLogBytes",
           "quorumPartBytes");
 
   /** The CRDT engine follows the membership of the Pekko Cluster. */
