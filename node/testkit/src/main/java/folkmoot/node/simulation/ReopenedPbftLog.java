@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** What a member of a PBFT group finds on its disk when it starts again. */
+/** Holds the records that a member of a PBFT group reads from its log after a restart. */
 final class ReopenedPbftLog {
   private record Batch(long sequence, Hash digest) {}
 
