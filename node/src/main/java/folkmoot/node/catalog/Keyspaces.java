@@ -213,7 +213,8 @@ public final class Keyspaces {
     this.disks =
         new DiskWatch(dependencies.repair().rule(), dependencies.self(), dependencies.presence());
     this.repairs = new Repairs(context, dependencies, disks, background);
-    this.silentMoves = new SilentMoves(context.getSelf(), dependencies.store());
+    this.silentMoves =
+        new SilentMoves(context.getSelf(), dependencies.store(), dependencies.keyspaces().types());
     this.splitters = new Splitters(context, dependencies.store());
   }
 

@@ -4,6 +4,7 @@ import folkmoot.gateway.client.StoreClient;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.engine.EngineTypes;
 import folkmoot.protocol.engine.raft.RaftStrategy;
 import folkmoot.protocol.raft.LogStatus;
 import java.time.Duration;
@@ -33,6 +34,7 @@ final class SilentMoves {
 
   private final ActorRef<Keyspaces.Command> self;
   private final StoreClient store;
+  private final EngineTypes types;
 
   /** These copies are damaged, and hear no leader. */
   private final Set<Copy> stranded = new HashSet<>();
@@ -40,9 +42,10 @@ final class SilentMoves {
   private Map<String, Duration> nextQuestions = new HashMap<>();
   private boolean leads;
 
-  SilentMoves(ActorRef<Keyspaces.Command> self, StoreClient store) {
+  SilentMoves(ActorRef<Keyspaces.Command> self, StoreClient store, EngineTypes types) {
     this.self = self;
     this.store = store;
+    this.types = types;
   }
 
   void setLeader(boolean isLeader) {
@@ -54,7 +57,7 @@ final class SilentMoves {
     Map<String, Duration> before = nextQuestions;
     nextQuestions = new HashMap<>();
     for (Keyspace keyspace : catalog.keyspaces().values()) {
-      if (!leads || !keyspace.settings().strategy().equals(RaftStrategy.RAFT.strategy())) continue;
+      if (!leads || types.of(keyspace).filter(RaftStrategy.class::isInstance).isEmpty()) continue;
       for (Keyspace.Group group : keyspace.groups()) {
         if (group.move().isEmpty()) continue;
         Duration due = before.getOrDefault(group.id(), now.plus(PAUSE));

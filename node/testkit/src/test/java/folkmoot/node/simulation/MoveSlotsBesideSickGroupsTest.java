@@ -12,6 +12,7 @@ import folkmoot.protocol.catalog.KeyspaceContent;
 import folkmoot.protocol.catalog.KeyspaceSettings;
 import folkmoot.protocol.client.CatalogRequest;
 import folkmoot.protocol.client.Forwarded;
+import folkmoot.protocol.engine.raft.RaftStrategy;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -23,6 +24,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Three groups move from the same nodes, which have slots for two. The leader of the catalog has no
@@ -50,7 +53,6 @@ class MoveSlotsBesideSickGroupsTest {
   void start() {
     cluster.found();
     others = cluster.nodes().filter(node -> node != cluster.catalogLeader()).boxed().toList();
-    cluster.create(3, KeyspaceContent.KEYS, ids(0, 1, 2));
   }
 
   @AfterEach
@@ -59,8 +61,11 @@ class MoveSlotsBesideSickGroupsTest {
   }
 
   /** Seed 22211 has shown this. */
-  @Test
-  void movesOfGroupsThatADamagedLogLeavesWithoutAMajorityHoldUpNoOther() {
+  @ParameterizedTest
+  @EnumSource(names = {"RAFT", "PRIMARY_REPLICA"})
+  void movesOfGroupsThatADamagedLogLeavesWithoutAMajorityHoldUpNoOther(RaftStrategy strategy) {
+    cluster.strategy = strategy;
+    cluster.create(3, KeyspaceContent.KEYS, ids(0, 1, 2));
     KeyspaceSettings settings = new KeyspaceSettings("raft", 1, 1, ids(1));
     cluster.ask(
         cluster.catalogLeader(), to -> new CatalogRequest.Create("lone", settings, TIMEOUT, to));
@@ -81,6 +86,7 @@ class MoveSlotsBesideSickGroupsTest {
 
   @Test
   void movesOfGroupsThatAreTooBusyToAnswerKeepTheirSlots() {
+    cluster.create(3, KeyspaceContent.KEYS, ids(0, 1, 2));
     for (int partition = 0; partition < 3; partition++)
       cluster.deafen(others.get(3), cluster.group(partition));
     answers = false;

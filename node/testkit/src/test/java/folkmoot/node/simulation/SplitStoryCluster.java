@@ -44,6 +44,7 @@ import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.client.WriteConcern;
 import folkmoot.protocol.data.ScanRange;
+import folkmoot.protocol.engine.raft.RaftStrategy;
 import folkmoot.protocol.entity.EntityRules;
 import folkmoot.protocol.once.Digest;
 import folkmoot.protocol.once.Keeping;
@@ -100,6 +101,9 @@ class SplitStoryCluster extends SimulatedCluster {
   /** All nodes expect a long pause of the garbage collector. */
   boolean warnsOfPauses;
 
+  /** The keyspace is created with this strategy. */
+  RaftStrategy strategy = RaftStrategy.RAFT;
+
   Consumer<Transport.Send> onSend = send -> {};
 
   private final NodeRules rules;
@@ -141,7 +145,7 @@ class SplitStoryCluster extends SimulatedCluster {
   void create(int partitions, KeyspaceContent content, Set<String> nodeIds) {
     KeyspaceSettings settings =
         new KeyspaceSettings(
-            "raft",
+            strategy.strategy(),
             3,
             partitions,
             new TreeSet<>(nodeIds),
