@@ -146,7 +146,7 @@ public final class HeartbeatTable implements PeerLiveness {
     lists.beat(number, gap, gap > usualGapNanos, other -> isOlder(answeredNanos(other), 1));
     beatNanos = now;
     roundTrips.onBeat(now);
-    if (!lists.isEmpty() && isPauseNear.getAsBoolean()) warned = number;
+    if (isPauseNear.getAsBoolean()) warned = number;
     return number;
   }
 

@@ -77,6 +77,11 @@ public final class ReplicaLists {
     return received.getOrDefault(disk, NOTHING_RECEIVED).mayPause();
   }
 
+  /** Returns true if the latest heartbeat from the node with this disk names a list. */
+  public boolean hasList(Voter disk) {
+    return received.getOrDefault(disk, NOTHING_RECEIVED).heardVersion() != 0;
+  }
+
   /**
    * Returns when the last heartbeat came whose list had this id, if that list has just been
    * replaced.
@@ -91,10 +96,6 @@ public final class ReplicaLists {
   void forget(Voter disk) {
     hasNews |= received.remove(disk) != null;
     former.remove(disk);
-  }
-
-  boolean isEmpty() {
-    return sent.isEmpty();
   }
 
   /**
@@ -130,7 +131,7 @@ public final class ReplicaLists {
   Optional<NodeHeartbeat.Replicas> partFor(Voter receiver, boolean isHeard, boolean mayPause) {
     Sent own = sent.getOrDefault(receiver, NOTHING_SENT);
     Received theirs = received.getOrDefault(receiver, NOTHING_RECEIVED);
-    if (own.version() == 0 && theirs.storedVersion() == 0) return Optional.empty();
+    if (own.version() == 0 && theirs.storedVersion() == 0 && !mayPause) return Optional.empty();
     boolean sendsIds = isHeard && theirs.known() != own.version();
     return Optional.of(
         new NodeHeartbeat.Replicas(

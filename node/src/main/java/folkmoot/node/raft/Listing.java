@@ -132,12 +132,17 @@ final class Listing implements ReplicaLists.Member {
 
   /** Returns how much longer this leader, which may be the replica itself, may be silent now. */
   Duration graceForPauseOf(Voter leader) {
-    if (!isOn) return Duration.ZERO;
+    if (table.isEmpty()) return Duration.ZERO;
     boolean hasWarned =
-        leader.equals(replica.self())
-            ? table.orElseThrow().hasWarnedOfPause()
-            : isListed(leader) && table.orElseThrow().lists().mayPause(leader.disk());
+        leader.equals(replica.self()) ? table.get().hasWarnedOfPause() : hasWarnedFor(leader);
     return rule.graceForPause(hasWarned, replica.settings().timing().checkQuorum());
+  }
+
+  /** A node that lists its replicas warns only for these. One with few replicas has no list. */
+  private boolean hasWarnedFor(Voter leader) {
+    ReplicaLists lists = table.orElseThrow().lists();
+    return lists.mayPause(leader.disk())
+        && (isOn ? isListed(leader) : !lists.hasList(leader.disk()));
   }
 
   /** Returns the longest time in which the node has not run since the last call. */

@@ -93,7 +93,7 @@ public interface RestRule {
     return Math.max(ofReplica, ofNode);
   }
 
-  /** Returns how much longer a listed leader may be silent, if its node has warned of a pause. */
+  /** Returns how much longer a leader may be silent, if its node has warned of a pause. */
   @Internal
   default Duration graceForPause(boolean hasWarned, Duration checkQuorum) {
     return hasWarned ? checkQuorum : Duration.ZERO;

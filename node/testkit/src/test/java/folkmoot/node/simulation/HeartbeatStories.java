@@ -243,6 +243,12 @@ final class HeartbeatStories {
     return frozenNode(cluster);
   }
 
+  static long warnedKill(ManyGroupsCluster cluster) {
+    cluster.warnsOfPauses = true;
+    cluster.pass(100);
+    return killedNode(cluster);
+  }
+
   static long followerBehind(ManyGroupsCluster cluster) {
     int leader = cluster.leader();
     int follower = cluster.follower(1);

@@ -16,7 +16,7 @@ import java.util.function.ToLongFunction;
  */
 enum HeartbeatStory {
   KILLED_NODE(HeartbeatStories::killedNode, 120, 180, 120),
-  FROZEN_NODE(HeartbeatStories::frozenNode, 500, 1900, 400),
+  FROZEN_NODE(HeartbeatStories::frozenNode, 500, 1900, 400, 400),
   FREEZE_IN_A_GAP(HeartbeatStories::freezeInAGap, -1, 400, -1),
   LOAD_AFTER_A_REST(HeartbeatStories::loadAfterARest, 900, 900, -1),
   WRITE_AFTER_A_FREEZE(HeartbeatStories::writeAfterAFreeze, 300, 1800, 300),
@@ -37,8 +37,9 @@ enum HeartbeatStory {
   LOST_COMMIT(HeartbeatStories::lostCommit, 1000, 1000, 300),
   LOST_LAST_HEARTBEAT(HeartbeatStories::lostLastHeartbeat, 1010, 1010, -1),
   FOLLOWER_BEHIND(HeartbeatStories::followerBehind, 350, 350, 200),
-  WARNED_PAUSE(HeartbeatStories::warnedPause, 0, -1, 0),
-  WARNED_FREEZE(HeartbeatStories::warnedFreeze, -1, -1, 1000),
+  WARNED_PAUSE(HeartbeatStories::warnedPause, 0, -1, 0, 0),
+  WARNED_FREEZE(HeartbeatStories::warnedFreeze, -1, -1, 1000, 1000),
+  WARNED_KILL(HeartbeatStories::warnedKill, -1, -1, 120, 120),
   PAUSED_LEADER(HeartbeatStories::pausedLeader, 1, 1, 1),
   EXPIRY(HeartbeatStories::expiry, 100, 100, 350),
   FULL_DISK(HeartbeatStories::fullDisk, 50, 400, 350),
@@ -54,12 +55,19 @@ enum HeartbeatStory {
   private final int someRest;
   private final int manyRest;
   private final int busy;
+  private final int few;
 
   HeartbeatStory(ToLongFunction<ManyGroupsCluster> script, int someRest, int manyRest, int busy) {
+    this(script, someRest, manyRest, busy, -1);
+  }
+
+  HeartbeatStory(
+      ToLongFunction<ManyGroupsCluster> script, int someRest, int manyRest, int busy, int few) {
     this.script = script;
     this.someRest = someRest;
     this.manyRest = manyRest;
     this.busy = busy;
+    this.few = few;
   }
 
   int limitIn(Scene scene) {
@@ -67,6 +75,7 @@ enum HeartbeatStory {
       case SOME_REST -> someRest;
       case MANY_REST -> manyRest;
       case BUSY -> busy;
+      case FEW -> few;
     };
   }
 

@@ -35,7 +35,9 @@ final class ManyGroupsCluster extends SplitStoryCluster {
     /** The nodes list their replicas, but resting groups have no grace. */
     SOME_REST(12),
     MANY_REST(54),
-    BUSY(18);
+    BUSY(18),
+    /** The nodes have too few replicas to list them, and all get writes. */
+    FEW(3);
 
     final int partitions;
 
@@ -101,7 +103,7 @@ final class ManyGroupsCluster extends SplitStoryCluster {
   void begin() {
     found();
     create(scene.partitions, KeyspaceContent.KEYS, Set.of("node-1", "node-2", "node-3"));
-    if (scene == Scene.BUSY) keepWriting(0);
+    if (scene == Scene.BUSY || scene == Scene.FEW) keepWriting(0);
     settle();
     preVotes = 0;
   }
