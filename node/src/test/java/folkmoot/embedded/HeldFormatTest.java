@@ -153,6 +153,18 @@ class HeldFormatTest {
     }
   }
 
+  @Test
+  void manyWritesWithIdempotencyKeysRaiseTheFormatButAFewDoNot(@TempDir Path folder) {
+    try (EmbeddedNode free = Nodes.ready(folder, "")) {
+      for (int key = 1; key <= 8192; key++) {
+        if (key == 8192) assertThat(format(free).get("inUse").asInt()).isLessThan(20);
+        // It is refused, and so waits for no sync.
+        Nodes.send(free, "PUT", "/key/k?w=none", "1", "Idempotency-Key", "key-" + key);
+      }
+      Poll.until("format 20", () -> format(free).get("inUse").asInt() == 20);
+    }
+  }
+
   /** Only a put that asks for no echo raises the format. */
   @Test
   void withoutAHoldALargePutOfTheEmbeddedClientRaisesTheFormat(@TempDir Path folder) {

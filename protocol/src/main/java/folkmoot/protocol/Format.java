@@ -107,7 +107,9 @@ public enum Format {
   /** A restore or a recovery of streams skips positions, and a restore remembers splits. */
   SKIPPED_POSITIONS(19),
   /** The heartbeat of a node lists its replicas. No stored data depends on it. */
-  LISTED_REPLICAS(19);
+  LISTED_REPLICAS(19),
+  /** A write deletes only a few of the idempotency keys that have expired. */
+  GRADUAL_EXPIRY(20);
 
   private final int level;
 

@@ -17,7 +17,7 @@ public record Release(String name, int level) {
   public static final int FIRST_LEVEL = 1;
 
   /** The level of this version. {@link Format} lists what each level adds. */
-  public static final int LEVEL = 19;
+  public static final int LEVEL = 20;
 
   /** This version. Classes that are in no jar have no name of a build. */
   public static final Release CURRENT =

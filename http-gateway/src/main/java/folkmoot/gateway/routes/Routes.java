@@ -43,6 +43,9 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** Chooses the class that answers a request, by its route. */
 final class Routes {
+  /** By this weight, 8 192 keys raise the format. One write deletes so many in about 16 ms. */
+  private static final int BYTES_OF_A_KEY = 512;
+
   private final Responses responses;
   private final FormatGate gate;
   private final Duration defaultTimeout;
@@ -124,6 +127,8 @@ final class Routes {
   /** Answers a request, or refuses it. */
   CompletionStage<HttpResponse> serve(RequestInfo request, Body body) throws BadRequest {
     body.requireArrived();
+    if (request.writes() && (body instanceof Body.Calls || request.idempotencyKey().isPresent()))
+      gate.preferToSave(Format.GRADUAL_EXPIRY, BYTES_OF_A_KEY);
     return hasStamp(request, body) || isTracedCommand(request)
         ? gate.preferBriefly(Format.STAMPS, request, passed -> serveWithAge(passed, body))
         : serveWithAge(request, body);

@@ -196,12 +196,15 @@ final class IdempotencyKeys {
       long logTime,
       StateBatch records,
       Supplier<Outcome> change) {
-    while (remembered() > 0 && !rule.isRemembered(oldest(records).untilMillis(), logTime))
-      forgetOldest(records);
+    forgetExpired(keyed.keeping().mostExpiries(), logTime, records);
     byte[] key = RecordLayout.idempotencyKey(keyed.name());
     long stamp = keyed.stamp().orElse(0L);
-    Optional<Answered> known =
-        records.value(key).map(RecordLayout::versioned).map(IdempotencyKeys::decode);
+    Optional<Answered> known = stored(key, records);
+    if (known.isPresent() && !rule.isRemembered(known.get().untilMillis(), logTime)) {
+      // Else each expired key that is used again would be searched in the whole queue.
+      forgetExpired(Integer.MAX_VALUE, logTime, records);
+      known = stored(key, records);
+    }
     if (known.isPresent() && rule.isRemembered(known.get().untilMillis(), logTime)) {
       Answered first = known.get();
       if (stamp > first.stamp()) {
@@ -251,6 +254,17 @@ final class IdempotencyKeys {
         dropAnswer(largeAnswers.takeOldest(index, records).orElseThrow(), records);
     }
     return outcome;
+  }
+
+  private static Optional<Answered> stored(byte[] key, StateBatch records) {
+    return records.value(key).map(RecordLayout::versioned).map(IdempotencyKeys::decode);
+  }
+
+  private void forgetExpired(int most, long logTime, StateBatch records) {
+    for (int left = most; left > 0 && remembered() > 0; left--) {
+      if (rule.isRemembered(oldest(records).untilMillis(), logTime)) return;
+      forgetOldest(records);
+    }
   }
 
   /** The key stays, since a repetition would else be applied a second time. */

@@ -10,6 +10,7 @@ import folkmoot.protocol.once.Keeping;
 import folkmoot.protocol.once.Keyed;
 import folkmoot.protocol.once.Outcome;
 import folkmoot.protocol.store.StoreCommand;
+import folkmoot.protocol.store.StoreCommandCodec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +18,8 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A group has more idempotency keys than its share of the heap holds. */
 class IdempotencyKeysTest {
@@ -37,7 +40,7 @@ class IdempotencyKeysTest {
         for (int left = 1 + random.nextInt(20); left > 0; left--) {
           millis += random.nextInt(100) == 0 ? 150 : random.nextInt(3);
           int most = random.nextInt(50) == 0 ? 10 : 40;
-          Keeping keeping = new Keeping(most, 20 + random.nextInt(200));
+          Keeping keeping = new Keeping(most, 20 + random.nextInt(200), 0, seed % 2 == 1);
           changes.add(increment(++index, millis, random.nextInt(60), keeping));
         }
         assertThat(small.apply(changes)).as("seed %d", seed).isEqualTo(large.apply(changes));
@@ -80,6 +83,27 @@ class IdempotencyKeysTest {
     }
     groups.forEach(CompletableFuture::join);
     assertThat(room.used()).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"19, 1", "20, 976"})
+  void fromFormat20OnAWriteDeletesOnlyAFewExpiredKeys(int format, int left) {
+    IdempotencyRoom room = new IdempotencyRoom(10_000);
+    Keeping keeping = new Keeping(100_000, 1000).atLevel(format);
+    try (StateStore store = in(room)) {
+      fill(store, 1000);
+      Change sent = increment(1001, 5000, 0, keeping);
+      byte[] entry = StoreCommandCodec.encode(sent.command().orElseThrow());
+      store.apply(List.of(new Change(1001, 1, 5000, Optional.of(StoreCommandCodec.decode(entry)))));
+      assertThat(room.used()).isEqualTo(left);
+
+      store.apply(List.of(increment(1002, 5000, 900, keeping)));
+      assertThat(store.get("count").orElseThrow().value())
+          .as("the count after an expired key has come again")
+          .asString(UTF_8)
+          .isEqualTo("1002");
+      assertThat(room.used()).isEqualTo(2);
+    }
   }
 
   private static void fill(StateStore store, int keys) {

@@ -10,15 +10,32 @@ import java.util.Locale;
  * @param most how many at a time; of more, the oldest is forgotten
  * @param millis how long each, in log time
  * @param answerBytes limits the large answers under idempotency keys; 0 for no limit
+ * @param expiresGradually a write deletes only some of the idempotency keys that have expired
  */
-public record Keeping(int most, long millis, long answerBytes) {
+public record Keeping(int most, long millis, long answerBytes, boolean expiresGradually) {
+  /** So many writes are enough to delete a whole table of expired keys. */
+  private static final int WRITES_OF_AN_EXPIRY = 4096;
+
+  public Keeping(int most, long millis, long answerBytes) {
+    this(most, millis, answerBytes, false);
+  }
+
   public Keeping(int most, long millis) {
     this(most, millis, 0);
   }
 
-  /** Returns what the nodes of a format level can read of this. */
+  /** Returns this with all that the nodes of a format level can read, and nothing else. */
   public Keeping atLevel(int formatLevel) {
-    return formatLevel >= Format.BYTES_OF_STORED_ANSWERS.level() ? this : new Keeping(most, millis);
+    return new Keeping(
+        most,
+        millis,
+        formatLevel >= Format.BYTES_OF_STORED_ANSWERS.level() ? answerBytes : 0,
+        formatLevel >= Format.GRADUAL_EXPIRY.level());
+  }
+
+  /** Returns how many expired keys one write may delete. */
+  public int mostExpiries() {
+    return expiresGradually ? 1 + most / WRITES_OF_AN_EXPIRY : Integer.MAX_VALUE;
   }
 
   public Keeping {

@@ -44,6 +44,8 @@ public interface RequestRule {
   /** Tells whether all nodes of a cluster with this format know what a request asks for. */
   static boolean isKnownAt(int level, Request request) {
     if (EndOfHistory.is(request)) return EndOfHistory.isAllowedAt(level);
+    if (level < Format.GRADUAL_EXPIRY.level()
+        && request.operations().stream().anyMatch(RequestRule::expiresGradually)) return false;
     if (level < Format.EARLIER_STAMPS.level()
         && request.operations().stream().anyMatch(RequestRule::concernsEarlierStamps)) return false;
     if (level < Format.ENTITY_CONTROLS.level()
@@ -69,6 +71,12 @@ public interface RequestRule {
     return bare instanceof StoreCommand.Transact all
         ? all.transaction().window().flatMap(TimeWindow::earlierMillis).isPresent()
         : bare instanceof StoreCommand.Rebase rebase && VersionRule.refusesStamps(rebase.base());
+  }
+
+  private static boolean expiresGradually(ClientOperation operation) {
+    return operation instanceof ClientOperation.Write write
+        && decode(write).orElse(null) instanceof StoreCommand.Once once
+        && once.keyed().filter(key -> key.keeping().expiresGradually()).isPresent();
   }
 
   private static boolean limitsAnswersOrHasStamp(ClientOperation operation) {
@@ -141,7 +149,8 @@ public interface RequestRule {
       return Optional.of("too many writes of the session are awaited");
     Keeping keeping = once.keyed().map(Keyed::keeping).orElse(PbftLimits.IDEMPOTENCY_KEYS);
     if (!keeping.equals(PbftLimits.IDEMPOTENCY_KEYS)
-        && !keeping.equals(PbftLimits.IDEMPOTENCY_KEYS.atLevel(0)))
+        && !keeping.equals(PbftLimits.IDEMPOTENCY_KEYS.atLevel(0))
+        && !keeping.equals(PbftLimits.IDEMPOTENCY_KEYS.atLevel(Format.GRADUAL_EXPIRY.level())))
       return Optional.of("an idempotency key is to be remembered for another time");
     if (once.change() instanceof StoreCommand.Transact transact
         && !mayAppend(transact.transaction(), mostEvents))

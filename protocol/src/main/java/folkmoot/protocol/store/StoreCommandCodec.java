@@ -73,6 +73,7 @@ public final class StoreCommandCodec {
   private static final int HAS_AGE = 4;
   private static final int HAS_ANSWER_BYTES = 8;
   private static final int HAS_STAMP = 16;
+  private static final int EXPIRES_GRADUALLY = 32;
 
   private StoreCommandCodec() {}
 
@@ -303,6 +304,8 @@ public final class StoreCommandCodec {
     if (age.isPresent()) bears |= HAS_AGE;
     if (answerBytes > 0) bears |= HAS_ANSWER_BYTES;
     if (once.keyed().flatMap(Keyed::stamp).isPresent()) bears |= HAS_STAMP;
+    if (once.keyed().filter(keyed -> keyed.keeping().expiresGradually()).isPresent())
+      bears |= EXPIRES_GRADUALLY;
     into.put((byte) bears);
     if (once.turn().isPresent()) {
       Turn turn = once.turn().get();
@@ -454,7 +457,7 @@ public final class StoreCommandCodec {
   private static StoreCommand.Once readOnce(ByteBuffer from) {
     byte bears = from.get();
     if (bears < 1
-        || bears > (HAS_TURN | HAS_KEY | HAS_AGE | HAS_ANSWER_BYTES | HAS_STAMP)
+        || bears > (HAS_TURN | HAS_KEY | HAS_AGE | HAS_ANSWER_BYTES | HAS_STAMP | EXPIRES_GRADUALLY)
         || ((bears & HAS_KEY) == 0 && bears != HAS_TURN)) {
       throw new IllegalArgumentException("unknown marks of a store command: " + bears);
     }
@@ -482,7 +485,8 @@ public final class StoreCommandCodec {
         new Keeping(
             VarInt.getInt(from),
             VarInt.get(from),
-            (bears & HAS_ANSWER_BYTES) != 0 ? VarInt.get(from) : 0),
+            (bears & HAS_ANSWER_BYTES) != 0 ? VarInt.get(from) : 0,
+            (bears & EXPIRES_GRADUALLY) != 0),
         (bears & HAS_AGE) != 0 ? Optional.of(VarInt.get(from)) : Optional.empty(),
         (bears & HAS_STAMP) != 0 ? Optional.of(from.getLong()) : Optional.empty());
   }

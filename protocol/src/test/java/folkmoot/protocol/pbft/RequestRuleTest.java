@@ -169,6 +169,16 @@ class RequestRuleTest {
   }
 
   @Test
+  void keysExpireGraduallyOnceAllNodesKnowHow() {
+    int level = Format.GRADUAL_EXPIRY.level();
+    Keeping gradual = PbftLimits.IDEMPOTENCY_KEYS.atLevel(level);
+    assertThat(objection(withKey(gradual, TURN))).isEmpty();
+    assertThat(RequestRule.isKnownAt(level, requestWith(gradual))).isTrue();
+    assertThat(RequestRule.isKnownAt(level - 1, requestWith(gradual))).isFalse();
+    assertThat(RequestRule.isKnownAt(level - 1, requestWith(gradual.atLevel(level - 1)))).isTrue();
+  }
+
+  @Test
   void earlierStampsAreRefusedOnlyOnceAllNodesKnowHow() {
     int level = Format.EARLIER_STAMPS.level();
     Transaction joined =

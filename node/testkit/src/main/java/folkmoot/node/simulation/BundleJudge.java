@@ -83,17 +83,22 @@ final class BundleJudge {
     boolean lacksFormat = late.isPresent() && catalog.level() < Format.STAMPS.level();
     if (catalog.find(KEYSPACE).isPresent() && !lacksFormat) {
       for (int user = 0; user < 3; user++) next(late.map(LateCalls::newClient));
+      // From then on, late attempts may find keys that have expired but are not deleted yet.
+      if (late.isPresent()) world.within(6000, () -> raise(Format.GRADUAL_EXPIRY));
       return;
     }
-    if (catalog.find(KEYSPACE).isPresent())
-      world.tellCatalog(
-          new CatalogRequest.RaiseLevel(Format.STAMPS.level(), TIMEOUT, world.system().nobody()));
+    if (catalog.find(KEYSPACE).isPresent()) raise(Format.STAMPS);
     KeyspaceSettings settings =
         new KeyspaceSettings(
             RaftStrategy.RAFT.strategy(), KeyspaceSettings.USUAL, partitions, new TreeSet<>());
     world.tellCatalog(
         new CatalogRequest.Create(KEYSPACE, settings, TIMEOUT, world.system().nobody()));
     world.within(300, () -> begin(partitions));
+  }
+
+  private void raise(Format format) {
+    world.tellCatalog(
+        new CatalogRequest.RaiseLevel(format.level(), TIMEOUT, world.system().nobody()));
   }
 
   private void next(Optional<CallStamps> stamps) {
