@@ -8,6 +8,8 @@ import folkmoot.protocol.raft.RestRule;
 import folkmoot.protocol.raft.Voter;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -135,7 +137,11 @@ final class Listing implements ReplicaLists.Member {
     if (table.isEmpty()) return Duration.ZERO;
     boolean hasWarned =
         leader.equals(replica.self()) ? table.get().hasWarnedOfPause() : hasWarnedFor(leader);
-    return rule.graceForPause(hasWarned, replica.settings().timing().checkQuorum());
+    RaftSettings.Timing timing = replica.settings().timing();
+    // A user may lengthen the window of check-quorum far beyond any pause.
+    return rule.graceForPause(
+        hasWarned,
+        Collections.min(List.of(timing.checkQuorum(), timing.electionMax().multipliedBy(2))));
   }
 
   /** A node that lists its replicas warns only for these. One with few replicas has no list. */

@@ -95,8 +95,8 @@ public interface RestRule {
 
   /** Returns how much longer a leader may be silent, if its node has warned of a pause. */
   @Internal
-  default Duration graceForPause(boolean hasWarned, Duration checkQuorum) {
-    return hasWarned ? checkQuorum : Duration.ZERO;
+  default Duration graceForPause(boolean hasWarned, Duration longest) {
+    return hasWarned ? longest : Duration.ZERO;
   }
 
   static RestRule bounded() {

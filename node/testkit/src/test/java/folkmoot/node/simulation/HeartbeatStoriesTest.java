@@ -3,12 +3,14 @@ package folkmoot.node.simulation;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import folkmoot.node.NodeRules;
+import folkmoot.node.raft.RaftSettings;
 import folkmoot.node.simulation.ManyGroupsCluster.Scene;
 import folkmoot.node.simulation.ManyGroupsCluster.SoundRestRule;
 import folkmoot.protocol.raft.RestRule;
 import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -30,6 +32,24 @@ class HeartbeatStoriesTest {
   @MethodSource("stories")
   void theStoryKeepsItsLimit(HeartbeatStory story, Scene scene) {
     story.play(scene, NodeRules.STANDARD);
+  }
+
+  @Test
+  void aLongCheckQuorumWindowDoesNotLengthenTheGraceOfAWarning() {
+    try (ManyGroupsCluster cluster = new ManyGroupsCluster(1, 3, Scene.FEW, NodeRules.STANDARD)) {
+      RaftSettings.Timing usual = cluster.timing;
+      cluster.timing =
+          new RaftSettings.Timing(
+              usual.heartbeat(),
+              usual.electionMin(),
+              usual.electionMax(),
+              Duration.ofMinutes(10),
+              Duration.ofMinutes(20),
+              Duration.ZERO);
+      cluster.begin();
+      assertThat(HeartbeatStories.warnedFreeze(cluster))
+          .isLessThanOrEqualTo(HeartbeatStory.WARNED_FREEZE.limitIn(Scene.FEW));
+    }
   }
 
   static Stream<Arguments> mutants() {
@@ -142,7 +162,7 @@ class HeartbeatStoriesTest {
             Scene.BUSY,
             new SoundRestRule() {
               @Override
-              public Duration graceForPause(boolean hasWarned, Duration checkQuorum) {
+              public Duration graceForPause(boolean hasWarned, Duration longest) {
                 return Duration.ZERO;
               }
             }),
@@ -152,8 +172,8 @@ class HeartbeatStoriesTest {
             Scene.BUSY,
             new SoundRestRule() {
               @Override
-              public Duration graceForPause(boolean hasWarned, Duration checkQuorum) {
-                return checkQuorum;
+              public Duration graceForPause(boolean hasWarned, Duration longest) {
+                return longest;
               }
             }),
         Arguments.of(
@@ -162,8 +182,8 @@ class HeartbeatStoriesTest {
             Scene.BUSY,
             new SoundRestRule() {
               @Override
-              public Duration graceForPause(boolean hasWarned, Duration checkQuorum) {
-                return super.graceForPause(hasWarned, checkQuorum.multipliedBy(2));
+              public Duration graceForPause(boolean hasWarned, Duration longest) {
+                return super.graceForPause(hasWarned, longest.multipliedBy(2));
               }
             }));
   }
