@@ -1,5 +1,6 @@
 package folkmoot.node.simulation;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import folkmoot.node.NodeRules;
