@@ -4093,7 +4093,7 @@ components:
       properties:
         enabled: { type: boolean, description: "Whether this node has a target. If not, the other fields are empty." }
         archiver: { type: [string, "null"], description: "The node that writes the archive." }
-        latest: { type: [string, "null"], description: "The time of the last point of all Raft keyspaces, in ISO 8601." }
+        latest: { type: [string, "null"], description: "The time of the last point of all Raft keyspaces, in ISO 8601. A keyspace that is not archived yet does not count." }
         problem: { type: [string, "null"], description: "Its text is hidden unless the token reads all keyspaces." }
         leftOut: { type: array, items: { type: string }, description: "The keyspaces of other strategies." }
     HostReport:

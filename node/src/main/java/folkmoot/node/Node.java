@@ -23,8 +23,10 @@ import folkmoot.protocol.client.FaultRequest;
 import folkmoot.protocol.client.WatchRequest;
 import folkmoot.protocol.membership.InitialMembers;
 import folkmoot.protocol.membership.NodeRoster;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.ChildFailed;
@@ -44,6 +46,9 @@ final class Node {
 
   /** Hands over to other nodes what only this one does, and answers when that is done. */
   record PrepareStop(ActorRef<Engine.ReadyToStop> replyTo) implements Command {}
+
+  /** Lets the archive take a point, and answers with the problem if there is none in time. */
+  record LastRound(Duration timeout, Consumer<Optional<String>> then) implements Command {}
 
   /** Closes what is on the disk and stops. */
   record Stop() implements Command {}
@@ -172,12 +177,18 @@ final class Node {
         .onMessage(Disconnected.class, peers::onDisconnected)
         .onMessage(Counted.class, counted -> onCounted(counted.count()))
         .onMessage(FromEngine.class, this::onFromEngine)
+        .onMessage(LastRound.class, this::onLastRound)
         .onMessage(PrepareStop.class, shutdown::prepare)
         .onMessage(EngineReady.class, shutdown::onEngineReady)
         .onMessage(Stop.class, stop -> close(new ExitReason.Stopped()))
         .onSignal(ChildFailed.class, shutdown::onChildFailed)
         .onSignal(Terminated.class, shutdown::onChildStopped)
         .build();
+  }
+
+  private Behavior<Command> onLastRound(LastRound asked) {
+    actors.node.archive().orElseThrow().lastRound(asked.timeout()).thenAccept(asked.then());
+    return Behaviors.same();
   }
 
   private Behavior<Command> onAskedOfLab(AskedFaultInjector asked) {

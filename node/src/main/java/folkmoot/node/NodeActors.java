@@ -67,6 +67,7 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -201,7 +202,7 @@ public final class NodeActors {
     startHangWatch();
     storage =
         guardian.spawn(
-            GroupStorage.create(journal, environment.stateOwner()),
+            GroupStorage.create(journal, this::deleteLogs, environment.stateOwner()),
             "group-storage",
             environment.threads(NodeEnvironment.Pool.STATE_MACHINE));
     long life = environment.random().nextLong();
@@ -380,6 +381,7 @@ public final class NodeActors {
         setup,
         new Archive.Dependencies(
             client,
+            journal,
             request -> tellCatalog(new Keyspaces.Asked(request)),
             this::memberIds,
             environment.rules().archive(),
@@ -387,6 +389,12 @@ public final class NodeActors {
             environment.random(),
             environment.meters()),
         guardian);
+  }
+
+  private void deleteLogs(Predicate<String> isDropped) {
+    archive.ifPresentOrElse(
+        running -> running.deleteLogs(isDropped),
+        () -> journal.tell(new Journal.DeleteGroups(isDropped)));
   }
 
   public Optional<Archive> archive() {
@@ -430,6 +438,7 @@ public final class NodeActors {
             client,
             engines,
             storage,
+            hasEnded -> archive.ifPresent(running -> running.offerLogs(hasEnded)),
             watches,
             keyspaces,
             peers,

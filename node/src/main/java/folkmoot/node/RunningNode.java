@@ -83,6 +83,7 @@ public final class RunningNode {
   static final String SYSTEM = "folkmoot";
 
   private static final Logger LOG = LoggerFactory.getLogger(RunningNode.class);
+  private static final Duration LAST_ROUND = Duration.ofSeconds(5);
   private static final Duration HAND_OVER = Duration.ofSeconds(2);
   private static final Duration FLUSH = Duration.ofSeconds(10);
   private static final Duration PROGRESS = Duration.ofSeconds(5);
@@ -329,17 +330,37 @@ public final class RunningNode {
   }
 
   /**
-   * Stops in good order: drains the activities, hands leadership over, answers what is under way,
-   * flushes and closes. Returns when the process may end.
+   * Stops in good order: drains the activities, lets the archive take a point, hands leadership
+   * over, answers what is under way, flushes and closes. Returns when the process may end.
    */
   public void stop() throws IOException {
     drainActivities(true);
+    if (archive.isPresent()) awaitLastRound();
     CompletionStage<Engine.ReadyToStop> handedOver =
         AskPattern.ask(system, Node.PrepareStop::new, HAND_OVER, system.scheduler());
     waitQuietly(handedOver, HAND_OVER);
     waitQuietly(server.drain(drainTimeout), drainTimeout.plusSeconds(1));
     system.tell(new Node.Stop());
     release();
+  }
+
+  /** Each node waits for it, since the round needs a majority, and all nodes may be stopping. */
+  private void awaitLastRound() {
+    CompletableFuture<Void> ended = new CompletableFuture<>();
+    system.tell(
+        new Node.LastRound(
+            LAST_ROUND,
+            problem -> {
+              problem.ifPresent(
+                  cause ->
+                      LOG.warn(
+                          "the archive may lack the last writes, unless the other nodes go on: {}",
+                          cause));
+              ended.complete(null);
+            }));
+    waitQuietly(
+        CompletableFuture.anyOf(ended, system.getWhenTerminated().toCompletableFuture()),
+        LAST_ROUND.plusSeconds(1));
   }
 
   /**

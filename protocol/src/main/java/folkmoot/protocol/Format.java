@@ -109,7 +109,9 @@ public enum Format {
   /** The heartbeat of a node lists its replicas. No stored data depends on it. */
   LISTED_REPLICAS(19),
   /** A write deletes only a few of the idempotency keys that have expired. */
-  GRADUAL_EXPIRY(20);
+  GRADUAL_EXPIRY(20),
+  /** In a point of the archive, the children of a split build on the files of their parents. */
+  ARCHIVED_SPLITS(20);
 
   private final int level;
 

@@ -1,6 +1,8 @@
 package folkmoot.deploy.backup;
 
 import folkmoot.deploy.cluster.Folders;
+import folkmoot.deploy.terminal.ExitCode;
+import folkmoot.deploy.terminal.Failure;
 import folkmoot.deploy.terminal.Terminal;
 import folkmoot.node.archive.ArchiveFiles;
 import folkmoot.node.archive.ArchivePoint;
@@ -26,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /** Reads the log archive of one cluster, and turns a point into a backup. */
@@ -39,13 +42,19 @@ public final class ArchivedPoints {
   private final ArchiveFiles files;
   private final ArchiveReader reader;
   private final Terminal terminal;
+  private final Executor readers;
 
-  public ArchivedPoints(OpenArchive archive, String clusterId, Terminal terminal) {
+  /**
+   * @param history chooses one side of a fork
+   */
+  public ArchivedPoints(
+      OpenArchive archive, String clusterId, Optional<Long> history, Terminal terminal) {
+    this.readers = archive.readers;
     this.files = new ArchiveFiles(archive.target, clusterId);
     this.terminal = terminal;
     terminal.progress("listing the points", "");
     try {
-      this.reader = new ArchiveReader(files, ArchiveRule.STANDARD);
+      this.reader = new ArchiveReader(files, ArchiveRule.STANDARD, history, readers);
     } catch (IOException failed) {
       throw OpenArchive.failure(failed);
     }
@@ -74,7 +83,48 @@ public final class ArchivedPoints {
 
   public void check() {
     String stage = "checking " + reader.points().size() + " points";
-    OpenArchive.asking(() -> reader.check(done -> terminal.progress(stage, done + " done")));
+    try {
+      reader.check(done -> terminal.progress(stage, done + " done"));
+    } catch (IOException failed) {
+      throw failure(failed);
+    }
+  }
+
+  /** Returns the time of the point that a restore of all keyspaces would take. */
+  public Optional<Instant> latest(List<String> warnings) {
+    try {
+      return reader
+          .choose(Optional.empty(), List.of(), warnings::add)
+          .map(point -> point.name().time());
+    } catch (IOException failed) {
+      throw failure(failed);
+    }
+  }
+
+  /** Deletes the other histories, and returns the number of their points. */
+  public int endFork() {
+    if (!reader.isForked()) throw Failure.of(ExitCode.NOT_FOUND, "the archive is not forked");
+    try {
+      return reader.endFork(Instant.now());
+    } catch (IOException failed) {
+      throw failure(failed);
+    }
+  }
+
+  private Failure failure(IOException failed) {
+    Optional<PointName> good =
+        failed instanceof ArchiveFiles.Damaged damaged
+            ? reader.lastBefore(damaged)
+            : Optional.empty();
+    Failure failure = OpenArchive.failure(failed);
+    return good.map(
+            point ->
+                Failure.of(
+                    failure.exitCode(),
+                    failure.getMessage()
+                        + "; the last point before this file is --at "
+                        + point.time()))
+        .orElse(failure);
   }
 
   /** Writes the last point up to a time, reads the file back, and adds to the warnings. */
@@ -88,7 +138,7 @@ public final class ArchivedPoints {
       if (point.isEmpty()) throw OpenArchive.nothing("point", upTo).because(warnings);
       replay(point.get(), options.keyspaces(), stores.with(StateRules.paper()), writer);
     } catch (IOException failed) {
-      throw OpenArchive.failure(failed);
+      throw failure(failed);
     } catch (UncheckedIOException failed) {
       throw failed.getCause();
     } catch (StoreFailedException failed) {
@@ -109,12 +159,13 @@ public final class ArchivedPoints {
     leftOut.forEach(wanted::remove);
     Consumer<String> progress = detail -> terminal.progress("replaying the log", detail);
     var dependencies =
-        new ArchiveReplay.Dependencies(files, ArchiveRule.STANDARD, stores, progress);
+        new ArchiveReplay.Dependencies(files, ArchiveRule.STANDARD, stores, progress, readers);
     var groups = wanted.values().stream().flatMap(each -> each.groups().stream()).toList();
     try (ArchiveReplay replay = new ArchiveReplay(dependencies, point, groups)) {
       CatalogBackup.Source source = (keyspace, group, records) -> replay.export(group, records);
       var backup = new CatalogBackup(source, /* isConsistent= */ true, writer, terminal);
-      if (chosen.isEmpty() && !wanted.containsKey(Keyspace.SERVICES)) backup.addUnusedServices();
+      if (chosen.isEmpty() && point.catalog().find(Keyspace.SERVICES).isEmpty())
+        backup.addUnusedServices();
       for (Keyspace keyspace : wanted.values()) backup.add(keyspace, ExportKind.SNAPSHOT);
       backup.finish(point.name().time(), leftOut);
     }

@@ -182,6 +182,17 @@ public final class ClusterAccess implements Closeable {
     return format.isMissingNode() || format.path("heldAt").asInt(level) < level;
   }
 
+  /** An older release has no such route. */
+  boolean hasArchive() {
+    try (RetryingClient client = newClient()) {
+      return client
+          .once("GET", "/v1/cluster/archive", new byte[0])
+          .last()
+          .filter(reply -> reply.answer().json().path("enabled").asBoolean())
+          .isPresent();
+    }
+  }
+
   boolean lacks(Format format) {
     return isHeldBelow(format.level()) || hasReleaseBelow(format.level());
   }

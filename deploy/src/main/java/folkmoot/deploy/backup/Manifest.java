@@ -15,7 +15,7 @@ import java.util.TreeSet;
  * Lists the content of a backup.
  *
  * @param createdAt when the backup began, in ISO 8601
- * @param leftOut the keyspaces whose strategies have no export
+ * @param leftOut the keyspaces whose strategies have no export, or that were not archived yet
  * @param gaps has a sentence for each part that was damaged
  * @param pins the version pins of entity types, which a restore does not set
  */
@@ -122,7 +122,9 @@ public record Manifest(
     List<String> warnings = new ArrayList<>(gaps);
     leftOut.forEach(
         name ->
-            warnings.add(name + " is left out: this kind of backup does not cover its strategy"));
+            warnings.add(
+                name
+                    + " is left out: this kind of backup does not cover its strategy, or it was not archived yet"));
     for (Entry keyspace : keyspaces) {
       if (keyspace.kind() == ExportKind.SNAPSHOT
           && keyspace.partitions().size() > 1

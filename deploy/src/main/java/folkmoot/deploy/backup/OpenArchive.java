@@ -6,8 +6,10 @@ import folkmoot.deploy.terminal.Terminal;
 import folkmoot.node.archive.ArchiveFiles;
 import folkmoot.node.archive.ArchiveTarget;
 import folkmoot.node.archive.ArchiveTargets;
+import folkmoot.node.archive.Histories;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.LongSummaryStatistics;
 import java.util.NavigableSet;
@@ -15,6 +17,8 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
@@ -25,30 +29,44 @@ public final class OpenArchive implements AutoCloseable {
   /** A folder on a server that is down has no timeout of its own. */
   private static final int FIRST_ANSWER_SECONDS = 90;
 
+  /** A replay and a check read so many small files at a time. */
+  private static final int READERS = 32;
+
   final ArchiveTarget target;
+  final ExecutorService readers = Executors.newFixedThreadPool(READERS, OpenArchive::daemon);
   private final NavigableSet<String> clusters = new TreeSet<>();
 
   interface Work {
     void run() throws IOException;
   }
 
-  public OpenArchive(String text) {
+  /**
+   * @param patience for so long a call is repeated while the target is busy or cut off
+   */
+  public OpenArchive(String text, Duration patience) {
+    long firstAnswerSeconds = FIRST_ANSWER_SECONDS + patience.toSeconds();
     try {
-      target = ArchiveTargets.open(text);
+      target = new PatientTarget(ArchiveTargets.open(text), patience);
     } catch (IllegalArgumentException malformed) {
       throw Failure.usage(malformed.getMessage());
     }
     try {
       CompletableFuture.runAsync(() -> asking(() -> target.folders(clusters::add)))
-          .orTimeout(FIRST_ANSWER_SECONDS, TimeUnit.SECONDS)
+          .orTimeout(firstAnswerSeconds, TimeUnit.SECONDS)
           .join();
     } catch (CompletionException failed) {
       close();
       if (failed.getCause() instanceof TimeoutException)
-        throw Failure.unavailable("the target has not answered in " + FIRST_ANSWER_SECONDS + " s");
+        throw Failure.unavailable("the target has not answered in " + firstAnswerSeconds + " s");
       throw failed.getCause() instanceof Failure known ? known : failed;
     }
     clusters.removeIf(name -> !name.matches(CLUSTER_ID));
+  }
+
+  private static Thread daemon(Runnable work) {
+    Thread thread = new Thread(work, "archive-reader");
+    thread.setDaemon(true);
+    return thread;
   }
 
   /** Returns the cluster that the user has named, or for null the only one. */
@@ -98,12 +116,14 @@ public final class OpenArchive implements AutoCloseable {
     if (failed instanceof NoSuchFileException)
       return Failure.of(ExitCode.VIOLATION, message + " is missing");
     if (failed instanceof ArchiveFiles.Damaged) return Failure.of(ExitCode.VIOLATION, message);
-    if (failed instanceof ArchiveFiles.NewerFormat) return Failure.usage(message);
+    if (failed instanceof ArchiveFiles.NewerFormat || failed instanceof Histories.Ambiguous)
+      return Failure.usage(message);
     return Failure.unavailable(message);
   }
 
   @Override
   public void close() {
+    readers.shutdownNow();
     target.close();
   }
 }

@@ -316,13 +316,19 @@ public final class Restore implements AutoCloseable {
       for (int number = 0; pauses.containsKey(name) && number < entry.partitions().size(); number++)
         pauses.get(name).keepThatThereWereIndexes(number, file.records(entry, number));
       boolean hasNewVersions = true;
+      boolean isStaged = false;
       for (PartitionRestore partition : partitions(name)) {
         PartitionRestore.Renewed renewed = partition.renewVersions();
         hasNewVersions &= renewed != PartitionRestore.Renewed.NOTHING;
         warnOfStamps(renewed);
-        if (staged.load(partition)) continue;
-        partition.load(terminal).forEach(key -> tooLarge.add(name + ": " + Terminal.plain(key)));
+        if (staged.load(partition)) isStaged = true;
+        else
+          partition.load(terminal).forEach(key -> tooLarge.add(name + ": " + Terminal.plain(key)));
       }
+      if (isStaged && cluster.hasArchive())
+        warnings.add(
+            name
+                + " is not archived yet: keep this file until `moot archive` shows points of all Raft keyspaces");
       if (!hasNewVersions)
         warnings.add(
             name

@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Failure;
 import folkmoot.deploy.terminal.Terminal;
+import folkmoot.node.archive.ArchiveFiles;
+import folkmoot.node.archive.ArchiveReader;
 import folkmoot.node.archive.ArchiveTarget;
 import folkmoot.protocol.pbft.Hash;
 import java.io.FileOutputStream;
@@ -42,6 +44,9 @@ public final class StoredBackups {
   /** An empty file with this ending stands beside each backup, and so shows its loss. */
   private static final String STORED = ".stored";
 
+  /** A point that is older than a backup by more than this shows that the points had stopped. */
+  private static final Duration LONGEST_LAG = Duration.ofMinutes(3);
+
   /** Describes a backup, with the time at which it began. */
   public record Stored(ArchiveTarget.Listed file, int number, Instant time, boolean hasGaps) {
     public boolean isMissing() {
@@ -50,6 +55,7 @@ public final class StoredBackups {
   }
 
   private final ArchiveTarget target;
+  private final String clusterId;
   private final String prefix;
   private final Terminal terminal;
 
@@ -57,6 +63,7 @@ public final class StoredBackups {
     if (!clusterId.matches(OpenArchive.CLUSTER_ID))
       throw Failure.unavailable("the node belongs to no cluster yet");
     this.target = archive.target;
+    this.clusterId = clusterId;
     this.prefix = clusterId + "/backups/";
     this.terminal = terminal;
   }
@@ -113,6 +120,27 @@ public final class StoredBackups {
     return name;
   }
 
+  /**
+   * Tells whether a copy of the cluster has used the same target, so that its backups may be here.
+   */
+  public boolean isForked() {
+    try {
+      return ArchiveReader.isForked(new ArchiveFiles(target, clusterId));
+    } catch (IOException failed) {
+      throw OpenArchive.failure(failed);
+    }
+  }
+
+  /** Returns the last whole backup up to a time, if that is much newer than a point. */
+  public Optional<Stored> newerThan(Instant point, Optional<Instant> upTo) {
+    return list().stream()
+        .filter(
+            one ->
+                !one.hasGaps() && !one.isMissing() && !one.time().isAfter(upTo.orElse(Instant.MAX)))
+        .findFirst()
+        .filter(one -> one.time().isAfter(point.plus(LONGEST_LAG)));
+  }
+
   /** Deletes what is too old by its name and also by the target's clock, and returns the names. */
   public List<String> deleteExpired(String newName, Duration keep) {
     List<Stored> all =
@@ -134,6 +162,8 @@ public final class StoredBackups {
   /** Fetches the last backup that began up to a time. */
   public Manifest fetch(Optional<Instant> upTo, Path into, List<String> warnings)
       throws IOException {
+    if (isForked())
+      warnings.add("the archive is forked, so the backup may be that of a copy of the cluster");
     Instant limit = upTo.orElse(Instant.MAX);
     for (Stored one : list()) {
       if (one.time().isAfter(limit)) continue;

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -42,10 +43,24 @@ final class ArchiveCommand extends MootCommand {
   @Option(names = "--stored", description = "Looks only at the backups, and not at the points.")
   boolean isOnlyStored;
 
+  @Option(names = "--history", paramLabel = "TERM", description = "If the archive is forked.")
+  Long history;
+
+  @Option(
+      names = "--end-fork",
+      description = "Deletes the points of all histories but that of --history.")
+  boolean endsFork;
+
+  @Option(
+      names = "--retry-for",
+      paramLabel = "SECONDS",
+      description = "How long to try when the target is busy (60).")
+  int patienceSeconds = 60;
+
   private final Table table = new Table("KIND", "FROM", "TO", "CONTENT");
   private final ObjectNode result = object();
 
-  /** Has the times of the last whole backup and of the last point of all keyspaces. */
+  /** Has the times of the last whole backup and of the last point of all archived keyspaces. */
   private final SortedSet<Instant> latest = new TreeSet<>();
 
   ArchiveCommand(Dependencies dependencies) {
@@ -65,10 +80,19 @@ final class ArchiveCommand extends MootCommand {
   ExitCode run(Terminal terminal) throws IOException {
     Optional<Duration> limit = age("--max-age", maxAge);
     Instant began = Instant.now();
-    try (OpenArchive archive = new OpenArchive(target)) {
+    requireBetween("--retry-for", patienceSeconds, 1, 86_400);
+    if (endsFork && history == null)
+      throw Failure.usage("--end-fork needs --history TERM, which names the history to keep");
+    try (OpenArchive archive = new OpenArchive(target, Duration.ofSeconds(patienceSeconds))) {
       String id = archive.choose(clusterId);
       result.put("cluster", id).put("checked", checks);
-      if (!isOnlyStored) addPoints(new ArchivedPoints(archive, id, terminal));
+      Optional<Long> chosen = Optional.ofNullable(history);
+      if (endsFork) {
+        int deleted = new ArchivedPoints(archive, id, chosen, terminal).endFork();
+        result.put("deletedPoints", deleted);
+        terminal.say("the fork has ended; points of other histories deleted: " + deleted);
+      }
+      if (!isOnlyStored) addPoints(new ArchivedPoints(archive, id, chosen, terminal), terminal);
       addBackups(new StoredBackups(archive, id, terminal));
       terminal.say("cluster " + id + (checks ? "; all files are intact" : ""));
     }
@@ -86,11 +110,10 @@ final class ArchiveCommand extends MootCommand {
     return ExitCode.OK;
   }
 
-  private void addPoints(ArchivedPoints points) {
+  private void addPoints(ArchivedPoints points, Terminal terminal) {
     if (checks) points.check();
     ArrayNode listed = result.putArray("periods");
     for (ArchivedPoints.Period one : points.periods()) {
-      if (one.hasAllKeyspaces() && latest.isEmpty()) latest.add(one.to());
       String content =
           one.points() + (one.hasAllKeyspaces() ? " of all" : " of some") + " Raft keyspaces";
       table.row("points", one.from(), one.to(), content);
@@ -98,6 +121,10 @@ final class ArchiveCommand extends MootCommand {
       row.put("to", one.to().toString()).put("points", one.points());
       row.put("allKeyspaces", one.hasAllKeyspaces());
     }
+    List<String> warnings = new ArrayList<>();
+    points.latest(warnings).ifPresent(latest::add);
+    BackupFileCommand.warn(warnings, terminal);
+    warnings.forEach(result.putArray("warnings")::add);
   }
 
   private void check(StoredBackups backups, StoredBackups.Stored one) throws IOException {

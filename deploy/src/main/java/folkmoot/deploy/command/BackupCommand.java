@@ -87,6 +87,9 @@ final class BackupCommand extends BackupFileCommand {
   @Option(names = "--cluster", paramLabel = "ID", description = "If the archive has several.")
   String clusterId;
 
+  @Option(names = "--history", paramLabel = "TERM", description = "If the archive is forked.")
+  Long history;
+
   private final List<String> warnings = new ArrayList<>();
 
   BackupCommand(Dependencies dependencies) {
@@ -117,6 +120,9 @@ final class BackupCommand extends BackupFileCommand {
     if (keep != null && to == null) throw Failure.usage("--keep needs --to TARGET");
     if (archive == null && (at != null || fetchesStored || clusterId != null))
       throw Failure.usage("--at, --stored and --cluster need --archive TARGET");
+    if (history != null && (archive == null || fetchesStored))
+      throw Failure.usage(
+          "--history chooses points, so it needs --archive TARGET without --stored");
     // Otherwise a backup of one keyspace would expire those of all others.
     if (!keyspaces.isEmpty() && (to != null || fetchesStored))
       throw Failure.usage(
@@ -126,7 +132,7 @@ final class BackupCommand extends BackupFileCommand {
   private Optional<Instant> time() {
     try {
       return Optional.ofNullable(at)
-          .map(text -> ZonedDateTime.parse(text).toInstant().toEpochMilli())
+          .map(text -> ZonedDateTime.parse(inIso(text)).toInstant().toEpochMilli())
           .map(Instant::ofEpochMilli);
     } catch (DateTimeParseException | ArithmeticException malformed) {
       throw Failure.usage(
@@ -136,21 +142,48 @@ final class BackupCommand extends BackupFileCommand {
     }
   }
 
+  /**
+   * PostgreSQL and {@code date} put a space before the time, and may leave the colon out of the
+   * zone.
+   */
+  private static String inIso(String time) {
+    return time.strip()
+        .replaceFirst("^(\\d{4}-\\d\\d-\\d\\d) ", "$1T")
+        .replaceFirst(" ?(?:UTC|GMT)$", "Z")
+        .replaceFirst("(:[\\d.]+) ?([+-]\\d\\d):?(\\d\\d)$", "$1$2:$3")
+        .replaceFirst("(:[\\d.]+) ?([+-]\\d\\d)$", "$1$2:00");
+  }
+
   private ExitCode store(Terminal terminal) throws IOException {
     Optional<Duration> kept = ArchiveCommand.age("--keep", keep);
     Path part = temporaryFile(temporaryFolder());
-    try (OpenArchive target = new OpenArchive(to);
+    try (OpenArchive target = new OpenArchive(to, patience());
         ClusterAccess cluster = connect()) {
       StoredBackups backups = new StoredBackups(target, cluster.clusterId(), terminal);
       Manifest manifest = read(part, terminal);
       String name = backups.store(part, manifest);
-      List<String> deleted = kept.map(age -> backups.deleteExpired(name, age)).orElse(List.of());
+      List<String> deleted = kept.map(age -> deleteExpired(backups, name, age)).orElse(List.of());
       terminal.say("stored " + name + "; expired backups deleted: " + deleted.size());
       ObjectNode result = object().put("bytes", Files.size(part)).put("file", name);
       deleted.forEach(result.putArray("deleted")::add);
       return finish(manifest, result, terminal);
     } finally {
       Files.deleteIfExists(part);
+    }
+  }
+
+  private List<String> deleteExpired(StoredBackups backups, String newName, Duration age) {
+    try {
+      if (!backups.isForked()) return backups.deleteExpired(newName, age);
+      warnings.add("the archive is forked, so no backup expires: see `moot archive --end-fork`");
+      return List.of();
+    } catch (Failure failure) {
+      throw Failure.of(
+          failure.exitCode(),
+          "the backup is stored and checked as "
+              + newName
+              + ", but expired ones remain: "
+              + failure.getMessage());
     }
   }
 
@@ -190,11 +223,27 @@ final class BackupCommand extends BackupFileCommand {
 
   private Manifest readArchive(Optional<Instant> upTo, Path into, Terminal terminal)
       throws IOException {
-    try (OpenArchive target = new OpenArchive(archive)) {
+    try (OpenArchive target = new OpenArchive(archive, patience())) {
       String id = target.choose(clusterId);
-      if (fetchesStored) return new StoredBackups(target, id, terminal).fetch(upTo, into, warnings);
+      StoredBackups backups = new StoredBackups(target, id, terminal);
+      if (fetchesStored) return backups.fetch(upTo, into, warnings);
       Backup.Options options = new Backup.Options(keyspaces, compresses, /* cuts= */ false);
-      return new ArchivedPoints(target, id, terminal).write(upTo, options, into, warnings);
+      Manifest point =
+          new ArchivedPoints(target, id, Optional.ofNullable(history), terminal)
+              .write(upTo, options, into, warnings);
+      backups
+          .newerThan(Instant.parse(point.createdAt()), upTo)
+          .ifPresent(
+              newer ->
+                  warnings.add(
+                      "the point is of "
+                          + point.createdAt()
+                          + ", but the backup "
+                          + newer.file().name()
+                          + " is of "
+                          + newer.time()
+                          + ": --stored fetches that"));
+      return point;
     }
   }
 

@@ -28,7 +28,7 @@ abstract class BackupFileCommand extends MootCommand {
   @Option(
       names = "--retry-for",
       paramLabel = "SECONDS",
-      description = "How long to try when no node takes a request (60).")
+      description = "How long to try when no node or target answers (60).")
   int patienceSeconds = 60;
 
   BackupFileCommand(Dependencies dependencies) {
@@ -36,8 +36,13 @@ abstract class BackupFileCommand extends MootCommand {
   }
 
   final ClusterAccess connect() {
+    Duration patience = patience();
+    return new ClusterAccess(target.nodes(surroundings), patience);
+  }
+
+  final Duration patience() {
     requireBetween("--retry-for", patienceSeconds, 1, 86_400);
-    return new ClusterAccess(target.nodes(surroundings), Duration.ofSeconds(patienceSeconds));
+    return Duration.ofSeconds(patienceSeconds);
   }
 
   static void requireName(String name) {

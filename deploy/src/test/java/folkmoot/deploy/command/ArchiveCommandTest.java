@@ -130,6 +130,28 @@ class ArchiveCommandTest {
   }
 
   @Test
+  void noBackupExpiresInAFork() throws IOException {
+    Path expired = oldFile(ID, "000000001" + LONG_AGO + ".zip");
+    Files.createFile(
+        Files.createDirectories(target.resolve(ID + "/terms"))
+            .resolve("000000000002-000000000007-fork"));
+    assertThat(moot(0, "backup --to TARGET --keep 7d").get("warnings").toString())
+        .contains("forked");
+    assertThat(moot(0, "backup FILE --archive TARGET --stored").get("warnings").toString())
+        .contains("forked");
+    assertThat(expired).exists();
+  }
+
+  @Test
+  void aFailedDeletionSaysThatTheBackupIsStored() throws IOException {
+    Path expired = oldFile(ID, "000000001" + LONG_AGO + ".zip");
+    Files.createDirectories(Path.of(expired + ".stored", "prevents the deletion"));
+    moot(5, "backup --to TARGET --keep 7d");
+    assertThat(shell.err())
+        .contains("moot: the backup is stored and checked as " + ID + "/backups/000000002-");
+  }
+
+  @Test
   void aTimeInTheFutureSpoilsNothing() throws IOException {
     oldFile(ID, "000000001-29990101T000000.000Z.zip");
     moot(3, "archive TARGET --max-age 2h");
@@ -172,6 +194,9 @@ class ArchiveCommandTest {
     "2, archive s3://key:hunter2@bucket, no credentials",
     "2, archive TARGET s3://key:hunter2@bucket, s3://***@bucket",
     "2, archive TARGET --max-age 2, such as",
+    "2, archive TARGET --end-fork, needs --history",
+    "2, archive TARGET --retry-for 0, --retry-for",
+    "2, backup FILE --history 2, needs --archive",
     "2, backup, either FILE or --to",
     "2, backup FILE --to TARGET, either FILE or --to",
     "2, backup --to TARGET --archive TARGET, only one",

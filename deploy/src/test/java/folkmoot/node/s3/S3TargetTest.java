@@ -31,6 +31,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 @Tag("long")
@@ -110,6 +112,17 @@ class S3TargetTest {
   }
 
   @Test
+  void aReadAndAListCanBeginInTheMiddle() throws IOException {
+    for (String name : List.of("c/1", "c/2", "c/3")) target.put(name, "abcdef".getBytes(UTF_8));
+    try (InputStream in = target.open("c/1", 4)) {
+      assertThat(in).hasContent("ef");
+    }
+    List<String> listed = new ArrayList<>();
+    target.list("c/", "c/1", file -> listed.add(file.name()));
+    assertThat(listed).containsExactly("c/2", "c/3");
+  }
+
+  @Test
   void aWrongSecretIsNamedButNotQuoted() {
     System.setProperty("aws.secretAccessKey", "hunter2");
     assertAllCallsFail(target, "AWS_SECRET_ACCESS_KEY");
@@ -132,7 +145,13 @@ class S3TargetTest {
   @Test
   void aSilentStoreTimesOut() throws IOException {
     answerWith(exchange -> {});
-    try (ArchiveTarget impatient = new S3Target("archive", "", Duration.ofMillis(300))) {
+    try (ArchiveTarget impatient =
+        new S3Target(
+            "archive",
+            "",
+            Duration.ofMinutes(1),
+            Duration.ofMillis(300),
+            new S3Variables(name -> null))) {
       assertAllCallsFail(impatient, "has not answered");
     }
   }
@@ -149,6 +168,34 @@ class S3TargetTest {
     try (InputStream in = target.open("a/1")) {
       assertThatThrownBy(in::readAllBytes).hasMessageContaining("the connection has failed");
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void anUploadThatTheStoreNoLongerKnowsCountsIfItsFileIsThere(boolean isThere) throws IOException {
+    answerWith(
+        exchange -> {
+          exchange.getRequestBody().transferTo(OutputStream.nullOutputStream());
+          String query = String.valueOf(exchange.getRequestURI().getQuery());
+          if (exchange.getRequestMethod().equals("HEAD")) {
+            exchange.getResponseHeaders().set("Content-Length", Long.toString(Files.size(large)));
+            exchange.sendResponseHeaders(isThere ? 200 : 404, -1);
+          } else {
+            boolean completes =
+                exchange.getRequestMethod().equals("POST") && query.contains("uploadId");
+            String body =
+                completes
+                    ? "<Error><Code>NoSuchUpload</Code></Error>"
+                    : "<R><UploadId>1</UploadId></R>";
+            exchange.sendResponseHeaders(completes ? 404 : 200, body.length());
+            exchange.getResponseBody().write(body.getBytes(UTF_8));
+          }
+          exchange.close();
+        });
+    if (isThere) target.put("a/1", large, done -> {});
+    else
+      assertThatThrownBy(() -> target.put("a/1", large, done -> {}))
+          .hasMessageContaining("404 NoSuchUpload");
   }
 
   @Test

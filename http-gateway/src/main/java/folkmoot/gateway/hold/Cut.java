@@ -69,13 +69,20 @@ public final class Cut {
   /**
    * Makes one attempt at a cut that only marks the logs. It calls back on the thread of the
    * gateway.
+   *
+   * @param limit for the pause of the writes, without the round trips
    */
   public static void withoutSnapshots(
-      StoreClient store, Keyspace keyspace, Duration timeout, Consumer<Thaws> then) {
+      StoreClient store,
+      Keyspace keyspace,
+      Duration timeout,
+      Duration limit,
+      Consumer<Thaws> then) {
     Cut cut =
         new Cut(
             store, keyspace, timeout, failed -> then.accept(new Thaws(List.of(), Duration.ZERO)));
     cut.archiver = Optional.of(then);
+    cut.limitMillis = (int) limit.toMillis();
     cut.start();
   }
 

@@ -1,11 +1,13 @@
 package folkmoot.node.archive;
 
+import folkmoot.gateway.Answer;
 import folkmoot.gateway.client.StoreClient;
 import folkmoot.gateway.outgoing.ParticipantClient;
+import folkmoot.node.journal.Journal;
 import folkmoot.node.time.Clock;
-import folkmoot.protocol.ByteReader;
 import folkmoot.protocol.archive.ArchiveNotice;
 import folkmoot.protocol.archive.ArchiveRule;
+import folkmoot.protocol.archive.LogRequest;
 import folkmoot.protocol.backup.ArchiveStatus;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
@@ -21,14 +23,20 @@ import folkmoot.protocol.metrics.MeterFamily;
 import folkmoot.protocol.metrics.Meters;
 import folkmoot.protocol.metrics.Metric;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -53,6 +61,7 @@ public final class Archive {
   /** Holds the other parts of the node. */
   public record Dependencies(
       StoreClient store,
+      ActorRef<Journal.Command> journal,
       Consumer<CatalogRequest> catalog,
       Supplier<Set<String>> members,
       ArchiveRule rule,
@@ -63,7 +72,12 @@ public final class Archive {
   /** Begins and ends the reads of a round. */
   public static final Operation READ_CATALOG = new Operation.Read(Catalog.KEY, ReadLevel.STRONG, 0);
 
+  /** Asks the archiver for a round. The answer has a problem, or is empty. */
+  private static final String ROUND = "archive-round";
+
   private sealed interface Command {}
+
+  private record RoundWanted(Consumer<String> then) implements Command {}
 
   /** The term is 0 if this node does not lead. */
   private record Leads(long term) implements Command {}
@@ -78,6 +92,8 @@ public final class Archive {
   private final Gauge lagSeconds;
   private final Setup setup;
   private final ActorRef<Command> actor;
+  private final ActorRef<ParentLogs.Command> parentLogs;
+  private final long startNanos;
   private Optional<ActorRef<Archiver.Command>> archiver = Optional.empty();
   private long lastLedTerm;
   private volatile String clusterId = "cluster";
@@ -93,7 +109,7 @@ public final class Archive {
     this.settings = setup.settings();
     this.node = node;
     MeterFamily meters = MeterFamily.of(node.meters(), "folkmoot_archive_");
-    lagSeconds = meters.gauge("lag_seconds", "Time since the last point of all Raft keyspaces.");
+    lagSeconds = meters.gauge("lag_seconds", "Age of the newest point of all archived keyspaces.");
     writtenBytes =
         meters.counter("written_bytes", "Bytes that this node has stored in the archive.");
     breaks =
@@ -107,8 +123,10 @@ public final class Archive {
                     Metric.Unit.SECONDS,
                     "Time for which cuts of the archive have paused writes.",
                     List.of()));
-    pointNanos = node.clock().nanos();
-    seenNanos = pointNanos;
+    startNanos = node.clock().nanos();
+    pointNanos = startNanos;
+    seenNanos = startNanos;
+    parentLogs = spawner.spawn(ParentLogs.create(this), "parent-logs", Props.empty());
     actor =
         spawner.spawn(
             Behaviors.setup(context -> Behaviors.withTimers(timers -> start(context, timers))),
@@ -120,6 +138,7 @@ public final class Archive {
     timers.startTimerWithFixedDelay(new Tick(), settings.tick());
     return Behaviors.receive(Command.class)
         .onMessage(Leads.class, leads -> onLeads(context, leads.term()))
+        .onMessage(RoundWanted.class, wanted -> onRoundWanted(wanted.then()))
         .onMessage(Tick.class, tick -> onTick())
         .build();
   }
@@ -146,30 +165,100 @@ public final class Archive {
     return Behaviors.same();
   }
 
-  /** Takes the request if it is a notice of the archiver. */
+  private Behavior<Command> onRoundWanted(Consumer<String> then) {
+    archiver.ifPresentOrElse(
+        running -> running.tell(new RoundScheduler.PointWanted(then)),
+        () -> then.accept("the archiver has stopped"));
+    return Behaviors.same();
+  }
+
+  /**
+   * Asks for a point with all that is committed, since the whole cluster may be stopping. The
+   * result comes within the timeout, and is the problem if there is no such point.
+   */
+  public CompletionStage<Optional<String>> lastRound(Duration timeout) {
+    CompletableFuture<Optional<String>> problem = new CompletableFuture<>();
+    String nodeId = notice.archiver();
+    if (nodeId.isEmpty()) problem.complete(Optional.empty());
+    else
+      node.store()
+          .submitAt(
+              Keyspace.SYSTEM,
+              nodeId,
+              new Operation.EngineCall(ROUND, "", new TreeMap<>(), new byte[0], false),
+              timeout,
+              answer -> problem.complete(problemIn(answer)));
+    return problem;
+  }
+
+  private Optional<String> problemIn(Answer answer) {
+    String problem =
+        answer.clientReply().orElse(null) instanceof ClientReply.EngineAnswer reply
+            ? new String(reply.json(), StandardCharsets.UTF_8)
+            : status().problem().orElse("the archiver has not answered");
+    return Optional.of(problem).filter(text -> !text.isEmpty());
+  }
+
+  /** Lets the archiver read the logs of parents as soon as their replicas are closed. */
+  public void offerLogs(Predicate<String> hasEnded) {
+    parentLogs.tell(new ParentLogs.Offer(hasEnded));
+  }
+
+  /** Deletes the logs of dropped groups from the journal, once the archive needs them no longer. */
+  public void deleteLogs(Predicate<String> isDropped) {
+    parentLogs.tell(new ParentLogs.Delete(isDropped));
+  }
+
+  /** Takes the request if it is one of the archive. */
   public boolean takes(ClientRequest request) {
     if (!(request.operation() instanceof Operation.EngineCall call
-        && call.verb().equals(ArchiveNotice.VERB)
         && request.group().equals(Keyspace.SYSTEM))) return false;
-    onNotice(ByteReader.readAll(call.body(), ArchiveNotice::read));
+    switch (call.verb()) {
+      case ArchiveNotice.VERB -> {
+        onNotice(ArchiveNotice.of(call));
+        answer(request, new byte[0]);
+      }
+      case LogRequest.VERB_OF_PARENTS ->
+          parentLogs.tell(
+              new ParentLogs.Read(
+                  call.key(), LogRequest.of(call), page -> answer(request, page.encode())));
+      case ROUND ->
+          actor.tell(
+              new RoundWanted(
+                  problem -> answer(request, problem.getBytes(StandardCharsets.UTF_8))));
+      default -> {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private void answer(ClientRequest request, byte[] body) {
     var served = new ClientReply.Served(node.store().self(), Role.LEARNER, Optional.empty());
     request
         .replyTo()
         .tell(
-            new ClientReply.EngineAnswer(
-                request.requestId(), 200, new TreeMap<>(), new byte[0], served));
-    return true;
+            new ClientReply.EngineAnswer(request.requestId(), 200, new TreeMap<>(), body, served));
   }
 
   private synchronized void onNotice(ArchiveNotice next) {
     if (!node.rule().takesBookmarks(next.term(), notice.term())) return;
     noticeNanos = node.clock().nanos();
-    boolean isOwn =
-        PointName.parse(next.latest())
-            .filter(point -> point.id().term() == next.term())
-            .isPresent();
-    if (isOwn && !next.latest().equals(notice.latest())) pointNanos = noticeNanos;
+    Optional<PointName> point = PointName.parse(next.latest());
+    if (point.isPresent() && !next.latest().equals(notice.latest())) {
+      long byClocks = Math.max(0, node.clock().wallMillis() - point.get().timeMillis());
+      pointNanos = noticeNanos - next.latestAge().orElse(Duration.ofMillis(byClocks)).toNanos();
+    }
     notice = next;
+    parentLogs.tell(new ParentLogs.Look());
+  }
+
+  long latestNanos() {
+    return pointNanos;
+  }
+
+  Map<String, Long> bookmarks() {
+    return notice.bookmarks();
   }
 
   String latestFile() {
@@ -242,8 +331,9 @@ public final class Archive {
     boolean isHeard =
         known.term() > 0 && since(noticeNanos).compareTo(settings.tick().multipliedBy(6)) < 0;
     boolean isBlind = since(seenNanos).compareTo(settings.patience()) > 0;
-    boolean isLate =
-        isBlind || known.isImageOverdue() || since(pointNanos).compareTo(settings.patience()) > 0;
+    // After a long stop, the last point is old until the first round has ended.
+    Duration waited = Collections.min(List.of(since(pointNanos), since(startNanos)));
+    boolean isLate = isBlind || known.isUrgent() || waited.compareTo(settings.patience()) > 0;
     String problem =
         isHeard
             ? known.problem()

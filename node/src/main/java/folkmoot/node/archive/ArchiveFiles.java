@@ -10,14 +10,18 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiPredicate;
-import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
 /**
@@ -29,8 +33,16 @@ public record ArchiveFiles(ArchiveTarget target, String clusterId) {
   public static final class Damaged extends IOException {
     private static final long serialVersionUID = 1;
 
+    /** Is the name of the file below the id of its cluster, or empty if no single file is meant. */
+    final String file;
+
     Damaged(String message) {
+      this(message, "");
+    }
+
+    Damaged(String message, String file) {
       super(message);
+      this.file = file;
     }
   }
 
@@ -50,12 +62,15 @@ public record ArchiveFiles(ArchiveTarget target, String clusterId) {
   /** Has the name of the last point of each term, whose loss nothing else would show. */
   static final String LATEST = "latest/";
 
+  /** Has the {@link Claims}. */
+  static final String TERMS = "terms/";
+
   static final String LAST_PART = "-last";
 
   private static final byte VERSION = 1;
   private static final int MOST_BYTES = 32 << 20;
   private static final Pattern NAME =
-      Pattern.compile("[a-z]+/([0-9]{12,18})-([0-9]{12,18})(--?[0-9]+(-last|-all|-some)?)?");
+      Pattern.compile("[a-z]+/([0-9]{12,18})-([0-9]{12,18})(--?[0-9]+(-last|-all|-some)?|-fork)?");
 
   static String name(String folder, LogPosition id) {
     return String.format(Locale.ROOT, "%s%012d-%012d", folder, id.term(), id.index());
@@ -80,13 +95,33 @@ public record ArchiveFiles(ArchiveTarget target, String clusterId) {
 
   /** Visits the files of archivers, by their names below the id of the cluster. */
   void list(String folder, ArchiveTarget.Visitor visitor) throws IOException {
+    target.list(path(folder), ofArchivers(visitor));
+  }
+
+  private ArchiveTarget.Visitor ofArchivers(ArchiveTarget.Visitor visitor) {
+    return found -> {
+      String file = found.name().substring(path("").length());
+      if (idOf(file).isPresent())
+        visitor.visit(new ArchiveTarget.Listed(file, found.bytes(), found.modifiedMillis()));
+    };
+  }
+
+  /** Returns the points from an id on, the oldest first. */
+  NavigableSet<PointName> pointsFrom(LogPosition first) throws IOException {
+    NavigableSet<PointName> points = new TreeSet<>(Comparator.comparing(PointName::id));
     target.list(
-        path(folder),
-        found -> {
-          String file = found.name().substring(path("").length());
-          if (idOf(file).isPresent())
-            visitor.visit(new ArchiveTarget.Listed(file, found.bytes(), found.modifiedMillis()));
-        });
+        path(POINTS),
+        path(name(POINTS, first)),
+        ofArchivers(
+            file ->
+                PointName.parse(file.name())
+                    .filter(point -> point.id().compareTo(first) >= 0)
+                    .ifPresent(points::add)));
+    return points;
+  }
+
+  void delete(String file) throws IOException {
+    target.delete(path(file));
   }
 
   /** Returns the size of the file. */
@@ -94,42 +129,82 @@ public record ArchiveFiles(ArchiveTarget target, String clusterId) {
     int size = 1 + pieces.stream().mapToInt(piece -> piece.length).sum() + Integer.BYTES;
     ByteBuffer bytes = ByteBuffer.allocate(size).put(VERSION);
     pieces.forEach(bytes::put);
-    target.put(path(file), bytes.putInt(checksum(file, bytes.array())).array());
+    byte[] content = bytes.putInt(checksum(file, bytes.array())).array();
+    try {
+      target.put(path(file), content);
+    } catch (ArchiveTarget.Transient failed) {
+      throw failed;
+    } catch (IOException refused) {
+      // A store that forbids overwriting refuses the repetition of a write whose answer was lost.
+      if (!has(file, content)) throw refused;
+    }
     return size;
+  }
+
+  private boolean has(String file, byte[] content) {
+    try {
+      return Arrays.equals(fetch(file, content.length + 1), content);
+    } catch (IOException absent) {
+      return false;
+    }
   }
 
   int write(ArchivePoint point) throws IOException {
     String file = point.name().file();
-    LogPosition term = new LogPosition(point.name().id().term(), 0);
-    return write(file, List.of(point.encode()))
-        + write(name(LATEST, term), List.of(file.getBytes(UTF_8)));
+    int size = write(file, List.of(point.encode()));
+    try {
+      return size + write(latestOf(point.name().id().term()), List.of(file.getBytes(UTF_8)));
+    } catch (IOException refused) {
+      // Some stores forbid overwriting, or limit the versions of a name. Readers then warn.
+      return size;
+    }
+  }
+
+  static String latestOf(long term) {
+    return name(LATEST, new LogPosition(term, 0));
   }
 
   byte[] read(String file) throws IOException {
-    byte[] bytes;
+    return checked(file, fetch(file, MOST_BYTES));
+  }
+
+  /** Returns nothing if the file has more than so many bytes. */
+  Optional<byte[]> readIfSmall(String file, int mostBytes) throws IOException {
+    byte[] bytes = fetch(file, mostBytes + 1);
+    return bytes.length > mostBytes ? Optional.empty() : Optional.of(checked(file, bytes));
+  }
+
+  private byte[] fetch(String file, int mostBytes) throws IOException {
     try (InputStream content = target.open(path(file))) {
-      bytes = content.readNBytes(MOST_BYTES);
+      return content.readNBytes(mostBytes);
     } catch (NoSuchFileException missing) {
-      throw new Damaged(path(file) + " is missing");
+      throw new Damaged(path(file) + " is missing", file);
     }
+  }
+
+  private byte[] checked(String file, byte[] bytes) throws IOException {
     int end = bytes.length - Integer.BYTES;
     if (end < 1 || ByteBuffer.wrap(bytes).getInt(end) != checksum(file, bytes))
-      throw new Damaged(path(file) + " is cut or changed: its checksum is wrong");
+      throw new Damaged(path(file) + " is cut or changed: its checksum is wrong", file);
     if (bytes[0] != VERSION) throw new NewerFormat(path(file));
     return Arrays.copyOfRange(bytes, 1, end);
   }
 
   public ArchivePoint read(PointName name) throws IOException {
+    return decode(name, read(name.file()));
+  }
+
+  ArchivePoint decode(PointName name, byte[] content) throws IOException {
     try {
-      return ArchivePoint.decode(name, read(name.file()));
+      return ArchivePoint.decode(name, content);
     } catch (ReleaseTooOldException newer) {
       throw new NewerFormat(path(name.file()));
     }
   }
 
-  void read(ArchivedPartition.Image image, Consumer<byte[]> parts) throws IOException {
-    for (int part = 0; part < image.parts(); part++)
-      parts.accept(read(imagePart(image.id(), part, part == image.parts() - 1)));
+  static Stream<String> partsOf(ArchivedPartition.Image image) {
+    return IntStream.range(0, image.parts())
+        .mapToObj(part -> imagePart(image.id(), part, part == image.parts() - 1));
   }
 
   Optional<ArchivePoint> readIfIntact(PointName name) throws IOException {

@@ -4,6 +4,7 @@ import folkmoot.node.catalog.CatalogCodec;
 import folkmoot.protocol.ByteReader;
 import folkmoot.protocol.ByteWriter;
 import folkmoot.protocol.archive.ArchivedPartition;
+import folkmoot.protocol.catalog.Ancestry;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.engine.raft.RaftStrategy;
@@ -11,6 +12,7 @@ import folkmoot.protocol.membership.DiskAssignments;
 import folkmoot.protocol.raft.LogPosition;
 import folkmoot.protocol.raft.LogTerms;
 import folkmoot.protocol.raft.TermStart;
+import folkmoot.protocol.split.Ancestor;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -28,7 +30,8 @@ import java.util.zip.GZIPOutputStream;
  * Describes a restorable moment, and names all files that it needs.
  *
  * @param whole the keyspaces that can be restored from it
- * @param partitions by their groups; also those of other keyspaces, for the next archiver
+ * @param partitions by their groups; also those of other keyspaces, for the next archiver, and the
+ *     parents on which the children of a split build
  * @param servicesIndex of the first read of {@code _services}
  * @param logFiles the term in the name of each log file that this or a later point may need
  * @param nextImage later points may use the images from this one on
@@ -45,6 +48,52 @@ public record ArchivePoint(
   public static boolean covers(Keyspace keyspace) {
     return Arrays.stream(RaftStrategy.values())
         .anyMatch(raft -> raft.strategy().equals(keyspace.settings().strategy()));
+  }
+
+  /** Returns the Raft keyspaces that cannot be restored from this point. */
+  List<String> lacking() {
+    return catalog.keyspaces().values().stream()
+        .filter(ArchivePoint::covers)
+        .map(Keyspace::name)
+        .filter(keyspace -> !whole.contains(keyspace))
+        .toList();
+  }
+
+  /**
+   * Tells whether a keyspace waits for its first image, as after a restore. The last complete point
+   * then has nothing of it, so going back to that point would only lose the writes of the others.
+   */
+  boolean isNotArchivedYet(String name, ArchivePoint lastComplete) {
+    Keyspace keyspace = catalog.keyspaces().get(name);
+    if (keyspace.groups().stream().allMatch(group -> partitions.containsKey(group.id())))
+      return false;
+    Ancestry ancestry = new Ancestry(keyspace);
+    return lastComplete.catalog.find(name).stream()
+        .flatMap(earlier -> earlier.groups().stream().map(Keyspace.Group::id))
+        .filter(group -> keyspace.group(group).isPresent() || ancestry.heirOf(group).isPresent())
+        .noneMatch(group -> lastComplete.partitions.get(group).mayHaveData());
+  }
+
+  /** Tells whether it lacks only keyspaces that are not archived yet. */
+  boolean hasAllArchived(Optional<ArchivePoint> lastComplete) {
+    return lacking().stream()
+        .allMatch(
+            name -> lastComplete.filter(earlier -> isNotArchivedYet(name, earlier)).isPresent());
+  }
+
+  /** Returns the parent of a present partition, or of one of its ancestors. */
+  String parentOf(String group) {
+    Ancestry ancestry = new Ancestry(catalog.keyspaces().get(Keyspace.nameOf(group)));
+    List<String> line =
+        ancestry.of(ancestry.heirOf(group).orElse(group)).stream().map(Ancestor::group).toList();
+    return line.get((line.contains(group) ? line.indexOf(group) : line.size()) - 1);
+  }
+
+  /** Tells whether a replay of this point may read a file of entries or of an image. */
+  boolean mayNeed(String file) {
+    LogPosition id = ArchiveFiles.idOf(file).orElseThrow();
+    if (file.startsWith(ArchiveFiles.LOG)) return logFiles.has(id);
+    return partitions.values().stream().anyMatch(partition -> partition.image().id().equals(id));
   }
 
   LogPosition logFile(long number) {

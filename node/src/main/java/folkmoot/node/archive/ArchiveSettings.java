@@ -29,6 +29,16 @@ public record ArchiveSettings(
     return Collections.min(List.of(every, Duration.ofSeconds(5)));
   }
 
+  /** Returns how often the archiver looks for a fork. */
+  Duration forkCheck() {
+    return Collections.max(List.of(tick(), minute.dividedBy(3)));
+  }
+
+  /** Returns how soon a round follows if a point is urgent. */
+  Duration shortGap() {
+    return Collections.min(List.of(every.dividedBy(2), Duration.ofSeconds(1)));
+  }
+
   /** Returns after how long without a point the alert fires. */
   Duration patience() {
     return Collections.max(List.of(every, minute)).multipliedBy(3);

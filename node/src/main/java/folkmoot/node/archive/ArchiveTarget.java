@@ -15,6 +15,15 @@ public interface ArchiveTarget extends AutoCloseable {
   /** Describes a stored file. Its time is that of the target's clock. */
   record Listed(String name, long bytes, long modifiedMillis) {}
 
+  /** The target is busy, or its connection has failed. The same call may succeed later. */
+  final class Transient extends IOException {
+    private static final long serialVersionUID = 1;
+
+    public Transient(String message) {
+      super(message);
+    }
+  }
+
   /** Takes one file of a list, and may delete it. */
   interface Visitor {
     void visit(Listed file) throws IOException;
@@ -29,8 +38,25 @@ public interface ArchiveTarget extends AutoCloseable {
   /** Reads a file. It throws {@code NoSuchFileException} only if the target itself is there. */
   InputStream open(String name) throws IOException;
 
+  /** Reads a file from an offset on, which is within it. */
+  default InputStream open(String name, long offset) throws IOException {
+    InputStream content = open(name);
+    try {
+      content.skipNBytes(offset);
+      return content;
+    } catch (IOException failed) {
+      content.close();
+      throw failed;
+    }
+  }
+
   /** Visits all files below a prefix that ends with a slash, in any order and in constant heap. */
   void list(String prefix, Visitor visitor) throws IOException;
+
+  /** Lists a prefix, but may leave out the names that sort before another one, which is faster. */
+  default void list(String prefix, String after, Visitor visitor) throws IOException {
+    list(prefix, visitor);
+  }
 
   /** Gives the names of the folders at the top, each at least once. */
   default void folders(Consumer<String> names) throws IOException {

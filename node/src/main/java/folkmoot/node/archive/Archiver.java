@@ -1,8 +1,14 @@
 package folkmoot.node.archive;
 
+import folkmoot.gateway.Answer;
+import folkmoot.protocol.Format;
 import folkmoot.protocol.archive.ArchiveNotice;
 import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.client.CatalogReply;
+import folkmoot.protocol.client.CatalogRequest;
+import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.raft.LogPosition;
 import folkmoot.protocol.raft.LogTerms;
 import java.time.Duration;
 import java.util.EnumMap;
@@ -15,9 +21,11 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+import org.slf4j.Logger;
 
 /**
  * This actor repeats the rounds of the archive for one term of the leader of {@code system}, and
@@ -35,12 +43,15 @@ final class Archiver {
     LOG,
     IMAGE,
     ROUND,
-    RETENTION
+    RETENTION,
+    FORK
   }
 
   sealed interface Command
       permits Announce,
-          BeginRound,
+          FormatAnswered,
+          RoundScheduler.Command,
+          ForkWatch.Command,
           Takeover.Command,
           Round.Command,
           LogCopy.Command,
@@ -52,16 +63,28 @@ final class Archiver {
 
   private record Announce() implements Command {}
 
-  private record BeginRound() implements Command {}
+  private record FormatAnswered(CatalogReply reply) implements Command {}
 
   final Archive archive;
   final Archive.Dependencies node;
-  final long term;
+
+  /** Is the term of {@code system} in which this node leads. */
+  final long raftTerm;
+
+  final RoundScheduler rounds;
+  final ForkWatch forks;
   final TargetCalls target;
   final PointWriter points;
   final ImageScheduler images;
   final SortedMap<String, Track> tracks = new TreeMap<>();
+  final ParentTracks parents = new ParentTracks(this);
   LogTerms logFiles = LogTerms.EMPTY;
+
+  /** The takeover sets it; see {@link Claims}. */
+  LogPosition claim;
+
+  /** So many pages of entries may be under way. {@link LogCopy} adapts it to the links. */
+  int window = 1;
 
   private final ActorContext<Command> context;
   private final ActorRef<Command> self;
@@ -70,21 +93,24 @@ final class Archiver {
   private final RetentionScheduler retention;
   private final Map<Task, String> problems = new EnumMap<>(Task.class);
 
-  /** Is null until the takeover has ended. A round ends only when all its requests are answered. */
-  private Round round;
+  /** Takes the answer to the one request for a format that may be open. */
+  private Consumer<CatalogReply> onFormatAnswered = reply -> {};
 
   private Archiver(
       Archive archive, long term, ActorContext<Command> context, TimerScheduler<Command> timers) {
     this.archive = archive;
     this.node = archive.node;
-    this.term = term;
+    this.raftTerm = term;
+    this.claim = new LogPosition(term, 0);
     this.context = context;
     this.self = context.getSelf();
     this.timers = timers;
     this.target = new TargetCalls(this);
     this.points = new PointWriter(this);
     this.images = new ImageScheduler(this);
-    this.takeover = new Takeover(this, context);
+    this.takeover = new Takeover(this);
+    this.rounds = new RoundScheduler(this);
+    this.forks = new ForkWatch(this);
     this.retention = new RetentionScheduler(this);
   }
 
@@ -99,19 +125,29 @@ final class Archiver {
     timers.startTimerWithFixedDelay(new Announce(), archive.settings.tick());
     announce();
     takeover.start();
-    return Behaviors.receiveMessage(
-        command -> {
-          handle(command);
-          return Behaviors.same();
-        });
+    return Behaviors.receive(Command.class)
+        .onAnyMessage(
+            command -> {
+              handle(command);
+              return Behaviors.same();
+            })
+        .onSignal(
+            PostStop.class,
+            stopped -> {
+              rounds.onStopped();
+              return Behaviors.same();
+            })
+        .build();
   }
 
   void handle(Command command) {
     if (command instanceof Announce) announce();
-    else if (command instanceof BeginRound) beginRound();
+    else if (command instanceof FormatAnswered answered) onFormatAnswered.accept(answered.reply());
+    else if (command instanceof RoundScheduler.Command own) rounds.handle(own);
+    else if (command instanceof ForkWatch.Command own) forks.handle(own);
     else if (command instanceof Takeover.Command own) takeover.handle(own);
-    else if (command instanceof Round.Command own) round.handle(own);
-    else if (command instanceof LogCopy.Command own) round.logCopy.handle(own);
+    else if (command instanceof Round.Command own) rounds.running().handle(own);
+    else if (command instanceof LogCopy.Command own) own.copy().handle(own);
     else if (command instanceof PointWriter.Command own) points.handle(own);
     else if (command instanceof ImageCopy.Command own) images.handle(own);
     else if (command instanceof RetentionScheduler.Command own) retention.handle(own);
@@ -120,21 +156,31 @@ final class Archiver {
   }
 
   void onTakenOver() {
-    beginRound();
+    rounds.begin();
+    forks.begin();
     retention.begin();
   }
 
-  private void beginRound() {
-    images.onRoundBegun();
-    round = new Round(this);
-    round.start();
+  /** Returns the term in the names of its files. Only a fork makes it differ from the Raft term. */
+  long term() {
+    return claim.term();
   }
 
-  /** Ends a round, and begins the next one after this time. */
-  void endRound(Duration rest) {
-    announce();
-    images.beginIfDue();
-    after(Task.ROUND, rest, new BeginRound());
+  /** Tells whether a strong read of {@code system} shows that no later leader has committed. */
+  boolean isOfOwnTerm(Answer answer) {
+    return answer.clientReply().orElse(null) instanceof ClientReply.Found found
+        && found.seen().term() == raftTerm;
+  }
+
+  void raise(Format format, Consumer<CatalogReply> then) {
+    onFormatAnswered = then;
+    ActorRef<CatalogReply> replyTo =
+        context.messageAdapter(CatalogReply.class, FormatAnswered::new);
+    node.catalog().accept(new CatalogRequest.RaiseLevel(format.level(), timeout(), replyTo));
+  }
+
+  Logger log() {
+    return context.getLog();
   }
 
   /** Returns the timeout of a request to a partition. */
@@ -149,25 +195,34 @@ final class Archiver {
   /** Begins a partition again after a break. */
   void restart(Track track, String cause) {
     if (!isCurrent(track)) return;
-    context.getLog().info("{} needs a new image in the archive, because {}", track.group, cause);
-    archive.breaks.add(1);
+    if (!track.isParent) {
+      log().info("{} needs a new image in the archive, because {}", track.group, cause);
+      archive.breaks.add(1);
+    }
     Track empty = new Track(track.group, Optional.empty());
+    empty.isParent = track.isParent;
     empty.imageRound = track.imageRound;
     tracks.put(track.group, empty);
   }
 
-  private void announce() {
+  void announce() {
     target.reportUnanswered();
-    Optional<String> overdue = images.overdue();
-    String problem = problems.values().stream().findFirst().or(() -> overdue).orElse("");
+    Optional<String> urgent = forks.problem().or(images::overdue);
+    String problem =
+        forks
+            .problem()
+            .or(() -> problems.values().stream().findFirst())
+            .or(() -> urgent)
+            .orElse("");
     Operation notice =
         new ArchiveNotice(
-                term,
+                raftTerm,
                 node.store().self(),
                 points.lastOfTerm().map(point -> point.name().file()).orElse(""),
-                points.lastCompleteFile(),
+                points.latestFile(),
+                Optional.of(points.latestAge()),
                 problem,
-                overdue.isPresent(),
+                urgent.isPresent(),
                 points.bookmarks())
             .toCall();
     // Older releases refuse the unknown verb, which does no harm.
@@ -189,6 +244,7 @@ final class Archiver {
 
   /** Sends this actor a message after a delay, which may have passed already. */
   void after(Task task, Duration delay, Command command) {
+    timers.cancel(task);
     if (delay.isNegative() || delay.isZero()) tell(command);
     else timers.startSingleTimer(task, command, delay);
   }

@@ -75,8 +75,12 @@ final class ImageCopy {
     if (command instanceof SnapshotOpened opened) onOpened(opened.answer());
     else if (command instanceof ReadPage next) ask(next.from());
     else if (command instanceof PageRead read) onPageRead(read);
-    else if (command instanceof PartStored stored)
-      goOnAfter(stored.lastPage(), stored.askedNanos());
+    else if (command instanceof PartStored stored) onPartStored(stored);
+  }
+
+  private void onPartStored(PartStored stored) {
+    archiver.images.onAdvanced();
+    goOnAfter(stored.lastPage(), stored.askedNanos());
   }
 
   private Operation read(String from, ReadLevel level) {
@@ -117,7 +121,7 @@ final class ImageCopy {
 
   private void onPageRead(PageRead read) {
     Optional<ExportPage> page = CutId.page(read.answer());
-    if (!archiver.isCurrent(track)) close();
+    if (!archiver.isCurrent(track) || track.isParent) close();
     else if (page.isPresent()) add(page.get(), read.askedNanos());
     else if (CutId.isBusy(read.answer()))
       archiver.after(Archiver.Task.IMAGE, Duration.ofSeconds(1), new ReadPage(read.from()));
@@ -157,6 +161,7 @@ final class ImageCopy {
   private void finish() {
     track.next =
         track.next.map(begun -> begun.with(new ArchivedPartition.Image(id, end, parts, bytes)));
+    if (track.restorable.isEmpty()) archiver.rounds.onImageAwaited();
     close();
   }
 

@@ -17,14 +17,18 @@ final class ImageScheduler {
   private long round;
   private long lastNumber;
 
+  /** Is when a file of an image was last stored, or when none was due. */
+  private long advancedNanos;
+
   ImageScheduler(Archiver archiver) {
     this.archiver = archiver;
     this.settings = archiver.archive.settings;
+    this.advancedNanos = archiver.node.clock().nanos();
   }
 
   /** Returns the id of the image that was begun last. */
   LogPosition lastId() {
-    return new LogPosition(archiver.term, lastNumber);
+    return new LogPosition(archiver.term(), lastNumber);
   }
 
   void onRoundBegun() {
@@ -41,7 +45,10 @@ final class ImageScheduler {
         archiver.tracks.values().stream()
             .filter(track -> track.needsImage(settings, nowMillis))
             .toList();
-    if (due.isEmpty()) archiver.report(Archiver.Task.IMAGE, "");
+    if (due.isEmpty()) {
+      archiver.report(Archiver.Task.IMAGE, "");
+      onAdvanced();
+    }
     due.stream()
         .filter(track -> track.imageRound < round)
         .min(
@@ -61,6 +68,15 @@ final class ImageScheduler {
   /** A copy ends only when it awaits no message, so each message is for the running one. */
   void handle(ImageCopy.Command command) {
     running.orElseThrow().handle(command);
+  }
+
+  void onAdvanced() {
+    advancedNanos = archiver.node.clock().nanos();
+  }
+
+  /** Returns false if images are due, and none has got any further for a while. */
+  boolean advances() {
+    return archiver.archive.since(advancedNanos).compareTo(settings.patience()) < 0;
   }
 
   void onCopyEnded() {

@@ -17,6 +17,8 @@ import folkmoot.protocol.once.Outcome;
 import folkmoot.protocol.raft.LogEntry;
 import folkmoot.protocol.raft.LogEntryCodec;
 import folkmoot.protocol.saga.SagaStore;
+import folkmoot.protocol.split.SplitProgress.Fill;
+import folkmoot.protocol.split.SplitStage;
 import folkmoot.protocol.store.Growth;
 import folkmoot.protocol.store.StoreCommand;
 import java.io.IOException;
@@ -49,12 +51,10 @@ final class PartitionReplay implements AutoCloseable {
   private Optional<StateSnapshot> snapshot = Optional.empty();
   private long logTime;
   private long unfinished;
-  private long imageBytes;
 
-  PartitionReplay(
-      ArchiveReplay.Dependencies dependencies, ArchivePoint point, Keyspace.Group partition) {
+  PartitionReplay(ArchiveReplay.Dependencies dependencies, ArchivePoint point, String group) {
     this.dependencies = dependencies;
-    group = partition.id();
+    this.group = group;
     archived = point.partitions().get(group);
     firstFile = point.firstFileOf(archived);
     exportedIndex =
@@ -62,31 +62,47 @@ final class PartitionReplay implements AutoCloseable {
             ? point.servicesIndex()
             : archived.last().index();
     store = dependencies.stores().open(group);
-    store.startVersionsAt(partition.versionBase());
+    // A parent had the same base as its children have.
+    Keyspace keyspace = point.catalog().keyspaces().get(Keyspace.nameOf(group));
+    store.startVersionsAt(keyspace.group(group).orElse(keyspace.groups().get(0)).versionBase());
   }
 
+  /** A partition that builds on its parent finds its state staged. */
   void installImage() throws IOException {
-    if (archived.image().parts() == 0) return;
-    Staging staging = store.stage();
-    dependencies
-        .files()
-        .read(
-            archived.image(),
-            part -> {
-              staging.write(part);
-              imageBytes += part.length;
-              dependencies
-                  .progress()
-                  .accept(
-                      "image of "
-                          + group
-                          + ": "
-                          + 100 * imageBytes / archived.image().bytes()
-                          + " %");
-            });
-    staging.complete();
+    if (!archived.buildsOnParent()) {
+      if (archived.image().parts() == 0) return;
+      stageImage();
+    }
     store.install();
     openSnapshotIfDue();
+  }
+
+  private void stageImage() throws IOException {
+    Staging staging = store.stage();
+    ReadAhead parts =
+        new ReadAhead(
+            dependencies.files(), dependencies.threads(), ArchiveFiles.partsOf(archived.image()));
+    for (long bytes = 0; parts.hasNext(); ) {
+      byte[] part = parts.next();
+      staging.write(part);
+      bytes += part.length;
+      dependencies
+          .progress()
+          .accept("image of " + group + ": " + 100 * bytes / archived.image().bytes() + " %");
+    }
+    staging.complete();
+  }
+
+  /** Stages the children of this sealed parent, as its replicas have done. */
+  void divide() throws IOException {
+    do {
+      store.fillChildren(true);
+      dependencies.progress().accept("split of " + group + ": " + store.split().percent() + " %");
+    } while (store.split().command().stage() == SplitStage.SEALED
+        && store.split().fill() == Fill.COPYING);
+    if (store.split().fill() != Fill.FINISHED)
+      throw new IOException(
+          "the split of " + group + " cannot be replayed: its new partitions need room beside it");
   }
 
   /** Skips the entries that the image has. After a gap it applies nothing, and so never ends. */

@@ -7,10 +7,14 @@ import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.raft.LogPosition;
 import folkmoot.protocol.raft.LogTerms;
 import folkmoot.protocol.token.Point;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * This part of the archiver stores the tracks as a point, and remembers the last point. The name of
@@ -26,12 +30,23 @@ final class PointWriter {
   private record LastPointLost(Pending pending) implements Command {}
 
   /**
+   * Holds what a round has read.
+   *
+   * @param nanos the same moment as {@code timeMillis}, by the monotonic clock
+   */
+  record Reads(
+      Catalog catalog, List<String> whole, long servicesIndex, long timeMillis, long nanos) {}
+
+  /**
    * Holds a point on its way to the target.
    *
    * @param bookmarks take effect once the point is stored
    */
   private record Pending(
-      ArchivePoint point, SortedMap<String, Long> bookmarks, Archiver.Command then) {}
+      ArchivePoint point,
+      long nanos,
+      SortedMap<String, Long> bookmarks,
+      Function<String, Archiver.Command> then) {}
 
   private final Archiver archiver;
   private final Archive archive;
@@ -39,21 +54,36 @@ final class PointWriter {
   private Optional<ArchivePoint> last = Optional.empty();
   private long lastNumber;
   private long lastNanos;
-  private String lastCompleteFile;
+  private Optional<ArchivePoint> lastComplete = Optional.empty();
+
+  /** Names the point that a restore of all keyspaces would take, or is empty. */
+  private String latestFile;
+
+  private long latestNanos;
   private SortedMap<String, Long> bookmarks = new TreeMap<>();
 
   PointWriter(Archiver archiver) {
     this.archiver = archiver;
     this.archive = archiver.archive;
     this.node = archiver.node;
-    this.lastCompleteFile = archive.latestFile();
+    this.latestFile = archive.latestFile();
+    this.latestNanos = archive.latestNanos();
   }
 
   /** Goes on after the points of earlier archivers. */
-  void resume(long number, Optional<ArchivePoint> point, Optional<PointName> complete) {
+  void resume(long number, Optional<ArchivePoint> point, Optional<ArchivePoint> complete) {
     lastNumber = number;
     last = point;
-    lastCompleteFile = complete.map(PointName::file).orElse("");
+    lastComplete = complete;
+    Optional<PointName> latest =
+        point
+            .filter(head -> head.hasAllArchived(complete))
+            .or(() -> complete)
+            .map(ArchivePoint::name);
+    if (latest.map(PointName::file).orElse("").equals(latestFile)) return;
+    latestFile = latest.map(PointName::file).orElse("");
+    long ageMillis = latest.map(name -> node.clock().wallMillis() - name.timeMillis()).orElse(0L);
+    latestNanos = node.clock().nanos() - TimeUnit.MILLISECONDS.toNanos(Math.max(0, ageMillis));
   }
 
   /** Returns the point on which the next one builds. An earlier archiver may have stored it. */
@@ -62,12 +92,16 @@ final class PointWriter {
   }
 
   Optional<ArchivePoint> lastOfTerm() {
-    return last.filter(point -> point.name().id().term() == archiver.term);
+    return last.filter(point -> point.name().id().term() == archiver.term());
   }
 
-  /** Returns the file of the last point that has all keyspaces, or an empty text. */
-  String lastCompleteFile() {
-    return lastCompleteFile;
+  /** Returns the file of the last point that has all archived keyspaces, or an empty text. */
+  String latestFile() {
+    return latestFile;
+  }
+
+  Duration latestAge() {
+    return archive.since(latestNanos);
   }
 
   /** Returns for each group the index after which the archive needs its log. */
@@ -76,15 +110,11 @@ final class PointWriter {
   }
 
   /**
-   * Stores the tracks as a point. All their entries must be stored. The archiver handles {@code
-   * then} afterwards, also if the point was not needed or could not be stored.
+   * Stores the tracks as a point. All their entries must be stored. The archiver then handles the
+   * message that {@code then} makes of the problem. That is empty if the point was stored, or was
+   * not needed.
    */
-  void store(
-      Catalog catalog,
-      List<String> whole,
-      long servicesIndex,
-      long timeMillis,
-      Archiver.Command then) {
+  void store(Reads reads, Function<String, Archiver.Command> then) {
     SortedMap<String, ArchivedPartition> partitions = new TreeMap<>();
     SortedMap<String, Long> nextBookmarks = new TreeMap<>();
     long nextImage = archiver.images.lastId().index();
@@ -96,18 +126,20 @@ final class PointWriter {
     }
     forgetUnneededLogFiles();
     boolean isComplete =
-        whole.size() == catalog.keyspaces().values().stream().filter(ArchivePoint::covers).count();
+        reads.whole().size()
+            == reads.catalog().keyspaces().values().stream().filter(ArchivePoint::covers).count();
     ArchivePoint point =
         new ArchivePoint(
-            new PointName(new LogPosition(archiver.term, lastNumber + 1), timeMillis, isComplete),
-            catalog,
-            whole,
+            new PointName(
+                new LogPosition(archiver.term(), lastNumber + 1), reads.timeMillis(), isComplete),
+            reads.catalog(),
+            reads.whole(),
             partitions,
-            servicesIndex,
+            reads.servicesIndex(),
             archiver.logFiles,
-            new LogPosition(archiver.term, nextImage));
-    if (isDue(point)) recordName(new Pending(point, nextBookmarks, then));
-    else archiver.handle(then);
+            new LogPosition(archiver.term(), nextImage));
+    if (isDue(point)) recordName(new Pending(point, reads.nanos(), nextBookmarks, then));
+    else archiver.handle(then.apply(""));
   }
 
   private void forgetUnneededLogFiles() {
@@ -135,8 +167,9 @@ final class PointWriter {
   private void recordName(Pending pending) {
     RecordedPoints.add(
         node.store(),
-        last.map(ArchivePoint::name),
-        pending.point().name(),
+        Stream.of(lastComplete, last, Optional.of(pending.point()))
+            .flatMap(Optional::stream)
+            .map(ArchivePoint::name),
         archiver.replyAs(answer -> new NameRecorded(pending, answer)));
   }
 
@@ -147,10 +180,8 @@ final class PointWriter {
   }
 
   private void onNameRecorded(Pending pending, Answer answer) {
-    boolean mayStore = RecordedPoints.allowsStoring(answer);
-    archiver.report(Task.LOG, mayStore ? "" : "the group system takes no writes");
-    if (mayStore) write(pending);
-    else archiver.handle(pending.then());
+    if (RecordedPoints.allowsStoring(answer)) write(pending);
+    else archiver.handle(pending.then().apply("the group system takes no writes"));
   }
 
   /** A target that has lost the last point may have lost all files, so nothing builds on them. */
@@ -169,17 +200,24 @@ final class PointWriter {
     last = Optional.of(pending.point());
     lastNumber++;
     lastNanos = node.clock().nanos();
-    if (name.isComplete()) lastCompleteFile = name.file();
+    if (name.isComplete()) lastComplete = last;
+    // A keyspace whose first image gets no further must fire the alert.
+    if (name.isComplete()
+        || (pending.point().hasAllArchived(lastComplete) && archiver.images.advances())) {
+      latestFile = name.file();
+      latestNanos = pending.nanos();
+    }
     bookmarks = pending.bookmarks();
     archive.writtenBytes.add(bytes);
-    archiver.handle(pending.then());
+    archiver.handle(pending.then().apply(""));
   }
 
   private void onLastPointLost(Pending pending) {
     last = Optional.empty();
-    lastCompleteFile = "";
+    lastComplete = Optional.empty();
+    latestFile = "";
     List.copyOf(archiver.tracks.values())
         .forEach(track -> archiver.restart(track, "the target has lost the last point"));
-    archiver.handle(pending.then());
+    archiver.handle(pending.then().apply("the target has lost the last point"));
   }
 }

@@ -73,7 +73,7 @@ final class Retention {
    * Keeps the last expired point of all keyspaces, and all that follows it. Returns how many files
    * have gone.
    */
-  long deleteExpired(LogPosition runningImage) throws IOException {
+  long deleteExpired(LogPosition claim, LogPosition runningImage) throws IOException {
     SortedMap<Long, PointName> firstOfTerms = new TreeMap<>();
     files.list(
         ArchiveFiles.POINTS,
@@ -87,6 +87,7 @@ final class Retention {
                           point,
                           BinaryOperator.minBy(Comparator.comparing(PointName::id))));
         });
+    if (mayBeForked(claim)) return 0;
     deleteAbandonedImages(runningImage);
     long nowMillis = archive.node.clock().wallMillis();
     Optional<PointName> oldest =
@@ -97,10 +98,16 @@ final class Retention {
                         Duration.ofMillis(nowMillis - point.timeMillis()),
                         Duration.ofMillis(targetMillis - millis),
                         archive.settings.keep()));
-    if (oldest.isEmpty()) return deleted;
+    if (oldest.isEmpty() || mayBeForked(claim)) return deleted;
     firstOfTerms.put(oldest.get().id().term(), oldest.get());
     deleteBefore(oldest.get(), firstOfTerms.tailMap(oldest.get().id().term()).values());
     return deleted;
+  }
+
+  /** A cluster stores its claim before its points, so this follows each list of the points. */
+  private boolean mayBeForked(LogPosition claim) throws IOException {
+    Claims claims = Claims.list(files);
+    return !rule.deletesFiles(claims.isForked() || claims.hasRivalOf(claim));
   }
 
   /**
@@ -129,6 +136,7 @@ final class Retention {
     delete(ArchiveFiles.POINTS, id -> id.compareTo(oldest.id()) < 0);
     delete(ArchiveFiles.LOG, id -> rule.mayDelete(id, firstLogs.first()));
     delete(ArchiveFiles.IMAGES, id -> !images.contains(id) && rule.mayDelete(id, nextImage));
+    delete(ArchiveFiles.TERMS, id -> id.term() < term);
   }
 
   /** Images that fail again and again would fill the target long before they expire. */
@@ -154,7 +162,7 @@ final class Retention {
     files.list(
         folder,
         file -> {
-          if (!isExpired.test(idOf(file))) return;
+          if (!isExpired.test(idOf(file)) || Claims.isMarker(file.name())) return;
           if (folder.equals(ArchiveFiles.POINTS)) points.add(file.name());
           else files.target().delete(files.path(file.name()));
           deleted++;

@@ -2,6 +2,7 @@ package folkmoot.node.archive;
 
 import folkmoot.node.archive.Archiver.Task;
 import folkmoot.protocol.raft.LogPosition;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -19,12 +20,15 @@ final class RetentionScheduler {
   private record FilesChecked(
       Set<String> damagedGroups, List<Track> tracks, LogPosition runningImage) implements Command {}
 
+  private record Delete(LogPosition runningImage) implements Command {}
+
   private record ExpiredDeleted() implements Command {}
 
   private record DeletionFailed(String cause) implements Command {}
 
   private final Archiver archiver;
   private final Archive archive;
+  private boolean isFirst = true;
 
   RetentionScheduler(Archiver archiver) {
     this.archiver = archiver;
@@ -43,6 +47,7 @@ final class RetentionScheduler {
   void handle(Command command) {
     if (command instanceof Begin) begin();
     else if (command instanceof FilesChecked checked) onFilesChecked(checked);
+    else if (command instanceof Delete delete) delete(delete.runningImage());
     else if (command instanceof ExpiredDeleted) end("");
     else if (command instanceof DeletionFailed failed)
       end("expired files are not deleted: " + failed.cause());
@@ -52,9 +57,19 @@ final class RetentionScheduler {
     for (Track track : checked.tracks())
       if (archive.rule().isBroken(checked.damagedGroups().contains(track.group)))
         archiver.restart(track, "one of its files is missing");
+    Duration wait =
+        isFirst
+            ? archive.rule().firstDeletionAfter(archive.settings.forkCheck().multipliedBy(3))
+            : Duration.ZERO;
+    isFirst = false;
+    archiver.after(Task.RETENTION, wait, new Delete(checked.runningImage()));
+  }
+
+  private void delete(LogPosition runningImage) {
+    LogPosition claim = archiver.claim;
     // This call is not repeated, so a target that refuses deletions is asked only once an hour.
     archive.call(
-        files -> new Retention(files, archive).deleteExpired(checked.runningImage()),
+        files -> new Retention(files, archive).deleteExpired(claim, runningImage),
         archiver.replyAs(deleted -> new ExpiredDeleted()),
         archiver.replyAs(DeletionFailed::new));
   }

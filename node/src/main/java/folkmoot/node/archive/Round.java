@@ -5,28 +5,34 @@ import folkmoot.gateway.client.RequestOptions;
 import folkmoot.gateway.hold.Cut;
 import folkmoot.gateway.hold.CutId;
 import folkmoot.node.catalog.CatalogCodec;
+import folkmoot.protocol.Format;
 import folkmoot.protocol.archive.ArchivedPartition;
 import folkmoot.protocol.backup.ExportPage;
 import folkmoot.protocol.backup.ExportRequest;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.client.CatalogReply;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.Polls;
 import folkmoot.protocol.client.ReadLevel;
+import folkmoot.protocol.split.Ancestor;
 import folkmoot.protocol.token.Point;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds an index in each partition such that no keyspace has half of anything, copies the logs up
@@ -43,7 +49,7 @@ final class Round {
 
   private record CatalogReadAgain(Catalog first, Answer answer) implements Command {}
 
-  private record LogsCopied(Catalog catalog, long timeMillis) implements Command {}
+  private record LogsCopied(Catalog catalog, long timeMillis, long nanos) implements Command {}
 
   private record End(String problem) implements Command {}
 
@@ -55,8 +61,10 @@ final class Round {
 
   /** Holds what this round has found out about a partition. */
   static final class Part {
-    final Keyspace.Group group;
     final Track track;
+
+    /** These nodes may have its log. */
+    final Collection<String> nodeIds;
 
     /** Only an image that was open before the reads is sure not to be ahead of them. */
     final Optional<ArchivedPartition.Image> newImage;
@@ -68,8 +76,8 @@ final class Round {
     long cutIndex;
     boolean isCopied;
 
-    Part(Keyspace.Group group, Track track) {
-      this.group = group;
+    Part(Track track, Collection<String> nodeIds) {
+      this.nodeIds = nodeIds;
       this.track = track;
       this.cutIndex = track.cutIndex;
       this.newImage = track.next.map(ArchivedPartition::image);
@@ -80,25 +88,23 @@ final class Round {
     }
   }
 
-  final LogCopy logCopy;
-
   private final Archiver archiver;
   private final Archive.Dependencies node;
-  private final long beganNanos;
   private final Map<String, List<Part>> parts = new TreeMap<>();
+
+  /** Has the partitions that were split, and on which their children still build. */
+  private final List<Part> parents = new ArrayList<>();
 
   /** Says why each of these keyspaces has no point. */
   private final SortedMap<String, String> failures = new TreeMap<>();
 
   private List<Keyspace> keyspaces = List.of();
-  private Duration rest = Duration.ZERO;
+  private boolean hasAskedForFormat;
   private long servicesIndex;
 
   Round(Archiver archiver) {
     this.archiver = archiver;
     this.node = archiver.node;
-    this.logCopy = new LogCopy(archiver);
-    this.beganNanos = node.clock().nanos();
   }
 
   void start() {
@@ -111,7 +117,7 @@ final class Round {
     else if (command instanceof CutEnded ended) onCutEnded(ended);
     else if (command instanceof CatalogReadAgain read)
       withCatalog(read.answer(), later -> copy(read.first(), later));
-    else if (command instanceof LogsCopied copied) store(copied.catalog(), copied.timeMillis());
+    else if (command instanceof LogsCopied copied) store(copied);
     else if (command instanceof End end) end(end.problem());
   }
 
@@ -125,8 +131,9 @@ final class Round {
 
   /** An archiver that sees a later term has been replaced, and so stores nothing more. */
   private void withCatalog(Answer answer, Consumer<Catalog> then) {
-    if (answer.clientReply().orElse(null) instanceof ClientReply.Found found
-        && found.seen().term() == archiver.term) then.accept(CatalogCodec.decode(found.value()));
+    if (archiver.isOfOwnTerm(answer))
+      then.accept(
+          CatalogCodec.decode(((ClientReply.Found) answer.clientReply().orElseThrow()).value()));
     else end("the catalog cannot be read");
   }
 
@@ -136,7 +143,14 @@ final class Round {
 
   private void begin(Catalog catalog) {
     keyspaces = catalog.keyspaces().values().stream().filter(ArchivePoint::covers).toList();
-    archiver.tracks.keySet().retainAll(groupsOf(catalog));
+    if (!hasAskedForFormat
+        && catalog.level() < Format.ARCHIVED_SPLITS.level()
+        && keyspaces.stream().anyMatch(archiver.parents::hasNewSplit)) {
+      hasAskedForFormat = true;
+      archiver.raise(Format.ARCHIVED_SPLITS, this::onFormatAnswered);
+      return;
+    }
+    for (Ancestor parent : updateTracks(catalog)) parents.add(partOf(parent, catalog));
     for (Keyspace keyspace : keyspaces)
       parts.put(keyspace.name(), keyspace.groups().stream().map(this::partOf).toList());
     AsyncLoop.forEach(
@@ -148,11 +162,38 @@ final class Round {
             readServicesAgain(() -> readCatalog(answer -> new CatalogReadAgain(catalog, answer))));
   }
 
+  /** Only a refusal makes the split a break. Without an answer, the next round asks again. */
+  private void onFormatAnswered(CatalogReply reply) {
+    if (reply instanceof CatalogReply.Shown || reply instanceof CatalogReply.NotAllUpdated) start();
+    else end("the catalog takes no change");
+  }
+
+  /** Leaves the tracks of the partitions, and of the ancestors that it returns. */
+  private List<Ancestor> updateTracks(Catalog catalog) {
+    List<Ancestor> needed = new ArrayList<>();
+    for (Keyspace keyspace : keyspaces)
+      needed.addAll(archiver.parents.update(keyspace, catalog.level()));
+    Set<String> kept = new HashSet<>(groupsOf(catalog));
+    needed.forEach(ancestor -> kept.add(ancestor.group()));
+    archiver.tracks.keySet().retainAll(kept);
+    return needed;
+  }
+
   private Part partOf(Keyspace.Group group) {
-    return new Part(
-        group,
-        archiver.tracks.computeIfAbsent(
-            group.id(), id -> new Track(id, Optional.of(ArchivedPartition.EMPTY))));
+    return new Part(archiver.tracks.get(group.id()), group.nodes());
+  }
+
+  /** The children of a parent were founded on its nodes, so those are asked first. */
+  private Part partOf(Ancestor parent, Catalog catalog) {
+    Set<String> nodeIds = new LinkedHashSet<>();
+    Keyspace.Group heir = catalog.heirOf(parent.group()).flatMap(catalog::group).orElseThrow();
+    heir.founders().forEach(founder -> nodeIds.add(founder.nodeId()));
+    nodeIds.addAll(new TreeSet<>(node.members().get()));
+    nodeIds.retainAll(node.members().get());
+    Part part = new Part(archiver.tracks.get(parent.group()), nodeIds);
+    part.seen.add(ParentTracks.sealOf(parent));
+    part.index = parent.seal().index();
+    return part;
   }
 
   private void readStage(int stage, AsyncLoop<?> stages) {
@@ -179,7 +220,7 @@ final class Round {
   private void read(Part part, AsyncLoop<?> loop) {
     node.store()
         .submit(
-            part.group.id(),
+            part.track.group,
             READ_CROSSING,
             part.track.hasFailedRead ? RequestOptions.of(archiver.timeout()) : poll(),
             archiver.replyAs(answer -> new PartitionRead(part, answer, loop)));
@@ -209,7 +250,7 @@ final class Round {
   }
 
   private void fail(Part part, String cause) {
-    failures.putIfAbsent(Keyspace.nameOf(part.group.id()), part.group.id() + " " + cause);
+    failures.putIfAbsent(Keyspace.nameOf(part.track.group), part.track.group + " " + cause);
   }
 
   private void cutIfNeeded(Keyspace keyspace, AsyncLoop<?> loop) {
@@ -220,12 +261,15 @@ final class Round {
                 .anyMatch(part -> node.rule().needsCut(part.crossingIndex, part.cutIndex));
     if (isNeeded && keyspace.splits().isSwitching())
       failures.put(keyspace.name(), "it is being split");
+    if (isNeeded && archiver.rounds.cuts.rests(keyspace.name()))
+      failures.putIfAbsent(keyspace.name(), "its last cut has paused the writes for long");
     if (!isNeeded || failures.containsKey(keyspace.name())) loop.endStep();
     else
       Cut.withoutSnapshots(
           node.store(),
           keyspace,
           archiver.timeout(),
+          archiver.rounds.cuts.limitOf(keyspace.name()),
           archiver.replyAs(thaws -> new CutEnded(keyspace.name(), thaws, loop)));
   }
 
@@ -233,7 +277,7 @@ final class Round {
     String keyspace = ended.keyspace();
     Cut.Thaws thaws = ended.thaws();
     archiver.archive.pausedNanos.add(thaws.pause().toNanos());
-    rest = Collections.max(List.of(rest, node.rule().restAfter(thaws.pause())));
+    archiver.rounds.cuts.onCut(keyspace, thaws);
     if (thaws.replies().isEmpty())
       failures.put(keyspace, "its cut has failed, since a partition is slow or its disk is full");
     for (int partition = 0; partition < thaws.replies().size(); partition++) {
@@ -247,15 +291,20 @@ final class Round {
 
   /** A keyspace that was created during the reads may have the other half of a saga. */
   private void copy(Catalog first, Catalog catalog) {
-    if (!groupsOf(first).equals(groupsOf(catalog))) archiver.endRound(rest);
-    else logCopy.copy(allParts(), new LogsCopied(catalog, node.clock().wallMillis()));
+    if (!groupsOf(first).equals(groupsOf(catalog))) archiver.rounds.repeat();
+    else
+      new LogCopy(
+              archiver,
+              Stream.concat(parents.stream(), allParts().stream()).toList(),
+              new LogsCopied(catalog, node.clock().wallMillis(), node.clock().nanos()))
+          .advance();
   }
 
   private List<Part> allParts() {
     return parts.values().stream().flatMap(List::stream).toList();
   }
 
-  private void store(Catalog catalog, long timeMillis) {
+  private void store(LogsCopied copied) {
     for (Part part : allParts())
       if (!archiver.isCurrent(part.track)) fail(part, "waits for an image");
       else if (!part.isCopied) fail(part, "has no copy that sends its entries");
@@ -263,6 +312,14 @@ final class Round {
         part.track.restorable = part.track.next;
         part.track.next = Optional.empty();
       }
+    // A parent may have broken meanwhile, and a child may have taken over its image.
+    Set<String> needed =
+        updateTracks(copied.catalog()).stream().map(Ancestor::group).collect(Collectors.toSet());
+    for (Part part : allParts())
+      if (!archiver.isCurrent(part.track)) fail(part, "waits for an image");
+    for (Part parent : parents)
+      if (needed.contains(parent.track.group) && !node.rule().hasParent(parent.isCopied))
+        fail(parent, "was split, and no node sends its last entries");
     List<String> whole =
         parts.keySet().stream().filter(name -> !failures.containsKey(name)).toList();
     for (String name : whole) parts.get(name).forEach(part -> part.track.cutIndex = part.cutIndex);
@@ -270,12 +327,14 @@ final class Round {
         failures.isEmpty()
             ? ""
             : failures.firstKey() + " has no point, because " + failures.get(failures.firstKey());
-    archiver.points.store(catalog, whole, servicesIndex, timeMillis, new End(problem));
+    archiver.points.store(
+        new PointWriter.Reads(
+            copied.catalog(), whole, servicesIndex, copied.timeMillis(), copied.nanos()),
+        ofWriter -> new End(problem.isEmpty() ? ofWriter : problem));
   }
 
   private void end(String problem) {
     archiver.report(Archiver.Task.ROUND, problem);
-    Duration usual = archiver.archive.settings.every().minus(archiver.archive.since(beganNanos));
-    archiver.endRound(Collections.max(List.of(rest, usual)));
+    archiver.rounds.end(problem);
   }
 }

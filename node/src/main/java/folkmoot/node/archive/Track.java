@@ -1,8 +1,13 @@
 package folkmoot.node.archive;
 
+import folkmoot.node.store.StateStore;
 import folkmoot.protocol.archive.ArchivedPartition;
 import folkmoot.protocol.archive.LogRequest;
+import folkmoot.protocol.raft.LogEntryCodec;
+import folkmoot.protocol.store.Growth;
+import folkmoot.protocol.store.StoreCommand;
 import folkmoot.protocol.token.Point;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -34,6 +39,9 @@ final class Track {
   /** A poll has to reach the leader. After a failure, any copy may serve the next read. */
   boolean hasFailedRead;
 
+  /** The partition was split. It gets no image, and stays only while children build on it. */
+  boolean isParent;
+
   Track(String group, Optional<ArchivedPartition> restorable) {
     this.group = group;
     this.restorable = restorable;
@@ -53,8 +61,27 @@ final class Track {
   }
 
   void add(LogRequest.Page page, long file, long nowMillis) {
-    restorable = restorable.map(known -> known.with(page, file, nowMillis));
-    next = next.map(known -> known.with(page, file, nowMillis));
+    boolean staysEmpty =
+        restorable.filter(known -> !known.mayHaveData()).isPresent() && !hasData(page);
+    int bytes = staysEmpty ? 0 : page.entries().length;
+    restorable = restorable.map(known -> known.with(page, bytes, file, nowMillis));
+    next = next.map(known -> known.with(page, bytes, file, nowMillis));
+  }
+
+  /** The steps with which a restore prepares an empty partition are no data. */
+  private static boolean hasData(LogRequest.Page page) {
+    for (ByteBuffer entries = ByteBuffer.wrap(page.entries()); entries.hasRemaining(); ) {
+      StoreCommand command =
+          Growth.bare(StateStore.Change.of(LogEntryCodec.decode(entries)).command().orElse(null));
+      if (Growth.addsData(command)
+          && !(command instanceof StoreCommand.Loading || command instanceof StoreCommand.Rebase))
+        return true;
+    }
+    return false;
+  }
+
+  boolean buildsOnParent() {
+    return restorable.filter(ArchivedPartition::buildsOnParent).isPresent();
   }
 
   /**
@@ -69,8 +96,9 @@ final class Track {
   }
 
   boolean needsImage(ArchiveSettings settings, long nowMillis) {
-    if (next.isPresent()) return false;
-    return hasChangedBefore(settings.day(), nowMillis)
+    if (isParent || next.isPresent()) return false;
+    return buildsOnParent()
+        || hasChangedBefore(settings.day(), nowMillis)
         || restorable
             .filter(
                 known ->

@@ -37,6 +37,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -158,6 +159,8 @@ public final class Keyspaces {
    * @param presence who has said nothing for so long may be on another disk by now
    * @param secrets a source of chance that nobody can guess
    * @param listener gets each catalog that this node applies, on the thread of this actor
+   * @param onEnded is told which storages belong to dropped groups that are closed. They are
+   *     deleted later
    */
   public record Dependencies(
       Voter self,
@@ -165,6 +168,7 @@ public final class Keyspaces {
       StoreClient store,
       EngineRouter engines,
       ActorRef<GroupStorage.Command> storage,
+      Consumer<Predicate<String>> onEnded,
       ActorRef<Watches.Command> watches,
       KeyspaceCache keyspaces,
       Levels levels,

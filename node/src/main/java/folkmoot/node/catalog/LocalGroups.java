@@ -132,8 +132,11 @@ final class LocalGroups {
    * node might take it, after a crash, for a new one.
    */
   private void deleteDropped() {
-    if (!dependencies.rule().mayForget(caughtUp, version, flushed)) return;
     Catalog known = catalog;
+    dependencies
+        .onEnded()
+        .accept(open.deletable(storage -> known.isDropped(Keyspace.groupOfStorage(storage))));
+    if (!dependencies.rule().mayForget(caughtUp, version, flushed)) return;
     Predicate<String> deleted =
         open.deletable(
             storage ->

@@ -4,6 +4,7 @@ import folkmoot.node.journal.Journal;
 import java.util.Collections;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -39,7 +40,11 @@ public final class GroupStorage {
     void forget(Predicate<String> isDeleted);
   }
 
-  public static Behavior<Command> create(ActorRef<Journal.Command> journal, States states) {
+  /**
+   * @param deleteLogs has the journal forget the groups of which its argument is true
+   */
+  public static Behavior<Command> create(
+      ActorRef<Journal.Command> journal, Consumer<Predicate<String>> deleteLogs, States states) {
     return Behaviors.receive(Command.class)
         .onMessage(
             CatalogRecovered.class,
@@ -51,7 +56,7 @@ public final class GroupStorage {
         .onMessage(
             Delete.class,
             delete -> {
-              journal.tell(new Journal.DeleteGroups(delete.isDeleted()));
+              deleteLogs.accept(delete.isDeleted());
               states.forget(delete.isDeleted());
               return Behaviors.same();
             })

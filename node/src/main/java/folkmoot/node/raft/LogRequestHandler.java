@@ -5,12 +5,8 @@ import folkmoot.protocol.archive.LogRequest.Page;
 import folkmoot.protocol.archive.LogRequest.Status;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ClientRequest;
-import folkmoot.protocol.raft.LogEntry;
-import folkmoot.protocol.raft.LogEntryCodec;
 import folkmoot.protocol.raft.LogTerms;
 import folkmoot.protocol.raft.SeenRule;
-import folkmoot.protocol.token.Point;
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -40,17 +36,11 @@ record LogRequestHandler(Replica replica, ClientRequest request) {
     else
       replica
           .log()
-          .read(after + 1, asked.through(), LogRequest.PAGE_BYTES, entries -> reply(page(entries)));
-  }
-
-  private Page page(List<LogEntry> entries) {
-    if (entries.isEmpty()) return Page.of(Status.BEHIND);
-    if (!entries.stream().allMatch(replica.facts().archiveRule()::isReplayable))
-      return Page.of(Status.BROKEN);
-    ByteBuffer bytes = ByteBuffer.allocate(entries.stream().mapToInt(LogEntry::encodedBytes).sum());
-    entries.forEach(entry -> LogEntryCodec.encode(entry, bytes));
-    LogEntry last = entries.get(entries.size() - 1);
-    return new Page(Status.READ, new Point(last.term(), last.index()), bytes.array());
+          .read(
+              after + 1,
+              asked.through(),
+              LogRequest.PAGE_BYTES,
+              entries -> reply(Page.of(entries, replica.facts().archiveRule())));
   }
 
   private void reply(Page page) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import folkmoot.protocol.Format;
 import folkmoot.protocol.Release;
 import folkmoot.protocol.archive.ArchiveRule;
+import folkmoot.protocol.archive.ArchivedPartition;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,6 +73,15 @@ public class RecordedArchiveTest {
           .isNotEmpty()
           .isEqualTo(Files.readAllLines(recording.resolve("hashes.txt")));
     }
+  }
+
+  @Test
+  void theRecordingOfFormat20HasChildrenThatBuildOnTheirParents() throws IOException {
+    StoredArchive recorded = StoredArchive.in(RECORDINGS.resolve("20/files"));
+    List<ArchivedPartition> partitions = new ArrayList<>();
+    for (PointName name : recorded.reader().points())
+      if (name.isComplete()) partitions.addAll(recorded.files().read(name).partitions().values());
+    assertThat(partitions).anyMatch(ArchivedPartition::buildsOnParent);
   }
 
   @ParameterizedTest

@@ -10,10 +10,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Reads the only archive in a folder, and replays it in memory. */
@@ -39,11 +42,17 @@ public record StoredArchive(ArchiveFiles files) {
         point.whole().stream()
             .flatMap(name -> point.catalog().find(name).orElseThrow().groups().stream())
             .toList();
+    Map<String, SortedMapStateStore.Medium> media = new HashMap<>();
+    Function<String, SortedMapStateStore.Medium> mediumOf =
+        group -> media.computeIfAbsent(group, first -> new SortedMapStateStore.Medium());
     var dependencies =
         new ArchiveReplay.Dependencies(
             files,
             ArchiveRule.STANDARD,
-            group -> SortedMapStateStore.open(new SortedMapStateStore.Medium()),
+            group -> {
+              mediumOf.apply(group).beside(mediumOf, children -> {});
+              return SortedMapStateStore.open(mediumOf.apply(group));
+            },
             progress -> {});
     SortedMap<String, BackupRecord> records = new TreeMap<>();
     try (ArchiveReplay replay = new ArchiveReplay(dependencies, point, groups)) {

@@ -99,6 +99,7 @@ class KeyspacesTest {
                         1)),
                 new EngineRouter(cache, List.of()),
                 kit.<GroupStorage.Command>createTestProbe().getRef(),
+                hasEnded -> {},
                 kit.<Watches.Command>createTestProbe().getRef(),
                 cache,
                 (level, nodeIds) -> new TreeSet<>(),

@@ -1,5 +1,6 @@
 package folkmoot.protocol.archive;
 
+import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceContent;
 import folkmoot.protocol.raft.LogEntry;
@@ -41,11 +42,57 @@ public interface ArchiveRule {
   }
 
   /**
-   * Returns how long the next round waits, so that cuts pause the writes for 1 % of the time. The
-   * limit keeps a cut that meets a failover from stopping the points for minutes.
+   * Returns how long a keyspace gets no further cut, so that cuts pause its writes for at most a
+   * tenth of the time. The limit keeps a cut that meets a failover from stopping the points.
    */
   default Duration restAfter(Duration pause) {
-    return Collections.min(List.of(pause.multipliedBy(100), Duration.ofSeconds(30)));
+    return Collections.min(List.of(pause.multipliedBy(10), Duration.ofSeconds(30)));
+  }
+
+  /** Returns for how long the next cut of a keyspace may pause its writes. */
+  default Duration nextCutLimit(Duration limit, Duration pause, boolean hasFailed) {
+    if (hasFailed) return Collections.min(List.of(limit.multipliedBy(2), Duration.ofSeconds(4)));
+    return pause.multipliedBy(4).compareTo(limit) < 0 ? limit.dividedBy(2) : limit;
+  }
+
+  /** Tells whether the children of a split may build on what the archive has of their parents. */
+  default boolean buildsOnParents(int format) {
+    return format >= Format.ARCHIVED_SPLITS.level();
+  }
+
+  /** Tells whether a node still keeps the log of a partition that was split. */
+  default boolean keepsParentLog(long bookmark, long sealIndex) {
+    return bookmark < sealIndex;
+  }
+
+  /** Tells whether a point can have the children of a split. */
+  default boolean hasParent(boolean isCopiedUpToSeal) {
+    return isCopiedUpToSeal;
+  }
+
+  /**
+   * Tells whether another cluster writes into the same folder. The claim of a later term alone may
+   * be that of a successor.
+   *
+   * @param stillLeads a majority has confirmed that after the claim was found
+   */
+  default boolean provesFork(boolean stillLeads) {
+    return stillLeads;
+  }
+
+  /** Tells whether an archiver must leave its term to another cluster that has claimed it. */
+  default boolean yieldsTerm(boolean hasRival) {
+    return hasRival;
+  }
+
+  /** Tells whether retention deletes anything. Another history may need each file. */
+  default boolean deletesFiles(boolean mayBeForked) {
+    return !mayBeForked;
+  }
+
+  /** Returns how long a new archiver deletes nothing, so that another cluster can mark a fork. */
+  default Duration firstDeletionAfter(Duration minute) {
+    return minute;
   }
 
   /** Tells whether a recovery has replaced an entry on which the archive builds. */

@@ -9,7 +9,7 @@ import folkmoot.protocol.token.Point;
  * Says what an archive has of a partition: an image, and all entries after it up to {@code last}.
  *
  * @param firstFile no earlier log file has any of these entries
- * @param logBytes about the size of these entries
+ * @param logBytes about the size of these entries; 0 while the partition has had no data
  * @param changedMillis about when the first of them was copied
  */
 public record ArchivedPartition(
@@ -28,13 +28,32 @@ public record ArchivedPartition(
   public static final ArchivedPartition EMPTY =
       new ArchivedPartition(Image.NONE, Point.NONE, 0, 0, 0);
 
+  /**
+   * Returns a child of a split that has no image yet: its parent, as of the seal, stands for one.
+   */
+  public static ArchivedPartition after(Point seal) {
+    return new ArchivedPartition(new Image(Image.NONE.id(), seal, 0, 0), seal, 0, 0, 0);
+  }
+
+  public boolean buildsOnParent() {
+    return image.id().equals(Image.NONE.id()) && image.end().isSome();
+  }
+
+  /** Returns false if it is known that nothing was written to the partition. */
+  public boolean mayHaveData() {
+    return logBytes > 0 || image.end().isSome();
+  }
+
   public boolean hasEntries() {
     return last.index() > image.end().index();
   }
 
-  /** Returns this with the entries of a page, which goes into the log file of this number. */
-  public ArchivedPartition with(LogRequest.Page page, long file, long nowMillis) {
-    int bytes = page.entries().length;
+  /**
+   * Returns this with the entries of a page, which goes into the log file of this number.
+   *
+   * @param bytes are added to {@link #logBytes}
+   */
+  public ArchivedPartition with(LogRequest.Page page, int bytes, long file, long nowMillis) {
     return hasEntries()
         ? new ArchivedPartition(image, page.last(), firstFile, logBytes + bytes, changedMillis)
         : new ArchivedPartition(image, page.last(), file, bytes, nowMillis);

@@ -3,7 +3,10 @@ package folkmoot.protocol.archive;
 import folkmoot.protocol.ByteReader;
 import folkmoot.protocol.ByteWriter;
 import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.raft.LogEntry;
+import folkmoot.protocol.raft.LogEntryCodec;
 import folkmoot.protocol.token.Point;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.TreeMap;
 
@@ -16,6 +19,10 @@ import java.util.TreeMap;
  */
 public record LogRequest(Point after, long through, List<Point> expected) {
   public static final String VERB = "archive-log";
+
+  /** Asks a node for the log of a partition that was split. The key of the call is its group. */
+  public static final String VERB_OF_PARENTS = "archive-parent-log";
+
   public static final int PAGE_BYTES = 256 << 10;
 
   /** The encoded form has the ordinal. */
@@ -36,6 +43,17 @@ public record LogRequest(Point after, long through, List<Point> expected) {
       return new Page(status, Point.NONE, new byte[0]);
     }
 
+    /** Returns the page of the entries that a copy has read, if it has found any. */
+    public static Page of(List<LogEntry> entries, ArchiveRule rule) {
+      if (entries.isEmpty()) return of(Status.BEHIND);
+      if (!entries.stream().allMatch(rule::isReplayable)) return of(Status.BROKEN);
+      ByteBuffer bytes =
+          ByteBuffer.allocate(entries.stream().mapToInt(LogEntry::encodedBytes).sum());
+      entries.forEach(entry -> LogEntryCodec.encode(entry, bytes));
+      LogEntry last = entries.get(entries.size() - 1);
+      return new Page(Status.READ, new Point(last.term(), last.index()), bytes.array());
+    }
+
     @SuppressWarnings("EnumOrdinal") // New constants come last.
     public byte[] encode() {
       return write(last, new ByteWriter(entries.length + 64).code(status.ordinal()))
@@ -50,9 +68,18 @@ public record LogRequest(Point after, long through, List<Point> expected) {
   }
 
   public Operation.EngineCall toCall() {
+    return toCall(VERB, "");
+  }
+
+  /** Returns the call for the group {@code system}, since no replica of a parent runs any more. */
+  public Operation.EngineCall toCallForParent(String group) {
+    return toCall(VERB_OF_PARENTS, group);
+  }
+
+  private Operation.EngineCall toCall(String verb, String key) {
     ByteWriter into = write(after, new ByteWriter()).number(through);
     into.list(expected, point -> write(point, into));
-    return new Operation.EngineCall(VERB, "", new TreeMap<>(), into.toBytes(), false);
+    return new Operation.EngineCall(verb, key, new TreeMap<>(), into.toBytes(), false);
   }
 
   public static LogRequest of(Operation.EngineCall call) {

@@ -9,9 +9,9 @@ import java.util.Optional;
 /**
  * Says what one node knows of the log archive.
  *
- * @param latest the time of the last point of all Raft keyspaces
+ * @param latest the time of the last point that has all archived keyspaces
  * @param leftOut the keyspaces of other strategies
- * @param lag since this node has heard of such a point, or has started
+ * @param lag the age of that point, or the time since this node has started without one
  * @param isLate the alert must fire, and {@code problem} has its cause
  */
 @Internal

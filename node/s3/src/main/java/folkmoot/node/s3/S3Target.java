@@ -8,21 +8,26 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
+import software.amazon.awssdk.core.ResponseInputStream;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
 import software.amazon.awssdk.core.exception.ApiCallTimeoutException;
 import software.amazon.awssdk.core.sync.RequestBody;
-import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.CompleteMultipartUploadRequest;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
+import software.amazon.awssdk.services.s3.model.GetObjectRequest;
+import software.amazon.awssdk.services.s3.model.GetObjectResponse;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Request;
 import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
 import software.amazon.awssdk.services.s3.model.PutObjectRequest;
@@ -36,40 +41,50 @@ public final class S3Target implements ArchiveTarget {
   private static final int MOST_PARTS = 10_000;
   private static final Duration SILENCE = Duration.ofSeconds(15);
 
-  /** A socket has no timeout for writes, so a request with all its attempts needs one. */
+  /** This ends a request with all its attempts, even if some bytes keep trickling. */
   private static final Duration REQUEST = Duration.ofMinutes(2);
 
   /** Lets {@link ArchiveTargets} find this module. */
   public static final class Provider implements ArchiveTargets.Buckets {
     @Override
     public ArchiveTarget open(String bucket, String prefix) {
-      return new S3Target(bucket, prefix, REQUEST);
+      return new S3Target(bucket, prefix, SILENCE, REQUEST, new S3Variables(System::getenv));
     }
   }
 
   private final String bucket;
   private final String root;
   private final Duration timeout;
+  private final Duration silence;
+  private final S3Variables variables;
   private volatile S3Client client;
 
-  S3Target(String bucket, String root, Duration timeout) {
+  /** Until then, a failed connection more likely means a wrong address than a bad moment. */
+  private volatile boolean hasAnswered;
+
+  S3Target(String bucket, String root, Duration silence, Duration timeout, S3Variables variables) {
+    this.silence = silence;
+    this.variables = variables;
     this.bucket = bucket;
     this.root = root;
     this.timeout = timeout;
   }
 
-  /** Other stores often lack host names for buckets, signed chunks and the newer checksums. */
-  private synchronized S3Client client() {
+  /** Other stores often lack signed chunks and the newer checksums. */
+  private synchronized S3Client client() throws IOException {
     if (client != null) return client;
-    boolean isOtherStore =
-        Stream.of("AWS_ENDPOINT_URL", "AWS_ENDPOINT_URL_S3", "aws.endpointUrl", "aws.endpointUrlS3")
-            .anyMatch(name -> System.getProperty(name, System.getenv(name)) != null);
+    boolean usesPathStyle = variables.usesPathStyle();
+    UploadClient http;
+    try {
+      http = new UploadClient(silence, variables.trusted());
+    } catch (GeneralSecurityException failed) {
+      throw new IOException("this JVM has no TLS", failed);
+    }
     client =
         S3Client.builder()
-            .httpClientBuilder(
-                UrlConnectionHttpClient.builder().connectionTimeout(SILENCE).socketTimeout(SILENCE))
+            .httpClient(http)
             .overrideConfiguration(all -> all.apiCallTimeout(timeout))
-            .forcePathStyle(isOtherStore)
+            .forcePathStyle(usesPathStyle)
             .serviceConfiguration(s3 -> s3.chunkedEncodingEnabled(false))
             .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
             .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
@@ -105,12 +120,14 @@ public final class S3Target implements ArchiveTarget {
         parts.add(CompletedPart.builder().partNumber(parts.size() + 1).eTag(tag).build());
         progress.accept((parts.size() - 1L) * size + part.length);
       }
-      call(
-          name,
-          s3 ->
-              s3.completeMultipartUpload(
-                  r ->
-                      r.bucket(bucket).key(key).uploadId(id).multipartUpload(u -> u.parts(parts))));
+      var all =
+          CompleteMultipartUploadRequest.builder()
+              .bucket(bucket)
+              .key(key)
+              .uploadId(id)
+              .multipartUpload(u -> u.parts(parts));
+      long bytes = Files.size(content);
+      call(name, s3 -> complete(s3, all.build(), bytes));
     } catch (IOException failed) {
       try {
         call(name, s3 -> s3.abortMultipartUpload(r -> r.bucket(bucket).key(key).uploadId(id)));
@@ -121,11 +138,42 @@ public final class S3Target implements ArchiveTarget {
     }
   }
 
-  /** The JDK ends a broken download quietly, which a reader would take for a damaged file. */
+  /**
+   * If the answer was lost, the SDK repeats the request, and the store no longer knows the upload.
+   */
+  private static Object complete(S3Client s3, CompleteMultipartUploadRequest request, long bytes) {
+    try {
+      return s3.completeMultipartUpload(request);
+    } catch (AwsServiceException refused) {
+      if (!"NoSuchUpload".equals(refused.awsErrorDetails().errorCode())) throw refused;
+      try {
+        var stored = s3.headObject(r -> r.bucket(request.bucket()).key(request.key()));
+        if (stored.contentLength() == bytes) return stored;
+      } catch (NoSuchKeyException absent) {
+        refused.addSuppressed(absent);
+      }
+      throw refused;
+    }
+  }
+
   @Override
   public InputStream open(String name) throws IOException {
-    String key = key(name);
-    var body = call(name, s3 -> s3.getObject(r -> r.bucket(bucket).key(key)));
+    return open(name, 0);
+  }
+
+  /** The JDK ends a broken download quietly, which a reader would take for a damaged file. */
+  @Override
+  public InputStream open(String name, long offset) throws IOException {
+    var request = GetObjectRequest.builder().bucket(bucket).key(key(name));
+    if (offset > 0) request.range("bytes=" + offset + "-");
+    var body = call(name, s3 -> s3.getObject(request.build()));
+    InputStream content = checked(name, body);
+    // A store may ignore the range.
+    if (body.response().contentRange() == null) content.skipNBytes(offset);
+    return content;
+  }
+
+  private InputStream checked(String name, ResponseInputStream<GetObjectResponse> body) {
     Long expected = body.response().contentLength();
     return new InputStream() {
       private long received;
@@ -162,14 +210,21 @@ public final class S3Target implements ArchiveTarget {
   }
 
   @Override
+  public void list(String prefix, String after, Visitor visitor) throws IOException {
+    pages(
+        ListObjectsV2Request.builder().prefix(root + prefix).startAfter(root + after),
+        visitor,
+        folder -> {});
+  }
+
+  @Override
   public void folders(Consumer<String> names) throws IOException {
     pages(ListObjectsV2Request.builder().prefix(root).delimiter("/"), file -> {}, names);
   }
 
   private void pages(ListObjectsV2Request.Builder request, Visitor files, Consumer<String> folders)
       throws IOException {
-    var pages =
-        call("", s3 -> s3.listObjectsV2Paginator(request.bucket(bucket).build())).iterator();
+    var pages = client("").listObjectsV2Paginator(request.bucket(bucket).build()).iterator();
     while (pages.hasNext()) {
       var page = call("", s3 -> pages.next());
       for (var folder : page.commonPrefixes())
@@ -197,8 +252,19 @@ public final class S3Target implements ArchiveTarget {
   }
 
   private <T> T call(String name, Function<S3Client, T> request) throws IOException {
+    S3Client s3 = client(name);
     try {
-      return request.apply(client());
+      T answer = request.apply(s3);
+      hasAnswered = true;
+      return answer;
+    } catch (RuntimeException failed) {
+      throw explained(name, failed);
+    }
+  }
+
+  private S3Client client(String name) throws IOException {
+    try {
+      return client();
     } catch (RuntimeException failed) {
       throw explained(name, failed);
     }
@@ -209,7 +275,18 @@ public final class S3Target implements ArchiveTarget {
    */
   private IOException explained(String name, Exception failed) {
     if (failed instanceof NoSuchKeyException) return new NoSuchFileException(name);
-    return new IOException("s3://" + bucket + "/" + root + name + ": " + reason(failed));
+    String message = "s3://" + bucket + "/" + root + name + ": " + reason(failed);
+    return mayPass(failed) ? new Transient(message) : new IOException(message);
+  }
+
+  private boolean mayPass(Exception failed) {
+    if (failed instanceof AwsServiceException refused)
+      return refused.isThrottlingException()
+          || List.of(408, 429, 500, 502, 503, 504).contains(refused.statusCode());
+    return hasAnswered
+        && (failed instanceof ApiCallTimeoutException
+            || Stream.iterate((Throwable) failed, Objects::nonNull, Throwable::getCause)
+                .anyMatch(IOException.class::isInstance));
   }
 
   private String reason(Exception failed) {

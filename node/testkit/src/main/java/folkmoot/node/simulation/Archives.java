@@ -12,6 +12,7 @@ import folkmoot.node.journal.JournalSettings;
 import folkmoot.node.simulation.SimulatedTarget.Health;
 import folkmoot.protocol.Format;
 import folkmoot.protocol.archive.ArchiveRule;
+import folkmoot.protocol.backup.ArchiveStatus;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceSettings;
 import folkmoot.protocol.client.CatalogRequest;
@@ -24,6 +25,7 @@ import folkmoot.protocol.stream.StreamRule;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -39,8 +41,12 @@ final class Archives implements Workload {
   static final String LEDGER = "ledger";
   static final String OFFSET = "offset";
 
+  private static final Duration STEP = Duration.ofMillis(100);
+  private static final Duration GREATEST_AGE = Duration.ofSeconds(30);
+  private static final Duration GREATEST_AGE_BESIDE_A_SLOW_DISK = Duration.ofSeconds(45);
+
   /** Says what was committed when an archiver read the catalog, as a round does first and last. */
-  private record Moment(long wallMillis, Map<String, Integer> committed) {}
+  private record Moment(long wallMillis, Duration soundTime, Map<String, Integer> committed) {}
 
   private final GroupsSimulation run;
   private final ServicesWorld world;
@@ -48,6 +54,15 @@ final class Archives implements Workload {
   private final ArchiveSettings settings;
   private final Map<PointName, Long> storedMillis = new HashMap<>();
   private boolean hasLostFile;
+  private boolean sparesTarget;
+
+  /** Counts the time without any fault, of the cluster or of the target. */
+  private Duration soundTime = Duration.ZERO;
+
+  /** Is the sound time at which the newest complete point was read. */
+  private Duration newestPoint = Duration.ZERO;
+
+  private int completePoints;
 
   /** The nodes must not have started. */
   Archives(GroupsSimulation run) {
@@ -92,7 +107,7 @@ final class Archives implements Workload {
             Map<String, Integer> committed = new HashMap<>();
             run.invariants.all().forEach((id, of) -> committed.put(id, of.committed().size()));
             lastTwo[0] = lastTwo[1];
-            lastTwo[1] = new Moment(node.machine.wallMillis(), committed);
+            lastTwo[1] = new Moment(node.machine.wallMillis(), soundTime, committed);
           }
           return true;
         };
@@ -105,10 +120,13 @@ final class Archives implements Workload {
     target.execute(
         () -> {
           target.onStored =
-              file ->
-                  pointOf(file)
-                      .ifPresent(
-                          name -> world.after(Duration.ZERO, () -> onStored(name, begin, end)));
+              file -> {
+                run.log.check(
+                    !file.endsWith("-fork"), "archive: %s marks a fork of one cluster", file);
+                pointOf(file)
+                    .ifPresent(
+                        name -> world.after(Duration.ZERO, () -> onStored(name, begin, end)));
+              };
           call.run();
         });
   }
@@ -168,12 +186,47 @@ final class Archives implements Workload {
   private void disturb() {
     if (world.isHealed()) return;
     world.within(run.lots.sometimes("long outages", 10_000, 1500), this::disturb);
+    if (!sparesTarget) drawHealth();
+  }
+
+  private void drawHealth() {
     boolean isSound = target.contents.isEmpty() || world.chance().nextInt(3) == 0;
     target.health = isSound ? Health.SOUND : any(List.of(Health.values()));
     world.count("target_" + target.health.name().toLowerCase(Locale.ROOT));
     if (isSound || run.lots.sometimes("lost files", false, true)) return;
     hasLostFile = true;
     target.contents.remove(any(List.copyOf(target.contents.keySet())));
+  }
+
+  /** Judges the age of the newest point until all is healed. The load and a slow disk go on. */
+  void followAge(BackgroundWork work) {
+    if (world.isHealed()) return;
+    world.after(STEP, () -> followAge(work));
+    if (!work.haveAllMajorities()
+        || run.cluster.machines().hasFaultSince(run.nowNanos() - STEP.toNanos()))
+      newestPoint = soundTime;
+    else if (target.health == Health.SOUND) soundTime = soundTime.plus(STEP);
+    Duration age = soundTime.minus(newestPoint);
+    Duration limit =
+        run.plan.has(WorkloadKind.SLOW_DISK) ? GREATEST_AGE_BESIDE_A_SLOW_DISK : GREATEST_AGE;
+    if (age.compareTo(limit) > 0)
+      run.log.check(false, "archive: the newest point is %s s old: %s", age.toSeconds(), status());
+  }
+
+  /**
+   * Lets the load go on until a sound target has two further points. The judge limits that time.
+   */
+  void awaitPoints(BackgroundWork work) {
+    sparesTarget = true;
+    target.health = Health.SOUND;
+    int wanted = completePoints + 2;
+    work.await(() -> completePoints >= wanted || !work.haveAllMajorities());
+    if (completePoints >= wanted) world.count("point_under_load");
+    drawHealth();
+  }
+
+  private Optional<ArchiveStatus> status() {
+    return world.anyNode().flatMap(node -> node.actors.archive()).map(Archive::status);
   }
 
   private boolean hasExpired(PointName point) {
@@ -190,6 +243,10 @@ final class Archives implements Workload {
 
   private void onStored(PointName name, Moment begin, Moment end) {
     storedMillis.putIfAbsent(name, world.nowMillis());
+    if (name.isComplete()) {
+      completePoints++;
+      newestPoint = Collections.max(List.of(newestPoint, begin.soundTime()));
+    }
     boolean hasTime = name.timeMillis() >= end.wallMillis() || run.late.isPresent();
     run.log.check(hasTime, "archive: %s is dated before its reads", name.file());
     read(
@@ -204,7 +261,14 @@ final class Archives implements Workload {
                 begin.committed().getOrDefault(id, 0) <= index && index <= end.committed().get(id);
             run.log.check(isInRound, "archive: %s has %s as of another time", name.file(), id);
           }
-          if (world.chance().nextInt(world.isHealed() ? 30 : 3) > 0) return;
+          boolean followsSplit =
+              point.partitions().entrySet().stream()
+                  .anyMatch(
+                      each ->
+                          each.getValue().buildsOnParent()
+                              && point.whole().contains(Keyspace.nameOf(each.getKey())));
+          if (followsSplit) world.count("point_after_split");
+          else if (world.chance().nextInt(world.isHealed() ? 30 : 3) > 0) return;
           new PointJudge(run, point).judge(target.files);
           if (!world.isHealed() && !point.whole().isEmpty()) world.count("point_replayed");
           reader().check(done -> {});
@@ -247,9 +311,7 @@ final class Archives implements Workload {
 
     for (int second = 0; run.log.none() && !hasPointAfter(healed); second++) {
       run.log.check(
-          second < SimulationDriver.SETTLE_SECONDS,
-          "archive: no new point comes: %s",
-          world.anyNode().flatMap(node -> node.actors.archive()).map(Archive::status));
+          second < SimulationDriver.SETTLE_SECONDS, "archive: no new point comes: %s", status());
       run.go(Duration.ofSeconds(1));
     }
     read(() -> reader().check(done -> {}));

@@ -73,6 +73,11 @@ final class BackgroundWork {
     driver.goUntil(isDone, STEP, Integer.MAX_VALUE);
   }
 
+  /** Tells whether all groups can commit. */
+  boolean haveAllMajorities() {
+    return cluster.latestCatalog().groups().stream().allMatch(this::hasMajorities);
+  }
+
   boolean hasEnded() {
     return jobs().stream().allMatch(job -> job.state() == State.EXCUSED);
   }

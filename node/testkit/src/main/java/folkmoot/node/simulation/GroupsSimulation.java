@@ -367,7 +367,9 @@ public final class GroupsSimulation extends SimulationDriver {
     faults.calmDown();
     // A slow move may begin again under each new leader.
     cluster.machines().endWrongReports();
+    archives.ifPresent(archive -> archive.followAge(work));
     work.await(work::hasEnded);
+    archives.ifPresent(archive -> archive.awaitPoints(work));
   }
 
   private void countWritesAfterFaults() {

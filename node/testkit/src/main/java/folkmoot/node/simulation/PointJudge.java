@@ -3,7 +3,6 @@ package folkmoot.node.simulation;
 import folkmoot.node.archive.ArchiveFiles;
 import folkmoot.node.archive.ArchivePoint;
 import folkmoot.node.archive.ArchiveReplay;
-import folkmoot.node.store.SortedMapStateStore;
 import folkmoot.node.store.StateStore;
 import folkmoot.protocol.backup.BackupRecord;
 import folkmoot.protocol.catalog.Keyspace;
@@ -31,6 +30,7 @@ import java.util.stream.Stream;
 final class PointJudge {
   private final GroupsSimulation run;
   private final ArchivePoint point;
+  private final ReplayStores stores;
   private final Map<String, List<BackupRecord>> records = new HashMap<>();
   private final Map<String, StateStore> replaying = new TreeMap<>();
   private final Set<HoldRef> openHolds = new HashSet<>();
@@ -38,6 +38,7 @@ final class PointJudge {
   PointJudge(GroupsSimulation run, ArchivePoint point) {
     this.run = run;
     this.point = point;
+    this.stores = new ReplayStores(run.conditions.applied());
   }
 
   /** A recovery may lose half of anything, so only the replicas can judge a point after a loss. */
@@ -65,9 +66,7 @@ final class PointJudge {
   }
 
   private StateStore open(String group) {
-    replaying.put(
-        group,
-        SortedMapStateStore.open(new SortedMapStateStore.Medium(), run.conditions.applied()));
+    replaying.put(group, stores.open(group));
     return replaying.get(group);
   }
 

@@ -35,6 +35,7 @@ final class SimulatedTarget implements ArchiveTarget {
   Health health = Health.SOUND;
   Consumer<String> onStored = name -> {};
   Consumer<String> onDeleted = name -> {};
+  Consumer<String> onListed = name -> {};
   private final Map<String, Listed> listed = new HashMap<>();
   private final Machines.World world;
   private final Random chance;
@@ -89,9 +90,15 @@ final class SimulatedTarget implements ArchiveTarget {
 
   @Override
   public void list(String prefix, Visitor visitor) throws IOException {
+    list(prefix, prefix, visitor);
+  }
+
+  @Override
+  public void list(String prefix, String after, Visitor visitor) throws IOException {
     mayFail();
-    List<String> names = new ArrayList<>(contents.subMap(prefix, prefix + '~').keySet());
+    List<String> names = new ArrayList<>(contents.subMap(after, prefix + '~').keySet());
     Collections.shuffle(names, chance);
+    names.forEach(onListed);
     for (String name : names) visitor.visit(listed.get(name));
   }
 

@@ -79,7 +79,14 @@ final class ArchiveFaultStories {
     fail(archive, Health.FULL);
     Operation stale =
         new ArchiveNotice(
-                0, "former", "", "", "", false, new TreeMap<>(Map.of(cluster.group(0), 1000L)))
+                0,
+                "former",
+                "",
+                "",
+                Optional.empty(),
+                "",
+                false,
+                new TreeMap<>(Map.of(cluster.group(0), 1000L)))
             .toCall();
     for (int times = 0; times < 100; times++) {
       for (SimulatedMachine machine : cluster.members())
@@ -153,7 +160,7 @@ final class ArchiveFaultStories {
     assertThat(adoption).as("the adoption").isEqualTo(LogRequest.Status.COMPACTED);
   }
 
-  private static long load(SplitStoryCluster cluster) {
+  static long load(SplitStoryCluster cluster) {
     long id = take(cluster, load -> load.open(1));
     byte[] key = "loaded".getBytes(UTF_8);
     byte[] value = {'1'};

@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.gateway.hold.Cut;
 import folkmoot.gateway.services.ServiceClient;
+import folkmoot.node.archive.ArchivePoint;
 import folkmoot.node.entity.EntityCode;
 import folkmoot.node.simulation.SplitEntityStories.Order;
 import folkmoot.node.simulation.SplitEntityStories.Verb;
@@ -189,9 +190,17 @@ final class ArchiveRoundStories {
           return false;
         });
     for (int times = 0; times < 30; times++) transfer(archive.cluster);
-    assertThat(cuts.size()).as("the cuts in six seconds").isEqualTo(1);
-    archive.cluster.pass(27_000);
-    assertThat(cuts.size()).as("the cuts after the longest rest").isEqualTo(2);
+    assertThat(cuts.size()).as("the cuts in six seconds").isEqualTo(2);
+    archive.put("news", "1");
+    archive.write(Keyspace.DEFAULT, increments("other"));
+    archive.cluster.pass(1000);
+    ArchivePoint last =
+        archive
+            .reader()
+            .choose(Optional.empty(), List.of(Keyspace.DEFAULT), any -> {})
+            .orElseThrow();
+    assertThat(archive.replay(last.name())).as("a point during the rest").containsOnlyKeys("other");
+    assertThat(archive.restoreNext()).containsKeys("news", "other");
   }
 
   /**

@@ -57,6 +57,19 @@ class ArchiveStoriesTest {
     INTERRUPTED_DELETION(ArchiveFaultStories::interruptedDeletion),
     BUSY_THREADS(ArchiveFaultStories::busyThreads),
     DEATH_AFTER_POINT(ArchiveFaultStories::deathAfterPoint),
+    SPLITS_WITHOUT_IMAGES(ArchiveGapStories::splitsWithoutImages),
+    LATE_PARENT(4, ArchiveGapStories::lateParent),
+    SPLIT_UNDER_A_PINNED_FORMAT(ArchiveGapStories::splitUnderAPinnedFormat),
+    SPLIT_IN_A_LONG_OUTAGE(ArchiveGapStories::splitInALongOutage),
+    NEW_KEYSPACE(ArchiveGapStories::newKeyspace),
+    LONG_ROUND_TRIPS(4, archive -> ArchiveGapStories.longRoundTrips(archive, 1)),
+    LONG_ROUND_TRIPS_TO_MANY(4, archive -> ArchiveGapStories.longRoundTrips(archive, 48)),
+    DEATH_AFTER_AN_IMAGE(ArchiveGapStories::deathAfterAnImage),
+    TAKEOVER_OF_A_LONG_ARCHIVE(ArchiveGapStories::takeoverOfALongArchive),
+    STOP_BEFORE_A_POINT(ArchiveGapStories::stopBeforeAPoint),
+    TRIAL(archive -> ArchiveForkStories.trial(archive, false)),
+    TRIAL_IN_THE_SAME_TERM(archive -> ArchiveForkStories.trial(archive, true)),
+    DEPOSED_ARCHIVER(ArchiveForkStories::deposedArchiver),
     RECOVERY_OF_A_PARTITION(5, ArchiveFaultStories::recovery);
 
     @SuppressWarnings("ImmutableEnumChecker") // It only caches the runs by the sound rules.
@@ -284,6 +297,62 @@ class ArchiveStoriesTest {
               @Override
               public boolean mayDelete(LogPosition file, LogPosition oldestNeeded) {
                 return file.compareTo(oldestNeeded) <= 0;
+              }
+            }),
+        Story.SPLITS_WITHOUT_IMAGES.hunt(
+            "no node keeps the log of a parent",
+            new ArchiveRule() {
+              @Override
+              public boolean keepsParentLog(long bookmark, long sealIndex) {
+                return false;
+              }
+            }),
+        Story.LATE_PARENT.hunt(
+            "a point does without the last entries of a parent",
+            new ArchiveRule() {
+              @Override
+              public boolean hasParent(boolean isCopiedUpToSeal) {
+                return true;
+              }
+            }),
+        Story.SPLIT_UNDER_A_PINNED_FORMAT.hunt(
+            "children build on their parents in any format",
+            new ArchiveRule() {
+              @Override
+              public boolean buildsOnParents(int format) {
+                return true;
+              }
+            }),
+        Story.DEPOSED_ARCHIVER.hunt(
+            "a later claim alone proves a fork",
+            new ArchiveRule() {
+              @Override
+              public boolean provesFork(boolean stillLeads) {
+                return true;
+              }
+            }),
+        Story.TRIAL.hunt(
+            "two clusters share a term",
+            new ArchiveRule() {
+              @Override
+              public boolean yieldsTerm(boolean hasRival) {
+                return false;
+              }
+            }),
+        Story.TRIAL.hunt(
+            "retention ignores a fork",
+            new ArchiveRule() {
+              @Override
+              public boolean deletesFiles(boolean mayBeForked) {
+                return true;
+              }
+            }),
+        Story.TRIAL.hunt(
+            "a new archiver deletes at once",
+            new ArchiveRule() {
+              @Override
+              public Duration firstDeletionAfter(Duration minute) {
+                return Duration.ZERO;
               }
             }),
         new MutantHunt(

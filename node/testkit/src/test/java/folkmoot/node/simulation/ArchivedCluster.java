@@ -16,7 +16,6 @@ import folkmoot.node.archive.ArchiveSettings;
 import folkmoot.node.archive.ArchiveTarget;
 import folkmoot.node.archive.PointName;
 import folkmoot.node.simulation.SimulatedTarget.Health;
-import folkmoot.node.store.SortedMapStateStore;
 import folkmoot.protocol.archive.ArchiveRule;
 import folkmoot.protocol.backup.ArchiveStatus;
 import folkmoot.protocol.backup.ExportRequest;
@@ -24,7 +23,10 @@ import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.data.Transaction;
+import folkmoot.protocol.store.StateRules;
 import java.io.IOException;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,10 +36,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** Gives a scripted cluster an archive, and can hold back the requests of its nodes. */
-final class ArchivedCluster {
+final class ArchivedCluster implements AutoCloseable {
   interface Story {
     void play(ArchivedCluster archive) throws IOException;
   }
@@ -52,21 +55,27 @@ final class ArchivedCluster {
   Duration keep = Duration.ofHours(1);
   UnaryOperator<ArchiveTarget> detour = UnaryOperator.identity();
   boolean areThreadsBusy;
+  long maxLogBytes = 1;
   private final ArchiveRule rule;
+  private final Supplier<SplitStoryCluster> clusters;
+  private ArchiveTarget written;
   private final List<Runnable> held = new ArrayList<>();
   private Predicate<Gateway.Submit> isHeld = submit -> false;
 
-  private ArchivedCluster(SplitStoryCluster cluster, ArchiveRule rule) {
-    this.cluster = cluster;
+  private ArchivedCluster(Supplier<SplitStoryCluster> clusters, ArchiveRule rule) {
+    this.clusters = clusters;
+    this.cluster = clusters.get();
     this.rule = rule;
     target = new SimulatedTarget(cluster.world);
+    written = target;
     cluster.onEnvironment = this::equip;
   }
 
   /** Returns the first assertion that fails, or why the archive cannot be read. */
   static List<String> violations(Story story, int nodes, long seed, NodeRules rules) {
-    try (SplitStoryCluster cluster = new SplitStoryCluster(seed, nodes, rules)) {
-      story.play(new ArchivedCluster(cluster, rules.archive()));
+    try (ArchivedCluster archive =
+        new ArchivedCluster(() -> new SplitStoryCluster(seed, nodes, rules), rules.archive())) {
+      story.play(archive);
       return List.of();
     } catch (AssertionError | IOException violated) {
       return List.of(violated.getMessage().strip().replaceAll("\\s+", " "));
@@ -74,14 +83,47 @@ final class ArchivedCluster {
   }
 
   private void equip(SimulatedEnvironment node) {
-    var settings = new ArchiveSettings(every, keep, 1, minute, 1 << 20);
-    node.archive = Optional.of(new Archive.Setup(settings, detour.apply(target), this::execute));
+    var settings = new ArchiveSettings(every, keep, maxLogBytes, minute, 1 << 20);
+    node.archive =
+        Optional.of(new Archive.Setup(settings, detour.apply(redirected()), this::execute));
     node.passesGateway =
         submit -> {
           if (!isHeld.test(submit)) return true;
           held.add(() -> cluster.running(node.machine).actors.client.gateway().tell(submit));
           return false;
         };
+  }
+
+  /**
+   * Returns a cluster that has not started, and does the same as this one if it is used in the same
+   * way.
+   */
+  ArchivedCluster twin() {
+    return new ArchivedCluster(clusters, rule);
+  }
+
+  /** From now on the nodes use another target. */
+  void writeTo(ArchiveTarget other) {
+    written = other;
+  }
+
+  private ArchiveTarget redirected() {
+    return (ArchiveTarget)
+        Proxy.newProxyInstance(
+            ArchiveTarget.class.getClassLoader(),
+            new Class<?>[] {ArchiveTarget.class},
+            (proxy, method, arguments) -> {
+              try {
+                return method.invoke(written, arguments);
+              } catch (InvocationTargetException failed) {
+                throw failed.getCause();
+              }
+            });
+  }
+
+  @Override
+  public void close() {
+    cluster.close();
   }
 
   private void execute(Runnable call) {
@@ -91,6 +133,12 @@ final class ArchivedCluster {
 
   void hold(Predicate<Gateway.Submit> more) {
     isHeld = isHeld.or(more);
+  }
+
+  /** Holds nothing back any more. What was held is lost. */
+  void holdNothing() {
+    isHeld = submit -> false;
+    held.clear();
   }
 
   static boolean reads(Gateway.Submit submit, ExportRequest.Purpose purpose) {
@@ -137,14 +185,14 @@ final class ArchivedCluster {
   /** Returns the keys of all keyspaces, with their values. */
   Map<String, String> replay(PointName name) throws IOException {
     ArchivePoint point = target.files.read(name);
-    List<Keyspace.Group> groups = List.copyOf(point.catalog().groups());
+    List<Keyspace.Group> groups =
+        point.catalog().groups().stream()
+            .filter(group -> point.whole().contains(Keyspace.nameOf(group.id())))
+            .toList();
     Map<String, String> content = new TreeMap<>();
     var parts =
         new ArchiveReplay.Dependencies(
-            target.files,
-            rule,
-            group -> SortedMapStateStore.open(new SortedMapStateStore.Medium()),
-            words -> {});
+            target.files, rule, new ReplayStores(StateRules.paper()), words -> {});
     try (ArchiveReplay replay = new ArchiveReplay(parts, point, groups)) {
       for (Keyspace.Group group : groups)
         replay.export(
@@ -157,6 +205,10 @@ final class ArchivedCluster {
 
   ArchiveReader reader() throws IOException {
     return new ArchiveReader(target.files, rule);
+  }
+
+  ArchiveReader reader(long history) throws IOException {
+    return new ArchiveReader(target.files, rule, Optional.of(history), Runnable::run);
   }
 
   /** Returns a view of the files in a folder. */

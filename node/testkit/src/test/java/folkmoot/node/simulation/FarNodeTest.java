@@ -11,6 +11,7 @@ import folkmoot.node.NodeRules;
 import folkmoot.node.raft.RaftSettings;
 import folkmoot.node.simulation.machine.NarrowLink;
 import folkmoot.node.simulation.machine.SimulatedMachine;
+import folkmoot.protocol.archive.ArchiveRule;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.RoundTripRule;
@@ -35,7 +36,7 @@ class FarNodeTest {
   private static final int PARTITIONS = 4;
   private static final int KEYS = 16;
   private static final RequestOptions OPTIONS = RequestOptions.of(Duration.ofSeconds(20));
-  private static final RaftSettings.Timing TIMING =
+  static final RaftSettings.Timing TIMING =
       new RaftSettings.Timing(
           Duration.ofMillis(50),
           Duration.ofSeconds(2),
@@ -52,12 +53,29 @@ class FarNodeTest {
         }
       };
 
+  private static final ArchiveRule FIXED_LIMIT_OF_CUTS =
+      new ArchiveRule() {
+        @Override
+        public Duration nextCutLimit(Duration limit, Duration pause, boolean hasFailed) {
+          return limit;
+        }
+      };
+
   @ParameterizedTest
   @CsvSource({"true, CannotServe", "false, a complete point is stored"})
   void batchesCommitAndAreArchivedButNotWithFixedTimes(boolean isArchiverFar, String failure) {
     ArchivedCluster.Story story = archive -> batches(archive, isArchiverFar);
     assertThat(violations(story, RoundTripRule.STANDARD)).isEmpty();
-    assertThat(violations(story, FIXED_TIMES)).singleElement().asString().contains(failure);
+    NodeRules fixed = NodeRules.STANDARD.with(FIXED_TIMES).with(FIXED_LIMIT_OF_CUTS);
+    assertThat(ArchivedCluster.violations(story, 3, 1, fixed))
+        .singleElement()
+        .asString()
+        .contains(failure);
+  }
+
+  @Test
+  void theArchiveLengthensTheLimitOfItsCutsUntilOneSucceeds() {
+    assertThat(violations(archive -> batches(archive, false), FIXED_TIMES)).isEmpty();
   }
 
   @Test

@@ -39,6 +39,7 @@ import folkmoot.protocol.catalog.Partitioning;
 import folkmoot.protocol.client.CatalogReply;
 import folkmoot.protocol.client.CatalogRequest;
 import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.client.Forwarded;
 import folkmoot.protocol.client.IdempotencyKey;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
@@ -62,6 +63,7 @@ import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -105,6 +107,9 @@ class SplitStoryCluster extends SimulatedCluster {
   RaftStrategy strategy = RaftStrategy.RAFT;
 
   Consumer<Transport.Send> onSend = send -> {};
+
+  /** Says which requests are lost on their way to another node. */
+  Predicate<Operation> losesRequest = operation -> false;
 
   private final NodeRules rules;
   private final List<Deafness> deaf = new ArrayList<>();
@@ -388,6 +393,9 @@ class SplitStoryCluster extends SimulatedCluster {
 
   boolean arrives(SimulatedMachine from, Transport.Command command) {
     if (command instanceof Transport.Send sent) onSend.accept(sent);
+    if (command instanceof Transport.Send sent
+        && sent.message() instanceof Forwarded.Request request
+        && losesRequest.test(request.operation())) return false;
     return !(command instanceof Transport.Send send)
         || deaf.stream()
             .noneMatch(

@@ -1,0 +1,176 @@
+package folkmoot.node.s3;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
+import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
+import folkmoot.deploy.S3Server;
+import folkmoot.node.archive.ArchiveTarget;
+import folkmoot.node.tls.PemFile;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.KeyStore;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Reaches stores on the loopback address over TLS, and through a proxy. */
+@Tag("slow")
+@Tag("long")
+class S3ConnectionsTest {
+  private static final String PASSWORD = "secret";
+  private static final Duration SILENCE = Duration.ofSeconds(3);
+  private static final InetSocketAddress LOOPBACK =
+      new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+
+  @TempDir static Path folder;
+  private static SSLContext tls;
+  private static Path bundle;
+
+  private final List<String> requests = new CopyOnWriteArrayList<>();
+  private final ExecutorService threads = Executors.newCachedThreadPool();
+  private HttpServer server;
+
+  @BeforeAll
+  static void makeCertificate() throws Exception {
+    Path file = folder.resolve("keys");
+    List<String> command =
+        new ArrayList<>(
+            List.of(Path.of(System.getProperty("java.home"), "bin", "keytool").toString()));
+    command.addAll(
+        List.of("-genkeypair", "-keyalg", "EC", "-dname", "CN=store", "-ext", "san=ip:127.0.0.1"));
+    command.addAll(List.of("-keystore", file.toString(), "-storepass", PASSWORD));
+    assertThat(new ProcessBuilder(command).start().waitFor()).isZero();
+    KeyStore store = KeyStore.getInstance(file.toFile(), PASSWORD.toCharArray());
+    KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
+    keys.init(store, PASSWORD.toCharArray());
+    tls = SSLContext.getInstance("TLS");
+    tls.init(keys.getKeyManagers(), null, null);
+    bundle =
+        Files.writeString(
+            folder.resolve("ca.pem"),
+            PemFile.encode("CERTIFICATE", store.getCertificate("mykey").getEncoded()));
+  }
+
+  @AfterEach
+  void stop() {
+    threads.shutdownNow();
+    if (server != null) server.stop(0);
+    List.of("http.proxyHost", "http.proxyPort").forEach(System::clearProperty);
+  }
+
+  private void serve(HttpServer created, HttpHandler handler) {
+    server = created;
+    server.setExecutor(threads);
+    server.createContext("/", handler);
+    server.start();
+    S3Server.directSdkTo(server.getAddress().getPort());
+  }
+
+  private void serveTls(HttpHandler handler) throws IOException {
+    HttpsServer secure = HttpsServer.create(LOOPBACK, 0);
+    secure.setHttpsConfigurator(new HttpsConfigurator(tls));
+    serve(secure, handler);
+    setEndpoint("https://127.0.0.1:" + server.getAddress().getPort());
+  }
+
+  private static void setEndpoint(String url) {
+    List.of("aws.endpointUrl", "aws.endpointUrlS3").forEach(name -> System.setProperty(name, url));
+  }
+
+  private void accept(HttpExchange exchange) throws IOException {
+    long bytes = exchange.getRequestBody().transferTo(OutputStream.nullOutputStream());
+    requests.add(exchange.getRequestMethod() + " " + exchange.getRequestURI() + " " + bytes);
+    exchange.sendResponseHeaders(200, -1);
+    exchange.close();
+  }
+
+  private static ArchiveTarget open(Map<String, String> variables) {
+    return new S3Target(
+        "archive", "", SILENCE, Duration.ofMinutes(2), new S3Variables(variables::get));
+  }
+
+  @Test
+  void aStalledUploadIsClosedAndRepeated() throws IOException {
+    byte[] content = new byte[32 << 20];
+    CompletableFuture<HttpExchange> stalled = new CompletableFuture<>();
+    serveTls(
+        exchange -> {
+          if (!stalled.complete(exchange)) accept(exchange);
+        });
+    try (ArchiveTarget target = open(Map.of(S3Variables.CA_BUNDLE, bundle.toString()))) {
+      target.put("a/1", content);
+    }
+    assertThat(requests).containsExactly("PUT /archive/a/1 " + content.length);
+    assertThatThrownBy(() -> stalled.join().getRequestBody().readAllBytes())
+        .isInstanceOf(IOException.class);
+  }
+
+  @Test
+  void onlyTheBundleMakesAnOwnCertificateTrusted() throws IOException {
+    serveTls(this::accept);
+    try (ArchiveTarget trusting = open(Map.of(S3Variables.CA_BUNDLE, bundle.toString()));
+        ArchiveTarget usual = open(Map.of())) {
+      trusting.delete("a/1");
+      assertThatThrownBy(() -> usual.delete("a/2")).hasMessageContaining("SSLHandshakeException");
+      assertThatThrownBy(() -> usual.put("a/2", new byte[1]))
+          .hasMessageContaining("SSLHandshakeException");
+    }
+    assertThat(requests).containsExactly("DELETE /archive/a/1 0");
+  }
+
+  /** The server is the proxy, so nobody looks up the name of the store. */
+  @Test
+  void theBucketCanBeInTheHostNameAndTheProxyOfTheJvmIsUsed() throws IOException {
+    serve(HttpServer.create(LOOPBACK, 0), this::accept);
+    setEndpoint("http://store.localhost");
+    System.setProperty("http.proxyHost", "127.0.0.1");
+    System.setProperty("http.proxyPort", Integer.toString(server.getAddress().getPort()));
+    try (ArchiveTarget target = open(Map.of(S3Variables.ADDRESSING_STYLE, "virtual"))) {
+      target.put("a/1", new byte[1]);
+      target.delete("a/1");
+    }
+    assertThat(requests)
+        .containsExactly(
+            "PUT http://archive.store.localhost/a/1 1",
+            "DELETE http://archive.store.localhost/a/1 0");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "AWS_CA_BUNDLE, absent.pem, in PEM",
+    "AWS_CA_BUNDLE, pom.xml, in PEM",
+    "AWS_S3_ADDRESSING_STYLE, host, path or virtual"
+  })
+  void aWrongVariableIsNamed(String name, String value, String allowed) throws IOException {
+    serve(HttpServer.create(LOOPBACK, 0), this::accept);
+    try (ArchiveTarget target = open(Map.of(name, value))) {
+      assertThatThrownBy(() -> target.delete("a/1"))
+          .hasMessageStartingWith(name)
+          .hasMessageEndingWith(allowed);
+    }
+    assertThat(requests).isEmpty();
+  }
+}

@@ -1,0 +1,80 @@
+package folkmoot.node.archive;
+
+import folkmoot.protocol.ByteReader;
+import folkmoot.protocol.ByteWriter;
+import folkmoot.protocol.raft.LogPosition;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.TreeSet;
+
+/**
+ * Says which archivers have claimed their terms, and whether one of them has marked a fork. A
+ * <em>fork</em> is a second cluster that writes into the same folder, since it was started from
+ * copies of the disks.
+ *
+ * <p>An archiver stores its claim before any other file, and then lists the claims. So of two with
+ * the same term at least one sees the other, and takes another term. The id of a claim is the term
+ * and a random number. Its content is the id of the last point that {@code system} has recorded.
+ */
+record Claims(NavigableSet<LogPosition> ids, List<String> forkMarkers) {
+  private static final String FORK = "-fork";
+
+  static Claims list(ArchiveFiles files) throws IOException {
+    Claims claims = new Claims(new TreeSet<>(), new ArrayList<>());
+    files.list(
+        ArchiveFiles.TERMS,
+        file -> {
+          if (isMarker(file.name())) claims.forkMarkers.add(file.name());
+          else claims.ids.add(ArchiveFiles.idOf(file.name()).orElseThrow());
+        });
+    return claims;
+  }
+
+  static boolean isMarker(String file) {
+    return file.endsWith(FORK);
+  }
+
+  static String fileOf(LogPosition claim) {
+    return ArchiveFiles.name(ArchiveFiles.TERMS, claim);
+  }
+
+  static void store(ArchiveFiles files, LogPosition claim, LogPosition predecessor)
+      throws IOException {
+    ByteWriter content = new ByteWriter().number(predecessor.term()).number(predecessor.index());
+    files.write(fileOf(claim), List.of(content.toBytes()));
+  }
+
+  static void markFork(ArchiveFiles files, LogPosition claim) throws IOException {
+    files.write(fileOf(claim) + FORK, List.of());
+  }
+
+  boolean isForked() {
+    return !forkMarkers.isEmpty();
+  }
+
+  /** Tells whether another archiver has claimed the same term, or a later one. */
+  boolean hasRivalOf(LogPosition own) {
+    return ids.stream().anyMatch(id -> id.term() >= own.term() && !id.equals(own));
+  }
+
+  long highestTerm() {
+    return ids.isEmpty() ? 0 : ids.last().term();
+  }
+
+  /** Returns the point after which a term began. An archiver of 1.0.0 has left no claim. */
+  Optional<LogPosition> predecessorOf(long term, ArchiveFiles files) throws IOException {
+    LogPosition claim = ids.ceiling(new LogPosition(term, 0));
+    if (claim == null || claim.term() != term) return Optional.empty();
+    try {
+      return Optional.of(
+          ByteReader.readAll(
+              files.read(fileOf(claim)), from -> new LogPosition(from.number(), from.number())));
+    } catch (ArchiveFiles.Damaged damaged) {
+      throw new ArchiveFiles.Damaged(
+          damaged.getMessage() + "; it has no data, so you may delete it");
+    }
+  }
+}

@@ -1,0 +1,101 @@
+package folkmoot.node.archive;
+
+import folkmoot.gateway.Answer;
+import folkmoot.gateway.client.RequestOptions;
+import folkmoot.node.archive.Archiver.Task;
+import folkmoot.protocol.catalog.Catalog;
+import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.client.ReadLevel;
+import folkmoot.protocol.raft.LogPosition;
+import java.util.Optional;
+
+/**
+ * This part of the archiver looks for a {@linkplain Claims fork} three times a minute. The times of
+ * files prove nothing, since an upload may arrive late, and a copied archive has new ones. It is
+ * proof if another archiver has claimed this term or a later one, and a majority afterwards
+ * confirms that this node still leads.
+ */
+final class ForkWatch {
+  sealed interface Command extends Archiver.Command {}
+
+  private record Look() implements Command {}
+
+  private record Listed(Claims claims) implements Command {}
+
+  private record Confirmed(Answer answer, Archiver.Command then, Archiver.Command otherwise)
+      implements Command {}
+
+  private record Marked(Archiver.Command then) implements Command {}
+
+  private static final Operation READ = new Operation.Read(Catalog.KEY, ReadLevel.STRONG, 0);
+
+  private final Archiver archiver;
+  private boolean isForked;
+
+  ForkWatch(Archiver archiver) {
+    this.archiver = archiver;
+  }
+
+  void begin() {
+    archiver.target.call(Task.FORK, files -> new Listed(Claims.list(files)));
+  }
+
+  /** Marks a fork if this node still leads. The archiver handles one of the messages afterwards. */
+  void prove(Archiver.Command then, Archiver.Command otherwise) {
+    archiver
+        .node
+        .store()
+        .submit(
+            Keyspace.SYSTEM,
+            READ,
+            RequestOptions.of(archiver.timeout()),
+            archiver.replyAs(answer -> new Confirmed(answer, then, otherwise)));
+  }
+
+  void handle(Command command) {
+    if (command instanceof Look) begin();
+    else if (command instanceof Listed listed) onListed(listed.claims());
+    else if (command instanceof Confirmed confirmed) onConfirmed(confirmed);
+    else if (command instanceof Marked marked) onMarked(marked.then());
+  }
+
+  private void onListed(Claims claims) {
+    setForked(claims.isForked());
+    if (!isForked && claims.hasRivalOf(archiver.claim)) prove(new Look(), new Look());
+    else archiver.after(Task.FORK, archiver.archive.settings.forkCheck(), new Look());
+  }
+
+  private void onConfirmed(Confirmed confirmed) {
+    if (!archiver.node.rule().provesFork(archiver.isOfOwnTerm(confirmed.answer()))) {
+      archiver.after(Task.FORK, archiver.archive.settings.tick(), confirmed.otherwise());
+      return;
+    }
+    LogPosition claim = archiver.claim;
+    archiver.target.call(
+        Task.FORK,
+        files -> {
+          Claims.markFork(files, claim);
+          return new Marked(confirmed.then());
+        });
+  }
+
+  private void onMarked(Archiver.Command then) {
+    setForked(true);
+    archiver.handle(then);
+  }
+
+  private void setForked(boolean next) {
+    if (next && !isForked)
+      archiver.log().warn("the archive is forked: a copy of this cluster writes into its folder");
+    isForked = next;
+  }
+
+  Optional<String> problem() {
+    if (!isForked) return Optional.empty();
+    return Optional.of(
+        "the archive is forked, since a copy of this cluster has used the same target. Nothing is deleted until"
+            + " `moot archive --end-fork` has run. This cluster writes the history "
+            + archiver.term());
+  }
+}

@@ -1,0 +1,115 @@
+package folkmoot.node.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import folkmoot.node.archive.ArchiveReader;
+import folkmoot.node.archive.PointName;
+import folkmoot.node.simulation.machine.SimulatedMachine;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Starts a trial from copies of the disks. It is a second simulated cluster with the same seed,
+ * which does the same up to the copy, and then writes into the target of the first.
+ */
+final class ArchiveForkStories {
+  private ArchiveForkStories() {}
+
+  private static void start(ArchivedCluster archive) throws IOException {
+    archive.minute = Duration.ofSeconds(3);
+    archive.cluster.start(1);
+    archive.put("shared", "1");
+    archive.restoreNext();
+  }
+
+  private static void together(int millis, ArchivedCluster... clusters) {
+    for (int passed = 0; passed < millis; passed += 50)
+      for (ArchivedCluster each : clusters) each.cluster.pass(50);
+  }
+
+  private static void replaceArchiver(ArchivedCluster archive) {
+    archive
+        .cluster
+        .machines()
+        .crash(archive.cluster.members().get(archive.cluster.catalogLeader()), 1000);
+  }
+
+  private static Map<String, String> restore(ArchivedCluster archive, ArchivedCluster of)
+      throws IOException {
+    String problem = of.status().problem().orElse("");
+    assertThat(problem).contains("the archive is forked");
+    assertThat(of.status().isLate()).as("the alert").isTrue();
+    ArchiveReader reader = archive.reader(Long.parseLong(problem.replaceAll(".* ", "")));
+    reader.check(done -> {});
+    return archive.replay(
+        reader.choose(Optional.empty(), List.of(), any -> {}).orElseThrow().name());
+  }
+
+  /**
+   * @param sharesTerm production gets a new archiver at the same time, and in the same term
+   */
+  static void trial(ArchivedCluster production, boolean sharesTerm) throws IOException {
+    try (ArchivedCluster trial = production.twin()) {
+      trial.keep = Duration.ofMillis(1);
+      start(production);
+      start(trial);
+      Set<String> ofProduction = Set.copyOf(production.folder("points").keySet());
+      if (!sharesTerm) {
+        production.put("production", "0");
+        together(4000, production);
+      } else replaceArchiver(production);
+      trial.cluster.members().forEach(machine -> trial.cluster.machines().crash(machine, 20));
+      trial.writeTo(production.target);
+      together(4000, production, trial);
+      production.put("production", "1");
+      trial.put("trial", "1");
+      together(3000, production, trial);
+      // The next Raft term of production may be that of the trial.
+      replaceArchiver(production);
+      together(4000, production, trial);
+      production.put("production", "2");
+      together(2000, production, trial);
+
+      assertThat(production.folder("points").keySet()).containsAll(ofProduction);
+      assertThatThrownBy(production::reader).hasMessageContaining("--history must name");
+      assertThat(restore(production, production))
+          .isEqualTo(Map.of("shared", "1", "production", "2"));
+      assertThat(restore(production, trial)).isEqualTo(Map.of("shared", "1", "trial", "1"));
+    }
+    ArchiveReader kept =
+        production.reader(
+            Long.parseLong(production.status().problem().orElseThrow().replaceAll(".* ", "")));
+    Instant now = Instant.ofEpochMilli(production.cluster.millis());
+    assertThatThrownBy(() -> kept.endFork(now)).hasMessageContaining("stop its cluster");
+    assertThat(kept.endFork(now.plusSeconds(600))).isPositive();
+    production.cluster.pass(3000);
+    assertThat(production.status().problem()).isEmpty();
+    production.reader().check(done -> {});
+    for (PointName point : production.reader().points())
+      assertThat(production.replay(point)).doesNotContainKey("trial");
+  }
+
+  /** The archiver is cut off. It finds the claim of the next one before it steps down. */
+  static void deposedArchiver(ArchivedCluster archive) throws IOException {
+    SplitStoryCluster cluster = archive.cluster;
+    cluster.timing = FarNodeTest.TIMING;
+    cluster.start(1);
+    archive.restoreNext();
+    SimulatedMachine leader = cluster.members().get(cluster.catalogLeader());
+    for (SimulatedMachine other : cluster.members()) {
+      if (other.equals(leader)) continue;
+      cluster.world.network().cut(leader.address(), other.address());
+      cluster.world.network().cut(other.address(), leader.address());
+    }
+    cluster.pass(12_000);
+    assertThat(archive.folder("terms").keySet())
+        .hasSizeGreaterThan(1)
+        .noneMatch(file -> file.endsWith("-fork"));
+  }
+}
