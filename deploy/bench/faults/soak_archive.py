@@ -12,8 +12,10 @@ from urllib.parse import quote
 from faults.checks import report
 from faults.namespaces import Cluster
 from faults.soak_requests import eventually, get, moot
+from harness import stored_points
 
 PAUSE_SECONDS = 0.5
+GREATEST_AGE_SECONDS = 90
 # One transaction increments all these keys, which spread over the partitions of `shop`.
 MARKS = [f"mark-{number}" for number in range(8)]
 # An archiver that was replaced may still date a point until its last read times out.
@@ -59,11 +61,11 @@ class Archive:
         """Call it after all workloads have ended. The first quarter began at this time of the wall clock."""
         quarters = [self.judge_quarter(number + 1, began + number * quarter_seconds, quarter_seconds)
                     for number in range(4)]
-        gaps = [later - earlier for earlier, later in itertools.pairwise(map(seconds_of, self.points))]
+        age = stored_points.greatest_age(Path(self.target), began, began + 4 * quarter_seconds)
         self.restore_last_point()
         moot(self.cluster, self.failures, "archive", self.target, "--check")
-        met = all(quarters) and not self.failures
-        report(check="archive", points=len(self.points), longest_gap_seconds=round(max(gaps, default=0)),
+        met = all(quarters) and age <= GREATEST_AGE_SECONDS and not self.failures
+        report(check="archive", points=len(self.points), greatest_age_seconds=round(age),
                failures=self.failures, met=met)
         return met
 

@@ -2,6 +2,7 @@
 import collections
 import itertools
 import json
+import os
 import subprocess
 import tempfile
 import unittest
@@ -70,7 +71,7 @@ def point(minute):
 
 class ArchiveTest(WithoutCluster):
     def passes(self, minutes=range(8), marks=lambda minute: [minute] * len(MARKS), failing="", restored=1,
-               later=(9, 10)):
+               later=(9, 10), stored_late=0):
         """A quarter has two minutes. A point is taken at each full minute, and a transaction in between."""
         def run(words, **_):
             if words[0] == "backup":
@@ -93,7 +94,13 @@ class ArchiveTest(WithoutCluster):
         self.answer_gets(answer)
         self.cluster.home = Path(self.enterContext(tempfile.TemporaryDirectory()))
         self.cluster.moot = lambda *words: words
-        archive = Archive(self.cluster, Path("archive"))
+        points = self.cluster.home / "archive/cluster/points"
+        points.mkdir(parents=True)
+        for minute in minutes:
+            file = points / f"1-{minute}-{60_000 * minute}-all"
+            file.touch()
+            os.utime(file, (0, 60 * minute + (stored_late if minute == 3 else 0)))
+        archive = Archive(self.cluster, self.cluster.home / "archive")
         archive.points = [point(minute) for minute in minutes]
         archive.marked = [(60 * minute + 30, 60 * minute + 31) for minute in range(8)]
         with mock.patch("subprocess.run", run), mock.patch("time.time", return_value=480):
@@ -103,6 +110,10 @@ class ArchiveTest(WithoutCluster):
         self.assertTrue(self.passes())
         self.assertFalse(self.passes(minutes=[0, 1, 2, 3, 6, 7]))
         self.assertFalse(self.passes(later=[9]))
+
+    def test_the_age_of_the_newest_point_ends_only_when_the_next_file_is_stored(self):
+        self.assertTrue(self.passes(stored_late=30))
+        self.assertFalse(self.passes(stored_late=31))
 
     def test_a_point_has_the_whole_transactions_of_its_time(self):
         self.assertTrue(self.passes(marks=lambda minute: [minute - 1] * len(MARKS)))
