@@ -16,8 +16,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -61,7 +61,7 @@ final class ArchiveCommand extends MootCommand {
   private final ObjectNode result = object();
 
   /** Has the times of the last whole backup and of the last point of all archived keyspaces. */
-  private final SortedSet<Instant> latest = new TreeSet<>();
+  private final NavigableSet<Instant> latest = new TreeSet<>();
 
   ArchiveCommand(Dependencies dependencies) {
     super(dependencies);
