@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLContext;
@@ -117,7 +118,8 @@ final class UploadClient implements SdkHttpClient {
 
   private final class Upload implements ExecutableHttpRequest {
     private final HttpRequest request;
-    private final CompletableFuture<Void> aborted = new CompletableFuture<>();
+    private volatile Future<?> exchange = CompletableFuture.completedFuture(null);
+    private volatile boolean isAborted;
     private volatile long advancedNanos;
 
     Upload(SdkHttpRequest head, ContentStreamProvider content, long bytes) {
@@ -148,7 +150,8 @@ final class UploadClient implements SdkHttpClient {
     public HttpExecuteResponse call() throws IOException {
       advancedNanos = System.nanoTime();
       var sent = uploads.sendAsync(request, HttpResponse.BodyHandlers.ofByteArray());
-      aborted.thenRun(() -> sent.cancel(true));
+      exchange = sent;
+      if (isAborted) sent.cancel(true);
       try {
         HttpResponse<byte[]> answer = await(sent);
         return HttpExecuteResponse.builder()
@@ -189,7 +192,8 @@ final class UploadClient implements SdkHttpClient {
 
     @Override
     public void abort() {
-      aborted.complete(null);
+      isAborted = true;
+      exchange.cancel(true);
     }
   }
 
