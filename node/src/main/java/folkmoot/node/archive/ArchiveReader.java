@@ -29,7 +29,9 @@ public final class ArchiveReader {
   /** Even an idle cluster stores a point each minute. */
   private static final Duration USUAL_GAP = Duration.ofSeconds(90);
 
-  /** A cluster that is still running has stored a point within this time. */
+  /**
+   * A running cluster has a point within this time, unless its points are rarer or have stopped.
+   */
   private static final Duration RECENTLY = Duration.ofMinutes(3);
 
   private final ArchiveFiles files;

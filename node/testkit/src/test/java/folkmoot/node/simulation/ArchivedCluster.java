@@ -135,7 +135,7 @@ final class ArchivedCluster implements AutoCloseable {
     isHeld = isHeld.or(more);
   }
 
-  /** Holds nothing back any more. What was held is lost. */
+  /** Lets all further requests pass, and drops the requests that it has held back. */
   void holdNothing() {
     isHeld = submit -> false;
     held.clear();
