@@ -1,8 +1,10 @@
-"""Serves a folder as a bucket of S3, over HTTPS on the loopback address. It can leave one upload unread."""
+"""Serves a folder as a bucket of S3, over HTTPS on the loopback address. It can leave one upload unread, and
+delay its answers."""
 import os
 import socket
 import ssl
 import threading
+import time
 from datetime import UTC, datetime
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
@@ -16,6 +18,7 @@ LEAST_STALLED_BYTES = 3 << 20
 
 class Handler(BaseHTTPRequestHandler):
     protocol_version = "HTTP/1.1"
+    disable_nagle_algorithm = True
     server: "StallingStore"
 
     def log_message(self, *_: Any) -> None:
@@ -25,6 +28,7 @@ class Handler(BaseHTTPRequestHandler):
         return self.server.folder / urlsplit(self.path).path.removeprefix(f"/{BUCKET}").lstrip("/")
 
     def answer(self, status: int, body: bytes = b"") -> None:
+        time.sleep(self.server.delay_seconds)
         self.send_response(status)
         self.send_header("Content-Length", str(len(body)))
         self.end_headers()
@@ -48,7 +52,12 @@ class Handler(BaseHTTPRequestHandler):
         self.answer(204)
 
     def do_GET(self) -> None:
-        if prefix := parse_qs(urlsplit(self.path).query).get("prefix"):
+        query = parse_qs(urlsplit(self.path).query)
+        if "delimiter" in query:
+            listed = "".join(f"<CommonPrefixes><Prefix>{each.name}/</Prefix></CommonPrefixes>"
+                             for each in self.server.folder.iterdir() if each.is_dir())
+            self.answer(200, f"<ListBucketResult>{listed}</ListBucketResult>".encode())
+        elif prefix := query.get("prefix"):
             listed = "".join(self.describe(file) for file in sorted(self.server.folder.glob(f"{prefix[0]}*")))
             self.answer(200, f"<ListBucketResult>{listed}</ListBucketResult>".encode())
         elif self.file().is_file():
@@ -63,6 +72,9 @@ class Handler(BaseHTTPRequestHandler):
 
 
 class StallingStore(ThreadingHTTPServer):
+    request_queue_size = 128
+    delay_seconds = 0.0
+
     def __init__(self, folder: Path, certificates: Path) -> None:
         """`moot certs` has written the certificates."""
         super().__init__(("127.0.0.1", 0), Handler)
