@@ -66,6 +66,7 @@ class ArchiveIT {
     Said repaired =
         shell("before=" + mistake.get(mistake.size() - 1) + "\n" + drill[1].substring(repair));
     assertThat(repaired.json().get("balance").asInt()).isEqualTo(100);
+    assertALargeCopyIsNotArchivedAtOnce();
     GROUND.dropKeyspaces();
 
     restoreIntoNewCluster(loseClusterUnderLoad());
@@ -86,6 +87,20 @@ class ArchiveIT {
       assertThat(refused.code()).isEqualTo(5);
       assertThat(refused.err()).hasLineCount(1).contains("403").doesNotContain("hunter2");
     }
+  }
+
+  private void assertALargeCopyIsNotArchivedAtOnce() {
+    moot("keyspace create large");
+    try (FolkmootClient client =
+        FolkmootClient.builder(GrowingData.urls(GROUND, 3)).timeout(Poll.PATIENCE).build()) {
+      for (int key = 0; key < 40; key++)
+        client.keyspace("large").put("k" + key, "x".repeat(64 << 10)).join();
+    }
+    moot("backup " + folder + "/large.zip --keyspace large");
+    assertThat(moot("restore " + folder + "/large.zip --keyspace large=copy").err())
+        .contains("copy is not archived yet");
+    Poll.untilAsserted(
+        () -> moot("backup " + folder + "/copy.zip --keyspace copy --archive " + target));
   }
 
   /** Returns how many rounds of the load the archive must have. */

@@ -16,9 +16,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
@@ -29,10 +31,8 @@ public final class ArchiveReader {
   /** Even an idle cluster stores a point each minute. */
   private static final Duration USUAL_GAP = Duration.ofSeconds(90);
 
-  /**
-   * A running cluster has a point within this time, unless its points are rarer or have stopped.
-   */
-  private static final Duration RECENTLY = Duration.ofMinutes(3);
+  /** Stands for the patience of an archiver that has left no claim. */
+  private static final Duration USUAL_PATIENCE = Duration.ofMinutes(3);
 
   private final ArchiveFiles files;
   private final ArchiveRule rule;
@@ -103,16 +103,27 @@ public final class ArchiveReader {
   public int endFork(Instant now) throws IOException {
     Histories.History kept = histories.orElseThrow().choose(history);
     List<PointName> foreign = histories.get().foreignTo(kept);
-    for (PointName point : foreign)
-      if (Duration.between(point.time(), now).abs().compareTo(RECENTLY) < 0)
-        throw new Histories.Ambiguous(
-            "the history "
-                + point.id().term()
-                + " has a point of "
-                + point.time()
-                + ": stop its cluster, or give that another target, and wait for three minutes");
+    NavigableMap<Long, PointName> lastOfTerms = new TreeMap<>();
+    foreign.forEach(point -> lastOfTerms.put(point.id().term(), point));
+    for (PointName last : lastOfTerms.descendingMap().values()) requireStopped(last, now);
     histories.get().keepOnly(kept);
     return foreign.size();
+  }
+
+  private void requireStopped(PointName last, Instant now) throws IOException {
+    Duration patience =
+        claims
+            .contentOf(last.id().term(), files)
+            .map(Claims.Content::patience)
+            .orElse(USUAL_PATIENCE);
+    if (Duration.between(last.time(), now).abs().compareTo(patience) < 0)
+      throw new Histories.Ambiguous(
+          "the history "
+              + last.id().term()
+              + " has a point of "
+              + last.time()
+              + ": stop its cluster, or give that another target, and wait until "
+              + last.time().plus(patience));
   }
 
   /**

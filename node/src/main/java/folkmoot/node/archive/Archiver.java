@@ -80,8 +80,10 @@ final class Archiver {
   final ParentTracks parents = new ParentTracks(this);
   LogTerms logFiles = LogTerms.EMPTY;
 
-  /** The takeover sets it; see {@link Claims}. */
+  /** The takeover sets both; see {@link Claims}. */
   LogPosition claim;
+
+  Claims.Content claimed;
 
   /** So many pages of entries may be under way. {@link LogCopy} adapts it to the links. */
   int window = 1;

@@ -4,6 +4,7 @@ import folkmoot.protocol.ByteReader;
 import folkmoot.protocol.ByteWriter;
 import folkmoot.protocol.raft.LogPosition;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableSet;
@@ -17,9 +18,17 @@ import java.util.TreeSet;
  *
  * <p>An archiver stores its claim before any other file, and then lists the claims. So of two with
  * the same term at least one sees the other, and takes another term. The id of a claim is the term
- * and a random number. Its content is the id of the last point that {@code system} has recorded.
+ * and a random number.
  */
 record Claims(NavigableSet<LogPosition> ids, List<String> forkMarkers) {
+  /**
+   * Is what the file of a claim has.
+   *
+   * @param predecessor the id of the last point that {@code system} has recorded
+   * @param patience the archiver stores a point within this time, or fires an alert
+   */
+  record Content(LogPosition predecessor, Duration patience) {}
+
   private static final String FORK = "-fork";
 
   static Claims list(ArchiveFiles files) throws IOException {
@@ -41,10 +50,10 @@ record Claims(NavigableSet<LogPosition> ids, List<String> forkMarkers) {
     return ArchiveFiles.name(ArchiveFiles.TERMS, claim);
   }
 
-  static void store(ArchiveFiles files, LogPosition claim, LogPosition predecessor)
-      throws IOException {
-    ByteWriter content = new ByteWriter().number(predecessor.term()).number(predecessor.index());
-    files.write(fileOf(claim), List.of(content.toBytes()));
+  static void store(ArchiveFiles files, LogPosition claim, Content content) throws IOException {
+    ByteWriter into =
+        new ByteWriter().number(content.predecessor().term()).number(content.predecessor().index());
+    files.write(fileOf(claim), List.of(into.number(content.patience().toMillis()).toBytes()));
   }
 
   static void markFork(ArchiveFiles files, LogPosition claim) throws IOException {
@@ -64,14 +73,23 @@ record Claims(NavigableSet<LogPosition> ids, List<String> forkMarkers) {
     return ids.isEmpty() ? 0 : ids.last().term();
   }
 
-  /** Returns the point after which a term began. An archiver of 1.0.0 has left no claim. */
+  /** Returns the point after which a term began. */
   Optional<LogPosition> predecessorOf(long term, ArchiveFiles files) throws IOException {
+    return contentOf(term, files).map(Content::predecessor);
+  }
+
+  /** An archiver of 1.0.0 has left no claim. */
+  Optional<Content> contentOf(long term, ArchiveFiles files) throws IOException {
     LogPosition claim = ids.ceiling(new LogPosition(term, 0));
     if (claim == null || claim.term() != term) return Optional.empty();
     try {
       return Optional.of(
           ByteReader.readAll(
-              files.read(fileOf(claim)), from -> new LogPosition(from.number(), from.number())));
+              files.read(fileOf(claim)),
+              from ->
+                  new Content(
+                      new LogPosition(from.number(), from.number()),
+                      Duration.ofMillis(from.number()))));
     } catch (ArchiveFiles.Damaged damaged) {
       throw new ArchiveFiles.Damaged(
           damaged.getMessage() + "; it has no data, so you may delete it");

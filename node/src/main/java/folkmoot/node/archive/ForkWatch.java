@@ -21,6 +21,10 @@ final class ForkWatch {
 
   private record Look() implements Command {}
 
+  private record LookLater() implements Command {}
+
+  private record ClaimedAgain() implements Command {}
+
   private record Listed(Claims claims) implements Command {}
 
   private record Confirmed(Answer answer, Archiver.Command then, Archiver.Command otherwise)
@@ -55,15 +59,45 @@ final class ForkWatch {
 
   void handle(Command command) {
     if (command instanceof Look) begin();
+    else if (command instanceof LookLater) lookLater();
+    else if (command instanceof ClaimedAgain) onClaimedAgain();
     else if (command instanceof Listed listed) onListed(listed.claims());
     else if (command instanceof Confirmed confirmed) onConfirmed(confirmed);
     else if (command instanceof Marked marked) onMarked(marked.then());
   }
 
   private void onListed(Claims claims) {
+    if (!claims.ids().contains(archiver.claim)) {
+      claimAgain();
+      return;
+    }
     setForked(claims.isForked());
     if (!isForked && claims.hasRivalOf(archiver.claim)) prove(new Look(), new Look());
-    else archiver.after(Task.FORK, archiver.archive.settings.forkCheck(), new Look());
+    else lookLater();
+  }
+
+  private void lookLater() {
+    archiver.after(Task.FORK, archiver.archive.settings.forkCheck(), new Look());
+  }
+
+  /** The target has lost the claim, or a user has ended a fork by deleting this history. */
+  private void claimAgain() {
+    LogPosition claim = archiver.claim;
+    Claims.Content content = archiver.claimed;
+    archiver.target.call(
+        Task.FORK,
+        files -> {
+          Claims.store(files, claim, content);
+          return new ClaimedAgain();
+        });
+  }
+
+  /**
+   * If the other cluster has the lower term, it needs some time to notice that the fork goes on.
+   */
+  private void onClaimedAgain() {
+    if (isForked) prove(new LookLater(), new LookLater());
+    else lookLater();
   }
 
   private void onConfirmed(Confirmed confirmed) {

@@ -107,7 +107,8 @@ final class Retention {
   /** A cluster stores its claim before its points, so this follows each list of the points. */
   private boolean mayBeForked(LogPosition claim) throws IOException {
     Claims claims = Claims.list(files);
-    return !rule.deletesFiles(claims.isForked() || claims.hasRivalOf(claim));
+    return !rule.deletesFiles(
+        claims.isForked() || claims.hasRivalOf(claim) || !claims.ids().contains(claim));
   }
 
   /**

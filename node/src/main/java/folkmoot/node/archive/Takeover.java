@@ -103,21 +103,24 @@ final class Takeover {
   private void claim(List<PointName> recorded, long offset) {
     LogPosition claim =
         new LogPosition(archiver.raftTerm + offset, node.random().nextLong(CLAIM_NUMBERS));
+    Claims.Content content =
+        new Claims.Content(
+            recorded.stream().map(PointName::id).max(LogPosition::compareTo).orElse(NO_POINT),
+            archiver.archive.settings.patience());
     archiver.claim = claim;
-    archiver.target.call(Task.LOG, files -> claim(files, claim, recorded));
+    archiver.claimed = content;
+    archiver.target.call(Task.LOG, files -> claim(files, claim, content, recorded));
   }
 
   /** Runs on a thread of the target. */
-  private Command claim(ArchiveFiles files, LogPosition claim, List<PointName> recorded)
+  private Command claim(
+      ArchiveFiles files, LogPosition claim, Claims.Content content, List<PointName> recorded)
       throws IOException {
     NavigableSet<PointName> points = recentPoints(files, recorded);
     long lastTerm = points.isEmpty() ? 0 : points.last().id().term();
     Claims claims = Claims.list(files);
     if (!isTaken(claim, claims, lastTerm)) {
-      Claims.store(
-          files,
-          claim,
-          recorded.stream().map(PointName::id).max(LogPosition::compareTo).orElse(NO_POINT));
+      Claims.store(files, claim, content);
       claims = Claims.list(files);
       if (!isTaken(claim, claims, lastTerm)) return findHead(files, claims, points, recorded);
     }

@@ -40,12 +40,16 @@ final class ArchiveForkStories {
         .crash(archive.cluster.members().get(archive.cluster.catalogLeader()), 1000);
   }
 
+  private static long historyOf(ArchivedCluster archive) {
+    String problem = archive.status().problem().orElse("");
+    assertThat(problem).contains("the archive is forked");
+    assertThat(archive.status().isLate()).as("the alert").isTrue();
+    return Long.parseLong(problem.replaceAll(".* ", ""));
+  }
+
   private static Map<String, String> restore(ArchivedCluster archive, ArchivedCluster of)
       throws IOException {
-    String problem = of.status().problem().orElse("");
-    assertThat(problem).contains("the archive is forked");
-    assertThat(of.status().isLate()).as("the alert").isTrue();
-    ArchiveReader reader = archive.reader(Long.parseLong(problem.replaceAll(".* ", "")));
+    ArchiveReader reader = archive.reader(historyOf(of));
     reader.check(done -> {});
     return archive.replay(
         reader.choose(Optional.empty(), List.of(), any -> {}).orElseThrow().name());
@@ -82,9 +86,7 @@ final class ArchiveForkStories {
           .isEqualTo(Map.of("shared", "1", "production", "2"));
       assertThat(restore(production, trial)).isEqualTo(Map.of("shared", "1", "trial", "1"));
     }
-    ArchiveReader kept =
-        production.reader(
-            Long.parseLong(production.status().problem().orElseThrow().replaceAll(".* ", "")));
+    ArchiveReader kept = production.reader(historyOf(production));
     Instant now = Instant.ofEpochMilli(production.cluster.millis());
     assertThatThrownBy(() -> kept.endFork(now)).hasMessageContaining("stop its cluster");
     assertThat(kept.endFork(now.plusSeconds(600))).isPositive();
@@ -93,6 +95,40 @@ final class ArchiveForkStories {
     production.reader().check(done -> {});
     for (PointName point : production.reader().points())
       assertThat(production.replay(point)).doesNotContainKey("trial");
+  }
+
+  /**
+   * The command that ends the fork has a wrong clock, and so overlooks that the trial still runs.
+   */
+  static void endedTooSoon(ArchivedCluster production) throws IOException {
+    try (ArchivedCluster trial = production.twin()) {
+      start(production);
+      start(trial);
+      trial.cluster.members().forEach(machine -> trial.cluster.machines().crash(machine, 20));
+      trial.writeTo(production.target);
+      together(6000, production, trial);
+      Instant muchLater = Instant.ofEpochMilli(production.cluster.millis()).plusSeconds(600);
+      assertThat(production.reader(historyOf(production)).endFork(muchLater)).isPositive();
+      trial.put("trial", "1");
+      production.put("production", "1");
+      together(6000, production, trial);
+
+      assertThatThrownBy(production::reader).hasMessageContaining("--history must name");
+      assertThat(restore(production, production))
+          .isEqualTo(Map.of("shared", "1", "production", "1"));
+    }
+  }
+
+  /**
+   * The target has lost all files, and with them the claim by which a trial would notice
+   * production.
+   */
+  static void lostClaim(ArchivedCluster archive) throws IOException {
+    start(archive);
+    Set<String> claims = Set.copyOf(archive.folder("terms").keySet());
+    archive.target.contents.clear();
+    archive.cluster.pass(3000);
+    assertThat(archive.folder("terms").keySet()).isNotEmpty().isSubsetOf(claims);
   }
 
   /** The archiver is cut off. It finds the claim of the next one before it steps down. */

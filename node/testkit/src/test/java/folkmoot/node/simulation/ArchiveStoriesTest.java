@@ -69,6 +69,8 @@ class ArchiveStoriesTest {
     STOP_BEFORE_A_POINT(ArchiveGapStories::stopBeforeAPoint),
     TRIAL(archive -> ArchiveForkStories.trial(archive, false)),
     TRIAL_IN_THE_SAME_TERM(archive -> ArchiveForkStories.trial(archive, true)),
+    FORK_ENDED_TOO_SOON(ArchiveForkStories::endedTooSoon),
+    LOST_CLAIM(ArchiveForkStories::lostClaim),
     DEPOSED_ARCHIVER(ArchiveForkStories::deposedArchiver),
     RECOVERY_OF_A_PARTITION(5, ArchiveFaultStories::recovery);
 

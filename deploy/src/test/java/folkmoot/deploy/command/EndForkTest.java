@@ -1,0 +1,90 @@
+package folkmoot.deploy.command;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import folkmoot.protocol.ByteWriter;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import java.util.zip.CRC32C;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Changes a claim of a recorded archive, so that its second term is a fork of the first one. */
+@Tag("slow")
+class EndForkTest {
+  private static final Path RECORDING = Path.of("../node/src/test/resources/archives/20/files");
+
+  @TempDir Path home;
+  @TempDir Path target;
+  private Shell shell;
+
+  @BeforeEach
+  void copyRecording() throws IOException {
+    try (Stream<Path> all = Files.walk(RECORDING)) {
+      for (Path file : all.skip(1).toList())
+        Files.copy(file, target.resolve(RECORDING.relativize(file)));
+    }
+    shell = new Shell(home);
+  }
+
+  private List<Path> files() throws IOException {
+    try (Stream<Path> all = Files.walk(target)) {
+      return all.filter(Files::isRegularFile).sorted().toList();
+    }
+  }
+
+  private void fork(Duration patience) throws IOException {
+    List<Path> files = files();
+    Path claim = files.get(files.size() - 1);
+    assertThat(claim.toString()).contains("terms/000000000002-");
+    byte[] content = new ByteWriter().number(1).number(1).number(patience.toMillis()).toBytes();
+    ByteBuffer bytes = ByteBuffer.allocate(content.length + 5).put((byte) 1).put(content);
+    CRC32C checksum = new CRC32C();
+    checksum.update(target.relativize(claim).toString().getBytes(UTF_8));
+    checksum.update(bytes.array(), 0, bytes.position());
+    Files.write(claim, bytes.putInt((int) checksum.getValue()).array());
+    Files.createFile(Path.of(claim + "-fork"));
+  }
+
+  private JsonNode archive(int code, String options) {
+    assertThat(shell.run(("archive " + target + " --json " + options).split(" ", -1)))
+        .as(shell.err())
+        .isEqualTo(code);
+    return shell.json();
+  }
+
+  @Test
+  void onlyTheChosenHistoryStays() throws IOException {
+    fork(Duration.ofMillis(1));
+    assertThat(archive(2, "--check").toString())
+        .contains("--history must name", "1 (points", "2 (points");
+    JsonNode first = archive(0, "--history 1").get("periods");
+    assertThat(archive(0, "--history 2").get("periods")).isNotEqualTo(first);
+    archive(2, "--end-fork --history 3");
+
+    assertThat(archive(0, "--end-fork --history 1").get("deletedPoints").asInt()).isPositive();
+    assertThat(archive(0, "--check").get("periods")).isEqualTo(first);
+    assertThat(files()).noneMatch(file -> file.toString().contains("/000000000002-"));
+    assertThat(archive(3, "--end-fork --history 1").toString()).contains("not forked");
+  }
+
+  @Test
+  void aClusterWithRarePointsMayStillRun() throws IOException {
+    fork(Duration.ofDays(36_500));
+    List<Path> before = files();
+    archive(2, "--end-fork --history 1");
+    assertThat(shell.err())
+        .containsOnlyOnce("moot: ")
+        .contains("the history 2", "stop its cluster", "wait until 21");
+    assertThat(files()).isEqualTo(before);
+  }
+}
