@@ -231,7 +231,7 @@ class Folkmoot(Cluster):
         told = json.loads(call(self.ports[0], "GET", f"/v1/keyspaces/{keyspace}")[1])
         return [group["leader"] for group in told["groups"]]
 
-    def await_balance(self, keyspace):
+    def await_balance(self, keyspace, counts_default=True):
         """Returns when the nodes have stopped handing over the groups of this keyspace and of `default`."""
         def leaders():
             return self.leaders("default") + self.leaders(keyspace)
@@ -239,7 +239,7 @@ class Folkmoot(Cluster):
         def rests():
             before = leaders()
             time.sleep(BALANCE_PAUSE)
-            return balanced(before, self.nodes) and leaders() == before
+            return balanced(before if counts_default else before[1:], self.nodes) and leaders() == before
 
         await_true("balanced leaders", rests, BALANCE_PATIENCE)
 
