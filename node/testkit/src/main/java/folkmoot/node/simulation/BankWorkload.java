@@ -440,7 +440,7 @@ final class BankWorkload implements Workload {
     if (upgrades) withCode().forEach(machine -> install(machine, lastVersion()));
     // A long load may fill the queue of parked commands, which only an operator can shorten.
     for (int step = 0; step < 120 && log.none() && !driver.unserved().isEmpty(); step++) {
-      if (step >= 10 && nodes.parked().size() >= maxBacklog) repairs.discardBroken();
+      if (step >= 10 && nodes.parked().size() >= maxBacklog) repairs.shortenParked();
       driver.go(Duration.ofMillis(500));
     }
   }

@@ -89,10 +89,14 @@ final class EntityRepairs {
         });
   }
 
-  /** Deletes the parked commands that can never succeed. Nobody waits for their answers. */
-  void discardBroken() {
+  /**
+   * Runs the parked activities again, and deletes the parked commands that can never succeed. Nobody
+   * waits for the answers of those.
+   */
+  void shortenParked() {
     for (ScanRange.Item item : nodes.storedInAll(StreamKeys.events(EntityKeys.PARKED))) {
       Message message = Parked.decode(StreamEvent.of(item).data()).message();
+      rerun(item);
       if (!message.command().equals("Break")) continue;
       Due due = Due.ofEvent(item, data -> message);
       submit(
