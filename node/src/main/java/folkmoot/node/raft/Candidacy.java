@@ -4,7 +4,9 @@ import folkmoot.node.journal.FreeSpace;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.raft.Fitness;
 import folkmoot.protocol.raft.RaftMessage;
+import folkmoot.protocol.raft.VoteTally;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
@@ -17,6 +19,9 @@ final class Candidacy {
 
   /** A client has used this replica since its group last rested. */
   private boolean isInDemand;
+
+  /** Has the votes for the last term in which it stood, also those after its timeout. */
+  private Optional<VoteTally> votes = Optional.empty();
 
   Candidacy(Replica replica, RandomGenerator random) {
     this.replica = replica;
@@ -86,6 +91,29 @@ final class Candidacy {
     return isVoter()
         && replica.fitnessRules().ranking().takesOver(own, worstRank)
         && replica.rules().slowDisk().mayStand(replica.health().diskIsSlow());
+  }
+
+  /** Notes that it stands in its present term, and votes for itself. */
+  void openVotes() {
+    VoteTally opened =
+        VoteTally.open(replica.term(), replica.configuration(), replica.rules().tally());
+    votes = Optional.of(opened.add(replica.self(), replica.term(), true));
+  }
+
+  /**
+   * A leader that has stepped down must not win the same term again, by a vote that comes twice.
+   */
+  void closeVotes() {
+    votes = Optional.empty();
+  }
+
+  /** Counts a vote, and returns true if it has won its present term. */
+  boolean countVote(RaftMessage.VoteReply reply) {
+    votes =
+        votes
+            .filter(tally -> tally.term() == replica.term())
+            .map(tally -> tally.add(reply.from(), reply.term(), reply.granted()));
+    return votes.filter(VoteTally::won).isPresent();
   }
 
   /** Notes a read or write of a client (true), or that the group rests (false). */

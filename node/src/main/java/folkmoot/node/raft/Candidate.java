@@ -10,6 +10,7 @@ final class Candidate extends AbstractCandidate {
   Candidate(Replica replica, long attempt, boolean transfer) {
     super(replica, attempt);
     this.transfer = transfer;
+    replica.candidacy().openVotes();
   }
 
   @Override
@@ -41,6 +42,7 @@ final class Candidate extends AbstractCandidate {
 
   @Override
   void onVoteReply(RaftMessage.VoteReply reply) {
+    replica.candidacy().countVote(reply);
     count(reply.from(), reply.term(), reply.granted());
   }
 }

@@ -38,6 +38,15 @@ final class PreCandidate extends AbstractCandidate {
     else replica.transitions().follower(Optional.empty());
   }
 
+  /**
+   * It is still in the term in which it has stood, so a late vote counts. Otherwise a majority that
+   * needs a very slow disk would never elect anybody.
+   */
+  @Override
+  void onVoteReply(RaftMessage.VoteReply reply) {
+    if (replica.candidacy().countVote(reply) && mayStand()) replica.transitions().leader();
+  }
+
   /** A refusal bears the refusing replica's own term, which is the one before that stood in. */
   @Override
   void onPreVoteReply(RaftMessage.PreVoteReply reply) {

@@ -111,6 +111,7 @@ final class Transitions {
   /** Leads the term in which it was elected. */
   void leader() {
     replica.meters().electionsWon.add(1);
+    replica.candidacy().closeVotes();
     become(new Leader(replica));
   }
 
