@@ -34,6 +34,9 @@ class Handler(BaseHTTPRequestHandler):
         self.end_headers()
         self.wfile.write(body)
 
+    def answer_list(self, listed: str) -> None:
+        self.answer(200, f"<ListBucketResult><IsTruncated>false</IsTruncated>{listed}</ListBucketResult>".encode())
+
     def do_PUT(self) -> None:
         size = int(self.headers["Content-Length"])
         if size >= LEAST_STALLED_BYTES and self.server.stalls.acquire(blocking=False):
@@ -56,10 +59,10 @@ class Handler(BaseHTTPRequestHandler):
         if "delimiter" in query:
             listed = "".join(f"<CommonPrefixes><Prefix>{each.name}/</Prefix></CommonPrefixes>"
                              for each in self.server.folder.iterdir() if each.is_dir())
-            self.answer(200, f"<ListBucketResult>{listed}</ListBucketResult>".encode())
+            self.answer_list(listed)
         elif prefix := query.get("prefix"):
             listed = "".join(self.describe(file) for file in sorted(self.server.folder.glob(f"{prefix[0]}*")))
-            self.answer(200, f"<ListBucketResult>{listed}</ListBucketResult>".encode())
+            self.answer_list(listed)
         elif self.file().is_file():
             self.answer(200, self.file().read_bytes())
         else:

@@ -18,10 +18,6 @@ record PatientTarget(ArchiveTarget target, Duration patience) implements Archive
   private static final long FIRST_PAUSE_MILLIS = 50;
   private static final long LONGEST_PAUSE_MILLIS = 2000;
 
-  private interface Attempt<T> {
-    T make() throws IOException;
-  }
-
   private interface Listing {
     void list(Visitor visitor) throws IOException;
   }
@@ -56,7 +52,7 @@ record PatientTarget(ArchiveTarget target, Duration patience) implements Archive
 
   @Override
   public void put(String name, Path content, LongConsumer progress) throws IOException {
-    repeat(() -> target.put(name, content, progress));
+    target.put(name, content, progress, this::repeating);
   }
 
   @Override

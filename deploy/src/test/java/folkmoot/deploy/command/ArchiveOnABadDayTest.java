@@ -185,7 +185,7 @@ class ArchiveOnABadDayTest {
         .map(
             "<Contents><Key>%s</Key><Size>1</Size><LastModified>2027-01-01T00:00:00Z</LastModified></Contents>"
                 ::formatted)
-        .collect(Collectors.joining("", "<R>", "</R>"));
+        .collect(Collectors.joining("", "<R><IsTruncated>false</IsTruncated>", "</R>"));
   }
 
   private static void send(HttpExchange exchange, int status, byte[] body) throws IOException {

@@ -1,5 +1,6 @@
 package folkmoot.node.s3;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -126,6 +127,53 @@ class S3ConnectionsTest {
     assertThat(requests).containsExactly("PUT /archive/a/1 " + content.length);
     assertThatThrownBy(() -> stalled.join().getRequestBody().readAllBytes())
         .isInstanceOf(IOException.class);
+  }
+
+  /** The SDK reads an empty body as an empty list. Zero stands for a body without a length. */
+  @ParameterizedTest
+  @CsvSource({"100, ''", "100, <R><Contents>", "0, ''"})
+  void aListThatBreaksOffIsNoList(int announced, String sent) throws IOException {
+    serve(
+        HttpServer.create(LOOPBACK, 0),
+        exchange -> {
+          if (!exchange.getRequestMethod().equals("GET")) accept(exchange);
+          else {
+            exchange.sendResponseHeaders(200, announced);
+            exchange.getResponseBody().write(sent.getBytes(UTF_8));
+            exchange.getResponseBody().flush();
+            if (announced > 0) throw new IOException("this ends the connection");
+            exchange.close();
+          }
+        });
+    try (ArchiveTarget target = open(Map.of())) {
+      target.delete("a/1");
+      assertThatThrownBy(() -> target.list("a/", file -> {}))
+          .isInstanceOf(ArchiveTarget.Transient.class);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "400, RequestTimeout, true, RequestTimeout",
+    "403, RequestTimeTooSkewed, false, the clock",
+    "403, InvalidObjectState, false, storage class",
+    "403, AccessDenied, false, AWS_ACCESS_KEY_ID"
+  })
+  void aRefusalSaysWhatHelps(int status, String code, boolean mayPass, String advice)
+      throws IOException {
+    byte[] body = ("<Error><Code>" + code + "</Code></Error>").getBytes(UTF_8);
+    serve(
+        HttpServer.create(LOOPBACK, 0),
+        exchange -> {
+          exchange.sendResponseHeaders(status, body.length);
+          exchange.getResponseBody().write(body);
+          exchange.close();
+        });
+    try (ArchiveTarget target = open(Map.of())) {
+      assertThatThrownBy(() -> target.open("a/1"))
+          .hasMessageContaining(advice)
+          .matches(failed -> (failed instanceof ArchiveTarget.Transient) == mayPass);
+    }
   }
 
   @Test

@@ -29,11 +29,31 @@ public interface ArchiveTarget extends AutoCloseable {
     void visit(Listed file) throws IOException;
   }
 
+  /** Is one request to the target. */
+  interface Attempt<T> {
+    T make() throws IOException;
+  }
+
+  /** Decides whether an attempt is repeated after a {@link Transient} failure. */
+  interface Patience {
+    <T> T repeating(Attempt<T> attempt) throws IOException;
+  }
+
   /** Stores or replaces a file, durably. No reader ever sees a part of it. */
   void put(String name, byte[] content) throws IOException;
 
   /** Does the same for a local file of any size, and tells how many bytes are done. */
   void put(String name, Path content, LongConsumer progress) throws IOException;
+
+  /** Does the same, and repeats only the part that has failed, if the target takes parts. */
+  default void put(String name, Path content, LongConsumer progress, Patience patience)
+      throws IOException {
+    patience.repeating(
+        () -> {
+          put(name, content, progress);
+          return name;
+        });
+  }
 
   /** Reads a file. It throws {@code NoSuchFileException} only if the target itself is there. */
   InputStream open(String name) throws IOException;

@@ -102,21 +102,34 @@ public final class S3Target implements ArchiveTarget {
   @Override
   public void put(String name, Path content, LongConsumer progress) throws IOException {
     if (Files.size(content) <= PART_BYTES) put(name, Files.readAllBytes(content));
-    else putInParts(name, key(name), content, progress);
+    else putInParts(name, key(name), content, progress, Attempt::make);
   }
 
-  private void putInParts(String name, String key, Path content, LongConsumer progress)
+  @Override
+  public void put(String name, Path content, LongConsumer progress, Patience patience)
+      throws IOException {
+    if (Files.size(content) <= PART_BYTES)
+      ArchiveTarget.super.put(name, content, progress, patience);
+    else putInParts(name, key(name), content, progress, patience);
+  }
+
+  private void putInParts(
+      String name, String key, Path content, LongConsumer progress, Patience patience)
       throws IOException {
     int size = Math.toIntExact(Math.max(PART_BYTES, Files.size(content) / MOST_PARTS + 1));
     String id =
-        call(name, s3 -> s3.createMultipartUpload(r -> r.bucket(bucket).key(key))).uploadId();
+        patience
+            .repeating(
+                () -> call(name, s3 -> s3.createMultipartUpload(r -> r.bucket(bucket).key(key))))
+            .uploadId();
     try (InputStream in = Files.newInputStream(content)) {
       List<CompletedPart> parts = new ArrayList<>();
       for (byte[] part = in.readNBytes(size); part.length > 0; part = in.readNBytes(size)) {
         var request = UploadPartRequest.builder().bucket(bucket).key(key).uploadId(id);
         request.partNumber(parts.size() + 1).contentMD5(Md5Utils.md5AsBase64(part));
         RequestBody body = RequestBody.fromBytes(part);
-        String tag = call(name, s3 -> s3.uploadPart(request.build(), body)).eTag();
+        String tag =
+            patience.repeating(() -> call(name, s3 -> s3.uploadPart(request.build(), body))).eTag();
         parts.add(CompletedPart.builder().partNumber(parts.size() + 1).eTag(tag).build());
         progress.accept((parts.size() - 1L) * size + part.length);
       }
@@ -127,7 +140,7 @@ public final class S3Target implements ArchiveTarget {
               .uploadId(id)
               .multipartUpload(u -> u.parts(parts));
       long bytes = Files.size(content);
-      call(name, s3 -> complete(s3, all.build(), bytes));
+      patience.repeating(() -> call(name, s3 -> complete(s3, all.build(), bytes)));
     } catch (IOException failed) {
       try {
         call(name, s3 -> s3.abortMultipartUpload(r -> r.bucket(bucket).key(key).uploadId(id)));
@@ -227,6 +240,12 @@ public final class S3Target implements ArchiveTarget {
     var pages = client("").listObjectsV2Paginator(request.bucket(bucket).build()).iterator();
     while (pages.hasNext()) {
       var page = call("", s3 -> pages.next());
+      // The SDK takes an empty body for an empty list, which would hide files from retention.
+      if (page.isTruncated() == null
+          && page.name() == null
+          && !page.hasContents()
+          && !page.hasCommonPrefixes())
+        throw new Transient("s3://" + bucket + "/" + root + ": the store has sent no list");
       for (var folder : page.commonPrefixes())
         folders.accept(folder.prefix().substring(root.length()).replace("/", ""));
       for (S3Object file : page.contents()) {
@@ -282,6 +301,7 @@ public final class S3Target implements ArchiveTarget {
   private boolean mayPass(Exception failed) {
     if (failed instanceof AwsServiceException refused)
       return refused.isThrottlingException()
+          || List.of("RequestTimeout", "InternalError").contains(codeOf(refused))
           || List.of(408, 429, 500, 502, 503, 504).contains(refused.statusCode());
     return hasAnswered
         && (failed instanceof ApiCallTimeoutException
@@ -290,18 +310,9 @@ public final class S3Target implements ArchiveTarget {
   }
 
   private String reason(Exception failed) {
-    if (failed instanceof AwsServiceException refused) {
-      String code = refused.awsErrorDetails().errorCode();
-      return "the store answers "
-          + refused.statusCode()
-          + (code != null && code.matches("\\w{1,64}") ? " " + code : "")
-          + switch (refused.statusCode()) {
-            case 301 -> "; check AWS_REGION";
-            case 401, 403 -> "; check AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and their rights";
-            case 404 -> "; check that the bucket exists";
-            default -> "";
-          };
-    }
+    if (failed instanceof AwsServiceException refused)
+      return ("the store answers " + refused.statusCode() + " " + codeOf(refused)).strip()
+          + advice(refused);
     if (failed instanceof ApiCallTimeoutException)
       return "the store has not answered within " + timeout.toSeconds() + " s";
     String text = String.valueOf(failed.getMessage());
@@ -313,6 +324,24 @@ public final class S3Target implements ArchiveTarget {
         return "the connection has failed: " + cause.toString().replaceAll("\\S*@|\\p{Cc}", "");
     return failed.getClass().getSimpleName()
         + "; check AWS_ENDPOINT_URL and the other AWS_ variables";
+  }
+
+  /** Returns the code of an error if that is a plain word, and else an empty text. */
+  private static String codeOf(AwsServiceException refused) {
+    String code = refused.awsErrorDetails().errorCode();
+    return code != null && code.matches("\\w{1,64}") ? code : "";
+  }
+
+  private static String advice(AwsServiceException refused) {
+    if (codeOf(refused).equals("RequestTimeTooSkewed")) return "; check the clock of this machine";
+    if (codeOf(refused).equals("InvalidObjectState"))
+      return "; bring the file back from its storage class";
+    return switch (refused.statusCode()) {
+      case 301 -> "; check AWS_REGION";
+      case 401, 403 -> "; check AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and their rights";
+      case 404 -> "; check that the bucket exists";
+      default -> "";
+    };
   }
 
   @Override

@@ -35,6 +35,7 @@ import software.amazon.awssdk.http.ExecutableHttpRequest;
 import software.amazon.awssdk.http.HttpExecuteRequest;
 import software.amazon.awssdk.http.HttpExecuteResponse;
 import software.amazon.awssdk.http.SdkHttpClient;
+import software.amazon.awssdk.http.SdkHttpMethod;
 import software.amazon.awssdk.http.SdkHttpRequest;
 import software.amazon.awssdk.http.SdkHttpResponse;
 import software.amazon.awssdk.http.urlconnection.ProxyConfiguration;
@@ -103,9 +104,12 @@ final class UploadClient implements SdkHttpClient {
     SdkHttpRequest head = request.httpRequest();
     long bytes = head.firstMatchingHeader("Content-Length").map(Long::parseLong).orElse(0L);
     boolean isUpload = bytes > 0 && request.contentStreamProvider().isPresent();
-    return isUpload && !needsOlderClient(head.getUri())
-        ? new Upload(head, request.contentStreamProvider().get(), bytes)
-        : others.prepareRequest(request);
+    if (isUpload && !needsOlderClient(head.getUri()))
+      return new Upload(head, request.contentStreamProvider().get(), bytes);
+    ExecutableHttpRequest usual = others.prepareRequest(request);
+    boolean answersXml =
+        head.method() == SdkHttpMethod.POST || head.rawQueryParameters().containsKey("list-type");
+    return answersXml ? new WholeAnswer(usual) : usual;
   }
 
   /** {@code java.net.http} knows no SOCKS, and does not ask the JVM for the password of a proxy. */
