@@ -5,6 +5,8 @@ import folkmoot.node.archive.Archive;
 import folkmoot.node.archive.ArchiveSettings;
 import folkmoot.node.archive.ArchiveTarget;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.slf4j.LoggerFactory;
@@ -29,7 +31,16 @@ final class ArchiveThreads {
 
   Archive.Setup start(ArchiveSettings settings) {
     pool.execute(this::probe);
-    return new Archive.Setup(settings, target, pool);
+    return new Archive.Setup(settings, target, pool, hostName());
+  }
+
+  /** Java would ask a resolver for it, which may take long. */
+  private static String hostName() {
+    try {
+      return Files.readString(Path.of("/proc/sys/kernel/hostname")).strip();
+    } catch (IOException notLinux) {
+      return "";
+    }
   }
 
   /** A node that does not lead would otherwise log nothing about a wrong target. */

@@ -384,6 +384,7 @@ public final class NodeActors {
             journal,
             request -> tellCatalog(new Keyspaces.Asked(request)),
             this::memberIds,
+            nodeId -> peers.votersHeard().stream().anyMatch(voter -> voter.nodeId().equals(nodeId)),
             environment.rules().archive(),
             environment.clock(),
             environment.random(),

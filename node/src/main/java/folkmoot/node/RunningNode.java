@@ -12,6 +12,7 @@ import folkmoot.gateway.metrics.PrometheusMeters;
 import folkmoot.gateway.routes.common.Backends;
 import folkmoot.gateway.server.EventLoop;
 import folkmoot.gateway.server.GatewayServer;
+import folkmoot.node.archive.Archive;
 import folkmoot.node.archive.ArchiveTargets;
 import folkmoot.node.engine.Engine;
 import folkmoot.node.entity.Entities;
@@ -354,8 +355,7 @@ public final class RunningNode {
               problem.ifPresent(
                   cause ->
                       LOG.warn(
-                          "the archive may lack the last writes, unless the other nodes go on: {}",
-                          cause));
+                          "{}, unless the other nodes go on: {}", Archive.NO_LAST_POINT, cause));
               ended.complete(null);
             }));
     waitQuietly(

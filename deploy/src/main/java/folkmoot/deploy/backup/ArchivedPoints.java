@@ -1,7 +1,6 @@
 package folkmoot.deploy.backup;
 
 import folkmoot.deploy.cluster.Folders;
-import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Failure;
 import folkmoot.deploy.terminal.Terminal;
 import folkmoot.node.archive.ArchiveFiles;
@@ -101,9 +100,8 @@ public final class ArchivedPoints {
     }
   }
 
-  /** Deletes the other histories, and returns the number of their points. */
-  public int endFork() {
-    if (!reader.isForked()) throw Failure.of(ExitCode.NOT_FOUND, "the archive is not forked");
+  /** Deletes the other histories, and returns their points. */
+  public List<PointName> endFork() {
     try {
       return reader.endFork(Instant.now());
     } catch (IOException failed) {

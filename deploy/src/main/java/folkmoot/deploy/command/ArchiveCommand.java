@@ -9,6 +9,7 @@ import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Failure;
 import folkmoot.deploy.terminal.Table;
 import folkmoot.deploy.terminal.Terminal;
+import folkmoot.node.archive.PointName;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +44,7 @@ final class ArchiveCommand extends MootCommand {
   @Option(names = "--stored", description = "Looks only at the backups, and not at the points.")
   boolean isOnlyStored;
 
-  @Option(names = "--history", paramLabel = "TERM", description = "If the archive is forked.")
+  @Option(names = "--history", paramLabel = "NUMBER", description = "If the archive is forked.")
   Long history;
 
   @Option(
@@ -59,6 +60,7 @@ final class ArchiveCommand extends MootCommand {
 
   private final Table table = new Table("KIND", "FROM", "TO", "CONTENT");
   private final ObjectNode result = object();
+  private final List<String> warnings = new ArrayList<>();
 
   /** Has the times of the last whole backup and of the last point of all archived keyspaces. */
   private final NavigableSet<Instant> latest = new TreeSet<>();
@@ -82,18 +84,20 @@ final class ArchiveCommand extends MootCommand {
     Instant began = Instant.now();
     requireBetween("--retry-for", patienceSeconds, 1, 86_400);
     if (endsFork && history == null)
-      throw Failure.usage("--end-fork needs --history TERM, which names the history to keep");
+      throw Failure.usage("--end-fork needs --history NUMBER, which names the history to keep");
     try (OpenArchive archive = new OpenArchive(target, Duration.ofSeconds(patienceSeconds))) {
       String id = archive.choose(clusterId);
       result.put("cluster", id).put("checked", checks);
       Optional<Long> chosen = Optional.ofNullable(history);
+      StoredBackups backups = new StoredBackups(archive, id, terminal);
       if (endsFork) {
-        int deleted = new ArchivedPoints(archive, id, chosen, terminal).endFork();
-        result.put("deletedPoints", deleted);
-        terminal.say("the fork has ended; points of other histories deleted: " + deleted);
+        endFork(new ArchivedPoints(archive, id, chosen, terminal), backups, terminal);
+        chosen = Optional.empty();
       }
-      if (!isOnlyStored) addPoints(new ArchivedPoints(archive, id, chosen, terminal), terminal);
-      addBackups(new StoredBackups(archive, id, terminal));
+      if (!isOnlyStored) addPoints(new ArchivedPoints(archive, id, chosen, terminal));
+      BackupFileCommand.warn(warnings, terminal);
+      warnings.forEach(result.putArray("warnings")::add);
+      addBackups(backups);
       terminal.say("cluster " + id + (checks ? "; all files are intact" : ""));
     }
     table.lines().forEach(terminal::say);
@@ -110,7 +114,21 @@ final class ArchiveCommand extends MootCommand {
     return ExitCode.OK;
   }
 
-  private void addPoints(ArchivedPoints points, Terminal terminal) {
+  /** A scheduled backup does not say which side has written it, so only the user can decide. */
+  private void endFork(ArchivedPoints points, StoredBackups backups, Terminal terminal) {
+    List<PointName> deleted = points.endFork();
+    result.put("deletedPoints", deleted.size());
+    terminal.say("the fork has ended; points of other histories deleted: " + deleted.size());
+    Instant began =
+        deleted.stream().map(PointName::time).min(Instant::compareTo).orElse(Instant.MAX);
+    for (StoredBackups.Stored one : backups.list())
+      if (!one.time().isBefore(began))
+        warnings.add(
+            one.file().name()
+                + " may be a backup of the other cluster: delete it, or take a newer one");
+  }
+
+  private void addPoints(ArchivedPoints points) {
     if (checks) points.check();
     ArrayNode listed = result.putArray("periods");
     for (ArchivedPoints.Period one : points.periods()) {
@@ -121,10 +139,7 @@ final class ArchiveCommand extends MootCommand {
       row.put("to", one.to().toString()).put("points", one.points());
       row.put("allKeyspaces", one.hasAllKeyspaces());
     }
-    List<String> warnings = new ArrayList<>();
     points.latest(warnings).ifPresent(latest::add);
-    BackupFileCommand.warn(warnings, terminal);
-    warnings.forEach(result.putArray("warnings")::add);
   }
 
   private void check(StoredBackups backups, StoredBackups.Stored one) throws IOException {

@@ -87,7 +87,7 @@ final class BackupCommand extends BackupFileCommand {
   @Option(names = "--cluster", paramLabel = "ID", description = "If the archive has several.")
   String clusterId;
 
-  @Option(names = "--history", paramLabel = "TERM", description = "If the archive is forked.")
+  @Option(names = "--history", paramLabel = "NUMBER", description = "If the archive is forked.")
   Long history;
 
   private final List<String> warnings = new ArrayList<>();

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import folkmoot.deploy.cluster.Folders;
 import folkmoot.protocol.ByteWriter;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -46,7 +47,18 @@ class EndForkTest {
     List<Path> files = files();
     Path claim = files.get(files.size() - 1);
     assertThat(claim.toString()).contains("terms/000000000002-");
-    byte[] content = new ByteWriter().number(1).number(1).number(patience.toMillis()).toBytes();
+    Path first =
+        files.stream()
+            .filter(file -> file.getParent().endsWith("points"))
+            .findFirst()
+            .orElseThrow();
+    byte[] content =
+        new ByteWriter()
+            .number(1)
+            .text("points/" + first.getFileName())
+            .number(patience.toMillis())
+            .text("trial")
+            .toBytes();
     ByteBuffer bytes = ByteBuffer.allocate(content.length + 5).put((byte) 1).put(content);
     CRC32C checksum = new CRC32C();
     checksum.update(target.relativize(claim).toString().getBytes(UTF_8));
@@ -66,15 +78,23 @@ class EndForkTest {
   void onlyTheChosenHistoryStays() throws IOException {
     fork(Duration.ofMillis(1));
     assertThat(archive(2, "--check").toString())
-        .contains("--history must name", "1 (points", "2 (points");
+        .contains("--history must name", "1 (points", "2 (points", "written by trial");
     JsonNode first = archive(0, "--history 1").get("periods");
     assertThat(archive(0, "--history 2").get("periods")).isNotEqualTo(first);
     archive(2, "--end-fork --history 3");
 
-    assertThat(archive(0, "--end-fork --history 1").get("deletedPoints").asInt()).isPositive();
+    Path backups = Files.createDirectory(files().get(0).getParent().resolveSibling("backups"));
+    Files.createFile(backups.resolve("000000001-20200101T000000.000Z.zip"));
+    Path doubtful = Files.createFile(backups.resolve("000000002-29990101T000000.000Z.zip"));
+    JsonNode ended = archive(0, "--end-fork --history 1");
+    assertThat(ended.get("deletedPoints").asInt()).isPositive();
+    assertThat(ended.get("warnings").toString())
+        .contains(doubtful.getFileName().toString())
+        .doesNotContain("20200101");
+    Folders.remove(backups);
+    assertThat(archive(2, "--history 2").toString()).contains("not forked");
     assertThat(archive(0, "--check").get("periods")).isEqualTo(first);
     assertThat(files()).noneMatch(file -> file.toString().contains("/000000000002-"));
-    assertThat(archive(3, "--end-fork --history 1").toString()).contains("not forked");
   }
 
   @Test

@@ -74,6 +74,20 @@ class ArchiveIT {
   }
 
   @Test
+  void aStopWithoutALastPointSaysSo() throws IOException {
+    Path archive = Files.createDirectory(folder.resolve("archive"));
+    target = archive.toString();
+    shell("ARCHIVE=" + target + " moot up -n 1");
+    awaitPointWithAllWrites();
+    assertThat(moot("down").err()).doesNotContain("archive");
+    shell("ARCHIVE=" + target + " moot up -n 1");
+    awaitPointWithAllWrites();
+    Files.move(archive, folder.resolve("away"));
+    moot("increment ticks");
+    assertThat(moot("down").err()).contains("the archive may lack the last writes");
+  }
+
+  @Test
   void aBucketOutlivesItsCluster() throws IOException {
     target = "s3://archive/shop";
     try (S3Server server = new S3Server(folder.resolve("server"))) {

@@ -55,8 +55,10 @@ public final class Archive {
    * Turns the archive on.
    *
    * @param threads run the calls of the target, up to four at a time. They may hang for ever
+   * @param host the name of this machine, by which a user tells the sides of a fork apart
    */
-  public record Setup(ArchiveSettings settings, ArchiveTarget target, Executor threads) {}
+  public record Setup(
+      ArchiveSettings settings, ArchiveTarget target, Executor threads, String host) {}
 
   /** Holds the other parts of the node. */
   public record Dependencies(
@@ -64,13 +66,21 @@ public final class Archive {
       ActorRef<Journal.Command> journal,
       Consumer<CatalogRequest> catalog,
       Supplier<Set<String>> members,
+      Predicate<String> isHeard,
       ArchiveRule rule,
       Clock clock,
       RandomGenerator random,
       Meters meters) {}
 
-  /** Begins and ends the reads of a round. */
+  /** Begins the reads of a round. */
   public static final Operation READ_CATALOG = new Operation.Read(Catalog.KEY, ReadLevel.STRONG, 0);
+
+  /** Ends them, unless the groups have changed. The simulation tells the two by their identity. */
+  public static final Operation READ_CATALOG_AGAIN =
+      new Operation.Read(Catalog.KEY, ReadLevel.STRONG, 0);
+
+  /** Begins the warning of a node that stops without a point. {@code moot down} looks for it. */
+  public static final String NO_LAST_POINT = "the archive may lack the last writes";
 
   /** Asks the archiver for a round. The answer has a problem, or is empty. */
   private static final String ROUND = "archive-round";
@@ -90,7 +100,7 @@ public final class Archive {
   final Counter breaks;
   final Counter pausedNanos;
   private final Gauge lagSeconds;
-  private final Setup setup;
+  final Setup setup;
   private final ActorRef<Command> actor;
   private final ActorRef<ParentLogs.Command> parentLogs;
   private final long startNanos;

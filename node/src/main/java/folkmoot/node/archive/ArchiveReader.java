@@ -50,8 +50,8 @@ public final class ArchiveReader {
   /**
    * Lists the points. The last one of each term is listed even if its file is missing.
    *
-   * @param history is ignored unless the archive is forked
-   * @throws Histories.Ambiguous if it is forked, and no history is chosen
+   * @param history chooses one side of a fork
+   * @throws Histories.Ambiguous if it is forked and no history is chosen, or the other way round
    */
   public ArchiveReader(
       ArchiveFiles files, ArchiveRule rule, Optional<Long> history, Executor threads)
@@ -67,6 +67,8 @@ public final class ArchiveReader {
     named.removeIf(name -> !found.isEmpty() && name.id().compareTo(found.first().id()) < 0);
     found.addAll(named);
     claims = Claims.list(files);
+    if (history.isPresent() && !claims.isForked())
+      throw new Histories.Ambiguous("the archive is not forked, so leave --history out");
     histories =
         claims.isForked() ? Optional.of(new Histories(files, claims, found)) : Optional.empty();
     points = histories.isPresent() ? histories.get().choose(history).points() : List.copyOf(found);
@@ -96,18 +98,18 @@ public final class ArchiveReader {
   }
 
   /**
-   * Deletes the points of all other histories, so that retention goes on, and returns their number.
+   * Deletes the points of all other histories, so that retention goes on, and returns them.
    *
    * @throws Histories.Ambiguous if another cluster seems to be running still
    */
-  public int endFork(Instant now) throws IOException {
+  public List<PointName> endFork(Instant now) throws IOException {
     Histories.History kept = histories.orElseThrow().choose(history);
     List<PointName> foreign = histories.get().foreignTo(kept);
     NavigableMap<Long, PointName> lastOfTerms = new TreeMap<>();
     foreign.forEach(point -> lastOfTerms.put(point.id().term(), point));
     for (PointName last : lastOfTerms.descendingMap().values()) requireStopped(last, now);
     histories.get().keepOnly(kept);
-    return foreign.size();
+    return foreign;
   }
 
   private void requireStopped(PointName last, Instant now) throws IOException {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * Says which archivers have claimed their terms, and whether one of them has marked a fork. A
@@ -24,10 +25,36 @@ record Claims(NavigableSet<LogPosition> ids, List<String> forkMarkers) {
   /**
    * Is what the file of a claim has.
    *
-   * @param predecessor the id of the last point that {@code system} has recorded
+   * @param recorded the last points that {@code system} names. They may not have been stored, or
+   *     only in another target
    * @param patience the archiver stores a point within this time, or fires an alert
+   * @param host the name of the archiver's machine, or empty
    */
-  record Content(LogPosition predecessor, Duration patience) {}
+  record Content(List<PointName> recorded, Duration patience, String host) {
+    private byte[] encode() {
+      ByteWriter into = new ByteWriter();
+      into.list(recorded, point -> into.text(point.file()));
+      return into.number(patience.toMillis()).text(host).toBytes();
+    }
+
+    private static Content read(ByteReader from) {
+      return new Content(
+          from.list(() -> PointName.parse(from.text()).orElseThrow()),
+          Duration.ofMillis(from.number()),
+          from.text());
+    }
+
+    /**
+     * Returns the id of the last recorded point that passes a test, or else one before all points.
+     */
+    LogPosition last(Predicate<PointName> counts) {
+      return recorded.stream()
+          .filter(counts)
+          .map(PointName::id)
+          .max(LogPosition::compareTo)
+          .orElse(new LogPosition(0, 0));
+    }
+  }
 
   private static final String FORK = "-fork";
 
@@ -51,9 +78,7 @@ record Claims(NavigableSet<LogPosition> ids, List<String> forkMarkers) {
   }
 
   static void store(ArchiveFiles files, LogPosition claim, Content content) throws IOException {
-    ByteWriter into =
-        new ByteWriter().number(content.predecessor().term()).number(content.predecessor().index());
-    files.write(fileOf(claim), List.of(into.number(content.patience().toMillis()).toBytes()));
+    files.write(fileOf(claim), List.of(content.encode()));
   }
 
   static void markFork(ArchiveFiles files, LogPosition claim) throws IOException {
@@ -75,7 +100,7 @@ record Claims(NavigableSet<LogPosition> ids, List<String> forkMarkers) {
 
   /** Returns the point after which a term began. */
   Optional<LogPosition> predecessorOf(long term, ArchiveFiles files) throws IOException {
-    return contentOf(term, files).map(Content::predecessor);
+    return contentOf(term, files).map(content -> content.last(point -> true));
   }
 
   /** An archiver of 1.0.0 has left no claim. */
@@ -83,13 +108,7 @@ record Claims(NavigableSet<LogPosition> ids, List<String> forkMarkers) {
     LogPosition claim = ids.ceiling(new LogPosition(term, 0));
     if (claim == null || claim.term() != term) return Optional.empty();
     try {
-      return Optional.of(
-          ByteReader.readAll(
-              files.read(fileOf(claim)),
-              from ->
-                  new Content(
-                      new LogPosition(from.number(), from.number()),
-                      Duration.ofMillis(from.number()))));
+      return Optional.of(ByteReader.readAll(files.read(fileOf(claim)), Content::read));
     } catch (ArchiveFiles.Damaged damaged) {
       throw new ArchiveFiles.Damaged(
           damaged.getMessage() + "; it has no data, so you may delete it");

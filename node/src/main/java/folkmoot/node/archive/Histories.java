@@ -18,16 +18,17 @@ import java.util.stream.Collectors;
 
 /**
  * Divides the points of a {@linkplain Claims forked} archive among the clusters that have stored
- * them. A history is named by one of its terms. It has the points of that term, and those before
- * which each of its terms began.
+ * them. A history is named by its last term. It has the points of that term, and those up to the
+ * point after which each of its terms began. A cluster that comes from another target begins after
+ * no point of this one.
  */
 public final class Histories {
   /**
    * Describes the points of one cluster, the oldest first.
    *
-   * @param terms also those that have stored no point
+   * @param host the machine of its last archiver, or empty
    */
-  public record History(long term, Set<Long> terms, List<PointName> points) {}
+  public record History(long term, Set<Long> terms, List<PointName> points, String host) {}
 
   /** The user must choose a history, or has chosen one that does not exist. */
   public static final class Ambiguous extends IOException {
@@ -48,8 +49,7 @@ public final class Histories {
     this.claims = claims;
     for (PointName point : points)
       byTerm.computeIfAbsent(point.id().term(), term -> new ArrayList<>()).add(point);
-    for (long term : byTerm.descendingKeySet())
-      if (holding(term).isEmpty()) all.add(endingIn(term));
+    for (long term : byTerm.descendingKeySet()) if (!isContinued(term)) all.add(endingIn(term));
   }
 
   private History endingIn(long newest) throws IOException {
@@ -63,25 +63,34 @@ public final class Histories {
       Long lower = byTerm.lowerKey(end.term());
       end =
           claims
-              .predecessorOf(end.term(), files)
+              .contentOf(end.term(), files)
+              .map(claim -> claim.last(this::isStored))
               .orElse(new LogPosition(lower == null ? 0 : lower, Long.MAX_VALUE));
     }
-    return new History(newest, terms, List.copyOf(points));
+    return new History(
+        newest,
+        terms,
+        List.copyOf(points),
+        claims.contentOf(newest, files).map(Claims.Content::host).orElse(""));
   }
 
-  /** Returns the history that has the last point of a term. */
-  private Optional<History> holding(long term) {
+  private boolean isStored(PointName point) {
+    return byTerm.getOrDefault(point.id().term(), List.of()).contains(point);
+  }
+
+  /** Tells whether a later history has the last point of a term. */
+  private boolean isContinued(long term) {
     List<PointName> ofTerm = byTerm.get(term);
-    if (ofTerm == null) return Optional.empty();
     PointName last = ofTerm.get(ofTerm.size() - 1);
-    return all.stream().filter(history -> history.points().contains(last)).findFirst();
+    return all.stream().anyMatch(history -> history.points().contains(last));
   }
 
-  /** Returns the history that the user has named, or else the only one. */
+  /** Returns the history that the user has named. Even the only one may be that of a trial. */
   History choose(Optional<Long> term) throws Ambiguous {
-    if (term.isEmpty() && all.isEmpty()) return new History(0, Set.of(), List.of());
-    if (term.isEmpty() && all.size() == 1) return all.get(0);
-    return term.flatMap(this::holding)
+    if (term.isEmpty() && all.isEmpty()) return new History(0, Set.of(), List.of(), "");
+    return all.stream()
+        .filter(history -> term.equals(Optional.of(history.term())))
+        .findFirst()
         .orElseThrow(
             () ->
                 new Ambiguous(
@@ -98,7 +107,7 @@ public final class Histories {
         + own.iterator().next().time()
         + " to "
         + history.points().get(history.points().size() - 1).time()
-        + ")";
+        + (history.host().isEmpty() ? ")" : ", last written by " + history.host() + ")");
   }
 
   /** Returns the points that a history lacks. */

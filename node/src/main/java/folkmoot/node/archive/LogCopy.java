@@ -163,11 +163,20 @@ final class LogCopy {
 
     private void beginAtNextCopy() {
       ranges.clear();
-      while (failed < nodeIds.size() && silent.contains(nodeIds.get(failed))) failed++;
+      while (failed < nodeIds.size() && isSilent(nodeIds.get(failed))) failed++;
       if (failed < nodeIds.size())
         ranges.add(new Range(part.track.last().orElseThrow(), part.index));
       else if (compacted > 0 && ++part.track.missedRounds >= mostMissedRounds())
         archiver.restart(part.track, "no copy has the next entries");
+    }
+
+    /** A node that is down would hold the round up for the timeout of a page. */
+    private boolean isSilent(String nodeId) {
+      boolean isUp =
+          nodeId.equals(part.nodeId)
+              || nodeId.equals(archiver.node.store().self())
+              || archiver.node.isHeard().test(nodeId);
+      return !isUp || silent.contains(nodeId);
     }
 
     /** A node finds the log of a parent only some time after the split. */

@@ -108,7 +108,8 @@ final class Round {
   }
 
   void start() {
-    readCatalog(CatalogRead::new);
+    parts.clear();
+    readCatalog(Archive.READ_CATALOG, CatalogRead::new);
   }
 
   void handle(Command command) {
@@ -121,8 +122,8 @@ final class Round {
     else if (command instanceof End end) end(end.problem());
   }
 
-  private void readCatalog(Function<Answer, Archiver.Command> reply) {
-    node.store().submit(Keyspace.SYSTEM, Archive.READ_CATALOG, poll(), archiver.replyAs(reply));
+  private void readCatalog(Operation read, Function<Answer, Archiver.Command> reply) {
+    node.store().submit(Keyspace.SYSTEM, read, poll(), archiver.replyAs(reply));
   }
 
   private RequestOptions poll() {
@@ -150,16 +151,54 @@ final class Round {
       archiver.raise(Format.ARCHIVED_SPLITS, this::onFormatAnswered);
       return;
     }
+    parents.clear();
     for (Ancestor parent : updateTracks(catalog)) parents.add(partOf(parent, catalog));
-    for (Keyspace keyspace : keyspaces)
+    List<Keyspace> unread = unread();
+    parts
+        .keySet()
+        .retainAll(
+            keyspaces.stream().filter(each -> !unread.contains(each)).map(Keyspace::name).toList());
+    failures.keySet().retainAll(parts.keySet());
+    for (Keyspace keyspace : unread)
       parts.put(keyspace.name(), keyspace.groups().stream().map(this::partOf).toList());
     AsyncLoop.forEach(
         archiver,
         List.of(0, 1, 2),
         1,
-        this::readStage,
+        (stage, stages) -> readStage(unread, stage, stages),
         () ->
-            readServicesAgain(() -> readCatalog(answer -> new CatalogReadAgain(catalog, answer))));
+            readServicesAgain(
+                unread,
+                () ->
+                    readCatalog(
+                        Archive.READ_CATALOG_AGAIN,
+                        answer -> new CatalogReadAgain(catalog, answer))));
+  }
+
+  /**
+   * Returns the keyspaces that are new or were split since this round has read the catalog, and all
+   * that must be read after them. The others keep their reads, since a cut may have been costly.
+   */
+  private List<Keyspace> unread() {
+    int firstStage =
+        keyspaces.stream()
+            .filter(this::hasOtherGroups)
+            .mapToInt(node.rule()::stageOf)
+            .min()
+            .orElse(Integer.MAX_VALUE);
+    return keyspaces.stream()
+        .filter(
+            keyspace ->
+                hasOtherGroups(keyspace)
+                    || node.rule().readsAgain(node.rule().stageOf(keyspace), firstStage))
+        .toList();
+  }
+
+  private boolean hasOtherGroups(Keyspace keyspace) {
+    return !parts.getOrDefault(keyspace.name(), List.of()).stream()
+        .map(part -> part.track.group)
+        .toList()
+        .equals(keyspace.groups().stream().map(Keyspace.Group::id).toList());
   }
 
   /** Only a refusal makes the split a break. Without an answer, the next round asks again. */
@@ -196,10 +235,10 @@ final class Round {
     return part;
   }
 
-  private void readStage(int stage, AsyncLoop<?> stages) {
+  private void readStage(List<Keyspace> unread, int stage, AsyncLoop<?> stages) {
     AsyncLoop.forEach(
         archiver,
-        keyspaces.stream().filter(keyspace -> node.rule().stageOf(keyspace) == stage).toList(),
+        unread.stream().filter(keyspace -> node.rule().stageOf(keyspace) == stage).toList(),
         KEYSPACES_AT_ONCE,
         (keyspace, loop) ->
             AsyncLoop.forEach(
@@ -211,9 +250,10 @@ final class Round {
         stages::endStep);
   }
 
-  private void readServicesAgain(Runnable then) {
+  private void readServicesAgain(List<Keyspace> unread, Runnable then) {
     List<Part> services = parts.getOrDefault(Keyspace.SERVICES, List.of());
-    services.forEach(part -> servicesIndex = part.index);
+    if (unread.stream().anyMatch(keyspace -> keyspace.name().equals(Keyspace.SERVICES)))
+      servicesIndex = services.get(0).index;
     AsyncLoop.forEach(archiver, services, 1, this::read, then);
   }
 
@@ -291,7 +331,7 @@ final class Round {
 
   /** A keyspace that was created during the reads may have the other half of a saga. */
   private void copy(Catalog first, Catalog catalog) {
-    if (!groupsOf(first).equals(groupsOf(catalog))) archiver.rounds.repeat();
+    if (!groupsOf(first).equals(groupsOf(catalog))) begin(catalog);
     else
       new LogCopy(
               archiver,

@@ -85,12 +85,6 @@ final class RoundScheduler {
     archiver.after(Archiver.Task.ROUND, delay, new Begin());
   }
 
-  /** Ends a round that has stored nothing, since the groups have changed meanwhile. */
-  void repeat() {
-    running = Optional.empty();
-    beginAfter(Duration.ZERO);
-  }
-
   /** Ends a round. Its problem is empty if the target now has a point of all keyspaces. */
   void end(String problem) {
     running = Optional.empty();

@@ -105,8 +105,7 @@ final class Takeover {
         new LogPosition(archiver.raftTerm + offset, node.random().nextLong(CLAIM_NUMBERS));
     Claims.Content content =
         new Claims.Content(
-            recorded.stream().map(PointName::id).max(LogPosition::compareTo).orElse(NO_POINT),
-            archiver.archive.settings.patience());
+            recorded, archiver.archive.settings.patience(), archiver.archive.setup.host());
     archiver.claim = claim;
     archiver.claimed = content;
     archiver.target.call(Task.LOG, files -> claim(files, claim, content, recorded));

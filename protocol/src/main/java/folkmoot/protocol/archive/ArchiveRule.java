@@ -25,6 +25,13 @@ public interface ArchiveRule {
   }
 
   /**
+   * Tells whether a round reads a keyspace again, since it has found a new one of another stage.
+   */
+  default boolean readsAgain(int stage, int stageOfNew) {
+    return stage > stageOfNew;
+  }
+
+  /**
    * Tells whether a replay adds the sagas that were created during the round, whose steps it may
    * have.
    */

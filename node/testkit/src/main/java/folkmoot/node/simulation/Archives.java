@@ -10,6 +10,7 @@ import folkmoot.node.archive.ArchiveSettings;
 import folkmoot.node.archive.PointName;
 import folkmoot.node.journal.JournalSettings;
 import folkmoot.node.simulation.SimulatedTarget.Health;
+import folkmoot.node.simulation.machine.SimulatedMachine;
 import folkmoot.protocol.Format;
 import folkmoot.protocol.archive.ArchiveRule;
 import folkmoot.protocol.backup.ArchiveStatus;
@@ -45,6 +46,11 @@ final class Archives implements Workload {
   private static final Duration GREATEST_AGE = Duration.ofSeconds(30);
   private static final Duration GREATEST_AGE_BESIDE_A_SLOW_DISK = Duration.ofSeconds(45);
 
+  /** A journal whose limit holds the writes of less time loses them between two rounds. */
+  private static final Duration SHORTEST_JOURNAL = Duration.ofSeconds(2);
+
+  private static final Duration SLOWEST_COMMIT = Duration.ofSeconds(2);
+
   /** Says what was committed when an archiver read the catalog, as a round does first and last. */
   private record Moment(long wallMillis, Duration soundTime, Map<String, Integer> committed) {}
 
@@ -55,6 +61,7 @@ final class Archives implements Workload {
   private final Map<PointName, Long> storedMillis = new HashMap<>();
   private boolean hasLostFile;
   private boolean sparesTarget;
+  private boolean hasShortJournal;
 
   /** Counts the time without any fault, of the cluster or of the target. */
   private Duration soundTime = Duration.ZERO;
@@ -100,20 +107,22 @@ final class Archives implements Workload {
 
   @SuppressWarnings("ReferenceEquality") // Others make equal reads.
   private void equip(SimulatedEnvironment node) {
-    Moment[] lastTwo = new Moment[2];
+    Moment[] firstAndLast = new Moment[2];
     node.passesGateway =
         submit -> {
-          if (submit.operation() == Archive.READ_CATALOG) {
+          boolean isFirst = submit.operation() == Archive.READ_CATALOG;
+          if (isFirst || submit.operation() == Archive.READ_CATALOG_AGAIN) {
             Map<String, Integer> committed = new HashMap<>();
             run.invariants.all().forEach((id, of) -> committed.put(id, of.committed().size()));
-            lastTwo[0] = lastTwo[1];
-            lastTwo[1] = new Moment(node.machine.wallMillis(), soundTime, committed);
+            firstAndLast[isFirst ? 0 : 1] =
+                new Moment(node.machine.wallMillis(), soundTime, committed);
           }
           return true;
         };
     node.archive =
         Optional.of(
-            new Archive.Setup(settings, target, call -> execute(call, lastTwo[0], lastTwo[1])));
+            new Archive.Setup(
+                settings, target, call -> execute(call, firstAndLast[0], firstAndLast[1]), ""));
   }
 
   private void execute(Runnable call, Moment begin, Moment end) {
@@ -140,6 +149,22 @@ final class Archives implements Workload {
     run.log.note("the archive has %s", settings);
     project();
     disturb();
+    if (settings.maxLogBytes() <= run.conditions.journal().retainedBytes())
+      followJournals(Map.of());
+  }
+
+  private void followJournals(Map<SimulatedMachine, List<String>> before) {
+    if (world.isHealed()) return;
+    Map<SimulatedMachine, List<String>> now = new HashMap<>();
+    run.cluster.members().forEach(each -> now.put(each, each.disk().files().segmentNames()));
+    hasShortJournal =
+        before.entrySet().stream()
+            .anyMatch(
+                was ->
+                    !was.getValue().isEmpty()
+                        && Collections.disjoint(
+                            was.getValue(), now.getOrDefault(was.getKey(), was.getValue())));
+    world.after(SHORTEST_JOURNAL, () -> followJournals(now));
   }
 
   /** Stores an offset after each event. Few of these writes cross partitions, so cuts are rare. */
@@ -202,8 +227,7 @@ final class Archives implements Workload {
   void followAge(BackgroundWork work) {
     if (world.isHealed()) return;
     world.after(STEP, () -> followAge(work));
-    if (!work.haveAllMajorities()
-        || run.cluster.machines().hasFaultSince(run.nowNanos() - STEP.toNanos()))
+    if (!hasPromise(work) || run.cluster.machines().hasFaultSince(run.nowNanos() - STEP.toNanos()))
       newestPoint = soundTime;
     else if (target.health == Health.SOUND) soundTime = soundTime.plus(STEP);
     Duration age = soundTime.minus(newestPoint);
@@ -214,13 +238,31 @@ final class Archives implements Workload {
   }
 
   /**
+   * Returns false in the cases that docs/backup.md excepts. The archive cannot begin while a member
+   * that is down has not announced the format. A journal may be too short for one round. And a cut
+   * needs a majority that can commit twice in 4 s.
+   */
+  private boolean hasPromise(BackgroundWork work) {
+    boolean mayBegin =
+        run.cluster.latestCatalog().level() >= Format.ARCHIVE.level()
+            || work.runAll(run.cluster.memberDisks());
+    return mayBegin
+        && !hasShortJournal
+        && work.haveAllMajorities(
+            (group, copy) ->
+                Optional.ofNullable(run.invariants.all().get(group))
+                    .filter(of -> of.diskWaitOf(copy).compareTo(SLOWEST_COMMIT) > 0)
+                    .isEmpty());
+  }
+
+  /**
    * Lets the load go on until a sound target has two further points. The judge limits that time.
    */
   void awaitPoints(BackgroundWork work) {
     sparesTarget = true;
     target.health = Health.SOUND;
     int wanted = completePoints + 2;
-    work.await(() -> completePoints >= wanted || !work.haveAllMajorities());
+    work.await(() -> completePoints >= wanted || !hasPromise(work));
     if (completePoints >= wanted) world.count("point_under_load");
     drawHealth();
   }

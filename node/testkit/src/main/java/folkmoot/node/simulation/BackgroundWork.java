@@ -16,14 +16,18 @@ import folkmoot.protocol.raft.Configuration;
 import folkmoot.protocol.raft.Voter;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Finds the open moves and repairs of a cluster, and shows them to the {@link ProgressJudge}. It
@@ -73,9 +77,18 @@ final class BackgroundWork {
     driver.goUntil(isDone, STEP, Integer.MAX_VALUE);
   }
 
-  /** Tells whether all groups can commit. */
-  boolean haveAllMajorities() {
-    return cluster.latestCatalog().groups().stream().allMatch(this::hasMajorities);
+  /** Tells whether all groups can commit, with only the copies that pass a test. */
+  boolean haveAllMajorities(BiPredicate<String, Voter> counts) {
+    return cluster.latestCatalog().groups().stream()
+        .allMatch(
+            group ->
+                Stream.of(group.settled(), group.members())
+                    .allMatch(
+                        copies -> hasMajority(copies, copy -> counts.test(group.id(), copy))));
+  }
+
+  boolean runAll(Collection<Voter> disks) {
+    return disks.stream().allMatch(this::runs);
   }
 
   boolean hasEnded() {
@@ -169,11 +182,17 @@ final class BackgroundWork {
     return hasMajority(group.settled()) && hasMajority(group.members());
   }
 
-  /** A damaged copy is repaired by a majority of sound ones. */
   private boolean hasMajority(SortedSet<Voter> copies) {
+    return hasMajority(copies, copy -> true);
+  }
+
+  /** A damaged copy is repaired by a majority of sound ones. */
+  private boolean hasMajority(SortedSet<Voter> copies, Predicate<Voter> counts) {
     return !copies.isEmpty()
         && Configuration.of(copies)
-            .isQuorum(copy -> runs(copy) && !cluster.member(copy).disk().isDamaged());
+            .isQuorum(
+                copy ->
+                    runs(copy) && !cluster.member(copy).disk().isDamaged() && counts.test(copy));
   }
 
   private boolean runs(Voter copy) {

@@ -536,4 +536,8 @@ final class RaftInvariants implements ReplicaObserver {
   public void released(Voter self, Voter follower) {
     changes.ifPresent(each -> each.released(self, follower));
   }
+
+  Duration diskWaitOf(Voter copy) {
+    return patience.waitOf(copy);
+  }
 }

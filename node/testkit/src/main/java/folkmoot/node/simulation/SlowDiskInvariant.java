@@ -79,6 +79,11 @@ final class SlowDiskInvariant {
     return Optional.ofNullable(disks.get(self)).map(Deque::peek);
   }
 
+  /** Returns for how long the oldest write of a copy has waited for its disk. */
+  Duration waitOf(Voter self) {
+    return Duration.ofNanos(oldest(self).map(write -> log.nowNanos() - write.atNanos()).orElse(0L));
+  }
+
   void counted(Voter self, long term, RaftMessage.AppendEntriesReply reply) {
     Counted counted = counts.get(self);
     if (counted == null || counted.term() != term) counted = new Counted(term, new TreeMap<>());

@@ -71,6 +71,19 @@ final class ArchiveFaultStories {
     assertThat(archive.restoreNext()).isEqualTo(Map.of("first", "1", "large", "2"));
   }
 
+  /** Only a node that is down may still have the entries that the others have given up. */
+  static void longOutageWithoutANode(ArchivedCluster archive) throws IOException {
+    SplitStoryCluster cluster = archive.cluster;
+    start(archive);
+    cluster.machines().crash(cluster.members().get(cluster.followerBeside(-1)), 600_000);
+    fail(archive, Health.HANGING);
+    for (int times = 0; times < 100; times++) archive.put("large", "1".repeat(100_000));
+    cluster.pass(6000);
+    long began = cluster.millis();
+    archive.restoreNext();
+    assertThat(cluster.millis() - began).as("the milliseconds without a point").isLessThan(10_000);
+  }
+
   /** Meanwhile a former archiver claims to have stored everything. */
   static void shortOutage(ArchivedCluster archive) throws IOException {
     SplitStoryCluster cluster = archive.cluster;

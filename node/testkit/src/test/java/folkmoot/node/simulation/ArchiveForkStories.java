@@ -89,7 +89,7 @@ final class ArchiveForkStories {
     ArchiveReader kept = production.reader(historyOf(production));
     Instant now = Instant.ofEpochMilli(production.cluster.millis());
     assertThatThrownBy(() -> kept.endFork(now)).hasMessageContaining("stop its cluster");
-    assertThat(kept.endFork(now.plusSeconds(600))).isPositive();
+    assertThat(kept.endFork(now.plusSeconds(600))).isNotEmpty();
     production.cluster.pass(3000);
     assertThat(production.status().problem()).isEmpty();
     production.reader().check(done -> {});
@@ -108,7 +108,7 @@ final class ArchiveForkStories {
       trial.writeTo(production.target);
       together(6000, production, trial);
       Instant muchLater = Instant.ofEpochMilli(production.cluster.millis()).plusSeconds(600);
-      assertThat(production.reader(historyOf(production)).endFork(muchLater)).isPositive();
+      assertThat(production.reader(historyOf(production)).endFork(muchLater)).isNotEmpty();
       trial.put("trial", "1");
       production.put("production", "1");
       together(6000, production, trial);
@@ -129,6 +129,34 @@ final class ArchiveForkStories {
     archive.target.contents.clear();
     archive.cluster.pass(3000);
     assertThat(archive.folder("terms").keySet()).isNotEmpty().isSubsetOf(claims);
+  }
+
+  /**
+   * The trial first has a target of its own, in which it goes through another term.
+   *
+   * @param sharesTerm production goes through a term with the same number
+   */
+  static void trialWithAPast(ArchivedCluster production, boolean sharesTerm) throws IOException {
+    try (ArchivedCluster trial = production.twin()) {
+      start(production);
+      start(trial);
+      if (sharesTerm) replaceArchiver(production);
+      replaceArchiver(trial);
+      together(3000, production, trial);
+      production.put("production", "1");
+      for (int times = 0; times < 40; times++) {
+        trial.put("trial", "1");
+        trial.cluster.pass(300);
+      }
+      trial.cluster.members().forEach(machine -> trial.cluster.machines().crash(machine, 20));
+      trial.writeTo(production.target);
+      together(6000, production, trial);
+
+      assertThatThrownBy(production::reader).hasMessageContaining("--history must name");
+      assertThat(restore(production, production))
+          .isEqualTo(Map.of("shared", "1", "production", "1"));
+      assertThat(restore(production, trial)).isEqualTo(Map.of("shared", "1", "trial", "1"));
+    }
   }
 
   /** The archiver is cut off. It finds the claim of the next one before it steps down. */

@@ -38,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -144,6 +145,39 @@ final class ArchiveRoundStories {
             () -> {
               archive.write(NAME, StreamRule.STANDARD.append("stream", Optional.empty(), event));
               archive.write(Keyspace.DEFAULT, increments("offset"));
+            });
+    assertThat(point.keySet()).contains("offset", StreamKeys.event("stream", 1));
+  }
+
+  /** A keyspace is created during a read. If the round began again, that could happen for ever. */
+  static void newKeyspaceDuringARead(ArchivedCluster archive) throws IOException {
+    archive.cluster.found();
+    archive.restoreNext();
+    String slow = archive.groupOf(Keyspace.DEFAULT);
+    archive.interruptRead(
+        slow,
+        () -> {
+          archive.cluster.create(1, KeyspaceContent.KEYS, Set.of());
+          archive.put("new", "1");
+        });
+    AtomicInteger reads = new AtomicInteger();
+    archive.hold(submit -> submit.group().equals(slow) && reads.incrementAndGet() > 1);
+    assertThat(archive.replay(archive.awaitPoint())).containsEntry("new", "1");
+  }
+
+  /** A stream has been read when a new keyspace stores the offset of a later event. */
+  static void projectionIntoANewKeyspace(ArchivedCluster archive) throws IOException {
+    SplitStoryCluster cluster = archive.cluster;
+    cluster.start(1, KeyspaceContent.STREAMS);
+    cluster.create("later", 1, KeyspaceContent.STREAMS, Set.of());
+    List<byte[]> event = List.of(StreamEvent.proposed("event", Counters.encode(1)));
+    Map<String, String> point =
+        archive.beforeReadOf(
+            archive.groupOf("later"),
+            () -> {
+              archive.write(NAME, StreamRule.STANDARD.append("stream", Optional.empty(), event));
+              cluster.create("offsets", 1, KeyspaceContent.KEYS, Set.of());
+              archive.write("offsets", increments("offset"));
             });
     assertThat(point.keySet()).contains("offset", StreamKeys.event("stream", 1));
   }

@@ -41,10 +41,13 @@ class ArchiveStoriesTest {
     FOREIGN_CUT(ArchiveRoundStories::foreignCut),
     RESTART(4, ArchiveRoundStories::restart),
     PROJECTION(ArchiveRoundStories::projection),
+    NEW_KEYSPACE_DURING_A_READ(ArchiveRoundStories::newKeyspaceDuringARead),
+    PROJECTION_INTO_A_NEW_KEYSPACE(ArchiveRoundStories::projectionIntoANewKeyspace),
     SLOW_CUT(ArchiveRoundStories::slowCut),
     DROP_WHILE_COPYING(4, archive -> ArchiveRoundStories.crashBeforeCopying(archive, true)),
     CRASH_WHILE_COPYING(4, archive -> ArchiveRoundStories.crashBeforeCopying(archive, false)),
     LONG_OUTAGE(ArchiveFaultStories::longOutage),
+    LONG_OUTAGE_WITHOUT_A_NODE(ArchiveFaultStories::longOutageWithoutANode),
     SHORT_OUTAGE(ArchiveFaultStories::shortOutage),
     REFUSED_LOG_FILE(ArchiveFaultStories::refusedLogFile),
     COPY_WITHOUT_ENTRIES(ArchiveFaultStories::copyWithoutEntries),
@@ -69,6 +72,8 @@ class ArchiveStoriesTest {
     STOP_BEFORE_A_POINT(ArchiveGapStories::stopBeforeAPoint),
     TRIAL(archive -> ArchiveForkStories.trial(archive, false)),
     TRIAL_IN_THE_SAME_TERM(archive -> ArchiveForkStories.trial(archive, true)),
+    TRIAL_WITH_A_PAST(archive -> ArchiveForkStories.trialWithAPast(archive, false)),
+    TRIAL_WITH_A_PAST_IN_THE_SAME_TERM(archive -> ArchiveForkStories.trialWithAPast(archive, true)),
     FORK_ENDED_TOO_SOON(ArchiveForkStories::endedTooSoon),
     LOST_CLAIM(ArchiveForkStories::lostClaim),
     DEPOSED_ARCHIVER(ArchiveForkStories::deposedArchiver),
@@ -161,6 +166,14 @@ class ArchiveStoriesTest {
               @Override
               public int stageOf(Keyspace keyspace) {
                 return Math.min(1, STANDARD.stageOf(keyspace));
+              }
+            }),
+        Story.PROJECTION_INTO_A_NEW_KEYSPACE.hunt(
+            "streams are not read again after a new keyspace",
+            new ArchiveRule() {
+              @Override
+              public boolean readsAgain(int stage, int stageOfNew) {
+                return false;
               }
             }),
         Story.EARLY_SAGA.hunt(

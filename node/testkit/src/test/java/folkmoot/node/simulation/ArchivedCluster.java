@@ -85,7 +85,9 @@ final class ArchivedCluster implements AutoCloseable {
   private void equip(SimulatedEnvironment node) {
     var settings = new ArchiveSettings(every, keep, maxLogBytes, minute, 1 << 20);
     node.archive =
-        Optional.of(new Archive.Setup(settings, detour.apply(redirected()), this::execute));
+        Optional.of(
+            new Archive.Setup(
+                settings, detour.apply(redirected()), this::execute, node.machine.toString()));
     node.passesGateway =
         submit -> {
           if (!isHeld.test(submit)) return true;

@@ -148,6 +148,10 @@ class SplitStoryCluster extends SimulatedCluster {
   }
 
   void create(int partitions, KeyspaceContent content, Set<String> nodeIds) {
+    create(NAME, partitions, content, nodeIds);
+  }
+
+  void create(String name, int partitions, KeyspaceContent content, Set<String> nodeIds) {
     KeyspaceSettings settings =
         new KeyspaceSettings(
             strategy.strategy(),
@@ -156,7 +160,7 @@ class SplitStoryCluster extends SimulatedCluster {
             new TreeSet<>(nodeIds),
             Optional.empty(),
             new TreeMap<>(Map.of(KeyspaceContent.OPTION, content.label())));
-    assertThat(ask(catalogLeader, to -> new CatalogRequest.Create(NAME, settings, TIMEOUT, to)))
+    assertThat(ask(catalogLeader, to -> new CatalogRequest.Create(name, settings, TIMEOUT, to)))
         .isInstanceOf(CatalogReply.Created.class);
     awaitAllCopies();
   }

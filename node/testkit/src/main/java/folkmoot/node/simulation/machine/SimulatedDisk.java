@@ -178,7 +178,11 @@ public final class SimulatedDisk implements Disk {
   }
 
   public long segments() {
-    return seen.keySet().stream().filter(name -> name.endsWith(".log")).count();
+    return segmentNames().size();
+  }
+
+  public List<String> segmentNames() {
+    return seen.keySet().stream().filter(name -> name.endsWith(".log")).toList();
   }
 
   @Override
