@@ -44,6 +44,8 @@ public final class OpenArchive implements AutoCloseable {
    * @param patience for so long a call is repeated while the target is busy or cut off
    */
   public OpenArchive(String text, Duration patience) {
+    // The JDK keeps only five idle connections, so the other readers would shake hands again.
+    System.getProperties().putIfAbsent("http.maxConnections", Integer.toString(READERS));
     long firstAnswerSeconds = FIRST_ANSWER_SECONDS + patience.toSeconds();
     try {
       target = new PatientTarget(ArchiveTargets.open(text), patience);
