@@ -73,6 +73,30 @@ refuse_setting() {
   fail 2 "$place: the value before $trimmed has not ended: close its quote, or remove its last backslash"
 }
 
+known_names='ACCESS_FILE ARCHIVE AVOID_LEADING BIND_HOST DATACENTER DATA_DIR FAULTS_ENABLED HOST INSECURE JAVA_HOME JAVA_OPTS
+  JOIN LOG_FORMAT MAX_FORMAT NODE_ID PEERS PLUGINS_DIR PORT READ_QUORUM REGION REMOTE_PORT REPLACE_AFTER SMALL_NODE
+  SPARE_AFTER TLS_DIR TLS_PEER_NAME WRITE_QUORUM AWS_ACCESS_KEY_ID AWS_CA_BUNDLE AWS_ENDPOINT_URL AWS_REGION
+  AWS_SECRET_ACCESS_KEY AWS_SESSION_TOKEN'
+
+# is_close ONE OTHER: succeeds if two names differ by one letter, or by two that are swapped.
+is_close() {
+  one=$1 other=$2
+  while [ -n "$one" ] && [ "${one%"${one#?}"}" = "${other%"${other#?}"}" ]; do one=${one#?} other=${other#?}; done
+  while [ -n "$one" ] && [ "${one#"${one%?}"}" = "${other#"${other%?}"}" ]; do one=${one%?} other=${other%?}; done
+  [ $((${#one} <= 1 && ${#other} <= 1)) = 1 ] || { [ ${#one} = 2 ] && [ "${one#?}${one%?}" = "$other" ]; }
+}
+
+# warn_of_misspelling NAME: a name that is not close to one of ours may be for a plug-in.
+warn_of_misspelling() {
+  for known in $known_names; do [ "$1" != "$known" ] || return 0; done
+  for known in $known_names; do
+    if [ "$1" = "FOLKMOOT_$known" ] || is_close "$1" "$known"; then
+      echo "folkmoot: $place: $1 is no setting of a node; the nearest one is $known" >&2
+      return 0
+    fi
+  done
+}
+
 # export_setting NAME VALUE
 export_setting() {
   case $1 in '' | [0-9]* | *[!A-Za-z0-9_]*) fail 2 "$place: a name has only letters, digits and '_'" ;; esac
@@ -88,6 +112,8 @@ export_setting() {
   esac
   # A shell would see a comment here, and systemd a part of the value.
   case $unquoted in *[[:space:]]'#'*) fail 2 "$place: put a comment on a line of its own, or the value in quotes" ;; esac
+  warn_of_misspelling "$1"
+  [ "$1" != JAVA_OPTS ] || warn_of_spaces "$place: JAVA_OPTS" "$2"
   export "$1=$2"
   exported="$exported$1 "
 }

@@ -26,10 +26,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
@@ -77,7 +79,11 @@ public final class Folkmoot {
   private static final Pattern KEY_ROUTE =
       Pattern.compile("(?:/key|/v1/keyspaces/[^/?]+(?:/streams/[^/?]+)?/keys)/([^/?]+)");
 
+  private static final Pattern WARNING = Pattern.compile("299 - \"([ !#-~]*)\"");
+
   private final List<Node> nodes;
+  private final Set<String> warned = new HashSet<>();
+  private long minute;
   private String keyspace = "/v1/keyspaces/default";
   private Map<String, String> authorization = Map.of();
   private HttpClient http = HttpClient.newHttpClient();
@@ -85,6 +91,9 @@ public final class Folkmoot {
   private boolean idempotencyKeys = true;
   private volatile Node current;
   private volatile String session = "";
+
+  /** At first it allows for a clock that is a second ahead of the partition. */
+  private volatile long stampOffsetMillis = -1000;
 
   public Folkmoot(List<String> urls) {
     if (urls.isEmpty()) throw new IllegalArgumentException("At least one URL is needed");
@@ -174,7 +183,12 @@ public final class Folkmoot {
   }
 
   public Answer increment(String key, long by) {
-    return call("POST", path(key) + "/increment", "{\"by\":" + by + "}", Map.of(), Map.of());
+    return increment(key, by, Map.of(), Map.of());
+  }
+
+  public Answer increment(
+      String key, long by, Map<String, String> query, Map<String, String> headers) {
+    return call("POST", path(key) + "/increment", "{\"by\":" + by + "}", query, headers);
   }
 
   /**
@@ -193,7 +207,10 @@ public final class Folkmoot {
     Map<String, String> all = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     all.putAll(authorization);
     headers.forEach((name, value) -> all.put(name, header(name, value)));
-    if (writes && idempotencyKeys) all.putIfAbsent("Idempotency-Key", UUID.randomUUID().toString());
+    if (writes && idempotencyKeys) all.putIfAbsent("Idempotency-Key", "moot~" + UUID.randomUUID());
+    boolean stamps =
+        writes && all.containsKey("Idempotency-Key") && !all.containsKey("X-Call-Stamp");
+    if (stamps) all.put("X-Call-Stamp", stamp());
     if (!session.isEmpty()) all.putIfAbsent("X-Session-Token", session);
     var request =
         HttpRequest.newBuilder()
@@ -214,6 +231,7 @@ public final class Folkmoot {
         throw new Failure(
             node.invalid("is about another key: a proxy must pass the path on unchanged"), writes);
       answer.header("X-Session-Token").ifPresent(this::session);
+      answer.header("Warning").ifPresent(this::logWarnings);
       if (answer.status() / 100 == 2 || answer.status() == 304) {
         if (writes) answer.header("X-Leader-Id").ifPresent(this::follow);
         return answer;
@@ -224,6 +242,16 @@ public final class Folkmoot {
         continue;
       }
       if (code.equals("idempotency_key_forgotten")) throw new Failure(answer, true);
+      if (stamps && code.matches("stamp_too_(new|old)")) {
+        boolean isTooNew = code.equals("stamp_too_new");
+        long logMillis = Long.parseLong(answer.json().raw("logTime"));
+        stampOffsetMillis = logMillis - System.currentTimeMillis() - (isTooNew ? 100 : 0);
+        // A partition knows a late attempt by its stamp, so a call that may be applied keeps it.
+        if ((uncertain && !isTooNew) || !pause(answer, failures, waits))
+          throw new Failure(answer, uncertain);
+        if (!uncertain) request.setHeader("X-Call-Stamp", stamp());
+        continue;
+      }
       if (code.equals("invalid_session_token")) session = "";
       // The log judges a condition for all attempts. Other refusals are about this one only.
       if (!answer.isTemporary())
@@ -284,6 +312,19 @@ public final class Folkmoot {
       if (!answer.isTemporary()) throw new Failure(answer, false);
       if (!pause(answer, failures++, waits)) throw new Failure(waits.longest, false);
     }
+  }
+
+  private String stamp() {
+    return Math.max(1, System.currentTimeMillis() + stampOffsetMillis) + "000";
+  }
+
+  /** Logs each sentence of a node once a minute, and at most ten of them. */
+  private synchronized void logWarnings(String header) {
+    if (minute != now() / 60_000) warned.clear();
+    minute = now() / 60_000;
+    for (var found = WARNING.matcher(header); found.find(); )
+      if (warned.size() < 10 && warned.add(found.group(1)))
+        System.getLogger("folkmoot").log(System.Logger.Level.WARNING, found.group(1));
   }
 
   /** Adds the age of a repetition, if it is given the time of the first attempt. */

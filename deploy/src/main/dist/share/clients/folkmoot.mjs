@@ -17,6 +17,8 @@ const ATTEMPT_SHARE = 0.4; // of the timeout, so that a silent node leaves time 
 const SHORTEST_ATTEMPT_MS = 100;
 const AVOID_MS = 10_000; // The client does not follow a leader that has failed it within this time.
 const SILENCE_MS = 30_000; // A node sends each watch an event every 10 s.
+const STRING_OR_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
+const BIGINT = `bigint-${randomUUID()}:`; // It begins the string that stands for a BigInt while JSON is read or written.
 const HALF_PAIR = /\p{Surrogate}/u; // UTF-8 has no bytes for it.
 const JSON_ROUTE = /^\/(key|health|v1)\/(?!multi|keyspaces\/[^/?]+\/export)/;
 const KEY_ROUTE = /^(?:\/key|\/v1\/keyspaces\/[^/?]+(?:\/streams\/[^/?]+)?\/keys)\/([^/?]+)/;
@@ -38,9 +40,17 @@ export class Folkmoot {
   #authorization;
   #timeoutMs;
   #idempotencyKeys;
+  #bigint;
+  #stampOffsetMs = -1000; // The clock may be a second ahead of the partition.
+  #warned = new Set();
+  #minute;
+  #hasRounded = false;
 
-  /** `ca` names a PEM file. CRDT and quorum keyspaces need `idempotencyKeys: false`. */
-  constructor(urls, { keyspace = 'default', token, ca, timeoutMs = 5000, idempotencyKeys = true } = {}) {
+  /**
+   * `ca` names a PEM file. CRDT and quorum keyspaces need `idempotencyKeys: false`. With `bigint: true`, a whole
+   * number beyond 2^53 is read as a BigInt.
+   */
+  constructor(urls, { keyspace = 'default', token, ca, timeoutMs = 5000, idempotencyKeys = true, bigint } = {}) {
     if (!Array.isArray(urls) || urls.length === 0) throw new TypeError('urls must be an array with at least one URL');
     if (token && !/^[!-~]+$/.test(token.trim())) throw new TypeError('A token must have only visible ASCII characters');
     const pem = ca ? readPem(ca) : undefined;
@@ -50,6 +60,7 @@ export class Folkmoot {
     this.#authorization = token ? { authorization: `Bearer ${token.trim()}` } : {};
     this.#timeoutMs = timeoutMs;
     this.#idempotencyKeys = idempotencyKeys;
+    this.#bigint = bigint;
   }
 
   /** Returns null if the key does not exist. */
@@ -66,8 +77,8 @@ export class Folkmoot {
     return this.call('DELETE', this.#path(key), undefined, query, headers).catch(nullIfMissing);
   }
 
-  async increment(key, by = 1) {
-    return this.call('POST', `${this.#path(key)}/increment`, toJson({ by }));
+  async increment(key, by = 1, query = undefined, headers = undefined) {
+    return this.call('POST', `${this.#path(key)}/increment`, toJson({ by }), query, headers);
   }
 
   /** Sends any request about data. The body is JSON text. A parameter that is undefined or null is left out. */
@@ -79,7 +90,9 @@ export class Folkmoot {
     const headers = { ...this.#authorization, ...Object.fromEntries(entries(moreHeaders).map(toHeader)) };
     if (body != null && !(body instanceof Uint8Array) && (typeof body !== 'string' || HALF_PAIR.test(body)))
       throw new TypeError('A body must be JSON text without half a surrogate pair');
-    if (writes && this.#idempotencyKeys) headers['idempotency-key'] ??= randomUUID();
+    if (writes && this.#idempotencyKeys) headers['idempotency-key'] ??= `moot~${randomUUID()}`;
+    const stamps = writes && 'idempotency-key' in headers && !('x-call-stamp' in headers);
+    if (stamps) headers['x-call-stamp'] = this.#stamp();
     if (this.session) headers['x-session-token'] ??= this.session;
     let uncertain = false;
     let takesAge = true;
@@ -94,6 +107,15 @@ export class Folkmoot {
         continue;
       }
       if (answer.json.code === 'idempotency_key_forgotten') throw new FolkmootError(answer, 'unknown');
+      if (stamps && ['stamp_too_new', 'stamp_too_old'].includes(answer.json.code)) {
+        const isTooNew = answer.json.code === 'stamp_too_new';
+        this.#stampOffsetMs = answer.json.logTime - Date.now() - (isTooNew ? 100 : 0);
+        // A partition knows a late attempt by its stamp, so a call that may be applied keeps it.
+        if ((uncertain && !isTooNew) || !(await this.#pause(answer, failures, waits))) break;
+        if (!uncertain) headers['x-call-stamp'] = this.#stamp();
+        continue;
+      }
+      for (const [, sentence] of (answer.headers.warning ?? '').matchAll(/299 - "([ !#-~]*)"/g)) this.#warn(sentence);
       if (isAboutAnotherKey(method, target, answer)) {
         const problem = node.invalid('is about another key: a proxy must pass the path on unchanged');
         throw new FolkmootError(problem, writes ? 'unknown' : 'not_applied');
@@ -102,7 +124,7 @@ export class Folkmoot {
       if (answer.json.code === 'invalid_session_token') this.session = undefined;
       if ((answer.status >= 200 && answer.status < 300) || answer.status === 304) {
         if (writes) this.#follow(answer.headers['x-leader-id']);
-        return answer;
+        return this.#exact(answer);
       }
       if (!isTemporary(answer)) {
         // The log has judged the condition for all attempts. Other refusals are about this one only.
@@ -138,7 +160,7 @@ export class Folkmoot {
           for await (const event of events(response.setTimeout(SILENCE_MS))) {
             [after, failures, waits.deadline] = [event.id || after, 0, Infinity];
             if (event.type === 'compacted') throw new FolkmootError({ ...event, status: 410, headers: {} });
-            if (event.type !== 'end') yield event;
+            if (event.type !== 'end') yield this.#exact(event);
           }
         } else {
           answer = node.checked('GET', path, await read(response));
@@ -151,6 +173,35 @@ export class Folkmoot {
       if (!isTemporary(answer)) throw new FolkmootError(answer);
       if (!(await this.#pause(answer, failures, waits))) throw new FolkmootError(waits.longest);
     }
+  }
+
+  #stamp() {
+    return `${Math.max(1, Date.now() + this.#stampOffsetMs)}000`;
+  }
+
+  /** Warns of each sentence once a minute, and of at most ten. */
+  #warn(sentence) {
+    const minute = Math.floor(performance.now() / 60_000);
+    if (minute !== this.#minute) [this.#minute, this.#warned] = [minute, new Set()];
+    if (this.#warned.has(sentence) || this.#warned.size >= 10) return;
+    this.#warned.add(sentence);
+    process.emitWarning(sentence, 'FolkmootWarning');
+  }
+
+  /** Reads the large whole numbers of an answer or an event again, or warns once that they are rounded. */
+  #exact(read) {
+    if (!/\d{16}/.test(read.text) || Object.keys(read.json).length === 0 || this.#hasRounded) return read;
+    const isLarge = (token) => /^-?\d+$/.test(token) && !Number.isSafeInteger(Number(token));
+    if (this.#bigint) {
+      const marked = read.text.replace(STRING_OR_NUMBER, (token) => (isLarge(token) ? `"${BIGINT}${token}"` : token));
+      const revive = (_, part) =>
+        typeof part === 'string' && part.startsWith(BIGINT) ? BigInt(part.slice(BIGINT.length)) : part;
+      return { ...read, json: JSON.parse(marked, revive) };
+    }
+    const isRounded = (token) => isLarge(token) && `${Number(token)}` !== token;
+    this.#hasRounded = read.text.match(STRING_OR_NUMBER).some(isRounded);
+    if (this.#hasRounded) this.#warn('A whole number of an answer was rounded: give the client the option bigint');
+    return read;
   }
 
   #path(key) {
@@ -294,10 +345,10 @@ function toJson(value) {
   const text = JSON.stringify(value, (_, part) => {
     if ((typeof part === 'number' && !Number.isFinite(part)) || part instanceof Map || part instanceof Set)
       throw new TypeError(`JSON has no form for ${part}`);
-    return part;
+    return typeof part === 'bigint' ? BIGINT + part : part;
   });
   if (text === undefined) throw new TypeError('A value must have a form in JSON');
-  return text;
+  return text.includes(BIGINT) ? text.replace(new RegExp(`"${BIGINT}(-?\\d+)"`, 'g'), '$1') : text;
 }
 
 function encode(text) {

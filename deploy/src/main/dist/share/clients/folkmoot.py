@@ -14,6 +14,7 @@ import email.utils
 import http.client
 import itertools
 import json
+import logging
 import math
 import os
 import random
@@ -35,9 +36,20 @@ _NETWORK_ERRORS = (OSError, http.client.HTTPException)
 _JSON_ROUTE = re.compile(r"/(key|health|v1)/(?!multi|keyspaces/[^/?]+/export)")
 _KEY_ROUTE = re.compile(r"(?:/key|/v1/keyspaces/[^/?]+(?:/streams/[^/?]+)?/keys)/([^/?]+)")
 _TOKEN = re.compile(r'"[^"\\]*(?:\\.[^"\\]*)*"|[][{}]|[^][{}\s",:]+')
+_STAMP_ERRORS = ("stamp_too_new", "stamp_too_old")
+_WARNING = re.compile(r'299 - "([ !#-~]*)"')
 
-Answer = namedtuple("Answer", "status headers json")
-Event = namedtuple("Event", "type id json")
+
+class Answer(namedtuple("Answer", "status headers json")):
+    """`text` is the body as the node has sent it, with all digits of its numbers."""
+
+    text = ""
+
+
+class Event(namedtuple("Event", "type id json")):
+    """`text` is the data as the node has sent it."""
+
+    text = ""
 
 
 class FolkmootError(Exception):
@@ -69,6 +81,8 @@ class Folkmoot:
         self._authorization = {"Authorization": "Bearer " + token.strip()} if token else {}
         self._timeout = timeout
         self._idempotency_keys = idempotency_keys
+        self._stamp_offset = -1.0  # The clock may be a second ahead of the partition.
+        self._warned, self._minute = set(), None
         self.session = None
 
     def get(self, key, query=None):
@@ -82,8 +96,8 @@ class Folkmoot:
         """Returns None if the key did not exist."""
         return self._unless_missing("DELETE", key, query, headers)
 
-    def increment(self, key, by=1):
-        return self.call("POST", self._path(key) + "/increment", _json({"by": by}))
+    def increment(self, key, by=1, query=None, headers=None):
+        return self.call("POST", self._path(key) + "/increment", _json({"by": by}), query, headers)
 
     def call(self, method, path, body=None, query=None, headers=None):
         """Sends any request about data. The body is JSON text. A parameter that is None is left out."""
@@ -95,7 +109,10 @@ class Folkmoot:
         writes = method not in ("GET", "HEAD")
         headers = {**self._authorization, **dict(_header(*each) for each in (headers or {}).items())}
         if writes and self._idempotency_keys:
-            headers.setdefault("Idempotency-Key", str(uuid.uuid4()))
+            headers.setdefault("Idempotency-Key", f"moot~{uuid.uuid4()}")
+        stamps = writes and "Idempotency-Key" in headers and "X-Call-Stamp" not in headers
+        if stamps:
+            headers["X-Call-Stamp"] = self._stamp()
         if self.session:
             headers.setdefault("X-Session-Token", self.session)
         uncertain, takes_age = False, True
@@ -110,6 +127,16 @@ class Folkmoot:
                 continue
             if code == "idempotency_key_forgotten":
                 raise FolkmootError(answer, "unknown")
+            if stamps and code in _STAMP_ERRORS:
+                margin = 0.1 if code == "stamp_too_new" else 0
+                self._stamp_offset = answer.json["logTime"] / 1000 - time.time() - margin
+                # A partition knows a late attempt by its stamp, so a call that may be applied keeps it.
+                if (uncertain and code == "stamp_too_old") or not self._pause(answer, failures, waits):
+                    break
+                if not uncertain:
+                    headers["X-Call-Stamp"] = self._stamp()
+                continue
+            self._log_warnings(answer)
             if _is_about_another_key(method, target, answer):
                 problem = node.invalid("is about another key: a proxy must pass the path on unchanged")
                 raise FolkmootError(problem, "unknown" if writes else "not_applied")
@@ -178,6 +205,18 @@ class Folkmoot:
 
     def __exit__(self, *_):
         self.close()
+
+    def _stamp(self):
+        return str(max(1, int((time.time() + self._stamp_offset) * 1_000_000)))
+
+    def _log_warnings(self, answer):
+        """Logs each sentence of a node once a minute, and at most ten of them."""
+        for sentence in _WARNING.findall(answer.headers.get("Warning", "")):
+            if self._minute != time.monotonic() // 60:
+                self._warned, self._minute = set(), time.monotonic() // 60
+            if sentence not in self._warned and len(self._warned) < 10:
+                self._warned.add(sentence)
+                logging.getLogger("folkmoot").warning("%s", sentence)
 
     def _path(self, key):
         return f"{self._keyspace}/keys/{quote(key, safe='')}"
@@ -428,7 +467,12 @@ def _read(response):
         fields = _parse(body)
     except ValueError:  # The answer has no body, or comes from a proxy.
         fields = {}
-    return Answer(response.status, response.headers, fields if isinstance(fields, dict) else {})
+    return _with_text(Answer(response.status, response.headers, fields if isinstance(fields, dict) else {}), body)
+
+
+def _with_text(read, body):
+    read.text = body.decode(errors="replace")
+    return read
 
 
 def _events(response):
@@ -438,7 +482,8 @@ def _events(response):
             name, _, value = line.partition(b":")
             fields[name] = value.strip()
         elif b"data" in fields:
-            yield Event(fields[b"event"].decode(), fields.get(b"id", b"").decode(), _parse(fields[b"data"]))
+            event = Event(fields[b"event"].decode(), fields.get(b"id", b"").decode(), _parse(fields[b"data"]))
+            yield _with_text(event, fields[b"data"])
             fields = {}
 
 

@@ -157,7 +157,7 @@ final class Node {
         actors.entities().table()::all,
         actors.node::formatHolds,
         actors::archiveStatus,
-        environment.clock()::wallMillis,
+        actors.node.clock::wallMillis,
         environment.heap(),
         environment.meters(),
         environment.plugins().tracing());

@@ -13,6 +13,7 @@ import folkmoot.gateway.services.ServiceClient;
 import folkmoot.node.archive.Archive;
 import folkmoot.node.catalog.Keyspaces;
 import folkmoot.node.catalog.RepairStatus;
+import folkmoot.node.crdt.CrdtEngine;
 import folkmoot.node.engine.Engine;
 import folkmoot.node.engine.EngineContext;
 import folkmoot.node.engine.EngineRouter;
@@ -22,17 +23,21 @@ import folkmoot.node.entity.Entities;
 import folkmoot.node.forwarding.Forwarder;
 import folkmoot.node.forwarding.ForwarderSettings;
 import folkmoot.node.health.HangWatch;
+import folkmoot.node.health.Incidents;
 import folkmoot.node.health.NodeHealth;
+import folkmoot.node.heartbeat.ClockComparison;
 import folkmoot.node.heartbeat.HeartbeatSender;
 import folkmoot.node.heartbeat.HeartbeatTable;
 import folkmoot.node.heartbeat.HeartbeatTargets;
 import folkmoot.node.heartbeat.RoundTripTimes;
 import folkmoot.node.journal.Journal;
+import folkmoot.node.quorum.QuorumEngine;
 import folkmoot.node.raft.RaftReplica;
 import folkmoot.node.saga.SagaCoordinator;
 import folkmoot.node.saga.SagaMeters;
 import folkmoot.node.store.DiskBudget;
 import folkmoot.node.store.ReadBudget;
+import folkmoot.node.time.AgreedClock;
 import folkmoot.node.transport.RemotingFrameSender;
 import folkmoot.node.transport.SendBudget;
 import folkmoot.node.transport.Transport;
@@ -107,6 +112,11 @@ public final class NodeActors {
   public final RepairStatus repair;
   public final DiskBudget disk;
   public final NodeHealth health;
+  public final Incidents incidents;
+
+  /** All parts of the node go by this time. */
+  public final AgreedClock clock;
+
   final PeerDirectory peers;
   final HeartbeatTable heartbeatTable;
   final ActorRef<Gateway.Command> gateway;
@@ -133,6 +143,8 @@ public final class NodeActors {
       Guardian guardian, NodeEnvironment environment, Function<Engines, List<Engine>> chosen) {
     this.guardian = guardian;
     this.environment = environment;
+    clock = new AgreedClock(environment.clock(), environment.rules().clocks());
+    incidents = new Incidents(clock);
     NodeEnvironment.Settings settings = environment.settings();
     NodeLocation location = environment.location();
     repair =
@@ -142,12 +154,11 @@ public final class NodeActors {
             environment.repairOffer(),
             environment.incarnation() == 1);
     heartbeatTable =
-        new HeartbeatTable(
-            environment.clock(), environment.incarnation(), environment.pauseForecast());
+        new HeartbeatTable(clock, environment.incarnation(), environment.pauseForecast());
     peers =
         new PeerDirectory(
             self(),
-            environment.clock(),
+            clock,
             settings.presence(),
             heartbeatTable,
             this::notReady,
@@ -187,16 +198,21 @@ public final class NodeActors {
                 environment.meters()),
             "watches");
     heartbeatTargets = new HeartbeatTargets(self(), this::nodesOf, peers::pluginReadsHeartbeats);
-    heartbeats =
-        start(
-            HeartbeatSender.create(
-                heartbeatTable, heartbeatTargets, settings.raft().timing().heartbeat(), transport),
-            "heart");
     ReadBudget reads = new ReadBudget(environment.heap().account(Share.READS));
     List<Engine> all =
         chosen.apply(new Engines(environment, peers, guardian, reads, sendBudget, disk));
     keyspaces = new KeyspaceCache(peers, Engines.typesOf(all));
     peers.readFormatLevelFrom(keyspaces::level);
+    heartbeats =
+        start(
+            HeartbeatSender.create(
+                heartbeatTable,
+                heartbeatTargets,
+                new ClockComparison(
+                    self(), clock, environment.rules().clocks(), this::memberIds, health),
+                settings.raft().timing().heartbeat(),
+                transport),
+            "heart");
     engines = startEngines(all);
     hangingDisk = new HangingDiskGuard(self(), health, keyspaces, engines);
     startHangWatch();
@@ -218,7 +234,7 @@ public final class NodeActors {
             new Coordinator(
                 environment.rules().holds(),
                 environment.rules().splits(),
-                environment.clock()::nanos,
+                clock::nanos,
                 roundTrips(),
                 life));
     resolver = new HoldResolver(client);
@@ -236,7 +252,8 @@ public final class NodeActors {
 
   /** Returns the fitness that this node announces. Any thread may ask. */
   public Fitness fitness() {
-    return Fitness.of(environment.avoidsLeading(), health.isSlow(), health.cannotServe());
+    return Fitness.of(
+        environment.avoidsLeading(), health.isSlow(), health.hasWrongClock(), health.cannotServe());
   }
 
   private String self() {
@@ -267,7 +284,7 @@ public final class NodeActors {
                 peers::heardDisks,
                 () -> announceDisk.run(),
                 call -> watches.tell(new Watches.DiskHangs(call)),
-                environment.clock(),
+                clock,
                 environment.meters())),
         "hang-watch");
   }
@@ -293,7 +310,7 @@ public final class NodeActors {
             journal,
             watches,
             guardian.engineNotices(),
-            environment.clock(),
+            clock,
             environment.random(),
             environment.signatures(),
             environment.meters());
@@ -335,7 +352,7 @@ public final class NodeActors {
                 holds,
                 environment.rules().splits(),
                 environment.heap()),
-            environment.clock()::nanos,
+            clock::nanos,
             requestNumbers::incrementAndGet,
             environment.meters()),
         "gateway");
@@ -354,7 +371,17 @@ public final class NodeActors {
     if (request.operation() instanceof Operation.Ask)
       entities.ifPresentOrElse(
           hosts -> hosts.accept(request), () -> guardian.starting().answer(request));
+    else if (awaitsClocks(request))
+      new UnavailableEngine(environment.self(), "this node has yet to compare its clock")
+          .answer(request);
     else if (!hangingDisk.refuses(request)) engines.accept(request);
+  }
+
+  /** Without a leader, the node that takes a write dates it. */
+  private boolean awaitsClocks(ClientRequest request) {
+    if (health.hasComparedClock() || !request.operation().changes()) return false;
+    Engine engine = engines.engineOf(request.group());
+    return engine instanceof CrdtEngine || engine instanceof QuorumEngine;
   }
 
   private Entities startEntities(Entities.Setup setup, Participants participants) {
@@ -370,9 +397,11 @@ public final class NodeActors {
             this::isSpare,
             settings.gateway().limits().maxAsks(),
             settings.presence(),
-            environment.clock(),
+            clock,
             environment.random(),
             environment.heap(),
+            health::hasComparedClock,
+            incidents,
             environment.meters()));
   }
 
@@ -386,7 +415,7 @@ public final class NodeActors {
             this::memberIds,
             nodeId -> peers.votersHeard().stream().anyMatch(voter -> voter.nodeId().equals(nodeId)),
             environment.rules().archive(),
-            environment.clock(),
+            clock,
             environment.random(),
             environment.meters()),
         guardian);
@@ -419,7 +448,7 @@ public final class NodeActors {
                 request -> tellCatalog(new Keyspaces.Asked(request)),
                 participants,
                 environment.rules().sagas(),
-                environment.clock(),
+                clock,
                 environment.random(),
                 sagaMeters)),
         "sagas");
@@ -453,7 +482,7 @@ public final class NodeActors {
                 environment.settings().raft().memory().idempotencyKeys().most()),
             environment.settings().presence(),
             environment.random(),
-            environment.clock(),
+            clock,
             listener.andThen(known -> onCatalog()));
     catalog = Optional.of(start(Keyspaces.create(dependencies), "catalog"));
   }

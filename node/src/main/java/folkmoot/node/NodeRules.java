@@ -9,6 +9,7 @@ import folkmoot.protocol.client.RoundTripRule;
 import folkmoot.protocol.health.HangingDiskRule;
 import folkmoot.protocol.hold.HoldRules;
 import folkmoot.protocol.load.LoadRule;
+import folkmoot.protocol.membership.ClockRule;
 import folkmoot.protocol.pbft.PbftRules;
 import folkmoot.protocol.placement.DiskRepairRule;
 import folkmoot.protocol.placement.RemovalRule;
@@ -41,7 +42,8 @@ public record NodeRules(
     LoadRule loads,
     DiskRepairRule repair,
     ArchiveRule archive,
-    HangingDiskRule hangingDisk) {
+    HangingDiskRule hangingDisk,
+    ClockRule clocks) {
   public static final NodeRules STANDARD =
       new NodeRules(
           RaftRules.paper(),
@@ -62,7 +64,8 @@ public record NodeRules(
           LoadRule.STANDARD,
           DiskRepairRule.STRICT,
           ArchiveRule.STANDARD,
-          HangingDiskRule.STANDARD);
+          HangingDiskRule.STANDARD,
+          ClockRule.STANDARD);
 
   /** Returns these rules with one component replaced; its type says which. */
   public NodeRules with(Object rules) {

@@ -29,6 +29,7 @@ import folkmoot.node.transport.Transport;
 import folkmoot.protocol.DiskUse;
 import folkmoot.protocol.backup.ArchiveStatus;
 import folkmoot.protocol.catalog.Catalog;
+import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.membership.BootstrapRule;
 import folkmoot.protocol.membership.DiskAssignments;
 import folkmoot.protocol.membership.DowningRule;
@@ -37,6 +38,7 @@ import folkmoot.protocol.membership.InitialMembers;
 import folkmoot.protocol.membership.NodeRoster;
 import folkmoot.protocol.membership.Speaks;
 import folkmoot.protocol.membership.Successions;
+import folkmoot.protocol.monitor.AlertType;
 import folkmoot.protocol.monitor.NodeReport;
 import folkmoot.protocol.monitor.Thresholds;
 import folkmoot.protocol.raft.Voter;
@@ -162,7 +164,7 @@ final class ServerActors implements NodeActors.Guardian {
             context.messageAdapter(ProcessMonitor.PeerDown.class, Node.Disconnected::new),
             node.transport,
             settings.membership().helloInterval(),
-            environment.clock(),
+            node.clock,
             environment.meters()),
         "connections",
         Props.empty());
@@ -176,7 +178,7 @@ final class ServerActors implements NodeActors.Guardian {
                 node.transport,
                 BlockedPeers.of(context.getSystem())::to,
                 environment.faultyMember()::become,
-                environment.clock(),
+                node.clock,
                 environment.random(),
                 environment.meters())),
         "faults",
@@ -226,7 +228,7 @@ final class ServerActors implements NodeActors.Guardian {
             BootstrapRule.STRICT,
             new HelloTurns(
                 node.heartbeatTable,
-                environment.clock()::nanos,
+                node.clock::nanos,
                 settings.membership().helloIntervalSettled()),
             rosterWriter::tell,
             context.messageAdapter(Bootstrap.Outcome.class, Node.Bootstrapped::new)),
@@ -235,6 +237,14 @@ final class ServerActors implements NodeActors.Guardian {
   }
 
   private ActorRef<Monitor.Command> startMonitor(Thresholds thresholds) {
+    environment
+        .data()
+        .stores()
+        .onKeyDroppedEarly(
+            group -> {
+              String keyspace = Keyspace.nameOf(group);
+              node.incidents.add(AlertType.IDEMPOTENCY_SHORT, keyspace, keyspace);
+            });
     return spawn(
         Monitor.create(
             new Monitor.Dependencies(
@@ -251,6 +261,7 @@ final class ServerActors implements NodeActors.Guardian {
                 node.heartbeatTable,
                 environment.disk()::takeSyncTimes,
                 node.health,
+                node.incidents,
                 node.disk::receivedBytes,
                 node.sagaMeters::stuck,
                 entities()::report,
@@ -261,7 +272,7 @@ final class ServerActors implements NodeActors.Guardian {
                 new NodeReport.Protection(
                     environment.gateway().access().isPresent(),
                     environment.gateway().self().exposure().isInsecure()),
-                environment.clock(),
+                node.clock,
                 environment.meters())),
         "monitor",
         Props.empty());
@@ -296,7 +307,7 @@ final class ServerActors implements NodeActors.Guardian {
                     node.client,
                     settings.scrub(),
                     findings,
-                    environment.clock(),
+                    node.clock,
                     environment.random(),
                     environment.meters())),
             "verifier",
@@ -316,7 +327,7 @@ final class ServerActors implements NodeActors.Guardian {
                 node.client,
                 verifier,
                 findings,
-                environment.clock(),
+                node.clock,
                 environment.meters())),
         "scrubber",
         DispatcherSelector.blocking());

@@ -111,7 +111,20 @@ public enum Format {
   /** A write deletes only a few of the idempotency keys that have expired. */
   GRADUAL_EXPIRY(20),
   /** In a point of the archive, the children of a split build on the files of their parents. */
-  ARCHIVED_SPLITS(20);
+  ARCHIVED_SPLITS(20),
+  /** The idempotency keys that callers choose have a share of their own in each partition. */
+  KEYS_OF_CALLERS(20),
+  /** A saga stores what it could not undo. */
+  SAGA_WARNINGS(20),
+  /** A request notes which life of its entity has made it. */
+  ENTITY_LIVES(20),
+  /** A partition records the versions of a type that had a migration. */
+  RECORDED_MIGRATIONS(20),
+  /**
+   * A consumer of streams remembers what it follows. An older node would not forget that at a
+   * reset.
+   */
+  FOLLOWED_STREAMS(20);
 
   private final int level;
 

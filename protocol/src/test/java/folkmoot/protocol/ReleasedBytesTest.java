@@ -18,7 +18,7 @@ class ReleasedBytesTest {
   void aSagaKeepsItsBytes() {
     Saga.Header header = new Saga.Header("i", "n", new Digest(2, 3), 4, 5, 6);
     List<Saga.Note> notes = List.of(new Saga.Note(9, true, "t", 10));
-    Saga saga = new Saga(header, Saga.State.COMPENSATING, 7, 8, "w", "e", "c", notes);
+    Saga saga = new Saga(header, Saga.State.COMPENSATING, 7, 8, "w", "e", "c", notes, List.of());
     String ofHeader = "010169016e00000000000000020000000000000003040506";
     byte[] bytes = HexFormat.of().parseHex(ofHeader + "01070801770165016301090101740a");
     assertThat(SagaCodec.encode(saga)).isEqualTo(bytes);

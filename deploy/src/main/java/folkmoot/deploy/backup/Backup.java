@@ -45,7 +45,8 @@ public final class Backup {
    *
    * @param keyspaces their names; none stands for all
    */
-  public record Options(List<String> keyspaces, boolean compresses, boolean cuts) {}
+  public record Options(
+      List<String> keyspaces, boolean compresses, boolean cuts, boolean isStrict) {}
 
   private final Gaps gaps = new Gaps();
   private final ClusterAccess cluster;
@@ -117,7 +118,8 @@ public final class Backup {
       throws IOException {
     try (BackupWriter writer = new BackupWriter(file, options.compresses())) {
       Backup backup = new Backup(cluster, writer, spool, terminal);
-      Manifest manifest = backup.all(options);
+      Manifest read = backup.all(options);
+      Manifest manifest = options.isStrict() ? read.strict(options.cuts()) : read;
       boolean mayGoBack =
           backup.lacksFormat || cluster.isHeldBelow(Format.ACROSS_PARTITIONS.level());
       writer.finish(mayGoBack ? manifest.forEarlierReleases() : manifest);

@@ -125,26 +125,51 @@ public record Manifest(
             warnings.add(
                 name
                     + " is left out: this kind of backup does not cover its strategy, or it was not archived yet"));
-    for (Entry keyspace : keyspaces) {
-      if (keyspace.kind() == ExportKind.SNAPSHOT
-          && keyspace.partitions().size() > 1
-          && !keyspace.consistent())
-        warnings.add(
-            keyspace.name() + " is not of one instant: its partitions were read without a cut");
-      Set<String> absent = new TreeSet<>();
-      keyspace.partitions().forEach(part -> absent.addAll(part.absent()));
-      if (!absent.isEmpty())
-        warnings.add(
-            keyspace.name()
-                + " was read without "
-                + String.join(", ", absent)
-                + ": writes that were only there are missing");
-    }
+    doubts(true).stream().filter(doubt -> !gaps.contains(doubt)).forEach(warnings::add);
     restored.forEach(
         (name, original) -> {
           for (Pin pin : pins)
             if (original.name().equals(pin.keyspace())) warnings.add(pin.warning(name));
         });
     return warnings;
+  }
+
+  /** Tells whether a keyspace was read without one of its copies. */
+  public boolean lacksCopies() {
+    return !doubts(false).isEmpty();
+  }
+
+  /** Returns this with a gap for each keyspace that may lack data. */
+  Manifest strict(boolean wantsCuts) {
+    List<String> all = new ArrayList<>(gaps);
+    all.addAll(doubts(wantsCuts));
+    return new Manifest(
+        all.isEmpty() ? format : Math.max(format, FORMAT_WITH_GAPS),
+        createdAt,
+        keyspaces,
+        leftOut,
+        all,
+        pins);
+  }
+
+  private List<String> doubts(boolean wantsCuts) {
+    List<String> doubts = new ArrayList<>();
+    for (Entry keyspace : keyspaces) {
+      if (wantsCuts
+          && keyspace.kind() == ExportKind.SNAPSHOT
+          && keyspace.partitions().size() > 1
+          && !keyspace.consistent())
+        doubts.add(
+            keyspace.name() + " is not of one instant: its partitions were read without a cut");
+      Set<String> absent = new TreeSet<>();
+      keyspace.partitions().forEach(part -> absent.addAll(part.absent()));
+      if (!absent.isEmpty())
+        doubts.add(
+            keyspace.name()
+                + " was read without "
+                + String.join(", ", absent)
+                + ": writes that were only there are missing");
+    }
+    return doubts;
   }
 }

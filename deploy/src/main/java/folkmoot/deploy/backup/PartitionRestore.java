@@ -22,6 +22,8 @@ import java.util.function.Supplier;
  * @param keyspace the name in the cluster
  * @param backup gives the records from the first one on
  * @param isCompared tells which records of the cluster count
+ * @param givesWay tells which records of the cluster count as absent, unless the backup has the
+ *     same
  */
 record PartitionRestore(
     ClusterAccess cluster,
@@ -29,7 +31,8 @@ record PartitionRestore(
     int partition,
     ExportKind kind,
     Supplier<Records> backup,
-    Predicate<BackupRecord> isCompared) {
+    Predicate<BackupRecord> isCompared,
+    Predicate<BackupRecord> givesWay) {
 
   /** The clocks of the nodes may be so far ahead of this one. */
   private static final Duration CLOCK_DIFFERENCE = Duration.ofMinutes(1);
@@ -129,7 +132,15 @@ record PartitionRestore(
         Export.forComparison(cluster, keyspace, partition, kind).filter(isCompared),
         kind,
         toEnd,
-        visitor);
+        key -> {
+          if (key.present().isEmpty() || !key.present().stream().allMatch(givesWay))
+            visitor.accept(key);
+          else if (!key.wanted().isEmpty())
+            visitor.accept(
+                MissingWrites.of(kind, key).isPresent()
+                    ? key
+                    : new RecordPair(key.wanted(), List.of()));
+        });
   }
 
   private Failure changed(RecordPair key) {

@@ -11,8 +11,10 @@ import folkmoot.protocol.backup.ExportKind;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceContent;
 import folkmoot.protocol.catalog.Partitioning;
+import folkmoot.protocol.data.Counters;
 import folkmoot.protocol.entity.EntityFormat;
 import folkmoot.protocol.entity.EntityKeys;
+import folkmoot.protocol.entity.KeyKind;
 import folkmoot.protocol.entity.Stored;
 import folkmoot.protocol.stream.SkippedRange;
 import folkmoot.protocol.stream.StreamKeys;
@@ -97,15 +99,37 @@ public final class Restore implements AutoCloseable {
         });
     if (!areOnlySagasLeft()) plan();
     pauses.keySet().forEach(this::planPause);
+    pauses.keySet().forEach(this::warnOfEffects);
+    services.flatMap(ServicesRestore::consumersThatGoBack).ifPresent(warnings::add);
+  }
+
+  private void warnOfEffects(String name) {
+    Manifest.Entry entry = keyspaces.get(name);
+    RestoreEffects effects = new RestoreEffects();
+    for (int partition = 0; partition < entry.partitions().size(); partition++)
+      file.records(entry, partition).forEach(effects::addOfEntities);
+    if (pauseChoice == PauseChoice.AUTOMATIC && !suspended.contains(name))
+      effects.work(name).ifPresent(warnings::add);
+    effects.consumers(name).ifPresent(warnings::add);
+  }
+
+  /** An application that starts on empty disks writes these, and they stand for nothing yet. */
+  private static boolean isOfStartedApplication(BackupRecord record) {
+    KeyKind kind = KeyKind.of(record.key()).orElse(null);
+    return kind == KeyKind.FEED
+        || kind == KeyKind.MIGRATIONS
+        || (kind == KeyKind.CONSUMER && Counters.decode(record.value()) == 0);
   }
 
   private void planPause(String name) {
     Manifest.Entry entry = keyspaces.get(name);
-    int level = Format.ENTITY_CONTROLS.level();
     boolean isHeld = cluster.lacks(Format.ENTITY_CONTROLS);
-    String obstacle = "format " + level + ", but a node has an older release or holds the format";
-    if (isHeld && has(entry, record -> isOfEntities(record) && levelOf(record) >= level))
-      throw Failure.of(ExitCode.PRECONDITION, name + " has records that need " + obstacle);
+    String obstacle = obstacle(Format.ENTITY_CONTROLS);
+    for (Format format : List.of(Format.ENTITY_LIVES, Format.ENTITY_CONTROLS))
+      if (cluster.lacks(format)
+          && has(entry, record -> isOfEntities(record) && levelOf(record) >= format.level()))
+        throw Failure.of(
+            ExitCode.PRECONDITION, name + " has records that need " + obstacle(format));
     if (pauseChoice == PauseChoice.RESUMED) return;
 
     boolean mustPause =
@@ -125,6 +149,10 @@ public final class Restore implements AutoCloseable {
               + ": a pause needs "
               + obstacle);
     else if (mustPause || isCopy) suspended.add(name);
+  }
+
+  private static String obstacle(Format format) {
+    return "format " + format.level() + ", but a node has an older release or holds the format";
   }
 
   private static int levelOf(BackupRecord record) {
@@ -373,7 +401,8 @@ public final class Restore implements AutoCloseable {
                         sorted == null
                             ? file.records(entry, partition).filter(isContent)
                             : sorted.records(partition),
-                    isContent))
+                    isContent,
+                    record -> pauses.containsKey(name) && isOfStartedApplication(record)))
         .toList();
   }
 

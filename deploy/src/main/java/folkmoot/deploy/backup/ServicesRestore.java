@@ -14,13 +14,16 @@ import folkmoot.protocol.saga.Saga;
 import folkmoot.protocol.saga.SagaCodec;
 import folkmoot.protocol.saga.SagaStep;
 import folkmoot.protocol.saga.SagaStore;
+import folkmoot.protocol.stream.StreamKeys;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /**
  * Restores {@code _services} in three steps: the generation, the records that start nothing, and
@@ -30,6 +33,11 @@ final class ServicesRestore {
   /** Names the restore while its unfinished sagas are written. */
   private static final String RESTORING = "restoring";
 
+  /** A consumer of entities takes this lock as soon as its application starts. */
+  private static final Pattern LOCK_OF_A_FEED =
+      Pattern.compile(LockRule.key("feed:[^:]+:[a-z0-9-]+:[A-Za-z0-9_-]+"));
+
+  private final RestoreEffects effects = new RestoreEffects();
   private final ClusterAccess cluster;
   private final Supplier<Records> backup;
   private final StepRedirection redirection;
@@ -54,6 +62,7 @@ final class ServicesRestore {
   }
 
   private void noteStored(BackupRecord record) {
+    effects.addOfServices(record);
     if (record.key().equals(LockRule.GENERATION))
       backupGeneration = Counters.decode(record.value());
     if (!isUnfinished(record)) return;
@@ -69,6 +78,10 @@ final class ServicesRestore {
 
   private Records present() {
     return Export.forComparison(cluster, Keyspace.SERVICES, 0, ExportKind.SNAPSHOT);
+  }
+
+  Optional<String> consumersThatGoBack() {
+    return effects.consumers(Keyspace.SERVICES);
   }
 
   int unfinishedSagas() {
@@ -123,7 +136,17 @@ final class ServicesRestore {
                             && !record.key().startsWith(SagaStore.UNFINISHED))
                 .map(record -> redirection.redirected(record, groups));
     return new PartitionRestore(
-        cluster, Keyspace.SERVICES, 0, ExportKind.SNAPSHOT, idle, ServicesRestore::isContent);
+        cluster,
+        Keyspace.SERVICES,
+        0,
+        ExportKind.SNAPSHOT,
+        idle,
+        ServicesRestore::isContent,
+        ServicesRestore::isNewConsumer);
+  }
+
+  private static boolean isNewConsumer(BackupRecord record) {
+    return record.key().startsWith(StreamKeys.consumer("")) && Counters.decode(record.value()) == 0;
   }
 
   private static boolean isContent(BackupRecord record) {
@@ -131,7 +154,12 @@ final class ServicesRestore {
     boolean isOfRequest =
         key.startsWith(GrantRule.RECEIPTS)
             || (key.startsWith(LockRule.key("")) && !QueueRule.lockOf(key).equals(key));
-    return !key.equals(LockRule.GENERATION) && !key.equals(RESTORING) && !isOfRequest;
+    boolean isOfConsumer =
+        LOCK_OF_A_FEED.matcher(key).matches() || key.startsWith(StreamKeys.followed(""));
+    return !key.equals(LockRule.GENERATION)
+        && !key.equals(RESTORING)
+        && !isOfRequest
+        && !isOfConsumer;
   }
 
   private static boolean isUnfinished(BackupRecord record) {

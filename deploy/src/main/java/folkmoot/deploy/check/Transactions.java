@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import folkmoot.client.transport.RetryRule;
 import folkmoot.deploy.client.HttpAnswer;
 import folkmoot.deploy.client.KeyPath;
 import folkmoot.deploy.client.RetryingClient;
@@ -168,7 +169,7 @@ public final class Transactions implements JudgedClients {
   }
 
   private JsonNode post(RetryingClient client, String route, JsonNode body, boolean isRepeated) {
-    String key = workload.prefix() + requests.incrementAndGet();
+    String key = RetryRule.OWN_KEY_PREFIX + workload.prefix() + requests.incrementAndGet();
     Supplier<JsonNode> send =
         () ->
             JudgedClients.requireOk(

@@ -20,6 +20,7 @@ import folkmoot.gateway.json.JsonParts;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -55,6 +56,11 @@ public record HttpAnswer(int status, SortedMap<String, String> headers, byte[] b
   /** Returns the pause that it asks of a client with so many URLs. */
   public Duration retryAfter(int urls) {
     return RetryAfter.of(headers.getOrDefault("Retry-After", ""), status, urls);
+  }
+
+  /** Returns what the node warns of. */
+  public List<String> warnings() {
+    return Response.warningsIn(headers.getOrDefault("Warning", ""));
   }
 
   public String code() {

@@ -87,7 +87,7 @@ public final class RetryingClient implements Closeable {
     this.nodes = List.copyOf(nodes);
     this.current = first % nodes.size();
     this.patience = patience;
-    this.keys = command + "-" + UUID.randomUUID() + "-";
+    this.keys = RetryRule.OWN_KEY_PREFIX + command + "-" + UUID.randomUUID() + "-";
     this.retries = retries;
   }
 

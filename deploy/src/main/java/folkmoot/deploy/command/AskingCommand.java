@@ -67,6 +67,7 @@ abstract class AskingCommand extends MootCommand {
     HttpAnswer answer = reply.answer();
     ExitCode code = Verdict.of(answer, write);
     JsonNode body = answer.json();
+    answer.warnings().forEach(terminal::warn);
     if (code == ExitCode.OK) sentences.accept(body);
     else terminal.complain(Terminal.plain(explained(answer)));
     ObjectNode result = body instanceof ObjectNode object ? object : object();

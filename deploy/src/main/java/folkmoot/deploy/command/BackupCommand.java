@@ -54,6 +54,12 @@ final class BackupCommand extends BackupFileCommand {
   boolean hasNoCut;
 
   @Option(
+      names = "--strict",
+      description =
+          "Counts a copy that does not answer, or a missing cut, as a gap: keeps the file, and ends with 7.")
+  boolean isStrict;
+
+  @Option(
       names = "--data-dir",
       paramLabel = "FOLDER",
       description =
@@ -117,6 +123,9 @@ final class BackupCommand extends BackupFileCommand {
     if ((file == null) == (to == null)) throw Failure.usage("name either FILE or --to TARGET");
     if (Stream.of(to, archive, dataDir).filter(Objects::nonNull).count() > 1)
       throw Failure.usage("--to, --archive and --data-dir: only one of them is allowed");
+    if (isStrict && (archive != null || dataDir != null))
+      throw Failure.usage(
+          "--strict is for the backup of a running cluster, not for --archive or --data-dir");
     if (keep != null && to == null) throw Failure.usage("--keep needs --to TARGET");
     if (archive == null && (at != null || fetchesStored || clusterId != null))
       throw Failure.usage("--at, --stored and --cluster need --archive TARGET");
@@ -227,7 +236,8 @@ final class BackupCommand extends BackupFileCommand {
       String id = target.choose(clusterId);
       StoredBackups backups = new StoredBackups(target, id, terminal);
       if (fetchesStored) return backups.fetch(upTo, into, warnings);
-      Backup.Options options = new Backup.Options(keyspaces, compresses, /* cuts= */ false);
+      Backup.Options options =
+          new Backup.Options(keyspaces, compresses, /* cuts= */ false, /* isStrict= */ false);
       Manifest point =
           new ArchivedPoints(target, id, Optional.ofNullable(history), terminal)
               .write(upTo, options, into, warnings);
@@ -252,7 +262,7 @@ final class BackupCommand extends BackupFileCommand {
     if (dataDir != null) return FolderBackup.write(dataDir, keyspaces, into, compresses, terminal);
     try (ClusterAccess cluster = connect()) {
       return Backup.write(
-          cluster, new Backup.Options(keyspaces, compresses, !hasNoCut), into, terminal);
+          cluster, new Backup.Options(keyspaces, compresses, !hasNoCut, isStrict), into, terminal);
     }
   }
 

@@ -74,6 +74,9 @@ final class DeleteCommand extends WriteCommand {
 
   private ExitCode deleteRange(Terminal terminal) {
     requireNoEmptyBound();
+    if (once.key != null)
+      throw Failure.usage(
+          "--key is for one key: to finish the deletion of a range, repeat the command without it");
     String path = range.path(keyspace == null ? "default" : keyspace) + concern("&");
     long deleted = 0;
     while (true) {

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -28,6 +29,8 @@ abstract class EntityWriteCommand extends EntitySubcommand {
       description = "How long to try while no node takes it (10); 0 is one attempt.")
   int patienceSeconds = 10;
 
+  @Mixin KeyOption once = new KeyOption();
+
   EntityWriteCommand(Dependencies dependencies) {
     super(dependencies);
   }
@@ -47,7 +50,9 @@ abstract class EntityWriteCommand extends EntitySubcommand {
     try (RetryingClient client =
         new RetryingClient(
             candidates(), 0, Duration.ofSeconds(patienceSeconds), "moot", perhapsApplied -> {})) {
-      RetryingClient.Delivery delivery = client.deliver(method, target, body, headers);
+      RetryingClient.Delivery delivery =
+          client.deliver(
+              method, target, body, method.equals("GET") ? headers : once.addTo(headers));
       if (!delivery.settled() && method.equals("GET"))
         throw Failure.unavailable(Terminal.plain(delivery.reason().orElseThrow()));
       if (!delivery.settled()) throw WriteCommand.unanswered(delivery);

@@ -58,6 +58,7 @@ abstract class KeyCommand extends MootCommand {
   /** Tells the answer; {@code sentence} is what a person wants to see if all went well. */
   final ExitCode tell(Reply reply, ExitCode code, String sentence, Terminal terminal) {
     HttpAnswer answer = reply.answer();
+    answer.warnings().forEach(terminal::warn);
     ObjectNode result = whole(answer);
     if (code == ExitCode.UNKNOWN_OUTCOME) result.put("outcome", "unknown");
     if (code == ExitCode.OK) terminal.say(sentence);

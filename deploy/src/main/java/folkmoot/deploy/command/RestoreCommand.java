@@ -131,6 +131,10 @@ final class RestoreCommand extends BackupFileCommand {
     paused.forEach(result.putArray("paused")::add);
     terminal.result(result.put("restored", !checksOnly && !isDryRun));
     terminal.say("the backup of " + Terminal.plain(manifest.createdAt()) + " " + outcome(manifest));
+    if (!checksOnly && aboveToken == 0 && chosen.containsKey(Keyspace.SERVICES))
+      terminal.say(
+          "fencing tokens can repeat if this file was restored before, or is older than a recovery:"
+              + " then pass the highest token that your resources have seen as --above-token");
     String state = isDryRun ? " would be paused" : " is paused";
     for (String name : paused)
       terminal.say(Terminal.plain(name + state + " until `moot entity resume " + name + "`"));
@@ -142,7 +146,10 @@ final class RestoreCommand extends BackupFileCommand {
   }
 
   private String outcome(Manifest manifest) {
-    if (checksOnly) return manifest.gaps().isEmpty() ? "is whole" : "can be read, and has gaps";
+    if (checksOnly) {
+      if (!manifest.gaps().isEmpty()) return "can be read, and has gaps";
+      return manifest.lacksCopies() ? "can be read, and may lack writes" : "is whole";
+    }
     return isDryRun ? "can be restored; nothing was changed" : "is restored and compared";
   }
 

@@ -40,6 +40,13 @@ final class SagaResolveCommand extends SagaSubcommand {
       description = "Why; it is stored with the saga. Required for done.")
   String note;
 
+  @Option(
+      names = "--step",
+      paramLabel = "NAME",
+      description =
+          "Only if the saga is stuck at this step, so that a repetition resolves no other.")
+  String step;
+
   SagaResolveCommand(Dependencies dependencies) {
     super(dependencies);
   }
@@ -47,6 +54,7 @@ final class SagaResolveCommand extends SagaSubcommand {
   @Override
   ExitCode run(Terminal terminal) {
     if ("".equals(name)) throw Failure.usage("--name is empty");
+    if ("".equals(step)) throw Failure.usage("--step is empty");
     if ((id == null) == (name == null))
       throw Failure.usage(
           "resolve needs either the id of a saga or --name NAME"
@@ -62,6 +70,7 @@ final class SagaResolveCommand extends SagaSubcommand {
   private Reply resolve(String saga) {
     ObjectNode body =
         object().put("as", how).put("note", note == null ? "moot saga resolve" : note);
+    if (step != null) body.put("step", step);
     return client().write("POST", path(saga) + "/resolve", body.toString().getBytes(UTF_8));
   }
 
@@ -73,6 +82,7 @@ final class SagaResolveCommand extends SagaSubcommand {
       String each = saga.path("id").asText();
       try {
         HttpAnswer answer = resolve(each).answer();
+        answer.warnings().forEach(terminal::warn);
         if (answer.ok()) resolved.add(each);
         else if (!answer.json().path("code").asText().equals("saga_state"))
           throw Failure.of(Verdict.of(answer, true), answer.error());

@@ -6,14 +6,12 @@ import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Failure;
 import folkmoot.deploy.terminal.FileProblem;
 import folkmoot.deploy.terminal.Terminal;
-import folkmoot.protocol.TextRule;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Optional;
 import java.util.UUID;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -23,7 +21,6 @@ import picocli.CommandLine.Parameters;
 final class SagaStartCommand extends SagaSubcommand {
   private static final Duration PATIENCE = Duration.ofSeconds(15);
   private static final int MAX_BYTES = 64 << 10;
-  private static final TextRule KEY = new TextRule("[!-~]", "[!-~]", 255);
 
   @Parameters(paramLabel = "FILE", description = "The saga as JSON; - for standard input.")
   String file;
@@ -43,10 +40,7 @@ final class SagaStartCommand extends SagaSubcommand {
 
   @Override
   ExitCode run(Terminal terminal) {
-    Optional<String> fault = KEY.fault(key);
-    if (fault.isPresent())
-      throw Failure.usage(
-          "--key " + fault.get() + ": 1 to 255 visible ASCII characters are allowed");
+    key = KeyOption.checked(key);
     long millis = wait == null ? 0 : FaultCommand.millis("--wait", wait);
     Reply reply = start(read());
     if (wait != null && reply.answer().ok())

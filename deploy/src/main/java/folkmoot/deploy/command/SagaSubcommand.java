@@ -118,6 +118,7 @@ abstract class SagaSubcommand extends AskingCommand {
     if (saga.hasNonNull("waitsFor")) lines.add("waits for: " + saga.get("waitsFor").asText());
     if (saga.path("failures").asInt() > 0) lines.add("failures: " + saga.get("failures"));
     if (saga.hasNonNull("lastError")) lines.add("last error: " + saga.get("lastError").asText());
+    saga.path("warnings").forEach(warning -> lines.add("warning: " + warning.asText()));
     for (JsonNode note : saga.path("notes"))
       lines.add(
           steps.get(note.path("step").asInt())

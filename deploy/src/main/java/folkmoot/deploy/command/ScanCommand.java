@@ -51,6 +51,7 @@ final class ScanCommand extends AskingCommand {
                   + Math.min(PAGE_KEYS, limit - count)
                   + (cursor.isEmpty() ? "" : "&cursor=" + cursor));
       if (!reply.answer().ok()) return tell(reply, false, page -> {}, terminal);
+      reply.answer().warnings().forEach(terminal::warn);
       Map<String, byte[]> page = JsonParts.fields(reply.answer().body());
       for (byte[] item : JsonParts.items(page.get("items"))) {
         KeyRange.print(item, terminal, "key", "value");

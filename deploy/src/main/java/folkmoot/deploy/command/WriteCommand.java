@@ -10,6 +10,7 @@ import folkmoot.deploy.terminal.Terminal;
 import java.time.Duration;
 import java.util.Map;
 import java.util.function.Function;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** A command that changes one key, once, however often that has to be sent. */
@@ -26,6 +27,8 @@ abstract class WriteCommand extends KeyCommand {
       description =
           "Of a quorum keyspace: the X-Causal-Context of a read, whose siblings are replaced.")
   String context;
+
+  @Mixin KeyOption once = new KeyOption();
 
   WriteCommand(Dependencies dependencies) {
     super(dependencies);
@@ -62,7 +65,7 @@ abstract class WriteCommand extends KeyCommand {
   }
 
   private Map<String, String> headers() {
-    return context == null ? Map.of() : Map.of("X-Causal-Context", context);
+    return once.addTo(context == null ? Map.of() : Map.of("X-Causal-Context", context));
   }
 
   static Failure unanswered(Delivery delivery) {

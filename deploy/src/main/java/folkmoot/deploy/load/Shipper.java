@@ -30,7 +30,7 @@ final class Shipper {
 
   private final Destination destination;
   private final RetryingClient client;
-  private final String keys = "load-" + UUID.randomUUID() + "-";
+  private final String keys = RetryRule.OWN_KEY_PREFIX + "load-" + UUID.randomUUID() + "-";
 
   Shipper(Destination destination, RetryingClient client) {
     this.destination = destination;

@@ -123,7 +123,7 @@ public final class LockClient {
   }
 
   private static String newKey() {
-    return "lock-" + UUID.randomUUID();
+    return RetryRule.OWN_KEY_PREFIX + "lock-" + UUID.randomUUID();
   }
 
   /**

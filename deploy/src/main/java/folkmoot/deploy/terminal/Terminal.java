@@ -2,6 +2,8 @@ package folkmoot.deploy.terminal;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.PrintStream;
+import java.util.HashSet;
+import java.util.Set;
 
 /**
  * Where a command writes: results to standard output, progress and complaints to standard error.
@@ -15,6 +17,7 @@ public final class Terminal {
   private final PrintStream err;
   private final boolean live;
   private final boolean json;
+  private final Set<String> warned = new HashSet<>();
   private int width;
   private String shown = "";
 
@@ -48,6 +51,11 @@ public final class Terminal {
   public synchronized void complain(String line) {
     clear();
     err.println("moot: " + line);
+  }
+
+  /** Complains of something that does not change the exit code, unless it has done so already. */
+  public synchronized void warn(String sentence) {
+    if (warned.add(sentence)) complain("warning: " + plain(sentence));
   }
 
   /** A line below a complaint. */

@@ -179,6 +179,7 @@ final class Attempts implements Cluster.Open {
       return;
     }
     onAnswer.accept(response);
+    Response.warningsIn(response.header("Warning")).forEach(Log::warnRarely);
     keyspace.learn(call.place(), response.header("X-Leader-Id"));
     if (!response.isOk()) onRefusal(Refusal.of(response));
     // An answer that only repeats the request takes the place of that.

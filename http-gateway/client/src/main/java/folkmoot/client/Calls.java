@@ -41,6 +41,11 @@ record Calls(
     this(cluster, runner, values, false);
   }
 
+  /** Returns these calls, or the same without bundles. */
+  Calls bundlingIf(boolean fitsInBundle) {
+    return fitsInBundle ? this : new Calls(cluster, runner, values);
+  }
+
   /** Runs a call in a bundle if it can, and else alone. */
   <T> CompletableFuture<T> bundled(
       String keyspace, Supplier<Bundle.Item> call, BundledCall.Form<T> form) {

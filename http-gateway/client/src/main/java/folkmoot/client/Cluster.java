@@ -6,6 +6,7 @@ import folkmoot.client.transport.Bundle;
 import folkmoot.client.transport.CallStamps;
 import folkmoot.client.transport.Request;
 import folkmoot.client.transport.Response;
+import folkmoot.client.transport.RetryRule;
 import folkmoot.client.transport.Transport;
 import java.time.Duration;
 import java.util.List;
@@ -54,7 +55,7 @@ final class Cluster {
   private final CallStamps stamps = new CallStamps();
   private final Set<Open> open = ConcurrentHashMap.newKeySet();
   private final Map<String, SharedWatch> sharedWatches = new ConcurrentHashMap<>();
-  private final String keyPrefix = UUID.randomUUID() + "-";
+  private final String keyPrefix = RetryRule.OWN_KEY_PREFIX + UUID.randomUUID() + "-";
   private final AtomicLong keys = new AtomicLong();
   private volatile boolean isClosed;
 

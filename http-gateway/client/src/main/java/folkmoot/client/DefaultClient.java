@@ -60,8 +60,14 @@ final class DefaultClient implements FolkmootClient {
 
   @Override
   public CompletableFuture<JsonNode> call(String method, String path, String json) {
+    return call(method, path, json, WriteOptions.NONE);
+  }
+
+  @Override
+  public CompletableFuture<JsonNode> call(
+      String method, String path, String json, WriteOptions options) {
     return calls.ask(
-        () -> Call.any(method, path, json == null ? "" : json),
+        () -> options.addTo(Call.any(method, path, json == null ? "" : json)),
         response -> calls.values().read(response.body(), JsonNode.class));
   }
 

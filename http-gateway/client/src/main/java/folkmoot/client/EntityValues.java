@@ -74,7 +74,8 @@ final class EntityValues {
       return TypeJson.state(
           found.flag("hadIndex") ? type.afterIndex() : type,
           stored,
-          found.json("state").getBytes(StandardCharsets.UTF_8));
+          found.json("state").getBytes(StandardCharsets.UTF_8),
+          doubt -> Log.warnRarely("In " + type + ", " + doubt));
     } catch (IOException unreadable) {
       throw invalid(unfit, unreadable);
     }

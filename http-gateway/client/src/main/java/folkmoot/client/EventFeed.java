@@ -45,6 +45,8 @@ final class EventFeed implements Pages<EventFeed.Event>, Cluster.Open {
   private Tracing.Span span = Tracing.Span.NONE;
   private Backoff backoff = new Backoff();
   private Runnable onInterruption = () -> {};
+  private Gaps gaps = Gaps.IGNORED;
+  private boolean awaitsFirstEvent;
   private LineBuffer lines;
   private int node;
   private boolean hasBegun;
@@ -73,6 +75,17 @@ final class EventFeed implements Pages<EventFeed.Event>, Cluster.Open {
   /** Makes it resume after an event that its subscriber has seen before. */
   EventFeed after(String seenId) {
     lastId = seenId;
+    return this;
+  }
+
+  /**
+   * Makes it notice the events that were deleted before it has read them.
+   *
+   * @param isAtStart true if those before its first event do not count
+   */
+  EventFeed noticing(Gaps reaction, boolean isAtStart) {
+    gaps = reaction;
+    awaitsFirstEvent = isAtStart;
     return this;
   }
 
@@ -199,6 +212,7 @@ final class EventFeed implements Pages<EventFeed.Event>, Cluster.Open {
   private void onLines(List<String> arrived) {
     List<Event> events = new ArrayList<>();
     for (String line : arrived) {
+      if (failure != null) break;
       if (line.startsWith("id:")) id = line.substring("id:".length()).strip();
       else if (line.startsWith("event:")) type = line.substring("event:".length()).strip();
       else if (line.startsWith("data:"))
@@ -212,6 +226,8 @@ final class EventFeed implements Pages<EventFeed.Event>, Cluster.Open {
     // A subscription that waits beyond the last event could not resume with the id of its progress.
     boolean isProgress = type.equals("progress");
     if (isProgress && Fields.orNone(data).flag("ahead")) id = lastId;
+    if (isProgress && gaps != Gaps.IGNORED && !awaitsFirstEvent) noticeGap(Fields.orNone(data));
+    awaitsFirstEvent &= !wanted.contains(type);
     if (isProgress || wanted.contains(type)) lastId = id;
     if (!type.equals("end")) {
       hasBegun = true;
@@ -230,6 +246,15 @@ final class EventFeed implements Pages<EventFeed.Event>, Cluster.Open {
               null);
     type = "";
     data = "";
+  }
+
+  /** The subscriber gets the events before the gap first. */
+  private void noticeGap(Fields progress) {
+    try {
+      if (progress.has("oldest")) gaps.onGap(path, progress.number("oldest"));
+    } catch (FolkmootException refused) {
+      failure = refused;
+    }
   }
 
   private void onSilence(Throwable cause) {

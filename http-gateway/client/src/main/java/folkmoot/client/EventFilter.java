@@ -10,11 +10,14 @@ import java.util.TreeMap;
  */
 public final class EventFilter {
   /** All events of a keyspace with one partition. */
-  public static final EventFilter ALL = new EventFilter(Map.of());
+  public static final EventFilter ALL = new EventFilter(Map.of(), false);
 
   private final Map<String, String> parameters;
 
-  private EventFilter(Map<String, String> parameters) {
+  private final boolean refusesGaps;
+
+  private EventFilter(Map<String, String> parameters, boolean refusesGaps) {
+    this.refusesGaps = refusesGaps;
     this.parameters = parameters;
   }
 
@@ -24,7 +27,7 @@ public final class EventFilter {
     if (earlier != null && !earlier.equals(value))
       throw new IllegalArgumentException(
           "The filter has the " + name + " " + earlier + " already, and cannot also have " + value);
-    return new EventFilter(more);
+    return new EventFilter(more, refusesGaps);
   }
 
   /**
@@ -65,6 +68,20 @@ public final class EventFilter {
   /** Lets the publisher complete after the events that are stored when it begins. */
   public EventFilter current() {
     return with("follow", "false");
+  }
+
+  /**
+   * Lets a subscription fail with {@code compacted} if events after its position are deleted before
+   * it has read them. Otherwise the client logs that. Neither holds for one that begins at 0.
+   */
+  public EventFilter withoutGaps() {
+    return new EventFilter(parameters, true);
+  }
+
+  /** Each change of a stream deletes the one before it, so their gaps are no loss. */
+  Gaps gaps() {
+    if (refusesGaps) return Gaps.REFUSED;
+    return parameters.containsKey("changes") ? Gaps.IGNORED : Gaps.LOGGED;
   }
 
   String addTo(String path) {

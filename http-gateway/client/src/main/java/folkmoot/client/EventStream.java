@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
@@ -36,10 +37,34 @@ public final class EventStream {
   private final Supplier<String> path;
   private final Optional<Call.Place> place;
 
+  private final Gaps gaps;
+
   EventStream(Calls calls, Supplier<String> path, Optional<Call.Place> place) {
+    this(calls, path, place, Gaps.LOGGED);
+  }
+
+  private EventStream(Calls calls, Supplier<String> path, Optional<Call.Place> place, Gaps gaps) {
+    this.gaps = gaps;
     this.place = place;
     this.calls = calls;
     this.path = path;
+  }
+
+  /**
+   * Returns this stream so that a read or a subscription fails with {@code compacted} if events
+   * that it wants are deleted. Otherwise the client logs that. One that begins at version 1 or
+   * lower begins at the oldest event.
+   */
+  public EventStream withoutGaps() {
+    return new EventStream(calls, path, place, Gaps.REFUSED);
+  }
+
+  /** Returns the events of a page that was asked for from this version on. */
+  private List<Fields> checked(Fields page, long from) {
+    List<Fields> events = page.objects("events");
+    long oldest = events.isEmpty() ? page.number("version") + 1 : events.get(0).number("version");
+    if (from > 1 && oldest > from) gaps.onGap(path.get(), oldest);
+    return events;
   }
 
   private String pathInKeyspace(String feature) {
@@ -59,13 +84,24 @@ public final class EventStream {
    * event.
    */
   public CompletableFuture<Long> append(long expectedVersion, List<NewEvent> events) {
-    return append(
+    return append(expectedVersion, events, WriteOptions.NONE);
+  }
+
+  /**
+   * Does the same with options, such as an {@linkplain WriteOptions#idempotencyKey idempotency
+   * key}.
+   */
+  public CompletableFuture<Long> append(
+      long expectedVersion, List<NewEvent> events, WriteOptions options) {
+    Supplier<String> body =
         () ->
             body(
                 EXPECTED,
                 expectedVersion == ANY_VERSION ? "any" : (Object) expectedVersion,
-                events),
-        (alone, call) -> alone.ask(call, EventStream::versionIn));
+                events);
+    return options.isEmpty()
+        ? append(body, (alone, call) -> alone.ask(call, EventStream::versionIn))
+        : calls.ask(() -> options.addTo(events("POST", body.get())), EventStream::versionIn);
   }
 
   /** Appends in a bundle if it can, and else by {@code alone}. */
@@ -187,7 +223,7 @@ public final class EventStream {
                 .withParameter("from", Math.max(1, from))
                 .withParameter("limit", limit),
         response ->
-            Fields.of(response.body()).objects("events").stream()
+            checked(Fields.of(response.body()), from).stream()
                 .map(event -> event(event, "", calls.values()))
                 .toList());
   }
@@ -200,11 +236,16 @@ public final class EventStream {
                 .withParameter("from", Math.max(1, first))
                 .withParameter("limit", PAGE_EVENTS);
     return calls.publish(
-        () ->
-            calls.pages(
-                () -> page.apply(from),
-                "events",
-                read -> Optional.of(read.number("next")).filter(next -> next > 0).map(page::apply)),
+        () -> {
+          AtomicLong wanted = new AtomicLong(from);
+          return calls.pages(
+              () -> page.apply(from),
+              "events",
+              read -> {
+                checked(read, wanted.getAndSet(read.number("next")));
+                return Optional.of(read.number("next")).filter(next -> next > 0).map(page::apply);
+              });
+        },
         event -> event(event, "", calls.values()));
   }
 
@@ -212,10 +253,12 @@ public final class EventStream {
   public Flow.Publisher<StoredEvent> subscribe(long from) {
     return calls.publish(
         () ->
-            calls.feed(
-                path.get() + "/subscribe",
-                Optional.of(Long.toString(Math.max(1, from))),
-                Set.of("event")),
+            calls
+                .feed(
+                    path.get() + "/subscribe",
+                    Optional.of(Long.toString(Math.max(1, from))),
+                    Set.of("event"))
+                .noticing(gaps, from <= 1),
         event -> event(Fields.of(event.data()), event.id(), calls.values()));
   }
 

@@ -71,6 +71,13 @@ public interface FolkmootClient extends AutoCloseable {
    */
   CompletableFuture<JsonNode> call(String method, String path, String json);
 
+  /** Does the same with options, such as the idempotency key of a batch or of a saga. */
+  default CompletableFuture<JsonNode> call(
+      String method, String path, String json, WriteOptions options) {
+    return CompletableFuture.failedFuture(
+        new UnsupportedOperationException("this client takes no options for a call"));
+  }
+
   /**
    * Returns a view that carries a session token from call to call, and so runs one call at a time.
    * Closing it does nothing.

@@ -110,7 +110,8 @@ public final class KeyspaceClient {
 
   /** Sets a key. If a condition does not hold, it fails with {@code precondition_failed}. */
   public CompletableFuture<Long> put(String key, Object value, WriteOptions options) {
-    return callsFor(options.fitInBundle())
+    return calls
+        .bundlingIf(options.fitInBundle())
         .bundled(
             name,
             () ->
@@ -128,10 +129,6 @@ public final class KeyspaceClient {
                         KeyspaceClient::version)));
   }
 
-  private Calls callsFor(boolean fitsInBundle) {
-    return fitsInBundle ? calls : new Calls(calls.cluster(), calls.runner(), calls.values());
-  }
-
   static long version(Response written) {
     String tag = written.header("ETag");
     return tag.isEmpty()
@@ -145,7 +142,8 @@ public final class KeyspaceClient {
   }
 
   public CompletableFuture<Boolean> delete(String key, WriteOptions options) {
-    return callsFor(options.fitInBundle() && options.ttlMillis() == 0)
+    return calls
+        .bundlingIf(options.fitInBundle() && options.ttlMillis() == 0)
         .bundled(
             name,
             () ->
@@ -161,26 +159,47 @@ public final class KeyspaceClient {
 
   /** Adds to a whole number, which begins at 0, and returns the sum. */
   public CompletableFuture<Long> increment(String key, long by) {
-    return calls.bundled(
-        name,
-        () ->
-            new Bundle.Item(
-                Bundle.Verb.INCREMENT, key, Bundle.Item.NO_VALUE, Bundle.Item.ALWAYS, by),
-        new BundledCall.Form<>(
-            Bundle.Result::number,
-            (alone, item) ->
-                alone.ask(
-                    () -> ofKey("POST", key, "/increment", "{\"by\":" + by + "}"),
-                    response -> Fields.of(response.body()).requiredNumber("value"))));
+    return increment(key, by, WriteOptions.NONE);
+  }
+
+  /**
+   * Does the same with options, such as an {@linkplain WriteOptions#idempotencyKey idempotency
+   * key}.
+   */
+  public CompletableFuture<Long> increment(String key, long by, WriteOptions options) {
+    return calls
+        .bundlingIf(options.isEmpty())
+        .bundled(
+            name,
+            () ->
+                new Bundle.Item(
+                    Bundle.Verb.INCREMENT, key, Bundle.Item.NO_VALUE, Bundle.Item.ALWAYS, by),
+            new BundledCall.Form<>(
+                Bundle.Result::number,
+                (alone, item) ->
+                    alone.ask(
+                        () ->
+                            options.addTo(ofKey("POST", key, "/increment", "{\"by\":" + by + "}")),
+                        response -> Fields.of(response.body()).requiredNumber("value"))));
   }
 
   /** Runs a transaction. In a Raft keyspace its keys may be in any partitions. */
   public CompletableFuture<TxnResult> transact(Txn txn) {
+    return transact(txn, WriteOptions.NONE);
+  }
+
+  /**
+   * Does the same with options, such as an {@linkplain WriteOptions#idempotencyKey idempotency
+   * key}.
+   */
+  public CompletableFuture<TxnResult> transact(Txn txn, WriteOptions options) {
     // An idempotency key would make the nodes store all that it reads.
-    Repeat repeat = txn.mayWrite() ? Repeat.WITH_KEY : Repeat.READ;
+    Repeat repeat = txn.mayWrite() || options.hasIdempotencyKey() ? Repeat.WITH_KEY : Repeat.READ;
     return calls.ask(
         () ->
-            Call.of("POST", path() + "/txn", txn.body(calls.values()), place(txn.anyKey()))
+            options
+                .addTo(
+                    Call.of("POST", path() + "/txn", txn.body(calls.values()), place(txn.anyKey())))
                 .repeated(repeat),
         response -> new TxnResult(Fields.of(response.body()), calls.values()));
   }
@@ -255,6 +274,19 @@ public final class KeyspaceClient {
 
   public <T> Flow.Publisher<Change<T>> watch(String prefix, TypeReference<T> type, String afterId) {
     return watch(prefix, ValueType.of(type), Optional.of(afterId));
+  }
+
+  /**
+   * Does the same as {@link #watch(String, Class)}, and also reports the deletions of CRDT keys.
+   */
+  public <T> Flow.Publisher<Change<T>> watchWithDeletions(String prefix, Class<T> type) {
+    return calls.publish(
+        () ->
+            calls.feed(
+                path() + "/watch?deletions=true&prefix=" + Text.escaped(prefix),
+                Optional.empty(),
+                CHANGES),
+        event -> change(event, ValueType.of(type)));
   }
 
   private <T> Flow.Publisher<Change<T>> watch(
@@ -336,7 +368,8 @@ public final class KeyspaceClient {
             calls
                 .feed(
                     filter.addTo(path() + "/streams/subscribe"), Optional.empty(), Set.of("event"))
-                .after(Long.toString(afterPosition)),
+                .after(Long.toString(afterPosition))
+                .noticing(afterPosition == 0 ? Gaps.IGNORED : filter.gaps(), false),
         event -> EventStream.event(Fields.of(event.data()), event.id(), calls.values()));
   }
 

@@ -78,9 +78,17 @@ public final class WriteOptions {
     return both;
   }
 
+  boolean isEmpty() {
+    return headers.isEmpty() && parameters.isEmpty();
+  }
+
+  boolean hasIdempotencyKey() {
+    return headers.containsKey(RetryRule.KEY_HEADER);
+  }
+
   /** Tells whether a call of a bundle can have these options. A node refuses numbers below 1. */
   boolean fitInBundle() {
-    if (headers.isEmpty() && parameters.isEmpty()) return true;
+    if (isEmpty()) return true;
     boolean hasCondition = condition() != Bundle.Item.ALWAYS;
     return headers.size() == (hasCondition ? 1 : 0)
         && parameters.size() == (ttlMillis() > 0 ? 1 : 0);

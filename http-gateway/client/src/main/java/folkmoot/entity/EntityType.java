@@ -5,11 +5,14 @@ import com.fasterxml.jackson.databind.Module;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -50,6 +53,17 @@ public final class EntityType<C, S, R> {
   private record Policies(
       int compatibleWith, int retiredBelow, Optional<Duration> keep, Predicate<String> parks) {}
 
+  /**
+   * Says what the type does about work that it would drop or get wrong.
+   *
+   * @param leftOutSteps the versions whose migrations it lacks on purpose
+   */
+  private record Care(
+      boolean isStrict,
+      Set<String> expected,
+      Set<Integer> leftOutSteps,
+      boolean hasKeysFromCommands) {}
+
   /** Each index is written with each state. */
   private static final int MAX_INDEXES = 4;
 
@@ -57,6 +71,7 @@ public final class EntityType<C, S, R> {
   private final Options<S> options;
   private final Migrations migrations;
   private final Policies policies;
+  private final Care care;
 
   /** It is kept, since each instance of a type with modules or aliases gets mappers of its own. */
   private volatile EntityType<C, S, R> afterIndex;
@@ -65,7 +80,9 @@ public final class EntityType<C, S, R> {
       Definition<C, S, R> definition,
       Migrations migrations,
       Options<S> options,
-      Policies policies) {
+      Policies policies,
+      Care care) {
+    this.care = care;
     this.definition = definition;
     this.options = options;
     this.migrations = migrations;
@@ -73,11 +90,15 @@ public final class EntityType<C, S, R> {
   }
 
   private EntityType<C, S, R> with(Migrations otherSteps, Options<S> otherOptions) {
-    return new EntityType<>(definition, otherSteps, otherOptions, policies);
+    return new EntityType<>(definition, otherSteps, otherOptions, policies, care);
   }
 
   private EntityType<C, S, R> with(Policies other) {
-    return new EntityType<>(definition, migrations, options, other);
+    return new EntityType<>(definition, migrations, options, other, care);
+  }
+
+  private EntityType<C, S, R> with(Care other) {
+    return new EntityType<>(definition, migrations, options, policies, other);
   }
 
   /**
@@ -111,7 +132,8 @@ public final class EntityType<C, S, R> {
         Migrations.NONE,
         new Options<S>(
             Collections.emptySortedMap(), List.of(), Collections.emptySortedMap(), List.of()),
-        new Policies(0, 0, Optional.empty(), reason -> false));
+        new Policies(0, 0, Optional.empty(), reason -> false),
+        new Care(false, Set.of(), Set.of(), false));
   }
 
   private static <C> void collect(
@@ -273,8 +295,7 @@ public final class EntityType<C, S, R> {
 
   /**
    * Returns this type so that it parks a message of {@link EntityContext#send} that it rejects for
-   * such a reason. Otherwise the message is logged and dropped. Timers, asks and answers are never
-   * parked for a rejection.
+   * such a reason. {@link #strict} does that for all reasons, and also for timers and answers.
    */
   public EntityType<C, S, R> parkRejected(Predicate<String> reason) {
     Objects.requireNonNull(reason, "reason");
@@ -284,6 +305,75 @@ public final class EntityType<C, S, R> {
 
   public boolean parksRejected(String reason) {
     return policies.parks().test(reason);
+  }
+
+  /**
+   * Returns this type so that it stops where it would otherwise go on and raise an alert. It parks
+   * the messages, timers and answers that it rejects, and the answers to an entity that was deleted
+   * meanwhile. It refuses a state whose migration is missing, or loses a field. It parks nothing
+   * that may belong to an erased entity.
+   */
+  public EntityType<C, S, R> strict() {
+    return with(new Care(true, care.expected(), care.leftOutSteps(), care.hasKeysFromCommands()));
+  }
+
+  public boolean isStrict() {
+    return care.isStrict();
+  }
+
+  /**
+   * Returns this type with reasons for which its messages, timers and answers raise no alert, and
+   * are not parked by {@link #strict}. Besides those of its handler there are {@code
+   * entity_deleted}, {@code entity_erased} and {@code answer_too_late}.
+   */
+  public EntityType<C, S, R> expect(String... reasons) {
+    Set<String> all = new HashSet<>(care.expected());
+    all.addAll(List.of(reasons));
+    return with(
+        new Care(
+            care.isStrict(), Set.copyOf(all), care.leftOutSteps(), care.hasKeysFromCommands()));
+  }
+
+  public boolean expects(String reason) {
+    return care.expected().contains(reason);
+  }
+
+  /**
+   * Returns this type with the promise that it reads older states rightly without the migration
+   * that earlier code had to this version: that step was undone, or is now a part of another one.
+   */
+  public EntityType<C, S, R> withoutMigrationTo(int version) {
+    require(version >= 2, "can leave out the migration to version 2 or more, not " + version);
+    Set<Integer> all = new HashSet<>(care.leftOutSteps());
+    all.add(version);
+    return with(
+        new Care(care.isStrict(), care.expected(), Set.copyOf(all), care.hasKeysFromCommands()));
+  }
+
+  /** Returns the versions to which it has a migration. */
+  public SortedSet<Integer> migrationVersions() {
+    return migrations.targets();
+  }
+
+  /** Tells whether it has neither the migration to a version, nor has left that out on purpose. */
+  public boolean lacksMigrationTo(int version) {
+    return version <= version()
+        && !migrations.covers(version)
+        && !care.leftOutSteps().contains(version);
+  }
+
+  /**
+   * Returns this type so that the idempotency keys of its calls and activities follow from that of
+   * the command which has caused them. If a restore has lost a command, and its caller sends it
+   * again with its key, a provider then sees the first key. Callers must never use a key for a
+   * second command to the same entity, even years later: the provider may drop that work.
+   */
+  public EntityType<C, S, R> keysFromCommands() {
+    return with(new Care(care.isStrict(), care.expected(), care.leftOutSteps(), true));
+  }
+
+  public boolean hasKeysFromCommands() {
+    return care.hasKeysFromCommands();
   }
 
   /**
@@ -314,7 +404,7 @@ public final class EntityType<C, S, R> {
 
   /**
    * Returns this type with an index, by which {@link folkmoot.client.KeyspaceClient#find} finds
-   * entities. A new index needs a higher version, and one whose values change needs a new name.
+   * entities. A new index needs a higher version, and so does one whose values change.
    *
    * @param name 1 to 64 letters, digits or {@code -}
    * @param value gives at most 128 bytes of text for a state, or null to leave it out

@@ -1,10 +1,13 @@
 package folkmoot.entity;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Collections;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.OptionalInt;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BiFunction;
 
 /** Holds the version of a type and the steps that lead to it. It is immutable. */
@@ -111,6 +114,16 @@ final class Migrations {
     return isSingle()
         ? new TreeMap<>(Map.of(version(), steps.firstEntry().getValue()))
         : steps.subMap(1, true, version(), true);
+  }
+
+  SortedSet<Integer> targets() {
+    return Collections.unmodifiableSortedSet(
+        new TreeSet<>(steps.subMap(1, false, version(), true).keySet()));
+  }
+
+  /** Tells whether a step leads to this version, or a single function stands for all steps. */
+  boolean covers(int version) {
+    return isSingle() || steps.containsKey(version);
   }
 
   int lastVersion() {

@@ -129,6 +129,26 @@ final class Routes {
     body.requireArrived();
     if (request.writes() && (body instanceof Body.Calls || request.idempotencyKey().isPresent()))
       gate.preferToSave(Format.GRADUAL_EXPIRY, BYTES_OF_A_KEY);
+    return storesKeyOfCaller(request)
+        ? gate.preferBriefly(
+            Format.KEYS_OF_CALLERS, request, passed -> serveWithStamp(passed, body))
+        : serveWithStamp(request, body);
+  }
+
+  /** Entities and sagas keep their keys apart from those of the partition, and for their time. */
+  private static boolean storesKeyOfCaller(RequestInfo request) {
+    return request.writes()
+        && Idempotency.isOfCaller(request)
+        && !request.route().has(Route.Trait.BUNDLE)
+        && switch (request.route().subject()) {
+          case KEYS, STREAMS -> true;
+          case SERVICES -> request.route() != Route.SAGAS;
+          case ENTITIES, BULK, SYSTEM -> false;
+        };
+  }
+
+  private CompletionStage<HttpResponse> serveWithStamp(RequestInfo request, Body body)
+      throws BadRequest {
     return hasStamp(request, body) || isTracedCommand(request)
         ? gate.preferBriefly(Format.STAMPS, request, passed -> serveWithAge(passed, body))
         : serveWithAge(request, body);

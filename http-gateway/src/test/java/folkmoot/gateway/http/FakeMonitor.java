@@ -168,7 +168,8 @@ final class FakeMonitor implements Consumer<MonitorRequest> {
             Optional.of(
                 new NodeReport.Archive(Optional.of(5L), Optional.of("/mnt/a is full"), false)),
             Optional.of(NodeReport.Health.WELL),
-            Optional.of(new TreeMap<>())),
+            Optional.of(new TreeMap<>()),
+            Optional.empty()),
         new NodeReport.Links(
             new TreeSet<>(),
             new TreeSet<>(),

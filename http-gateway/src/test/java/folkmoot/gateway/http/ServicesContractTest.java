@@ -158,7 +158,8 @@ class ServicesContractTest {
     store(
         SagaStore.SAGAS + id,
         SagaCodec.encode(
-            new Saga(header, Saga.State.STUCK, 0, 1, "pay", "400", "cancelled", List.of())));
+            new Saga(
+                header, Saga.State.STUCK, 0, 1, "pay", "400", "cancelled", List.of(), List.of())));
     probe(200, "GET /v1/sagas", "", "");
     for (int status : List.of(200, 409, 404))
       probe(

@@ -179,7 +179,7 @@ final class WatchRegistry {
         key,
         types -> {
           if (isThere(watcher)) texts.listen(watcher.group(), key);
-          then.accept(types);
+          then.accept(types.isEmpty() && watcher.isPresent() ? MergedKey.DELETED : types);
         });
   }
 

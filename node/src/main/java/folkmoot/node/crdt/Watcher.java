@@ -75,6 +75,11 @@ final class Watcher implements PageReader.Keys {
     return begun.prefix();
   }
 
+  /** Tells whether it has been told all that was there at its beginning. */
+  boolean isPresent() {
+    return present;
+  }
+
   int batchBytes() {
     return begun.batchBytes();
   }

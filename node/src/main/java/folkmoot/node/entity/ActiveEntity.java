@@ -18,6 +18,7 @@ import folkmoot.protocol.entity.IndexRule;
 import folkmoot.protocol.entity.Input;
 import folkmoot.protocol.entity.Receipt;
 import folkmoot.protocol.entity.Repairs;
+import folkmoot.protocol.entity.StepList;
 import folkmoot.protocol.entity.Stored;
 import folkmoot.protocol.entity.StoredEntity;
 import folkmoot.protocol.entity.Turn;
@@ -26,9 +27,11 @@ import folkmoot.protocol.entity.TurnRule;
 import folkmoot.protocol.once.Digest;
 import folkmoot.protocol.token.Point;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
@@ -200,12 +203,23 @@ final class ActiveEntity {
                           + entity.type()
                           + " above "
                           + host.code().version())));
+    } else if (take.task() == Task.RUN && host.lacksSteps(group, stored.get())) {
+      node.store()
+          .read(
+              group,
+              List.of(StepList.key(entity.type())),
+              inActor(reply -> whenRead(reply, this::onSteps)));
     } else if (take.task() == Task.RUN) {
       run(keyspace.get(), stored.get(), readable);
     } else {
       node.store()
           .read(group, List.of(attemptsKey()), inActor(reply -> whenRead(reply, this::onAttempts)));
     }
+  }
+
+  private void onSteps(List<EntityStore.Value> values) {
+    node.learnSteps(ofType, values.get(0), true);
+    take(take);
   }
 
   /** After a rollback, an operator may set or delete what no node can read any more. */
@@ -377,6 +391,7 @@ final class ActiveEntity {
     if (values.get(2).version() == 0) node.indexLists().remove(ofType);
     else node.indexLists().put(ofType, values.get(2));
     doubtful.ifPresent(turn -> host.announce(group, List.of(turn), turn.transaction(), List.of()));
+    doubtful.ifPresent(turn -> remarkIfTaken(turn, values));
     boolean isPaused = EntityKeys.isPaused(values.get(1).bytes());
     boolean isSuspended = values.get(3).version() != 0;
     if (isSuspended) node.suspended().add(group);
@@ -390,6 +405,20 @@ final class ActiveEntity {
       if (verdict.isPresent()) verdicts.put(index, verdict.get());
     }
     end(Optional.empty());
+  }
+
+  /**
+   * The answer to a commit is lost. If a stored command is gone, this host or another has taken it.
+   */
+  private void remarkIfTaken(Turn turn, List<EntityStore.Value> values) {
+    Set<String> waiting = new HashSet<>();
+    for (int index = 0; index < take.inputs().size(); index++)
+      if (take.inputs().get(index) instanceof Due due
+          && values.get(index + 4).version() == due.version()) waiting.add(due.key());
+    node.callLog()
+        .remark(
+            group,
+            turn.taken().stream().filter(taken -> !waiting.contains(taken.input().key())).toList());
   }
 
   private Optional<Verdict> verdict(Input input, EntityStore.Value value) {

@@ -2,9 +2,17 @@ package folkmoot.node.entity;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import folkmoot.node.health.Incidents;
 import folkmoot.node.time.Clock;
+import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.entity.Call;
+import folkmoot.protocol.entity.Effects;
+import folkmoot.protocol.entity.Message;
+import folkmoot.protocol.entity.Receipt;
+import folkmoot.protocol.entity.Remark;
 import folkmoot.protocol.entity.Turn;
+import folkmoot.protocol.monitor.AlertType;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -14,11 +22,13 @@ final class CallLog {
   private static final int LINES_PER_SECOND = 10;
 
   private final Clock clock;
+  private final Incidents incidents;
   private long second;
   private int lines;
   private long omitted;
 
-  CallLog(Clock clock) {
+  CallLog(Clock clock, Incidents incidents) {
+    this.incidents = incidents;
     this.clock = clock;
   }
 
@@ -29,16 +39,41 @@ final class CallLog {
         cause);
   }
 
-  /** Names the messages that a committed turn has rejected and dropped. */
-  void writeRejections(Turn turn) {
-    for (Turn.Taken taken : turn.taken())
-      if (taken.isRejectedMessage())
+  /** Tells the log and the alerts what committed commands have dropped, or have read in doubt. */
+  void remark(String group, List<Turn.Taken> commands) {
+    for (Turn.Taken taken : commands) {
+      Message message = taken.input().message();
+      Effects effects = taken.effects();
+      if (effects.status() == Receipt.REJECTED
+          && effects.json().length > 0
+          && (taken.isRejectedMessage() || isDropped(effects)))
         write(
-            "the entity "
-                + turn.entity()
-                + " has rejected the message "
-                + taken.input().message().command(),
-            new String(taken.effects().json(), UTF_8));
+            "the entity " + message.to() + " has rejected the message " + message.command(),
+            new String(effects.json(), UTF_8));
+      for (Remark remark : effects.remarks()) remark(Keyspace.nameOf(group), message, remark);
+    }
+  }
+
+  private static boolean isDropped(Effects effects) {
+    return effects.remarks().stream().anyMatch(remark -> remark.kind() == Remark.Kind.DROPPED);
+  }
+
+  private void remark(String keyspace, Message message, Remark remark) {
+    boolean isMigration = remark.kind() == Remark.Kind.MIGRATION;
+    if (isMigration)
+      write("the state of the entity " + message.to() + " may be wrong", remark.text());
+    else if (remark.equals(Remark.DELETED) || remark.equals(Remark.TOO_LATE))
+      write(
+          "the answer " + message.command() + " has missed the entity " + message.to(),
+          remark.text());
+    incidents.add(
+        isMigration ? AlertType.ENTITY_MIGRATION : AlertType.ENTITY_DROPPED,
+        keyspace,
+        message.to().type() + " in " + keyspace + " (" + inOneLine(remark.text()) + ")");
+  }
+
+  private static String inOneLine(String text) {
+    return EntityCode.brief(text).replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]+", " ");
   }
 
   private synchronized void write(String sentence, String cause) {
@@ -52,7 +87,7 @@ final class CallLog {
     LOG.warn(
         "{}: {}{}",
         sentence,
-        EntityCode.brief(cause).replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]+", " "),
+        inOneLine(cause),
         omitted == 0 ? "" : " (" + omitted + " lines about other calls were left out)");
     omitted = 0;
   }

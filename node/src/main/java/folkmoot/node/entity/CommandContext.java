@@ -14,6 +14,7 @@ import folkmoot.protocol.entity.CodeVersion;
 import folkmoot.protocol.entity.Effects;
 import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.entity.EntityLimits;
+import folkmoot.protocol.entity.Life;
 import folkmoot.protocol.entity.Message;
 import folkmoot.protocol.entity.Receipt;
 import folkmoot.protocol.entity.StoredEntity;
@@ -304,7 +305,15 @@ final class CommandContext<C> implements EntityContext<C> {
       CodeVersion code, byte[] state, SortedMap<String, String> indexValues, byte[] answer) {
     LimitExceeded.check(!erases, "A command that erases must return Effect.delete");
     return effects(
-        new StoredEntity(code, state, timers, indexValues, parkedTimers, activities, false),
+        new StoredEntity(
+            code,
+            state,
+            timers,
+            indexValues,
+            parkedTimers,
+            activities,
+            false,
+            state.length == 0 ? Life.NONE : invocation.stored().life()),
         answer);
   }
 
@@ -328,7 +337,8 @@ final class CommandContext<C> implements EntityContext<C> {
         Receipt.REPLIED,
         answer,
         "",
-        false);
+        false,
+        List.of());
   }
 
   private void requireRoom() {

@@ -4,6 +4,7 @@ import folkmoot.client.tracing.Tracing;
 import folkmoot.entity.ActivityWorker;
 import folkmoot.gateway.client.StoreClient;
 import folkmoot.gateway.outgoing.ParticipantClient;
+import folkmoot.node.health.Incidents;
 import folkmoot.node.time.Clock;
 import folkmoot.node.transport.Transport;
 import folkmoot.protocol.Format;
@@ -38,6 +39,7 @@ import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Semaphore;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -75,6 +77,7 @@ public final class Entities implements Consumer<ClientRequest> {
    *
    * @param maxCommands of clients that wait at the host of one type
    * @param presence a node that was not heard for so long hosts nothing
+   * @param mayDate false until the node has compared its clock
    */
   public record Dependencies(
       StoreClient client,
@@ -88,6 +91,8 @@ public final class Entities implements Consumer<ClientRequest> {
       Clock clock,
       RandomGenerator random,
       Heap heap,
+      BooleanSupplier mayDate,
+      Incidents incidents,
       Meters meters) {}
 
   private static final int MOST_REPORTED = 4;
@@ -107,6 +112,7 @@ public final class Entities implements Consumer<ClientRequest> {
             parts.clock(),
             parts.presence(),
             parts.isSpare(),
+            parts.mayDate(),
             setup.rules().rollout());
     node =
         new EntityNode(
@@ -114,14 +120,20 @@ public final class Entities implements Consumer<ClientRequest> {
             new EntityStore(parts.client()),
             table,
             FormatGate.startAll(
-                parts, Format.ASK_AND_INDEX, Format.ACTIVITIES, Format.ENTITY_CONTROLS),
+                parts,
+                Format.ASK_AND_INDEX,
+                Format.ACTIVITIES,
+                Format.ENTITY_CONTROLS,
+                Format.ENTITY_LIVES,
+                Format.RECORDED_MIGRATIONS),
             new CallTargets(setup, parts, table.late()),
-            new CallLog(parts.clock()),
+            new CallLog(parts.clock(), parts.incidents()),
             parts.clock(),
             new Random(parts.random().nextLong()),
             parts.meters(),
             new ConcurrentSkipListMap<>(),
             new ConcurrentSkipListMap<>(),
+            new ConcurrentHashMap<>(),
             new ConcurrentHashMap<>(),
             new ConcurrentHashMap<>(),
             new ConcurrentHashMap<>(),

@@ -20,10 +20,13 @@ import folkmoot.protocol.entity.Effects;
 import folkmoot.protocol.entity.EntityLimits;
 import folkmoot.protocol.entity.EntityRefusals;
 import folkmoot.protocol.entity.EntityRules;
+import folkmoot.protocol.entity.Lives;
 import folkmoot.protocol.entity.Message;
 import folkmoot.protocol.entity.OfferedCode;
 import folkmoot.protocol.entity.Receipt;
+import folkmoot.protocol.entity.Remark;
 import folkmoot.protocol.entity.Repairs;
+import folkmoot.protocol.entity.StepList;
 import folkmoot.protocol.entity.StoredEntity;
 import folkmoot.protocol.entity.StoredEvent;
 import folkmoot.protocol.membership.TypeDetails;
@@ -51,6 +54,10 @@ public final class EntityCode<C, S, R> {
 
   /** The status of a command that must wait for newer code. Nothing of it is committed. */
   static final int WAITS = 503;
+
+  /** The error of an answer that a strict type has parked. */
+  static final String EARLIER_LIFE =
+      "The entity was deleted after its request. A retry gives the answer to the one that has its id now";
 
   private static final Logger LOG = LoggerFactory.getLogger(EntityCode.class);
   private static final int ERROR_CHARS = 300;
@@ -94,12 +101,16 @@ public final class EntityCode<C, S, R> {
    * @param keyspaceOfNonces is present if the nonces follow from the command
    * @param isPlainMessage true if nobody would learn of a rejection
    * @param hasCompatibleNewer true if a client may have sent the fields of such code
+   * @param notesLife true if the format allows requests to name the life of their entity
+   * @param steps the migrations that the partition has recorded
    */
   public record Options(
       EntityRules rules,
       Optional<String> keyspaceOfNonces,
       boolean isPlainMessage,
-      boolean hasCompatibleNewer) {}
+      boolean hasCompatibleNewer,
+      boolean notesLife,
+      StepList steps) {}
 
   private final EntityType<C, S, R> type;
   private final OfferedCode offered;
@@ -199,14 +210,38 @@ public final class EntityCode<C, S, R> {
   /** Runs a command. Whatever the user's code throws is a failure of that command. */
   public Effects run(Invocation invocation) {
     Message message = invocation.message();
+    StoredEntity stored = invocation.stored();
+    if (stored.isErased()
+        || !Lives.isOfEarlierLife(message, stored)
+        || type.expects(Remark.DELETED.text())) return runInThisLife(invocation);
+    if (!type.isStrict()) return runInThisLife(invocation).remarking(List.of(Remark.DELETED));
+    // A parked answer could keep the data of an entity that was erased.
+    return message.life().orElseThrow().outlastsErasure()
+        ? Effects.none(stored, Receipt.REJECTED, new byte[0], "").remarking(List.of(Remark.DELETED))
+        : failure(stored, EARLIER_LIFE);
+  }
+
+  /** Returns the remark for a rejection, unless somebody is told of it or the type expects it. */
+  private List<Remark> dropped(Message rejected, String reason) {
+    boolean isHeard =
+        rejected.version() == Message.FROM_CLIENT
+            || rejected.attached(Attachment.Question.class).isPresent();
+    return isHeard || type.expects(reason)
+        ? List.of()
+        : List.of(new Remark(Remark.Kind.DROPPED, reason));
+  }
+
+  private Effects runInThisLife(Invocation invocation) {
+    Message message = invocation.message();
     // An activity without result commands has ended.
     if (message.command().isEmpty())
       return Effects.none(invocation.stored(), Receipt.REPLIED, new byte[0], "");
     if (invocation.options().rules().turn().rejectsAll(invocation.stored()))
       return answering(
-          invocation,
-          Effects.none(invocation.stored(), Receipt.REJECTED, ERASED.body(), ""),
-          ERASED);
+              invocation,
+              Effects.none(invocation.stored(), Receipt.REJECTED, ERASED.body(), ""),
+              ERASED)
+          .remarking(dropped(message, EntityRefusals.ERASED));
     if (message.attachment().orElse(null) instanceof Attachment.FailedActivity failed)
       return failure(invocation.stored(), failed.error());
     CommandContext<C> context = new CommandContext<>(type, invocation);
@@ -225,7 +260,8 @@ public final class EntityCode<C, S, R> {
             ? Effects.none(invocation.stored(), INVALID, new byte[0], error)
             : failure(invocation.stored(), error);
       }
-      return handle(invocation, context, command);
+      Effects effects = handle(invocation, context, command);
+      return invocation.options().notesLife() ? Lives.noted(invocation.stored(), effects) : effects;
     } catch (NeedsNewerCode needed) {
       return Effects.none(invocation.stored(), WAITS, new byte[0], brief(needed.getMessage()));
     } catch (Throwable failed) {
@@ -271,8 +307,12 @@ public final class EntityCode<C, S, R> {
       byte[] json = states.write(given.state(), given, invocation.options().rules().rollout());
       if (type.eventRetention().isPresent() && !states.isSame(stored, hasHadIndex, json))
         context.addEvent(StoredEvent.Kind.REPAIRED, "set");
-      return context.accepted(
-          given.code(), json, states.indexValues(given.state(), invocation.indexes()), done);
+      int version = Repairs.stateVersionOf(command).orElse(type.version());
+      return context
+          .accepted(
+              given.code(), json, states.indexValues(given.state(), invocation.indexes()), done)
+          .remarking(states.missingStep(version, invocation.options().steps()))
+          .remarking(given.doubts());
     } catch (JsonProcessingException | LimitExceeded | StackOverflowError unfit) {
       String error = brief("The state does not fit " + type + ": " + describe(unfit));
       return Effects.none(invocation.stored(), INVALID, new byte[0], error);
@@ -313,8 +353,24 @@ public final class EntityCode<C, S, R> {
 
   private Effects handle(Invocation invocation, CommandContext<C> context, C command)
       throws IOException {
-    StateCodec.Read<S> before = states.read(invocation.stored(), invocation.listed().isPresent());
+    StoredEntity stored = invocation.stored();
+    List<Remark> missing =
+        stored.hasState()
+            ? states.missingStep(stored.version(), invocation.options().steps())
+            : List.of();
+    StateCodec.Read<S> before = states.read(stored, invocation.listed().isPresent());
     Effect<S, R> effect = type.handler().handle(context, before.state(), command);
+    return effectsOf(effect, invocation, context, before)
+        .remarking(missing)
+        .remarking(before.doubts());
+  }
+
+  private Effects effectsOf(
+      Effect<S, R> effect,
+      Invocation invocation,
+      CommandContext<C> context,
+      StateCodec.Read<S> before)
+      throws IOException {
     if (effect instanceof Effect.Persist<S, R> persist) {
       byte[] json = states.write(persist.state(), before, invocation.options().rules().rollout());
       SortedMap<String, String> values = states.indexValues(persist.state(), invocation.indexes());
@@ -364,7 +420,9 @@ public final class EntityCode<C, S, R> {
   }
 
   private Effects rejected(Invocation invocation, Effect.Reject<?, ?> reject) {
-    if (invocation.options().isPlainMessage() && type.parksRejected(reject.reason()))
+    List<Remark> dropped = dropped(invocation.message(), reject.reason());
+    if ((type.isStrict() && !dropped.isEmpty())
+        || (invocation.options().isPlainMessage() && type.parksRejected(reject.reason())))
       return failure(
           invocation.stored(),
           "The message was rejected: " + reject.reason() + ": " + reject.text());
@@ -374,7 +432,7 @@ public final class EntityCode<C, S, R> {
         json.length <= EntityLimits.MESSAGE_BYTES, "The rejection has more than 32 KiB as JSON");
     return answering(
         invocation,
-        Effects.none(invocation.stored(), Receipt.REJECTED, json, ""),
+        Effects.none(invocation.stored(), Receipt.REJECTED, json, "").remarking(dropped),
         new Attachment.Outcome(
             Attachment.Outcome.Kind.REJECTED, Receipt.REJECTED, reject.reason(), "", json));
   }

@@ -9,6 +9,8 @@ import folkmoot.protocol.entity.Effects;
 import folkmoot.protocol.entity.EntityFormat;
 import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.entity.OfferedCode;
+import folkmoot.protocol.entity.StepList;
+import folkmoot.protocol.entity.Stored;
 import folkmoot.protocol.heap.Heap;
 import folkmoot.protocol.membership.TypeDetails;
 import folkmoot.protocol.metrics.Meters;
@@ -30,6 +32,7 @@ import org.apache.pekko.actor.typed.ChildFailed;
  * @param full the streams that have reached their limit, by group; {@link Backlogs} writes it
  * @param queues the commands that wait, by group; {@link Outboxes} writes it
  * @param indexLists as they were last read; none for one that is absent
+ * @param steps the recorded migrations as they were last read; none until then
  * @param unindexed why an index is not finished; {@link IndexBuilder} writes it
  * @param unsent why calls cannot be sent; {@link CallSender} writes it
  * @param lagging the consumer that keeps old events; {@link EventExpiry} writes it
@@ -50,6 +53,7 @@ record EntityNode(
     Map<String, SortedSet<String>> full,
     Map<String, List<QueueSurvey.Queue>> queues,
     Map<TypeInGroup, EntityStore.Value> indexLists,
+    Map<TypeInGroup, StepList> steps,
     Map<TypeInGroup, String> unindexed,
     Map<TypeInGroup, String> unsent,
     Map<TypeInGroup, String> lagging,
@@ -87,6 +91,17 @@ record EntityNode(
         : new OfferedCode(
             offered.version(),
             Optional.of(new TypeDetails(offered.lastMigrated(), offered.indexes())));
+  }
+
+  /**
+   * Notes the migrations that a partition has recorded, and returns them. They only grow, so an old
+   * read may add to what is known, but cannot stand for the first.
+   */
+  StepList learnSteps(TypeInGroup subject, EntityStore.Value stored, boolean isFresh) {
+    StepList read = Stored.read(() -> StepList.decode(stored.bytes())).orElse(StepList.NONE);
+    if (isFresh) steps.putIfAbsent(subject, read);
+    steps.computeIfPresent(subject, (any, known) -> known.with(read.versions()));
+    return read;
   }
 
   /** Returns the keyspace of a group, unless it was dropped. */

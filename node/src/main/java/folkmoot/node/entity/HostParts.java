@@ -1,11 +1,14 @@
 package folkmoot.node.entity;
 
+import folkmoot.protocol.Format;
 import folkmoot.protocol.data.StepResult;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.data.Transaction.Step;
 import folkmoot.protocol.entity.Asked;
 import folkmoot.protocol.entity.Effects;
 import folkmoot.protocol.entity.Input;
+import folkmoot.protocol.entity.Lives;
+import folkmoot.protocol.entity.StepList;
 import folkmoot.protocol.entity.Stored;
 import folkmoot.protocol.entity.StoredEntity;
 import folkmoot.protocol.entity.Turn;
@@ -37,8 +40,25 @@ record HostParts(
         .filter(record -> record.code().compatibleWith() <= code.version());
   }
 
+  /**
+   * Tells whether a state is of older code, and the migrations of its partition are not read yet.
+   */
+  boolean lacksSteps(String group, StoredEntity stored) {
+    return stored.hasState()
+        && stored.version() < code.version()
+        && !node.steps().containsKey(new EntityNode.TypeInGroup(group, code.name()));
+  }
+
+  /** Tells whether a command must run again when the catalog has been asked to allow lives. */
+  boolean awaitsLives(StoredEntity before, Effects effects) {
+    if (!Lives.awaitsAnswer(before, effects) || Lives.isNoted(effects)) return false;
+    FormatGate gate = node.gate(Format.ENTITY_LIVES);
+    return gate.isInUse() || gate.obstacle().isEmpty();
+  }
+
   /** Runs one command on a worker. */
   HandlerRun run(
+      String group,
       StoredEntity stored,
       Input input,
       long seed,
@@ -49,11 +69,16 @@ record HostParts(
             node.setup().rules(),
             keyspaceOfNonces,
             input.isPlainMessage(),
-            input instanceof Asked && node.hosts().hasCompatibleNewer(code.name(), code.version()));
+            input instanceof Asked && node.hosts().hasCompatibleNewer(code.name(), code.version()),
+            node.gate(Format.ENTITY_LIVES).isInUse(),
+            node.steps()
+                .getOrDefault(new EntityNode.TypeInGroup(group, code.name()), StepList.NONE));
     EntityCode.Invocation invocation =
         new EntityCode.Invocation(
             stored,
-            input.message(),
+            input instanceof Asked asked && keyspaceOfNonces.isPresent()
+                ? asked.asCause()
+                : input.message(),
             node.clock().wallMillis(),
             seed,
             node.targets().names(),

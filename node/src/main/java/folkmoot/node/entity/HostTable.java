@@ -22,6 +22,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -40,6 +41,7 @@ public final class HostTable {
   private final Clock clock;
   private final Duration presence;
   private final Predicate<String> isSpare;
+  private final BooleanSupplier mayDate;
   private final RolloutRule rollout;
   private final LateCode late = new LateCode();
   private final long startedNanos;
@@ -54,7 +56,9 @@ public final class HostTable {
       Clock clock,
       Duration presence,
       Predicate<String> isSpare,
+      BooleanSupplier mayDate,
       RolloutRule rollout) {
+    this.mayDate = mayDate;
     this.rollout = rollout;
     this.isSpare = isSpare;
     this.self = self;
@@ -318,7 +322,7 @@ public final class HostTable {
 
   /**
    * Returns the node that runs a type in a group. There is none while the members elect a leader
-   * that may be it.
+   * that may be it, or while this node would be it and has yet to compare its clock.
    */
   public Optional<String> host(String group, String type) {
     SortedSet<String> candidates = candidates(group, type);
@@ -329,7 +333,10 @@ public final class HostTable {
             && !mayLie(group)
             && members.contains(self)
             && members.contains(candidates.first());
-    return awaitsLeader ? Optional.empty() : Optional.of(HostRule.host(candidates, leader(group)));
+    return awaitsLeader
+        ? Optional.empty()
+        : Optional.of(HostRule.host(candidates, leader(group)))
+            .filter(host -> !host.equals(self) || mayDate.getAsBoolean());
   }
 
   /** Tells whether the strategy of a group expects nodes that lie. */

@@ -14,6 +14,7 @@ import folkmoot.protocol.entity.IndexKeys;
 import folkmoot.protocol.entity.IndexList;
 import folkmoot.protocol.entity.IndexRule;
 import folkmoot.protocol.entity.Stored;
+import folkmoot.protocol.entity.StoredEntity;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -86,6 +87,12 @@ final class IndexBuilder {
   private boolean hasTakenOff;
   private boolean holdsPage;
 
+  /** The version of the finished list whose first page this code has checked; 0 for none. */
+  private long checkedList;
+
+  /** Says how the values of that page differ from those of this code. */
+  private Optional<String> difference = Optional.empty();
+
   /** It is not tried again until it changes, since it may have cost a thread. */
   private Optional<IndexRun.Failure> failure = Optional.empty();
 
@@ -128,6 +135,7 @@ final class IndexBuilder {
     releasePage();
     node.unindexed().remove(subject);
     node.indexLists().remove(subject);
+    node.steps().remove(subject);
     return Behaviors.same();
   }
 
@@ -201,8 +209,10 @@ final class IndexBuilder {
             && list.needsWalk(walk.pausedVersion())
             && (mayRebuild || list.built().containsAll(list.names()));
     if (EntityKeys.isPaused(values.get(1).bytes()) || !(lists || walks)) {
-      node.unindexed().remove(subject);
-      rest();
+      boolean isFinished =
+          isOwn && !list.built().isEmpty() && !list.needsWalk(walk.pausedVersion());
+      if (isFinished && walk.listVersion() != checkedList) check(walk);
+      else restWith(difference.filter(any -> isFinished));
     } else if (!isFresh) look(true);
     else if (!lists)
       scan(
@@ -215,6 +225,53 @@ final class IndexBuilder {
       write(
           IndexRule.replace(code.name(), walk.listVersion(), list.with(node.listed(code), wanted)),
           () -> look(true));
+  }
+
+  private void restWith(Optional<String> finding) {
+    if (finding.isPresent()) node.unindexed().put(subject, finding.get());
+    else node.unindexed().remove(subject);
+    rest();
+  }
+
+  /**
+   * The function of an index may have changed without the version. One page is a sample of that.
+   */
+  private void check(Walk walk) {
+    readPage(
+        Optional.empty(),
+        () -> check(walk),
+        page -> {
+          List<ScanRange.Item> records =
+              page.items().stream().filter(this::isOfThisCodeOrOlder).toList();
+          run(walk, records, result -> onChecked(walk, result));
+        });
+  }
+
+  private boolean isOfThisCodeOrOlder(ScanRange.Item record) {
+    return Stored.read(() -> StoredEntity.decode(record.value()))
+        .filter(stored -> stored.version() <= code.version())
+        .isPresent();
+  }
+
+  private void onChecked(Walk walk, IndexRun.Result result) {
+    checkedList = walk.listVersion();
+    difference =
+        result.changes().isEmpty()
+            ? Optional.empty()
+            : Optional.of(
+                code.name()
+                    + " in "
+                    + Keyspace.nameOf(group)
+                    + " (its code gives other values than are stored: raise its version)");
+    difference.ifPresent(found -> context.getLog().warn("an index is out of date: {}", found));
+    restWith(difference);
+  }
+
+  private void run(Walk walk, List<ScanRange.Item> records, Consumer<IndexRun.Result> onRan) {
+    host.tell(
+        new EntityHost.Work(
+            new IndexRun(
+                node, code, group, walk.list().names(), walk.listVersion(), records, then(onRan))));
   }
 
   private void write(Transaction transaction, Runnable onSuccess) {
@@ -234,13 +291,17 @@ final class IndexBuilder {
   }
 
   private void scan(Walk walk, Optional<String> after) {
+    readPage(after, () -> scan(walk, after), page -> onPage(walk, page));
+  }
+
+  /** Runs {@code retry} later if the node holds too many pages. */
+  private void readPage(Optional<String> after, Runnable retry, Consumer<ClientReply.Page> onPage) {
     if (!isActive()) {
       rest();
       return;
     }
     holdsPage = node.walks().tryAcquire();
-    if (!holdsPage)
-      after(BETWEEN_PAGES.multipliedBy(1 + node.random().nextInt(10)), () -> scan(walk, after));
+    if (!holdsPage) after(BETWEEN_PAGES.multipliedBy(1 + node.random().nextInt(10)), retry);
     else
       node.store()
           .scan(
@@ -251,7 +312,7 @@ final class IndexBuilder {
                   node.setup().rules().walkPage(),
                   PAGE_BYTES),
               true,
-              then(page -> page.ifPresentOrElse(found -> onPage(walk, found), this::again)));
+              then(page -> page.ifPresentOrElse(onPage, this::again)));
   }
 
   private void releasePage() {
@@ -263,17 +324,7 @@ final class IndexBuilder {
     if (failure.filter(known -> page.items().contains(known.record())).isPresent()
         && !walk.list().names().isEmpty()) onFailure(failure.get());
     else if (page.items().isEmpty()) onPageDone(walk, page);
-    else
-      host.tell(
-          new EntityHost.Work(
-              new IndexRun(
-                  node,
-                  code,
-                  group,
-                  walk.list().names(),
-                  walk.listVersion(),
-                  page.items(),
-                  then(result -> onRan(walk, page, result)))));
+    else run(walk, page.items(), result -> onRan(walk, page, result));
   }
 
   private void onRan(Walk walk, ClientReply.Page page, IndexRun.Result result) {

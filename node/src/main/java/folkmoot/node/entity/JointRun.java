@@ -47,6 +47,7 @@ final class JointRun {
   private static final long WORTH_A_WORKER_NANOS = 100_000;
 
   private final HostParts host;
+  private final String group;
   private final JointTurnBuilder builder;
   private final List<AskedBundle> bundles;
   private final Optional<Set<String>> indexes;
@@ -63,6 +64,7 @@ final class JointRun {
 
   JointRun(
       HostParts host,
+      String group,
       JointTurnBuilder builder,
       List<AskedBundle> bundles,
       Optional<Set<String>> indexes,
@@ -70,6 +72,7 @@ final class JointRun {
       Consumer<Overrun> overruns,
       Consumer<JointTurnBuilder.Built> then) {
     this.host = host;
+    this.group = group;
     this.builder = builder;
     this.bundles = bundles;
     this.indexes = indexes;
@@ -108,7 +111,8 @@ final class JointRun {
           next.command().input(),
           () -> {
             latest =
-                host.run(stored, next.command().input(), next.seed(), indexes, Optional.empty());
+                host.run(
+                    group, stored, next.command().input(), next.seed(), indexes, Optional.empty());
             return latest.effects();
           });
     }
@@ -133,7 +137,7 @@ final class JointRun {
           host.code().isInternal(command.command()) || Repairs.isRepair(command.command())
               ? Optional.empty()
               : builder.present(command.to());
-      if (stored.isEmpty()) continue;
+      if (stored.isEmpty() || host.lacksSteps(group, stored.get())) continue;
       share.task = next;
       running.put(command.to(), command);
       return stored;
@@ -172,6 +176,7 @@ final class JointRun {
     boolean isLeftOut =
         effects.status() == EntityCode.INVALID
             || effects.status() == EntityCode.WAITS
+            || host.awaitsLives(share.latest.invocation().stored(), effects)
             || (!host.node().gateFor(effects).isInUse()
                 && EntityFormat.isNeeded(task.command().input(), effects));
     if (!isLeftOut) hasRoom &= builder.add(task.bundle(), task.command(), effects);

@@ -238,6 +238,7 @@ final class JointTurn {
     JointRun run =
         new JointRun(
             host,
+            take.group(),
             builder,
             bundles,
             list.namesIfStored(listed.version()),
@@ -281,6 +282,8 @@ final class JointTurn {
           : refuse("The turn has met too many conflicts");
     }
     if (ran.isPresent()) host.meters().committed(built.turns());
+    // Only migrations have remarks here, and they hold whether or not the turn was committed.
+    for (Turn turn : built.turns()) host.node().callLog().remark(take.group(), turn.taken());
     if (ran.isPresent()) spans.endCommitted(built.turns());
     else spans.endUnknown(built.turns());
     host.announce(

@@ -87,6 +87,7 @@ final class PartitionActors {
     for (EntityCode<?, ?, ?> code : types)
       builders.put(
           code.name(), watched(IndexBuilder.create(node, group, code, hosts.get(code.name()))));
+    recordSteps();
   }
 
   private void startCleanups() {
@@ -131,7 +132,12 @@ final class PartitionActors {
     expiries.values().forEach(expiry -> expiry.tell(Cleanup.Signal.POLL));
     for (EntityCode<?, ?, ?> code : types)
       if (!code.indexes().isEmpty()) builders.get(code.name()).tell(IndexBuilder.Signal.POLL);
+    recordSteps();
     return true;
+  }
+
+  private void recordSteps() {
+    for (EntityCode<?, ?, ?> code : types) new StepRecorder(node, group, code).poll();
   }
 
   private boolean mayHaveWork() {
@@ -150,6 +156,7 @@ final class PartitionActors {
     pollsLeft = LAST_POLLS;
     schedulers.values().forEach(scheduler -> scheduler.tell(EntityScheduler.Signal.HOST_CHANGED));
     builders.values().forEach(builder -> builder.tell(IndexBuilder.Signal.POLL));
+    recordSteps();
     expiries.values().forEach(expiry -> expiry.tell(Cleanup.Signal.POLL));
   }
 

@@ -8,10 +8,14 @@ import folkmoot.entity.json.TypeJson;
 import folkmoot.protocol.entity.CodeVersion;
 import folkmoot.protocol.entity.EntityLimits;
 import folkmoot.protocol.entity.IndexKeys;
+import folkmoot.protocol.entity.Remark;
 import folkmoot.protocol.entity.RolloutRule;
+import folkmoot.protocol.entity.StepList;
 import folkmoot.protocol.entity.StoredEntity;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -26,8 +30,9 @@ final class StateCodec<S> {
    *
    * @param code under which the next state is stored
    * @param newer has the unknown fields, if compatible newer code has written the state
+   * @param doubts about its migration
    */
-  record Read<S>(S state, CodeVersion code, Optional<NewerJson<S>> newer) {}
+  record Read<S>(S state, CodeVersion code, Optional<NewerJson<S>> newer, List<Remark> doubts) {}
 
   private final EntityType<?, S, ?> type;
   private volatile byte[] emptyState = new byte[0];
@@ -37,7 +42,7 @@ final class StateCodec<S> {
   }
 
   Read<S> read(StoredEntity stored, boolean hasHadIndex) throws IOException {
-    if (!isCompatibleNewer(stored)) return own(state(stored, hasHadIndex));
+    if (!isCompatibleNewer(stored)) return own(stored, hasHadIndex);
     try {
       return newer(stored.code(), stored.state());
     } catch (JsonProcessingException unfit) {
@@ -56,8 +61,7 @@ final class StateCodec<S> {
     int version = named.orElse(type.version());
     if (version == type.version())
       return own(TypeJson.of(type).readerOfClients().readValue(json, type.stateClass()));
-    if (version < type.version())
-      return own(TypeJson.state(hasHadIndex ? type.afterIndex() : type, version, json));
+    if (version < type.version()) return migrated(version, json, hasHadIndex);
     LimitExceeded.check(
         version == stored.version() && isCompatibleNewer(stored),
         "it cannot read a state of version " + version);
@@ -71,12 +75,46 @@ final class StateCodec<S> {
   }
 
   private Read<S> own(S state) {
-    return new Read<>(state, Requests.versionOf(type), Optional.empty());
+    return new Read<>(state, Requests.versionOf(type), Optional.empty(), List.of());
+  }
+
+  private Read<S> migrated(int version, byte[] json, boolean hasHadIndex) throws IOException {
+    List<Remark> doubts = new ArrayList<>();
+    S state =
+        TypeJson.state(
+            hasHadIndex ? type.afterIndex() : type,
+            version,
+            json,
+            doubt -> doubts.add(new Remark(Remark.Kind.MIGRATION, doubt)));
+    return new Read<>(state, Requests.versionOf(type), Optional.empty(), doubts);
+  }
+
+  /**
+   * Looks for a migration that earlier code had for the states of a version, and this code lacks.
+   *
+   * @throws LimitExceeded if there is one, and the type is strict
+   */
+  List<Remark> missingStep(int version, StepList recorded) {
+    Optional<String> doubt =
+        recorded.versions().stream()
+            .filter(step -> step > version && type.lacksMigrationTo(step))
+            .findFirst()
+            .map(
+                step ->
+                    "a state of version "
+                        + version
+                        + " needs the migration to version "
+                        + step
+                        + ", which earlier code had");
+    if (doubt.isPresent() && type.isStrict())
+      throw new LimitExceeded(
+          "In " + type + ", " + doubt.get() + ": add it, or declare withoutMigrationTo");
+    return doubt.map(text -> List.of(new Remark(Remark.Kind.MIGRATION, text))).orElse(List.of());
   }
 
   private Read<S> newer(CodeVersion code, byte[] json) throws IOException {
     NewerJson<S> newer = NewerJson.state(type, json);
-    return new Read<>(newer.value(), code, Optional.of(newer));
+    return new Read<>(newer.value(), code, Optional.of(newer), List.of());
   }
 
   /** Returns the JSON of the state that follows one which was read. */
@@ -108,11 +146,9 @@ final class StateCodec<S> {
     }
   }
 
-  private S state(StoredEntity stored, boolean hasHadIndex) throws IOException {
+  private Read<S> own(StoredEntity stored, boolean hasHadIndex) throws IOException {
     try {
-      if (stored.hasState())
-        return TypeJson.state(
-            hasHadIndex ? type.afterIndex() : type, stored.version(), stored.state());
+      if (stored.hasState()) return migrated(stored.version(), stored.state(), hasHadIndex);
     } catch (JsonProcessingException unfit) {
       LimitExceeded refusal =
           new LimitExceeded(
@@ -126,7 +162,7 @@ final class StateCodec<S> {
       throw refusal;
     }
     if (emptyState.length == 0) emptyState = encode(type.emptyState());
-    return TypeJson.state(type, type.version(), emptyState);
+    return own(TypeJson.state(type, type.version(), emptyState));
   }
 
   private byte[] encode(S state) {

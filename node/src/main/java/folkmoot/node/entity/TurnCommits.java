@@ -73,7 +73,7 @@ final class TurnCommits {
           if (hasSucceeded(reply)) {
             List<Turn> turns = commits.stream().map(Commit::turn).toList();
             host.meters().committed(turns);
-            turns.forEach(host.node().callLog()::writeRejections);
+            for (Turn turn : turns) host.node().callLog().remark(group, turn.taken());
             host.announce(group, turns, transaction, reply.value().orElseThrow().results());
           }
           then.accept(reply);

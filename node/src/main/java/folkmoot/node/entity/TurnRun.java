@@ -15,6 +15,7 @@ import folkmoot.protocol.entity.EntityRules;
 import folkmoot.protocol.entity.Input;
 import folkmoot.protocol.entity.Message;
 import folkmoot.protocol.entity.Receipt;
+import folkmoot.protocol.entity.Remark;
 import folkmoot.protocol.entity.Repairs;
 import folkmoot.protocol.entity.Stored;
 import folkmoot.protocol.entity.StoredEntity;
@@ -93,7 +94,8 @@ record TurnRun(
       StoredEntity stored = withoutTimerOf(input);
       FormatGate controls = host.node().gate(Format.ENTITY_CONTROLS);
       boolean derivesNonces = input instanceof Due && controls.isInUse();
-      Effects effects = effects(input, stored, seeds.nextLong(), derivesNonces);
+      Effects effects =
+          effects(input, stored, seeds.nextLong(), derivesNonces || takesKeyOf(input));
       if (effects.status() == EntityCode.WAITS) {
         if (builder.isEmpty())
           verdicts.put(index, new Verdict.Held(EntityRefusals.needsNewerCode(effects.error())));
@@ -108,11 +110,19 @@ record TurnRun(
         unasked = Optional.of(controls);
         break;
       }
+      if (host.awaitsLives(stored, effects)) {
+        added = Added.NO_FORMAT;
+        unasked = Optional.of(host.node().gate(Format.ENTITY_LIVES));
+        break;
+      }
       if (effects.status() == EntityCode.INVALID) {
         verdicts.put(index, new Verdict.Invalid(effects.error()));
         continue;
       }
       input = withPlainAnswer(input);
+      // A retry is the operator's decision that the present entity gets the answer.
+      if (effects.error().equals(EntityCode.EARLIER_LIFE) && input instanceof Due due)
+        input = due.with(due.message().in(Optional.empty()));
       FormatGate gate = host.node().gateFor(effects);
       Optional<FormatGate.Obstacle> obstacle = gate.obstacle();
       unasked = Optional.of(gate).filter(any -> obstacle.isEmpty());
@@ -153,6 +163,12 @@ record TurnRun(
                 : new Verdict.Held(known.reason()));
   }
 
+  private boolean takesKeyOf(Input input) {
+    return host.code().type().hasKeysFromCommands()
+        && input instanceof Asked asked
+        && !asked.request().equals(Asked.NO_REQUEST);
+  }
+
   private EntityRules rules() {
     return host.node().setup().rules();
   }
@@ -175,6 +191,15 @@ record TurnRun(
         && (timer.isDeleted() || !builder.present().hasParked(timer.name(), message.nonce()));
   }
 
+  /** The sender may have undone its part, since it was told that the outcome is unknown. */
+  private List<Remark> lateSuccess(Message dropped) {
+    return dropped.attachment().orElse(null) instanceof Attachment.Awaited answer
+            && answer.outcome().kind() == Attachment.Outcome.Kind.SUCCEEDED
+            && !host.code().type().expects(Remark.TOO_LATE.text())
+        ? List.of(Remark.TOO_LATE)
+        : List.of();
+  }
+
   private boolean isOutdated(Message message) {
     return Repairs.isChange(message.command())
         && Stored.read(() -> Repairs.Change.decode(message.body()))
@@ -183,7 +208,9 @@ record TurnRun(
   }
 
   private Effects effects(Input input, StoredEntity stored, long ownSeed, boolean derivesNonces) {
-    if (isDropped(input.message())) return Effects.none(stored, Receipt.REJECTED, new byte[0], "");
+    if (isDropped(input.message()))
+      return Effects.none(stored, Receipt.REJECTED, new byte[0], "")
+          .remarking(lateSuccess(input.message()));
     if (!stored.isErased() && isOutdated(input.message()))
       return EntityCode.outdated(stored, builder.basis().version());
     if (!stored.isErased() && take.failures().containsKey(input.key()))
@@ -192,9 +219,12 @@ record TurnRun(
     return spans.run(
         input,
         () ->
-            earlier != null && earlier.beganWith(stored, indexes)
+            earlier != null
+                    && earlier.beganWith(stored, indexes)
+                    && !host.awaitsLives(stored, earlier.effects())
                 ? earlier.effects()
                 : host.run(
+                        group,
                         stored,
                         withPlainAnswer(input),
                         ownSeed,

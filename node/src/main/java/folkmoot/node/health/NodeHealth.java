@@ -15,6 +15,10 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class NodeHealth {
   private final Set<String> stalledGroups = ConcurrentHashMap.newKeySet();
   private volatile Optional<String> slowBecause = Optional.empty();
+  private volatile Optional<String> clockSkew = Optional.empty();
+  private volatile boolean hasWrongClock;
+  private volatile boolean mayDate = true;
+  private volatile boolean hasComparedClock = true;
   private volatile boolean refusesWrites;
   private volatile Optional<DiskCall> hangingCall = Optional.empty();
   private volatile Duration hangingFor = Duration.ZERO;
@@ -86,6 +90,43 @@ public final class NodeHealth {
   /** Records whether the disk refuses writes, although the file system shows room. */
   public void setRefusesWrites(boolean refusesWrites) {
     this.refusesWrites = refusesWrites;
+  }
+
+  /** Records how the clock differs, such as "3600 s ahead of the majority", or that it does not. */
+  public void setClockSkew(Optional<String> skew, boolean isWrong) {
+    clockSkew = skew;
+    hasWrongClock = isWrong;
+  }
+
+  /** Tells whether a majority has another time than this node. */
+  public boolean hasWrongClock() {
+    return hasWrongClock;
+  }
+
+  /** Notes that this node dates nothing until it has compared its clock. */
+  public void awaitClocks() {
+    mayDate = false;
+    hasComparedClock = false;
+  }
+
+  /** Tells whether {@link #mayDate} has been true since the start. */
+  public boolean hasComparedClock() {
+    return hasComparedClock;
+  }
+
+  /** Records whether this node has compared its clock, or has waited long enough for that. */
+  public void setMayDate(boolean may) {
+    mayDate = may;
+    if (may) hasComparedClock = true;
+  }
+
+  /** Tells whether this node may take a leadership. */
+  public boolean mayDate() {
+    return mayDate;
+  }
+
+  public Optional<String> clockSkew() {
+    return clockSkew;
   }
 
   /** Tells whether a call to the disk hangs, or the disk refuses writes. */

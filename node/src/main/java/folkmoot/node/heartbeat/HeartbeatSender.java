@@ -39,6 +39,7 @@ public final class HeartbeatSender {
 
   private final HeartbeatTable heartbeatTable;
   private final HeartbeatTargets targets;
+  private final ClockComparison clocks;
   private final Duration interval;
   private final ActorRef<Transport.Command> transport;
   private SortedSet<Voter> others = new TreeSet<>();
@@ -46,9 +47,11 @@ public final class HeartbeatSender {
   private HeartbeatSender(
       HeartbeatTable heartbeatTable,
       HeartbeatTargets targets,
+      ClockComparison clocks,
       Duration interval,
       ActorRef<Transport.Command> transport) {
     this.targets = targets;
+    this.clocks = clocks;
     this.interval = interval;
     this.heartbeatTable = heartbeatTable;
     this.transport = transport;
@@ -61,13 +64,14 @@ public final class HeartbeatSender {
   public static Behavior<Command> create(
       HeartbeatTable heartbeatTable,
       HeartbeatTargets targets,
+      ClockComparison clocks,
       Duration interval,
       ActorRef<Transport.Command> transport) {
     return Behaviors.setup(
         context ->
             Behaviors.withTimers(
                 timers ->
-                    new HeartbeatSender(heartbeatTable, targets, interval, transport)
+                    new HeartbeatSender(heartbeatTable, targets, clocks, interval, transport)
                         .beating(context, timers)));
   }
 
@@ -86,6 +90,7 @@ public final class HeartbeatSender {
   private Behavior<Command> onOthers(Others next) {
     for (Voter before : others) if (!next.others().contains(before)) heartbeatTable.forget(before);
     others = next.others();
+    clocks.onOthers(others.stream().map(Voter::nodeId).toList());
     // A heartbeat waits for its turn, and so does its echo.
     int waits = Math.max(0, HeartbeatTargets.beatsPerRound(others.size()) - 1);
     heartbeatTable.setLag(interval.plus(SCHEDULER_TICK).multipliedBy(2L * waits));
@@ -97,8 +102,13 @@ public final class HeartbeatSender {
 
   private Behavior<Command> onBeat() {
     heartbeatTable.beat();
+    clocks.compare();
     for (Voter other : targets.next(others))
-      transport.tell(new Transport.Send(other.nodeId(), heartbeatTable.heartbeatFor(other)));
+      transport.tell(
+          new Transport.Send(
+              other.nodeId(),
+              heartbeatTable.heartbeatFor(
+                  other, clocks.timeFor(other.nodeId(), heartbeatTable.life(other)))));
     return Behaviors.same();
   }
 
@@ -107,6 +117,12 @@ public final class HeartbeatSender {
     for (Voter other : others.tailSet(new Voter(received.fromNode(), ""))) {
       if (!other.nodeId().equals(received.fromNode())) break;
       heartbeatTable.heard(other, heartbeat);
+      // One that was overtaken is older than the latest answer.
+      if (heartbeat.wallMillis().isPresent()
+          && heartbeatTable.numberOf(other) == heartbeat.number())
+        heartbeatTable
+            .answeredNanos(other)
+            .ifPresent(sent -> clocks.onTime(other.nodeId(), heartbeat.wallMillis().get(), sent));
     }
     return Behaviors.same();
   }

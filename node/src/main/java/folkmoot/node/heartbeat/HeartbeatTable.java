@@ -4,6 +4,7 @@ import folkmoot.node.time.Clock;
 import folkmoot.protocol.membership.NodeHeartbeat;
 import folkmoot.protocol.raft.Voter;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
@@ -151,11 +152,12 @@ public final class HeartbeatTable implements PeerLiveness {
   }
 
   /** Returns the latest heartbeat of this node, as another node gets it. */
-  NodeHeartbeat heartbeatFor(Voter other) {
+  NodeHeartbeat heartbeatFor(Voter other, Optional<Long> wallMillis) {
     return new NodeHeartbeat(
         latest,
         numberOf(other),
-        lists.partFor(other, !isOlder(heardNanos(other), GAPS_WITHOUT_LIST), warned == latest));
+        lists.partFor(other, !isOlder(heardNanos(other), GAPS_WITHOUT_LIST), warned == latest),
+        wallMillis);
   }
 
   private boolean isOlder(OptionalLong nanos, int usualGaps) {

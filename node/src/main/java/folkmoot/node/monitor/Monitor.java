@@ -5,6 +5,7 @@ import folkmoot.gateway.GatewaySample;
 import folkmoot.gateway.KeyspaceCache;
 import folkmoot.gateway.MonitorRequest;
 import folkmoot.node.faults.FaultInjector;
+import folkmoot.node.health.Incidents;
 import folkmoot.node.health.NodeHealth;
 import folkmoot.node.heartbeat.PeerLiveness;
 import folkmoot.node.membership.PeerEntry;
@@ -113,6 +114,7 @@ public final class Monitor {
       PeerLiveness heartbeats,
       Supplier<Latencies> syncTimes,
       NodeHealth health,
+      Incidents incidents,
       ToLongFunction<String> receivedBytes,
       IntSupplier stuckSagas,
       Supplier<NodeReport.Entities> entities,

@@ -130,7 +130,8 @@ final class ReportBuilder {
             Optional.of(node.keyspaces().diskOf(node.self().nodeId()).waiting()),
             node.archive().get().map(ReportBuilder::archive),
             Optional.of(reportedHealth),
-            Optional.of(receivedBytes()));
+            Optional.of(receivedBytes()),
+            Optional.of(node.incidents().recent()));
     commits.clear();
     return new NodeReport(
         ++sequence,
@@ -157,7 +158,8 @@ final class ReportBuilder {
     // Without a late call, a state waits for a thread or for the heap, and the disk is not to
     // blame.
     List<String> stalled = health.wasLate() ? List.copyOf(health.stalledGroups()) : List.of();
-    return new NodeReport.Health(health.slowBecause(), health.hangingCall(), stalled);
+    return new NodeReport.Health(
+        health.slowBecause(), health.hangingCall(), stalled, health.clockSkew());
   }
 
   private SortedMap<String, Long> receivedBytes() {

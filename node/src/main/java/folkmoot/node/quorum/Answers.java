@@ -30,6 +30,9 @@ import java.util.function.LongSupplier;
 final class Answers {
   private static final String CONTEXT = "X-Causal-Context";
 
+  private static final String UNREAD_SIBLINGS =
+      "299 - \"A write without X-Causal-Context has removed the siblings of its key\"";
+
   private final Served served;
   private final ContextTokens contexts;
   private final LongSupplier clock;
@@ -50,7 +53,15 @@ final class Answers {
 
   private ClientReply json(
       KeyRequest asked, int status, JsonWriter body, Optional<ReadContext> context) {
-    SortedMap<String, String> headers = new TreeMap<>();
+    return json(asked, status, body, context, new TreeMap<>());
+  }
+
+  private ClientReply json(
+      KeyRequest asked,
+      int status,
+      JsonWriter body,
+      Optional<ReadContext> context,
+      SortedMap<String, String> headers) {
     context.ifPresent(told -> headers.put(CONTEXT, contexts.seal(asked.key(), told)));
     headers.put("X-Effective-Consistency", asked.level().label());
     return new ClientReply.EngineAnswer(asked.id(), status, headers, body.toBytes(), served);
@@ -135,9 +146,10 @@ final class Answers {
    * A write that enough members have.
    *
    * @param after the state that it led to
+   * @param replaced how many values the key had before it
    */
   ClientReply written(
-      KeyRequest asked, KeyState after, long timeMicros, Collection<String> copies) {
+      KeyRequest asked, int replaced, KeyState after, long timeMicros, Collection<String> copies) {
     int versions = after.values().size();
     boolean isConflict = versions > (asked.value().isPresent() ? 1 : 0);
     JsonWriter body =
@@ -152,7 +164,9 @@ final class Answers {
         isConflict || hasUnreadFields(asked, after)
             ? Optional.empty()
             : Optional.of(context(after, timeMicros));
-    return json(asked, 200, body, context);
+    SortedMap<String, String> headers = new TreeMap<>();
+    if (replaced > 1 && asked.context().isEmpty()) headers.put("Warning", UNREAD_SIBLINGS);
+    return json(asked, 200, body, context, headers);
   }
 
   private static boolean hasUnreadFields(KeyRequest asked, KeyState after) {

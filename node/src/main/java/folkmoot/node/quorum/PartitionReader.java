@@ -13,6 +13,7 @@ import folkmoot.protocol.quorum.Version;
 import folkmoot.protocol.quorum.Writer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -77,20 +78,23 @@ final class PartitionReader {
           if (hasMore[0]) return false;
           last[0] = row;
           read[0] += Math.max(LEAST_ROW_BYTES, row.value().orElseThrow().length);
+          Collection<Version> siblings =
+              KeyStateCodec.decode(row.value().orElseThrow()).at(wallMicros).values().values();
           Optional<Version> version =
-              KeyStateCodec.decode(row.value().orElseThrow())
-                  .at(wallMicros)
-                  .values()
-                  .values()
-                  .stream()
-                  .max(Comparator.comparingLong(Version::timeMicros));
+              siblings.stream().max(Comparator.comparingLong(Version::timeMicros));
           if (version.isEmpty()) return true;
           byte[] value =
               range.content() == ScanRange.Content.KEYS ? new byte[0] : version.get().value();
           room[0] -= row.key().length + value.length;
           hasMore[0] = items.size() == range.limit() || (room[0] < 0 && !items.isEmpty());
           return !hasMore[0]
-              && items.add(new ScanRange.Item(rows.nameIn(row), version.get().timeMicros(), value));
+              && items.add(
+                  new ScanRange.Item(
+                      rows.nameIn(row),
+                      version.get().timeMicros(),
+                      value,
+                      Optional.empty(),
+                      Optional.of(true).filter(any -> siblings.size() > 1)));
         };
     byte[] lower = rows.state(range.lower());
     byte[] upper = rows.state(range.upper());

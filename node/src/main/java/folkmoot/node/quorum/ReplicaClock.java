@@ -77,7 +77,8 @@ final class ReplicaClock {
     long offset = offsetOf(shownMicros);
     if (isFar(offset, latestOffset)) onJump.run();
     latestOffset = offset;
-    if (isFar(offset, believedOffset) && !isConfirmed(offset)) return false;
+    if (clock.isCorrected() || (isFar(offset, believedOffset) && !isConfirmed(offset)))
+      return false;
     believedOffset = offset;
     return true;
   }

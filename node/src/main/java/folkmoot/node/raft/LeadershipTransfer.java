@@ -130,6 +130,7 @@ final class LeadershipTransfer {
   private String why(Fitness own) {
     if (own == Fitness.AVOIDING) return "set to avoid leading";
     if (own == Fitness.SLOW) return "slow";
+    if (own == Fitness.WRONG_CLOCK) return "on a node with a wrong clock";
     return replica.stall().isStalled() ? "unable to apply its log" : "unable to serve";
   }
 

@@ -34,7 +34,7 @@ public final class NodeFitness {
   }
 
   Fitness get() {
-    return Fitness.of(avoidsLeading, health.isSlow(), health.cannotServe());
+    return Fitness.of(avoidsLeading, health.isSlow(), health.hasWrongClock(), health.cannotServe());
   }
 
   void setAvoidsLeading(boolean avoids) {

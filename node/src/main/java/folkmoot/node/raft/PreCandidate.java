@@ -31,10 +31,10 @@ final class PreCandidate extends AbstractCandidate {
         replica.settings().group(), electionTerm(), replica.self(), end.term(), end.index());
   }
 
-  /** It was asked for some time ago: by now the disk may be slow. */
+  /** It was asked for some time ago: by now the disk may be slow. Its clock is compared first. */
   @Override
   void won() {
-    if (mayStand()) replica.transitions().candidate(false);
+    if (mayStand() && replica.facts().health().mayDate()) replica.transitions().candidate(false);
     else replica.transitions().follower(Optional.empty());
   }
 

@@ -66,6 +66,9 @@ final class SagaExecution {
   private long readIndex;
   private Attempts attempts;
 
+  /** The step whose action this execution has seen rejected; -1 for none. */
+  private int rejectedStep = -1;
+
   private SagaExecution(
       ActorContext<Command> context,
       String id,
@@ -130,7 +133,9 @@ final class SagaExecution {
           dependencies.rules().states().abort(saga, attempts.explain("the deadline has passed")),
           this::attempt);
     StepAttempt attempt = nextAttempt();
-    return attempt.lacksFormat() ? raiseFormat() : run(attempt);
+    return attempt.lacksFormat()
+        ? raise(Format.SAGAS_ACROSS_PARTITIONS, this::onFormat)
+        : run(attempt);
   }
 
   private StepAttempt nextAttempt() {
@@ -138,14 +143,13 @@ final class SagaExecution {
     return new StepAttempt(saga, steps, attempts, catalog, dependencies);
   }
 
-  private Behavior<Command> raiseFormat() {
+  private Behavior<Command> raise(Format format, Function<CatalogReply, Behavior<Command>> then) {
     ActorRef<CatalogReply> replyTo =
         context.messageAdapter(CatalogReply.class, FormatAnswered::new);
-    int level = Format.SAGAS_ACROSS_PARTITIONS.level();
     Duration timeout = dependencies.client().store().timeout(CATALOG_TIMEOUT);
-    dependencies.catalog().accept(new CatalogRequest.RaiseLevel(level, timeout, replyTo));
+    dependencies.catalog().accept(new CatalogRequest.RaiseLevel(format.level(), timeout, replyTo));
     return Behaviors.receive(Command.class)
-        .onMessage(FormatAnswered.class, told -> onFormat(told.reply()))
+        .onMessage(FormatAnswered.class, told -> then.apply(told.reply()))
         .build();
   }
 
@@ -176,6 +180,13 @@ final class SagaExecution {
     CallResult result = dependencies.rules().states().interpret(saga, step, attempts, told);
     Saga next = dependencies.rules().states().after(saga, step, attempts, result);
     attempts = attempts.after(told);
+    if (result instanceof CallResult.Rejected && saga.state() == Saga.State.RUNNING)
+      rejectedStep = saga.step();
+    if (result instanceof CallResult.Succeeded && saga.state() == Saga.State.COMPENSATING)
+      return nextAttempt()
+          .warning(rejectedStep == saga.step())
+          .map(warning -> warn(next, warning))
+          .orElseGet(() -> write(next, this::attempt));
     if (result instanceof CallResult.Succeeded success
         && step.keepsResult()
         && saga.state() == Saga.State.RUNNING) {
@@ -187,6 +198,23 @@ final class SagaExecution {
     if (next.state() != saga.state() || next.step() != saga.step())
       return write(next, this::attempt);
     return next.equals(saga) ? waitAfter(result) : write(next, () -> waitAfter(result));
+  }
+
+  /** Only the log has the warning if the format cannot rise. */
+  private Behavior<Command> warn(Saga next, String warning) {
+    context
+        .getLog()
+        .warn(
+            "saga {} is not wholly undone: {}",
+            id,
+            warning.replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]", " "));
+    Supplier<Behavior<Command>> goOn =
+        () -> write(storesWarnings() ? next.withWarning(warning) : next, this::attempt);
+    return storesWarnings() ? goOn.get() : raise(Format.SAGA_WARNINGS, reply -> goOn.get());
+  }
+
+  private boolean storesWarnings() {
+    return dependencies.client().keyspaces().level() >= Format.SAGA_WARNINGS.level();
   }
 
   private Behavior<Command> waitAfter(CallResult result) {

@@ -49,6 +49,9 @@ record StepAttempt(
   /** The results of all steps are stored in one value. */
   private static final int MAX_RESULT_BYTES = 256 << 10;
 
+  /** The record of a saga may have a warning for each step. */
+  private static final int MAX_POINTER_CHARS = 200;
+
   private SagaStep step() {
     return steps.get(saga.step());
   }
@@ -87,6 +90,32 @@ record StepAttempt(
         ? new CallResult.Rejected(needs + ". " + behind.hold().get())
         : new CallResult.Waits(
             keyspace, needs + " on " + String.join(", ", behind.nodes()), Duration.ZERO);
+  }
+
+  /**
+   * Says what the step leaves undone, once its compensation has succeeded.
+   *
+   * @param wasRejected true if its action is known to have had no effect
+   */
+  Optional<String> warning(boolean wasRejected) {
+    StepInputs inputs = StepInputs.of(steps);
+    if (step().action() instanceof SagaStep.Call action && inputs.wasNeverSent(action))
+      return Optional.empty();
+    if (step().compensation().isEmpty())
+      return wasRejected
+          ? Optional.empty()
+          : Optional.of(step().name() + " may have run, and has no compensation");
+    if (!(step().compensation().get() instanceof SagaStep.Call compensation))
+      return Optional.empty();
+    return Optional.of(String.join(", ", inputs.missedPointers(compensation)))
+        .filter(pointers -> !pointers.isEmpty())
+        .map(
+            pointers ->
+                pointers.codePointCount(0, pointers.length()) <= MAX_POINTER_CHARS
+                    ? pointers
+                    : pointers.substring(0, pointers.offsetByCodePoints(0, MAX_POINTER_CHARS))
+                        + "...")
+        .map(pointers -> "the compensation of " + step().name() + " got null for " + pointers);
   }
 
   /** Tells the result exactly once, on any thread. */

@@ -95,18 +95,27 @@ record StepInputs(JsonValue.Fields results) {
     return new SagaStep.Call(call.participant(), call.method(), path, body.toBytes());
   }
 
+  /** Returns the pointers of a call that find nothing, although their steps have results. */
+  List<String> missedPointers(SagaStep.Call call) {
+    return call.inputs().values().stream()
+        .filter(
+            pointer ->
+                hasResultFor(pointer)
+                    && JsonPointer.parse(pointer).orElseThrow().find(results).isEmpty())
+        .toList();
+  }
+
+  private boolean hasResultFor(String pointer) {
+    return results.values().containsKey(JsonPointer.parse(pointer).orElseThrow().segments().get(0));
+  }
+
   /** Tells whether an action has all the results that it needs, and cannot be sent with them. */
   boolean wasNeverSent(SagaStep.Call action) {
     try {
       fill(action, false);
       return false;
     } catch (Unusable unusable) {
-      return action.inputs().values().stream()
-          .allMatch(
-              pointer ->
-                  results
-                      .values()
-                      .containsKey(JsonPointer.parse(pointer).orElseThrow().segments().get(0)));
+      return action.inputs().values().stream().allMatch(this::hasResultFor);
     }
   }
 }

@@ -40,7 +40,8 @@ public record WriteCommands(
                         nodeId,
                         idempotencyKeys,
                         key.ageMillis(),
-                        key.stamp()));
+                        key.stamp(),
+                        key.ofCaller().orElse(false)));
     return new StoreCommand.Once(mark.turn(), keyed, change);
   }
 

@@ -14,18 +14,19 @@ import folkmoot.protocol.once.Stamps;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /**
  * Keeps the first answer to each request with an idempotency key, in a record of its own. Only
  * entries with such a key remove older ones. Past their limit in bytes, the oldest large answers
  * are dropped before their keys. One more record has the highest stamp of all dropped keys, which
- * tells a late attempt from a new call.
+ * tells a late attempt from a new call. The keys that callers have chosen have a {@linkplain
+ * IdempotencyShare share} of their own.
  *
  * <p>The heap holds the order and the expiry of the keys, as far as the {@link IdempotencyRoom}
  * goes. Beyond it, it holds only the oldest keys, and reads all records again when those are gone.
@@ -41,27 +42,30 @@ final class IdempotencyKeys {
    * @param outcome has the index of the entry as its version
    */
   private record Answered(
-      Digest request, long untilMillis, long stamp, Outcome outcome, Outcome.First first) {}
+      Digest request,
+      long untilMillis,
+      long stamp,
+      Outcome outcome,
+      Outcome.First first,
+      boolean isOfCaller) {}
 
   private final IdempotencyRule rule;
   private final HoldRule holdRule;
   private final RecordStateStore store;
-  private final LargeAnswers largeAnswers;
   private final IdempotencyRoom room;
 
-  /** Guards {@link #oldestFirst} and {@link #onDiskOnly}, which any group's thread may trim. */
+  /** Guards the order of both shares, which any group's thread may trim. */
   private final ReentrantLock lock = new ReentrantLock();
 
-  private IdempotencyQueue oldestFirst;
+  private final IdempotencyShare ofCallers;
+  private final IdempotencyShare ofClients;
 
   /** The room knows of so many keys in the heap. */
   private volatile int counted;
 
-  /** The number of keys that are newer than all of {@link #oldestFirst}. */
-  private int onDiskOnly;
-
   private long highestDropped;
   private long savedHighestDropped;
+  private boolean hasDroppedEarly;
 
   /** Keys up to this index may have a higher stamp in their record than in the heap. */
   private long restampedIndex;
@@ -70,54 +74,61 @@ final class IdempotencyKeys {
     this.holdRule = holdRule;
     this.rule = rule;
     this.store = store;
-    this.largeAnswers = new LargeAnswers(store);
+    this.ofCallers = new IdempotencyShare(store, true);
+    this.ofClients = new IdempotencyShare(store, false);
     store.each(
         RecordLayout.HIGHEST_DROPPED_STAMP,
         (key, stored) -> highestDropped = ByteBuffer.wrap(stored.value()).getLong());
     savedHighestDropped = highestDropped;
-    load(Map.of());
+    read(Map.of()).forEach((isOfCaller, keys) -> share(isOfCaller).fill(keys));
     this.room = store.idempotencyRoom();
     count();
     room.join(this);
     room.enforce();
   }
 
+  private IdempotencyShare share(boolean isOfCaller) {
+    return isOfCaller ? ofCallers : ofClients;
+  }
+
   /**
-   * Reads all keys into the heap.
+   * Reads all keys, by whether callers have chosen them.
    *
    * @param changed the records of the present batch, which the store does not show yet
    */
-  private void load(Map<ByteBuffer, Optional<byte[]>> changed) {
-    List<Kept> found = new ArrayList<>();
+  private Map<Boolean, List<Kept>> read(Map<ByteBuffer, Optional<byte[]>> changed) {
+    Map<Boolean, List<Kept>> found = Map.of(true, new ArrayList<>(), false, new ArrayList<>());
+    BiConsumer<byte[], Versioned> add =
+        (key, stored) -> {
+          Answered answered = decode(stored);
+          Digest name = RecordLayout.idempotencyKeyName(key);
+          found
+              .get(answered.isOfCaller())
+              .add(new Kept(stored.version(), answered.untilMillis(), answered.stamp(), name));
+        };
     store.each(
         RecordLayout.IDEMPOTENCY_KEYS,
         (key, stored) -> {
-          if (!changed.containsKey(ByteBuffer.wrap(key))) found.add(kept(key, stored));
+          if (!changed.containsKey(ByteBuffer.wrap(key))) add.accept(key, stored);
         });
     changed.forEach(
         (key, value) -> {
           if (value.isPresent()
               && RecordLayout.startsWith(key.array(), RecordLayout.IDEMPOTENCY_KEYS))
-            found.add(kept(key.array(), RecordLayout.versioned(value.get())));
+            add.accept(key.array(), RecordLayout.versioned(value.get()));
         });
-    found.sort(Comparator.comparingLong(Kept::index));
-    oldestFirst = new IdempotencyQueue();
-    found.forEach(oldestFirst::add);
-    onDiskOnly = 0;
+    return found;
   }
 
-  private static Kept kept(byte[] key, Versioned stored) {
-    Answered answered = decode(stored);
-    return new Kept(
-        stored.version(),
-        answered.untilMillis(),
-        answered.stamp(),
-        RecordLayout.idempotencyKeyName(key));
+  private Supplier<List<Kept>> allOf(IdempotencyShare share, StateBatch records) {
+    return () -> read(records.changed()).get(share.isOfCallers);
   }
 
   /** Ends a batch. */
   void save(StateBatch into) {
     room.enforce();
+    if (hasDroppedEarly) store.onKeyDroppedEarly();
+    hasDroppedEarly = false;
     if (highestDropped == savedHighestDropped) return;
     byte[] stamp = ByteBuffer.allocate(Long.BYTES).putLong(highestDropped).array();
     into.set(RecordLayout.HIGHEST_DROPPED_STAMP, RecordLayout.value(0, stamp));
@@ -131,9 +142,10 @@ final class IdempotencyKeys {
   void trim(int allowed) {
     if (counted <= allowed || !lock.tryLock()) return;
     try {
-      int most = Math.max(allowed, HeapShares.leastKeysInHeap(remembered()));
-      onDiskOnly += Math.max(0, oldestFirst.size() - most);
-      oldestFirst.truncate(most);
+      // A share that runs out reads the records of both.
+      int least = HeapShares.leastKeysInHeap(Math.max(ofCallers.size(), ofClients.size()));
+      ofCallers.trim(Math.max(least, Math.max(allowed / 2, allowed - ofClients.inHeap())));
+      ofClients.trim(Math.max(least, allowed - ofCallers.inHeap()));
       count();
     } finally {
       lock.unlock();
@@ -141,8 +153,9 @@ final class IdempotencyKeys {
   }
 
   private void count() {
-    room.count(oldestFirst.size() - counted);
-    counted = oldestFirst.size();
+    int inHeap = ofCallers.inHeap() + ofClients.inHeap();
+    room.count(inHeap - counted);
+    counted = inHeap;
   }
 
   private <T> T locked(Supplier<T> work) {
@@ -158,24 +171,24 @@ final class IdempotencyKeys {
   /** Gives all its room back, when the state is closed or replaced. */
   void close() {
     room.leave(this);
-    locked(() -> oldestFirst = new IdempotencyQueue());
+    locked(
+        () -> {
+          ofCallers.fill(List.of());
+          ofClients.fill(List.of());
+          return null;
+        });
   }
 
   int size() {
-    return locked(this::remembered);
-  }
-
-  private int remembered() {
-    return oldestFirst.size() + onDiskOnly;
+    return locked(() -> ofCallers.size() + ofClients.size());
   }
 
   int inHeap() {
     return counted;
   }
 
-  private Kept oldest(StateBatch records) {
-    if (oldestFirst.size() == 0) load(records.changed());
-    return oldestFirst.oldest();
+  private Kept oldest(IdempotencyShare share, StateBatch records) {
+    return share.withOldest(allOf(share, records)).oldest();
   }
 
   /** Applies a change if its key is new, and says what it or the first one came to. */
@@ -196,13 +209,15 @@ final class IdempotencyKeys {
       long logTime,
       StateBatch records,
       Supplier<Outcome> change) {
-    forgetExpired(keyed.keeping().mostExpiries(), logTime, records);
+    forgetExpired(ofClients, keyed.keeping().mostExpiries(), logTime, records);
+    forgetExpired(ofCallers, keyed.keeping().mostExpiries(), logTime, records);
+    IdempotencyShare share = share(rule.isInShareOfCallers(keyed));
     byte[] key = RecordLayout.idempotencyKey(keyed.name());
     long stamp = keyed.stamp().orElse(0L);
     Optional<Answered> known = stored(key, records);
     if (known.isPresent() && !rule.isRemembered(known.get().untilMillis(), logTime)) {
       // Else each expired key that is used again would be searched in the whole queue.
-      forgetExpired(Integer.MAX_VALUE, logTime, records);
+      forgetExpired(share(known.get().isOfCaller()), Integer.MAX_VALUE, logTime, records);
       known = stored(key, records);
     }
     if (known.isPresent() && rule.isRemembered(known.get().untilMillis(), logTime)) {
@@ -214,7 +229,12 @@ final class IdempotencyKeys {
             key,
             encode(
                 new Answered(
-                    first.request(), first.untilMillis(), stamp, first.outcome(), first.first())));
+                    first.request(),
+                    first.untilMillis(),
+                    stamp,
+                    first.outcome(),
+                    first.first(),
+                    first.isOfCaller())));
         restampedIndex = Math.max(restampedIndex, first.outcome().version());
       }
       return rule.repeated(first.outcome(), first.first(), first.request(), keyed.request(), index);
@@ -229,26 +249,34 @@ final class IdempotencyKeys {
         return Stamps.refused(isTooNew, index, logTime);
     }
     if (keyed.ageMillis().isPresent()
-        && rule.mayBeForgotten(keyed.ageMillis().get(), span(keyed, logTime, records)))
+        && rule.mayBeForgotten(
+            keyed.ageMillis().get(),
+            rule.span(
+                span(share, keyed, logTime, records),
+                span(share(!share.isOfCallers), keyed, logTime, records))))
       // A client that sends stamps knows whether this is its first attempt, and can then go on.
       return keyed.stamp().isPresent()
           ? Stamps.refused(false, index, logTime)
           : Outcome.refused(Outcome.Kind.KEY_FORGOTTEN, index);
     Outcome outcome = change.get();
     if (!holdRule.answersRequest(outcome.kind())) return outcome;
-    if (known.isPresent()) {
-      if (onDiskOnly > 0) load(records.changed());
-      oldestFirst.remove(keyed.name());
+    known
+        .map(over -> share(over.isOfCaller()))
+        .ifPresent(former -> former.remove(keyed.name(), allOf(former, records)));
+    while (share.size() >= keyed.keeping().most()) {
+      hasDroppedEarly |=
+          share.isOfCallers && rule.isRemembered(oldest(share, records).untilMillis(), logTime);
+      forgetOldest(share, records);
     }
-    while (remembered() >= keyed.keeping().most()) forgetOldest(records);
     long until = logTime + keyed.keeping().millis();
     Outcome.First first = new Outcome.First(keyed.copies(), keyed.leader());
-    if (onDiskOnly > 0) onDiskOnly++;
-    else oldestFirst.add(new Kept(index, until, stamp, keyed.name()));
-    byte[] record = encode(new Answered(keyed.request(), until, stamp, outcome, first));
+    share.add(new Kept(index, until, stamp, keyed.name()));
+    byte[] record =
+        encode(new Answered(keyed.request(), until, stamp, outcome, first, share.isOfCallers));
     records.set(key, record);
     long mostBytes = keyed.keeping().answerBytes();
     if (mostBytes > 0 && record.length >= LargeAnswers.LEAST_BYTES) {
+      LargeAnswers largeAnswers = share.largeAnswers;
       largeAnswers.add(new LargeAnswers.Listed(index, keyed.name(), record.length), records);
       while (largeAnswers.bytes() > mostBytes)
         dropAnswer(largeAnswers.takeOldest(index, records).orElseThrow(), records);
@@ -260,10 +288,10 @@ final class IdempotencyKeys {
     return records.value(key).map(RecordLayout::versioned).map(IdempotencyKeys::decode);
   }
 
-  private void forgetExpired(int most, long logTime, StateBatch records) {
-    for (int left = most; left > 0 && remembered() > 0; left--) {
-      if (rule.isRemembered(oldest(records).untilMillis(), logTime)) return;
-      forgetOldest(records);
+  private void forgetExpired(IdempotencyShare share, int most, long logTime, StateBatch records) {
+    for (int left = most; left > 0 && share.size() > 0; left--) {
+      if (rule.isRemembered(oldest(share, records).untilMillis(), logTime)) return;
+      forgetOldest(share, records);
     }
   }
 
@@ -279,27 +307,34 @@ final class IdempotencyKeys {
         key,
         encode(
             new Answered(
-                whole.request(), whole.untilMillis(), whole.stamp(), forgotten, whole.first())));
+                whole.request(),
+                whole.untilMillis(),
+                whole.stamp(),
+                forgotten,
+                whole.first(),
+                whole.isOfCaller())));
   }
 
   /**
-   * Returns for how long all keys are remembered: a full table has dropped those before its oldest.
+   * Returns for how long all keys are remembered: a full share has dropped those before its oldest.
    */
-  private long span(Keyed keyed, long logTime, StateBatch records) {
+  private long span(IdempotencyShare share, Keyed keyed, long logTime, StateBatch records) {
     long lifetime = keyed.keeping().millis();
-    return remembered() < keyed.keeping().most()
+    return share.size() < keyed.keeping().most()
         ? lifetime
-        : lifetime - Math.max(0, oldest(records).untilMillis() - logTime);
+        : lifetime - Math.max(0, oldest(share, records).untilMillis() - logTime);
   }
 
-  private void forgetOldest(StateBatch records) {
-    byte[] key = RecordLayout.idempotencyKey(oldest(records).name());
-    Kept dropped = oldestFirst.removeOldest();
-    if (dropped.index() <= restampedIndex)
-      dropped = kept(key, RecordLayout.versioned(records.value(key).orElseThrow()));
+  private void forgetOldest(IdempotencyShare share, StateBatch records) {
+    Kept dropped = share.withOldest(allOf(share, records)).removeOldest();
+    byte[] key = RecordLayout.idempotencyKey(dropped.name());
+    long stamp =
+        dropped.index() <= restampedIndex
+            ? stored(key, records).orElseThrow().stamp()
+            : dropped.stamp();
     records.remove(key);
-    highestDropped = rule.highestDropped(highestDropped, dropped.stamp());
-    while (largeAnswers.takeOldest(dropped.index(), records).isPresent()) {
+    highestDropped = rule.highestDropped(highestDropped, stamp);
+    while (share.largeAnswers.takeOldest(dropped.index(), records).isPresent()) {
       // The list has nothing of keys that are forgotten.
     }
   }
@@ -307,11 +342,12 @@ final class IdempotencyKeys {
   private static byte[] encode(Answered answered) {
     Outcome whole = answered.outcome().repeating(answered.first());
     ByteBuffer into =
-        ByteBuffer.allocate(Digest.BYTES + 9 + Long.BYTES + OutcomeCodec.mostBytes(whole));
+        ByteBuffer.allocate(Digest.BYTES + 10 + Long.BYTES + OutcomeCodec.mostBytes(whole));
     into.putLong(answered.request().high()).putLong(answered.request().low());
     VarInt.put(into, answered.untilMillis());
     OutcomeCodec.put(into, whole, whole.version());
     if (answered.stamp() != 0) into.putLong(answered.stamp());
+    if (answered.isOfCaller()) into.put((byte) 1);
     return RecordLayout.value(whole.version(), Arrays.copyOf(into.array(), into.position()));
   }
 
@@ -322,7 +358,8 @@ final class IdempotencyKeys {
     Outcome whole = OutcomeCodec.get(from, stored.version());
     Outcome outcome =
         new Outcome(whole.kind(), whole.version(), whole.count(), whole.told(), Optional.empty());
-    long stamp = from.hasRemaining() ? from.getLong() : 0;
-    return new Answered(request, until, stamp, outcome, whole.first().orElseThrow());
+    long stamp = from.remaining() >= Long.BYTES ? from.getLong() : 0;
+    return new Answered(
+        request, until, stamp, outcome, whole.first().orElseThrow(), from.hasRemaining());
   }
 }

@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 
 /**
- * Lists the large answers among the {@link IdempotencyKeys}, oldest first, and adds up their bytes.
+ * Lists the large answers of one {@link IdempotencyShare}, oldest first, and adds up their bytes.
  * The list is in records with consecutive numbers, so it takes no heap however long it is.
  *
  * <p>Each record has the index of the answer as its version, then the name of its key and its size.
@@ -18,6 +18,8 @@ final class LargeAnswers {
 
   record Listed(long index, Digest name, int bytes) {}
 
+  private final byte[] prefix;
+  private final byte[] head;
   private long first;
   private long next;
   private long bytes;
@@ -25,9 +27,11 @@ final class LargeAnswers {
   /** Null until it is read. */
   private Listed oldest;
 
-  LargeAnswers(RecordStateStore store) {
+  LargeAnswers(RecordStateStore store, boolean ofCallers) {
+    prefix = ofCallers ? RecordLayout.LARGE_ANSWERS_OF_CALLERS : RecordLayout.LARGE_ANSWERS;
+    head = ofCallers ? RecordLayout.LARGE_ANSWERS_OF_CALLERS_HEAD : RecordLayout.LARGE_ANSWERS_HEAD;
     store.each(
-        RecordLayout.LARGE_ANSWERS_HEAD,
+        head,
         (key, stored) -> {
           ByteBuffer from = ByteBuffer.wrap(stored.value());
           first = from.getLong();
@@ -71,15 +75,14 @@ final class LargeAnswers {
     if (first == next) {
       first = 0;
       next = 0;
-      records.remove(RecordLayout.LARGE_ANSWERS_HEAD);
+      records.remove(head);
       return;
     }
-    ByteBuffer head = ByteBuffer.allocate(3 * Long.BYTES).putLong(first).putLong(next);
-    records.set(
-        RecordLayout.LARGE_ANSWERS_HEAD, RecordLayout.value(0, head.putLong(bytes).array()));
+    ByteBuffer counts = ByteBuffer.allocate(3 * Long.BYTES).putLong(first).putLong(next);
+    records.set(head, RecordLayout.value(0, counts.putLong(bytes).array()));
   }
 
-  private static byte[] key(long number) {
-    return RecordLayout.indexed(RecordLayout.LARGE_ANSWERS, number);
+  private byte[] key(long number) {
+    return RecordLayout.indexed(prefix, number);
   }
 }

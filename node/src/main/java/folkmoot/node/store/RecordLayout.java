@@ -113,6 +113,11 @@ public final class RecordLayout {
 
   static final byte[] LARGE_ANSWERS_HEAD = {COMMANDS, 'b'};
 
+  /** The same two for the keys that callers have chosen. */
+  public static final byte[] LARGE_ANSWERS_OF_CALLERS = {COMMANDS, 'A'};
+
+  static final byte[] LARGE_ANSWERS_OF_CALLERS_HEAD = {COMMANDS, 'B'};
+
   /** What is remembered of changes, and how much; see {@link ChangeHistory}. */
   static final byte[] HISTORY_HEAD = {CHANGES, 'h'};
 

@@ -78,7 +78,7 @@ record RecordOwners(SplitCommand split, SplitRule rule) {
       case STREAM_VERSION -> ofOwner(key).orElse(ALL);
       case ERASURE -> hashed(EventKeys.erasedBy(key).toString());
       case LAST_POSITION, INDEX_LIST, INDEX_WALK, PAUSED -> ALL;
-      case SUSPENDED, CONSUMER, FEED, HISTORY_START -> ALL;
+      case SUSPENDED, CONSUMER, FEED, HISTORY_START, MIGRATIONS -> ALL;
     };
   }
 

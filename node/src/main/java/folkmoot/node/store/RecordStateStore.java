@@ -106,6 +106,9 @@ public abstract class RecordStateStore implements StateStore, StateBatch.Before 
 
   protected abstract IdempotencyRoom idempotencyRoom();
 
+  /** A batch has dropped the idempotency key of a caller before its time, to make room. */
+  protected void onKeyDroppedEarly() {}
+
   /** Lets go of what the store holds; called once. */
   protected abstract void release();
 

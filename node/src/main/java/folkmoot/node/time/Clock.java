@@ -1,5 +1,6 @@
 package folkmoot.node.time;
 
+import folkmoot.protocol.Internal;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
@@ -19,6 +20,12 @@ public interface Clock {
   /** Returns the clocks with all their jumps, if this one hides some. */
   default Clock raw() {
     return this;
+  }
+
+  /** Tells whether the wall clock of the machine is known to be wrong, and is not the one shown. */
+  @Internal
+  default boolean isCorrected() {
+    return false;
   }
 
   static Clock system() {

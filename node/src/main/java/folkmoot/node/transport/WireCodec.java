@@ -124,8 +124,11 @@ public final class WireCodec {
         return AppendEntriesCodec.encode(VERSION, APPEND_ENTRIES_REPLY, reply);
       }
       if (message instanceof NodeHeartbeat beat && peerLevel < Format.LISTED_REPLICAS.level())
-        return encodeRare(new NodeHeartbeat(beat.number(), beat.echoed()));
-      if (message instanceof NodeHeartbeat beat) return HeartbeatCodec.encode(VERSION, beat);
+        return encodeRare(
+            new NodeHeartbeat(beat.number(), beat.echoed(), Optional.empty(), beat.wallMillis()));
+      // In CBOR, an older release skips the clock, so nodes compare theirs at any format.
+      if (message instanceof NodeHeartbeat beat && beat.wallMillis().isEmpty())
+        return HeartbeatCodec.encode(VERSION, beat);
       Optional<byte[]> cheaper =
           peerLevel >= Format.FORWARDED_PUTS_IN_BINARY.level()
               ? ForwardCodec.encode(VERSION, message)

@@ -10,6 +10,7 @@ import folkmoot.protocol.entity.Effects;
 import folkmoot.protocol.entity.EntityId;
 import folkmoot.protocol.entity.EntityRules;
 import folkmoot.protocol.entity.Message;
+import folkmoot.protocol.entity.StepList;
 import folkmoot.protocol.entity.StoredEntity;
 import java.util.Optional;
 import java.util.Set;
@@ -47,6 +48,7 @@ class DeepCommandTest {
             0,
             Set.of(),
             Optional.empty(),
-            new EntityCode.Options(EntityRules.STANDARD, Optional.empty(), false, false)));
+            new EntityCode.Options(
+                EntityRules.STANDARD, Optional.empty(), false, false, false, StepList.NONE)));
   }
 }

@@ -16,6 +16,7 @@ import folkmoot.protocol.entity.CodeVersion;
 import folkmoot.protocol.entity.EntityId;
 import folkmoot.protocol.entity.EntityRules;
 import folkmoot.protocol.entity.Message;
+import folkmoot.protocol.entity.StepList;
 import folkmoot.protocol.entity.StoredEntity;
 import java.io.IOException;
 import java.time.Duration;
@@ -102,7 +103,8 @@ class LongFailuresTest {
             0,
             Set.of(),
             Optional.empty(),
-            new EntityCode.Options(EntityRules.STANDARD, Optional.empty(), false, false));
+            new EntityCode.Options(
+                EntityRules.STANDARD, Optional.empty(), false, false, false, StepList.NONE));
     EntityCode<Go, Long, Long> code = new EntityCode<>(throwing(huge(part)));
     assertShort(EntityCode.class, () -> code.run(invocation).error());
   }

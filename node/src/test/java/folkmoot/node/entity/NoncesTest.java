@@ -13,6 +13,7 @@ import folkmoot.protocol.entity.Effects;
 import folkmoot.protocol.entity.EntityId;
 import folkmoot.protocol.entity.EntityRules;
 import folkmoot.protocol.entity.Message;
+import folkmoot.protocol.entity.StepList;
 import folkmoot.protocol.entity.StoredEntity;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -57,7 +58,9 @@ class NoncesTest {
     Message cause =
         new Message(
             42, new EntityId("job", "ann"), CodeVersion.of(1), "Tick", "{}".getBytes(UTF_8));
-    var options = new EntityCode.Options(EntityRules.STANDARD, Optional.of(keyspace), false, false);
+    var options =
+        new EntityCode.Options(
+            EntityRules.STANDARD, Optional.of(keyspace), false, false, false, StepList.NONE);
     Effects effects =
         new EntityCode<>(type(requests))
             .run(

@@ -7,6 +7,7 @@ import folkmoot.gateway.CountedHeap;
 import folkmoot.gateway.KeyspaceCache;
 import folkmoot.gateway.client.StoreClient;
 import folkmoot.gateway.outgoing.ParticipantClient;
+import folkmoot.node.health.Incidents;
 import folkmoot.node.time.Clock;
 import folkmoot.node.transport.Transport;
 import folkmoot.protocol.catalog.Catalog;
@@ -261,6 +262,8 @@ class ReleasedWakeUpsTest {
             Clock.system(),
             new Random(1),
             CountedHeap.smallest(),
+            () -> true,
+            new Incidents(Clock.system()),
             Meters.NONE));
   }
 

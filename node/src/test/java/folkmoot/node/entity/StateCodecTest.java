@@ -38,7 +38,8 @@ class StateCodecTest {
             new TreeMap<>(),
             new TreeMap<>(),
             new TreeMap<>(),
-            false);
+            false,
+            0);
 
     assertThatThrownBy(() -> codec.given(older, Optional.empty(), stored, false))
         .hasMessageContaining("stateVersion");

@@ -2,14 +2,18 @@ package folkmoot.node.heartbeat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import folkmoot.node.health.NodeHealth;
+import folkmoot.node.time.AgreedClock;
 import folkmoot.node.time.Clock;
 import folkmoot.node.time.SettledTime;
 import folkmoot.node.transport.Transport;
+import folkmoot.protocol.membership.ClockRule;
 import folkmoot.protocol.membership.NodeHeartbeat;
 import folkmoot.protocol.raft.Voter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.ManualTime;
@@ -25,6 +29,14 @@ class HeartTest {
   private static final Voter C = new Voter("c", "disk-c");
 
   private final ActorTestKit kit = ActorTestKit.create(SettledTime.config());
+  private static final ClockRule SILENT =
+      new ClockRule() {
+        @Override
+        public boolean compares() {
+          return false;
+        }
+      };
+
   private final ManualTime time = ManualTime.get(kit.system());
   private final TestProbe<Transport.Command> transport = kit.createTestProbe();
   private final HeartbeatTable heartbeatTable = new HeartbeatTable(Clock.system(), 3, () -> false);
@@ -33,6 +45,8 @@ class HeartTest {
           HeartbeatSender.create(
               heartbeatTable,
               new HeartbeatTargets("a", group -> Optional.empty(), () -> false),
+              new ClockComparison(
+                  "a", new AgreedClock(Clock.system(), SILENT), SILENT, Set::of, new NodeHealth()),
               BEAT,
               transport.ref()));
 

@@ -40,6 +40,7 @@ class ReportPaceTest {
             Optional.empty(),
             Optional.empty(),
             Optional.of(health),
+            Optional.empty(),
             Optional.empty());
     return new NodeReport(
         sequence,
@@ -79,7 +80,9 @@ class ReportPaceTest {
   @Test
   void aDiskThatFallsIllEndsTheSilence() {
     settle();
-    health = new NodeReport.Health(Optional.of("its disk lags"), Optional.empty(), List.of());
+    health =
+        new NodeReport.Health(
+            Optional.of("its disk lags"), Optional.empty(), List.of(), Optional.empty());
     assertThat(idle(99)).isPresent();
   }
 

@@ -145,9 +145,10 @@ class IdempotencyKeysTest {
         }
       }
       running.apply(List.of(read(201, 201, 99, new Keeping(100, 10, 10_000))));
-      assertThat(new LargeAnswers((RecordStateStore) running).bytes()).isBetween(1000L, 10_000L);
+      assertThat(new LargeAnswers((RecordStateStore) running, false).bytes())
+          .isBetween(1000L, 10_000L);
       running.apply(List.of(increment(202, 1000, 0, new Keeping(10, 10))));
-      assertThat(new LargeAnswers((RecordStateStore) running).bytes()).isZero();
+      assertThat(new LargeAnswers((RecordStateStore) running, false).bytes()).isZero();
     }
   }
 

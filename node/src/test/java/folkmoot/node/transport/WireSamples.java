@@ -624,8 +624,14 @@ final class WireSamples {
                 new NodeReport.Archive(Optional.of(5L), Optional.of("/mnt/a is full"), true)),
             Optional.of(
                 new NodeReport.Health(
-                    Optional.of("its disk lags"), Optional.of("a sync of the log"), List.of("g"))),
-            Optional.of(new TreeMap<>(Map.of("g", 9L)))),
+                    Optional.of("its disk lags"),
+                    Optional.of("a sync of the log"),
+                    List.of("g"),
+                    Optional.of("3600 s ahead of the majority"))),
+            Optional.of(new TreeMap<>(Map.of("g", 9L))),
+            Optional.of(
+                List.of(
+                    new NodeReport.Incident("entity_dropped", "shop", "order in shop (closed)")))),
         new NodeReport.Links(
             new TreeSet<>(List.of("n2")),
             new TreeSet<>(),

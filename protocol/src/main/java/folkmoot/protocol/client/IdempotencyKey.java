@@ -14,12 +14,22 @@ import java.util.Optional;
  * @param ageMillis of a repetition, or of an attempt that was held up: at most so long ago the
  *     first attempt was sent
  * @param stamp the time that all attempts of the call carry, in microseconds since 1970
+ * @param ofCaller is true if a caller has chosen the key, and not a client for one call. It needs
+ *     {@code Format.KEYS_OF_CALLERS}
  */
 public record IdempotencyKey(
     Digest name,
     Digest request,
     @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Long> ageMillis,
-    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Long> stamp) {
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Long> stamp,
+    @Internal @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Boolean> ofCaller) {
+  @Internal
+  public IdempotencyKey {}
+
+  public IdempotencyKey(
+      Digest name, Digest request, Optional<Long> ageMillis, Optional<Long> stamp) {
+    this(name, request, ageMillis, stamp, Optional.empty());
+  }
 
   public IdempotencyKey(Digest name, Digest request, Optional<Long> ageMillis) {
     this(name, request, ageMillis, Optional.empty());
@@ -40,11 +50,18 @@ public record IdempotencyKey(
 
   @Internal
   public IdempotencyKey aged(Optional<Long> millis) {
-    return millis.equals(ageMillis) ? this : new IdempotencyKey(name, request, millis, stamp);
+    return millis.equals(ageMillis)
+        ? this
+        : new IdempotencyKey(name, request, millis, stamp, ofCaller);
   }
 
   @Internal
   public IdempotencyKey stamped(Optional<Long> time) {
-    return time.equals(stamp) ? this : new IdempotencyKey(name, request, ageMillis, time);
+    return time.equals(stamp) ? this : new IdempotencyKey(name, request, ageMillis, time, ofCaller);
+  }
+
+  @Internal
+  public IdempotencyKey chosenByCaller() {
+    return new IdempotencyKey(name, request, ageMillis, stamp, Optional.of(true));
   }
 }

@@ -1,5 +1,7 @@
 package folkmoot.protocol.client;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import folkmoot.protocol.Internal;
 import folkmoot.protocol.client.ClientReply.Merged.Other;
 import folkmoot.protocol.merge.Shown;
 import java.util.List;
@@ -26,6 +28,16 @@ public record MergedKey(String key, String type, Shown value, List<Other> others
   public static MergedKey of(String key, List<Other> types) {
     Other first = types.get(0);
     return new MergedKey(key, first.type(), first.value(), types.subList(1, types.size()));
+  }
+
+  /** Stands for all types of a key that a watch has found deleted. */
+  @Internal
+  public static final List<Other> DELETED = List.of(new Other("", new Shown.Truth(false)));
+
+  @Internal
+  @JsonIgnore
+  public boolean isDeleted() {
+    return type.isEmpty();
   }
 
   /** How much it counts where bytes are counted. */

@@ -3,6 +3,7 @@ package folkmoot.protocol.data;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import folkmoot.protocol.Internal;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
@@ -60,12 +61,21 @@ public record ScanRange(
    * Holds one of the keys. It is equal by content.
    *
    * @param expiresAtMillis in log time, if the scan has asked for it
+   * @param conflict is true if the key has siblings, of which this is the latest
    */
   public record Item(
       String key,
       long version,
       byte[] value,
-      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Long> expiresAtMillis) {
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Long> expiresAtMillis,
+      @Internal @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Boolean> conflict) {
+    @Internal
+    public Item {}
+
+    public Item(String key, long version, byte[] value, Optional<Long> expiresAtMillis) {
+      this(key, version, value, expiresAtMillis, Optional.empty());
+    }
+
     public Item(String key, long version, byte[] value) {
       this(key, version, value, Optional.empty());
     }
@@ -76,7 +86,8 @@ public record ScanRange(
           && key.equals(that.key)
           && version == that.version
           && Arrays.equals(value, that.value)
-          && expiresAtMillis.equals(that.expiresAtMillis);
+          && expiresAtMillis.equals(that.expiresAtMillis)
+          && conflict.equals(that.conflict);
     }
 
     @Override

@@ -3,6 +3,7 @@ package folkmoot.protocol.entity;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.once.Digest;
 import folkmoot.protocol.once.Stamps;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
@@ -38,13 +39,21 @@ public record Asked(
             ask.command(),
             ask.body(),
             Optional.empty(),
-            Trace.of(ask, 0)),
+            Trace.of(ask, 0),
+            Optional.empty()),
         EntityKeys.receipt(entity, ask.key().name()),
         ask.key().request(),
         Optional.empty(),
         ask.rememberMillis(),
         ask.firstSentMillis() + ask.rememberMillis() / 2,
         ask.key().stamp());
+  }
+
+  /** Returns its message with a nonce that follows from its idempotency key. */
+  public Message asCause() {
+    long nonce = Digest.of(key.getBytes(StandardCharsets.UTF_8)).high();
+    return new Message(nonce, message.to(), message.code(), message.command(), message.body())
+        .with(message.trace());
   }
 
   public Asked withSorted(Optional<Digest> digest) {

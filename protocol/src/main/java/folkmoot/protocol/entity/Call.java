@@ -62,6 +62,10 @@ public record Call(
         participant, path, body, onSuccess.with(trace), onFailure.with(trace), limitMillis);
   }
 
+  Call in(Optional<Life> life) {
+    return new Call(participant, path, body, onSuccess.in(life), onFailure.in(life), limitMillis);
+  }
+
   /** Returns the name under which its entity can cancel it, if it is such an activity. */
   public Optional<String> name() {
     return activity().map(any -> path).filter(name -> !name.isEmpty());

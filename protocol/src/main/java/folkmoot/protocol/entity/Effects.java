@@ -25,11 +25,21 @@ public record Effects(
     int status,
     byte[] json,
     String error,
-    boolean needsAnswer) {
+    boolean needsAnswer,
+    List<Remark> remarks) {
   /** Describes a command that is rejected or has failed. */
   public static Effects none(StoredEntity unchanged, int status, byte[] json, String error) {
     return new Effects(
-        unchanged, new TreeMap<>(), List.of(), List.of(), List.of(), status, json, error, false);
+        unchanged,
+        new TreeMap<>(),
+        List.of(),
+        List.of(),
+        List.of(),
+        status,
+        json,
+        error,
+        false,
+        List.of());
   }
 
   /** Tells whether it stores anything that has a nonce. */
@@ -38,14 +48,16 @@ public record Effects(
   }
 
   public Effects withNext(StoredEntity other) {
-    return new Effects(other, scheduled, sent, calls, events, status, json, error, needsAnswer);
+    return new Effects(
+        other, scheduled, sent, calls, events, status, json, error, needsAnswer, remarks);
   }
 
   /** Adds a message behind all others. */
   public Effects sending(Message last) {
     List<Message> all = new ArrayList<>(sent);
     all.add(last);
-    return new Effects(next, scheduled, all, calls, events, status, json, error, needsAnswer);
+    return new Effects(
+        next, scheduled, all, calls, events, status, json, error, needsAnswer, remarks);
   }
 
   /** Gives a trace to all that it stores. A timer only links to it, or a trace might never end. */
@@ -71,10 +83,18 @@ public record Effects(
         status,
         json,
         error,
-        needsAnswer);
+        needsAnswer,
+        remarks);
   }
 
   public Effects needingAnswer() {
-    return new Effects(next, scheduled, sent, calls, events, status, json, error, true);
+    return new Effects(next, scheduled, sent, calls, events, status, json, error, true, remarks);
+  }
+
+  public Effects remarking(List<Remark> more) {
+    if (more.isEmpty()) return this;
+    List<Remark> all = new ArrayList<>(remarks);
+    all.addAll(more);
+    return new Effects(next, scheduled, sent, calls, events, status, json, error, needsAnswer, all);
   }
 }

@@ -71,6 +71,8 @@ public final class EntityFormat {
   /** Returns the level that a record of a backup needs, or 0. It must be well-formed. */
   public static int levelOf(String key, byte[] value) {
     Object content = EntityKeys.check(key, value);
+    if (content instanceof StepList) return Format.RECORDED_MIGRATIONS.level();
+    if (hasLife(content)) return Format.ENTITY_LIVES.level();
     if (hasControls(key, content)) return Format.ENTITY_CONTROLS.level();
     if ((content instanceof Call traced && traced.trace().isPresent())
         || (content instanceof Due any && any.message().trace().isPresent()))
@@ -82,6 +84,18 @@ public final class EntityFormat {
                 && stored.timers().keySet().stream().anyMatch(EntityKeys::isDeadline));
     if (isOfActivities) return Format.ACTIVITIES.level();
     return isNeeded(key, content) ? Format.ASK_AND_INDEX.level() : 0;
+  }
+
+  private static boolean hasLife(Object content) {
+    if (content instanceof StoredEntity stored) return stored.life() != Life.NONE;
+    if (content instanceof Call call) return call.onFailure().life().isPresent();
+    return content instanceof Due due
+        && due.message()
+            .attached(Attachment.Question.class)
+            .map(Attachment.Question::onFailure)
+            .orElse(due.message())
+            .life()
+            .isPresent();
   }
 
   private static boolean isNeeded(String key, Object content) {

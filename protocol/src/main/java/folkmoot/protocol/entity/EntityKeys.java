@@ -126,6 +126,7 @@ public final class EntityKeys {
       case RECEIPT -> Receipt.decode(value);
       case TIMER -> Due.ofTimer(item);
       case EVENT -> checkEvent(item);
+      case MIGRATIONS -> StepList.decode(value);
       case INDEX_LIST -> IndexList.decode(value);
       case POSITION, LAST_POSITION, STREAM_VERSION -> value;
       case WATERMARK, ATTEMPTS, INDEX_ENTRY, INDEX_WALK, PAUSED -> value;

@@ -31,7 +31,9 @@ public enum KeyKind {
   CONSUMER("c/"),
   FEED("f/"),
   ERASURE("z/"),
-  HISTORY_START("h/");
+  HISTORY_START("h/"),
+  /** The {@link StepList} of a type. */
+  MIGRATIONS("m/");
 
   private static final List<KeyKind> ALL = List.of(values());
 

@@ -11,6 +11,7 @@ import java.util.Optional;
  * @param code that has written the command, or {@link #FROM_CLIENT}
  * @param command the simple name of its record
  * @param body JSON in UTF-8
+ * @param life of the entity whose request it answers, if that had a state
  */
 @SuppressWarnings("ArrayRecordComponent") // Nobody calls equals.
 public record Message(
@@ -20,11 +21,12 @@ public record Message(
     String command,
     byte[] body,
     Optional<Attachment> attachment,
-    Optional<Trace> trace) {
+    Optional<Trace> trace,
+    Optional<Life> life) {
   public static final int FROM_CLIENT = 0;
 
   public Message(long nonce, EntityId to, CodeVersion code, String command, byte[] body) {
-    this(nonce, to, code, command, body, Optional.empty(), Optional.empty());
+    this(nonce, to, code, command, body, Optional.empty(), Optional.empty(), Optional.empty());
   }
 
   public int version() {
@@ -32,15 +34,19 @@ public record Message(
   }
 
   public Message with(Attachment other) {
-    return new Message(nonce, to, code, command, body, Optional.of(other), trace);
+    return new Message(nonce, to, code, command, body, Optional.of(other), trace, life);
   }
 
   public Message with(Optional<Trace> other) {
-    return new Message(nonce, to, code, command, body, attachment, other);
+    return new Message(nonce, to, code, command, body, attachment, other, life);
   }
 
   public Message withoutAttachment() {
-    return new Message(nonce, to, code, command, body, Optional.empty(), trace);
+    return new Message(nonce, to, code, command, body, Optional.empty(), trace, life);
+  }
+
+  public Message in(Optional<Life> other) {
+    return new Message(nonce, to, code, command, body, attachment, trace, other);
   }
 
   /** Returns the attachment if it is of this kind. */
@@ -71,12 +77,10 @@ public record Message(
   }
 
   ByteWriter write(ByteWriter into) {
-    return into.bits(nonce)
-        .text(to.type())
-        .text(to.id())
-        .number(code.encode())
-        .text(command)
-        .block(body);
+    into.bits(nonce);
+    // No type has an empty name, so a message without a life keeps its released bytes.
+    life.ifPresent(of -> into.text("").bits(of.id()).flag(of.outlastsErasure()));
+    return into.text(to.type()).text(to.id()).number(code.encode()).text(command).block(body);
   }
 
   public static Message decode(byte[] bytes) {
@@ -84,11 +88,11 @@ public record Message(
   }
 
   static Message read(ByteReader from) {
-    return new Message(
-        from.bits(),
-        new EntityId(from.text(), from.text()),
-        CodeVersion.read(from),
-        from.text(),
-        from.block());
+    long nonce = from.bits();
+    String type = from.text();
+    Optional<Life> life =
+        type.isEmpty() ? Optional.of(new Life(from.bits(), from.flag())) : Optional.empty();
+    EntityId to = new EntityId(life.isPresent() ? from.text() : type, from.text());
+    return new Message(nonce, to, CodeVersion.read(from), from.text(), from.block()).in(life);
   }
 }

@@ -18,6 +18,7 @@ import java.util.function.Supplier;
  * @param parkedTimers the nonces of those that are neither cancelled nor replaced, by their names
  * @param activities those that have a name, and are neither answered nor cancelled
  * @param isErased true for the tombstone of an erasure, which has nothing else
+ * @param life the id that the answers to its requests have; see {@link Life}
  */
 @SuppressWarnings("ArrayRecordComponent") // Nobody calls equals.
 public record StoredEntity(
@@ -27,7 +28,8 @@ public record StoredEntity(
     SortedMap<String, String> indexValues,
     SortedMap<String, Long> parkedTimers,
     SortedMap<String, Answers> activities,
-    boolean isErased) {
+    boolean isErased,
+    long life) {
   /** Holds the nonces of the two result commands of an activity. */
   public record Answers(long onSuccess, long onFailure) {
     public static Answers of(Call call) {
@@ -41,6 +43,7 @@ public record StoredEntity(
   private static final int PLAIN = 1;
   private static final int EXTENDED = 2;
   private static final int WITH_CONTROLS = 3;
+  private static final int WITH_LIFE = 4;
 
   public StoredEntity {
     timers = frozen(timers);
@@ -57,7 +60,8 @@ public record StoredEntity(
         new TreeMap<>(),
         new TreeMap<>(),
         new TreeMap<>(),
-        isErased);
+        isErased,
+        Life.NONE);
   }
 
   public int version() {
@@ -98,18 +102,25 @@ public record StoredEntity(
         && parkedTimers.equals(other.parkedTimers)
         && activities.equals(other.activities)
         && isErased == other.isErased
+        && life == other.life
         && (isEmpty() || code.equals(other.code));
   }
 
   public StoredEntity withIndexValues(SortedMap<String, String> values) {
-    return new StoredEntity(code, state, timers, values, parkedTimers, activities, isErased);
+    return new StoredEntity(code, state, timers, values, parkedTimers, activities, isErased, life);
+  }
+
+  StoredEntity withLife(long id) {
+    return new StoredEntity(
+        code, state, timers, indexValues, parkedTimers, activities, isErased, id);
   }
 
   /** Returns this without a timer, unless that was set to another time meanwhile. */
   public StoredEntity withoutTimer(String name, long dueMillis) {
     SortedMap<String, Long> others = new TreeMap<>(timers);
     others.remove(name, dueMillis);
-    return new StoredEntity(code, state, others, indexValues, parkedTimers, activities, isErased);
+    return new StoredEntity(
+        code, state, others, indexValues, parkedTimers, activities, isErased, life);
   }
 
   public boolean hasParked(String timer, long nonce) {
@@ -119,13 +130,13 @@ public record StoredEntity(
   public StoredEntity withParked(String timer, long nonce) {
     SortedMap<String, Long> parked = new TreeMap<>(parkedTimers);
     parked.put(timer, nonce);
-    return new StoredEntity(code, state, timers, indexValues, parked, activities, isErased);
+    return new StoredEntity(code, state, timers, indexValues, parked, activities, isErased, life);
   }
 
   public StoredEntity withoutParked(String timer) {
     SortedMap<String, Long> parked = new TreeMap<>(parkedTimers);
     parked.remove(timer);
-    return new StoredEntity(code, state, timers, indexValues, parked, activities, isErased);
+    return new StoredEntity(code, state, timers, indexValues, parked, activities, isErased, life);
   }
 
   /** Frees the name of the activity that the message with this nonce answers, if there is one. */
@@ -133,11 +144,12 @@ public record StoredEntity(
     if (activities.isEmpty()) return this;
     SortedMap<String, Answers> open = new TreeMap<>(activities);
     open.values().removeIf(answers -> answers.onSuccess() == nonce || answers.onFailure() == nonce);
-    return new StoredEntity(code, state, timers, indexValues, parkedTimers, open, isErased);
+    return new StoredEntity(code, state, timers, indexValues, parkedTimers, open, isErased, life);
   }
 
   public byte[] encode() {
-    int format = hasControls() ? WITH_CONTROLS : isExtended() ? EXTENDED : PLAIN;
+    int released = hasControls() ? WITH_CONTROLS : isExtended() ? EXTENDED : PLAIN;
+    int format = life == Life.NONE ? released : WITH_LIFE;
     ByteWriter into =
         new ByteWriter().code(format).number(code.encode()).block(state).number(timers.size());
     timers.forEach((name, dueMillis) -> into.text(name).number(dueMillis));
@@ -150,7 +162,8 @@ public record StoredEntity(
     into.number(activities.size());
     activities.forEach(
         (name, answers) -> into.text(name).bits(answers.onSuccess()).bits(answers.onFailure()));
-    return into.flag(isErased).toBytes();
+    into.flag(isErased);
+    return (format == WITH_LIFE ? into.bits(life) : into).toBytes();
   }
 
   public static StoredEntity decode(byte[] bytes) {
@@ -158,7 +171,7 @@ public record StoredEntity(
         bytes,
         from -> {
           int format = from.code();
-          if (format < PLAIN || format > WITH_CONTROLS)
+          if (format < PLAIN || format > WITH_LIFE)
             throw new IllegalArgumentException("an unknown format of an entity");
           return new StoredEntity(
               CodeVersion.read(from),
@@ -169,7 +182,8 @@ public record StoredEntity(
               format < WITH_CONTROLS
                   ? NONE.activities
                   : byName(from, () -> new Answers(from.bits(), from.bits())),
-              format == WITH_CONTROLS && from.flag());
+              format >= WITH_CONTROLS && from.flag(),
+              format == WITH_LIFE ? from.bits() : Life.NONE);
         });
   }
 

@@ -195,6 +195,7 @@ public final class TurnBuilder {
 
   private static int recordBytes(StoredEntity stored) {
     return stored.state().length
+        + (stored.life() == Life.NONE ? 0 : OVERHEAD_BYTES)
         + (stored.timers().size()
                 + stored.parkedTimers().size()
                 + stored.activities().size()

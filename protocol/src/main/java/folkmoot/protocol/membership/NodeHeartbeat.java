@@ -12,11 +12,13 @@ import java.util.Optional;
  * @param number of this beat of the speaker, ascending over all its starts
  * @param echoed the highest number of the hearer that the speaker has heard; 0 for none
  * @param replicas empty as long as neither node lists a replica to the other
+ * @param wallMillis what the clock of the speaker shows, right or wrong; only some heartbeats tell
  */
 public record NodeHeartbeat(
     long number,
     long echoed,
-    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Replicas> replicas)
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Replicas> replicas,
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Long> wallMillis)
     implements WireMessage {
   /**
    * Says for which replicas of the sender this heartbeat counts.
@@ -32,6 +34,10 @@ public record NodeHeartbeat(
       long known,
       boolean mayPause,
       @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<List<Long>> ids) {}
+
+  public NodeHeartbeat(long number, long echoed, Optional<Replicas> replicas) {
+    this(number, echoed, replicas, Optional.empty());
+  }
 
   public NodeHeartbeat(long number, long echoed) {
     this(number, echoed, Optional.empty());

@@ -397,6 +397,34 @@ final class Diagnosis {
         "Read their errors with moot entity parked. Correct the handler, then retry or delete them.");
   }
 
+  RunbookStep droppedCommands() {
+    return ofAlert(
+        "dropped commands",
+        AlertType.ENTITY_DROPPED,
+        "The log of the host names each entity: make up for what it has missed. Let the type park such work with strict(), or declare a harmless reason with expect().");
+  }
+
+  RunbookStep migrations() {
+    return ofAlert(
+        "migrations",
+        AlertType.ENTITY_MIGRATION,
+        "Pin the earlier version or correct the migration, and repair the states that the log of the host names. With strict(), a type refuses such states.");
+  }
+
+  RunbookStep idempotencyKeys() {
+    return ofAlert(
+        "idempotency keys",
+        AlertType.IDEMPOTENCY_SHORT,
+        "Raise folkmoot.raft.idempotency-keys, or split the keyspace. If a client makes a key for each call and never repeats it later, let that key begin with moot~.");
+  }
+
+  RunbookStep clocks() {
+    return ofAlert(
+        "clocks",
+        AlertType.CLOCK_SKEW,
+        "Set the clock of that machine, and let NTP keep it. The node takes its share of the work again by itself.");
+  }
+
   RunbookStep waitingCommands() {
     return ofAlert(
         "waiting commands",
@@ -408,7 +436,7 @@ final class Diagnosis {
     return ofAlert(
         "indexes",
         AlertType.ENTITY_INDEX_FAILED,
-        "Correct the function of the index, or the state of that entity. The index is then finished.");
+        "Correct the function of the index, or the state of that entity. The index is then finished. If the function has changed, raise the version of the type.");
   }
 
   RunbookStep pausedEntities() {

@@ -25,8 +25,9 @@ record FieldRedaction(Predicate<String> mayRead, Set<String> readableTexts) {
   static final List<String> PUBLIC =
       """
       Availability.content Availability.keyspace Availability.strategy Checks.lostWrite
-      Entities.stuckActivities Entities.stuckTypes Groups.replicas Health.hangingCall
-      Health.slowBecause Health.stalledGroups Host.receivedBytes Host.waitingForRoom
+      Entities.stuckActivities Entities.stuckTypes Groups.replicas Health.clockSkew
+      Health.hangingCall Health.slowBecause Health.stalledGroups Host.receivedBytes
+      Host.waitingForRoom
       InjectedFault.id InjectedFault.text Links.hears Links.reaches Links.slow Moving.group
       Moving.phase NodeReport.acknowledged NodeView.datacenter NodeView.disk NodeView.id
       NodeView.region NodeView.url Peer.node RepairReport.node RepairReport.phase

@@ -77,6 +77,24 @@ final class Measurements {
               "These moves have made no progress for a minute: ",
               "No move has stalled.");
       case DISK_LOW -> disks();
+      case CLOCK_SKEW ->
+          counted(
+              SickNodes.wrongClocks(reports), "Clocks differ: ", "No clock is known to be wrong.");
+      case IDEMPOTENCY_SHORT ->
+          incidents(
+              type,
+              "Idempotency keys of callers were dropped before their time, so a repetition may be applied again in: ",
+              "No idempotency key of a caller was dropped early in the last ten minutes.");
+      case ENTITY_DROPPED ->
+          incidents(
+              type,
+              "Messages, timers or answers of entities were dropped or misdirected: ",
+              "No entity has dropped anything in the last ten minutes.");
+      case ENTITY_MIGRATION ->
+          incidents(
+              type,
+              "States of entities may have been migrated wrongly: ",
+              "No migration was in doubt in the last ten minutes.");
       case LESS_GUARDED -> lessGuarded();
       case CRDT_MEMORY -> crdtMemory();
       case REPLICATION_LAG -> lag();
@@ -98,7 +116,7 @@ final class Measurements {
           ofEntities(
               NodeReport.Entities::unindexed,
               "No index of entities has failed.",
-              "An index cannot be finished: ");
+              "An index cannot be finished, or is out of date: ");
       case ENTITY_PAUSED ->
           ofEntities(
               entities -> entities.paused().map(Measurements::texts),
@@ -274,6 +292,19 @@ final class Measurements {
         stuck.isEmpty()
             ? "No type of entities is stuck."
             : "Handlers do not end, so these types no longer run: " + Phrases.list(stuck) + ".");
+  }
+
+  /** All copies of a partition may report the same. */
+  private Measurement incidents(AlertType type, String some, String none) {
+    List<String> found =
+        reports.values().stream()
+            .flatMap(report -> report.host().incidents().orElse(List.of()).stream())
+            .filter(incident -> incident.alert().equals(type.label()))
+            .map(NodeReport.Incident::text)
+            .distinct()
+            .sorted()
+            .toList();
+    return counted(found, some, none);
   }
 
   private static List<String> texts(List<NodeReport.Finding> findings) {

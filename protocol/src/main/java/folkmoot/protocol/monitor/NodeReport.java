@@ -59,6 +59,7 @@ public record NodeReport(
    * @param health empty at release 1.0.0 and older ones
    * @param receivedBytes by the copies of moving groups since they were opened; empty as {@code
    *     health} is
+   * @param incidents of the last ten minutes; empty as {@code health} is
    */
   public record Host(
       long uptimeMs,
@@ -73,7 +74,8 @@ public record NodeReport(
       Optional<SortedSet<String>> waitingForRoom,
       Optional<Archive> archive,
       Optional<Health> health,
-      Optional<SortedMap<String, Long>> receivedBytes) {
+      Optional<SortedMap<String, Long>> receivedBytes,
+      Optional<List<Incident>> incidents) {
 
     boolean isFull() {
       return disk.orElse(DiskRoom.AMPLE) != DiskRoom.AMPLE;
@@ -98,10 +100,15 @@ public record NodeReport(
    * @param slowBecause says why the node is slow, as a clause
    * @param hangingCall names the call to the disk that does not return
    * @param stalledGroups some of those whose states apply nothing, although entries are committed
+   * @param clockSkew says how its clock differs from those of other nodes
    */
   public record Health(
-      Optional<String> slowBecause, Optional<String> hangingCall, List<String> stalledGroups) {
-    public static final Health WELL = new Health(Optional.empty(), Optional.empty(), List.of());
+      Optional<String> slowBecause,
+      Optional<String> hangingCall,
+      List<String> stalledGroups,
+      Optional<String> clockSkew) {
+    public static final Health WELL =
+        new Health(Optional.empty(), Optional.empty(), List.of(), Optional.empty());
     private static final int MAX_STALLED = 8;
 
     public Health {
@@ -111,6 +118,13 @@ public record NodeReport(
 
   /** Describes the log archive. If it is late, the problem is the cause. */
   public record Archive(Optional<Long> latestMs, Optional<String> problem, boolean late) {}
+
+  /**
+   * Tells of something that has happened, and that no caller has seen as an error.
+   *
+   * @param alert the label of its type, since a later release may have further types
+   */
+  public record Incident(String alert, String keyspace, String text) implements KeyspaceData {}
 
   /** Says to which keyspace a text of the report belongs. */
   public record Finding(String keyspace, String text) implements KeyspaceData {}

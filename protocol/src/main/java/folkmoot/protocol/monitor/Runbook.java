@@ -14,7 +14,8 @@ public enum Runbook {
   STUCK_SAGAS("Finds the sagas that wait for an operator."),
   ENTITIES(
       "Finds commands of entities that are parked or wait, stuck handlers, and failed indexes."),
-  CAPACITY("Finds the nodes that run out of memory for CRDT values, or of disk space."),
+  CAPACITY(
+      "Finds the nodes that run out of memory for CRDT values, of disk space, or of room for idempotency keys."),
   ACCESS("Finds the nodes that are less guarded than the others."),
   ARCHIVE("Finds out why the archive gets no new points.");
 
@@ -77,7 +78,13 @@ public enum Runbook {
               check.lostWrites(),
               copies.step());
       case CONSISTENCY ->
-          List.of(check.order(), copies.step(), check.votes(), check.history(), check.damage());
+          List.of(
+              check.order(),
+              copies.step(),
+              check.votes(),
+              check.history(),
+              check.damage(),
+              check.clocks());
       case CONTENTION -> List.of(check.conflicts(), check.hotKeys(), check.stuckHolds());
       case STUCK_SAGAS -> List.of(check.stuckSagas());
       case ENTITIES ->
@@ -88,8 +95,10 @@ public enum Runbook {
               check.failedIndexes(),
               check.pausedEntities(),
               check.laggingConsumers(),
-              check.stuckActivities());
-      case CAPACITY -> List.of(check.crdtMemory(), check.diskSpace());
+              check.stuckActivities(),
+              check.droppedCommands(),
+              check.migrations());
+      case CAPACITY -> List.of(check.crdtMemory(), check.diskSpace(), check.idempotencyKeys());
       case ACCESS -> List.of(check.protection());
       case ARCHIVE -> List.of(check.archive(), check.rejections(), check.diskSpace());
     };

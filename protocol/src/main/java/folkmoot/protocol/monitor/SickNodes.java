@@ -23,6 +23,19 @@ final class SickNodes {
     return found;
   }
 
+  /** Names each node that has found its own clock to differ. */
+  static List<String> wrongClocks(SortedMap<String, NodeReport> reports) {
+    List<String> found = new ArrayList<>();
+    reports.forEach(
+        (node, report) ->
+            report
+                .host()
+                .health()
+                .flatMap(NodeReport.Health::clockSkew)
+                .ifPresent(skew -> found.add(node + " is " + skew)));
+    return found;
+  }
+
   /** Leaves out the disks that are full or hang: their logs lag, too, but for another cause. */
   static List<String> slow(SortedMap<String, NodeReport> reports) {
     List<String> found = new ArrayList<>();

@@ -72,6 +72,22 @@ public interface IdempotencyRule {
         : ageMillis;
   }
 
+  /**
+   * Tells whether a key goes into the share of callers. In one table, 100 000 calls of a busy
+   * client would push out the key of a payment within seconds.
+   */
+  default boolean isInShareOfCallers(Keyed keyed) {
+    return keyed.isOfCaller();
+  }
+
+  /**
+   * Returns for how long all keys are remembered that a repetition may have left. Its first attempt
+   * may be in the other share, if a gateway did not know the format yet.
+   */
+  default long span(long ownShareMillis, long otherShareMillis) {
+    return Math.min(ownShareMillis, otherShareMillis);
+  }
+
   /** Returns the highest stamp of all dropped keys, after one more is dropped. */
   default long highestDropped(long before, long stamp) {
     return Math.max(before, stamp);

@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param ageMillis of a repetition, or of an attempt that was held up: at most so long ago the
  *     first attempt was sent
  * @param stamp of the call; see {@link Stamps}
+ * @param isOfCaller true if the key is in the share of those that callers have chosen
  */
 public record Keyed(
     Digest name,
@@ -22,7 +23,8 @@ public record Keyed(
     String leader,
     Keeping keeping,
     Optional<Long> ageMillis,
-    Optional<Long> stamp) {
+    Optional<Long> stamp,
+    boolean isOfCaller) {
   /** The code of the conflict that answers a repetition which has come too late. */
   public static final String FORGOTTEN = "idempotency_key_forgotten";
 
@@ -40,7 +42,7 @@ public record Keyed(
       String leader,
       Keeping keeping,
       Optional<Long> ageMillis) {
-    this(name, request, copies, leader, keeping, ageMillis, Optional.empty());
+    this(name, request, copies, leader, keeping, ageMillis, Optional.empty(), false);
   }
 
   public Keyed {

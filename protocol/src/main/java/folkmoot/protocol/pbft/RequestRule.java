@@ -45,7 +45,7 @@ public interface RequestRule {
   static boolean isKnownAt(int level, Request request) {
     if (EndOfHistory.is(request)) return EndOfHistory.isAllowedAt(level);
     if (level < Format.GRADUAL_EXPIRY.level()
-        && request.operations().stream().anyMatch(RequestRule::expiresGradually)) return false;
+        && request.operations().stream().anyMatch(RequestRule::hasKeyOfFormat20)) return false;
     if (level < Format.EARLIER_STAMPS.level()
         && request.operations().stream().anyMatch(RequestRule::concernsEarlierStamps)) return false;
     if (level < Format.ENTITY_CONTROLS.level()
@@ -73,10 +73,12 @@ public interface RequestRule {
         : bare instanceof StoreCommand.Rebase rebase && VersionRule.refusesStamps(rebase.base());
   }
 
-  private static boolean expiresGradually(ClientOperation operation) {
+  private static boolean hasKeyOfFormat20(ClientOperation operation) {
     return operation instanceof ClientOperation.Write write
         && decode(write).orElse(null) instanceof StoreCommand.Once once
-        && once.keyed().filter(key -> key.keeping().expiresGradually()).isPresent();
+        && once.keyed()
+            .filter(key -> key.keeping().expiresGradually() || key.isOfCaller())
+            .isPresent();
   }
 
   private static boolean limitsAnswersOrHasStamp(ClientOperation operation) {

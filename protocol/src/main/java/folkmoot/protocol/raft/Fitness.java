@@ -10,6 +10,9 @@ public enum Fitness {
   AVOIDING(1),
   /** Its node lags behind the majority, see {@link SlowNodeRule}. */
   SLOW(2),
+  /** The clock of its node differs from those of a majority. */
+  WRONG_CLOCK(3),
+
   /** Its disk is full or hangs, or its state is lost or applies nothing. */
   UNABLE(4);
 
@@ -32,8 +35,10 @@ public enum Fitness {
   }
 
   /** Returns the worst of the things that are true of a node. */
-  public static Fitness of(boolean avoidsLeading, boolean isSlow, boolean cannotServe) {
+  public static Fitness of(
+      boolean avoidsLeading, boolean isSlow, boolean hasWrongClock, boolean cannotServe) {
     if (cannotServe) return UNABLE;
+    if (hasWrongClock) return WRONG_CLOCK;
     if (isSlow) return SLOW;
     return avoidsLeading ? AVOIDING : WELL;
   }

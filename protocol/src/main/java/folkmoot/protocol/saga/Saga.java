@@ -1,6 +1,8 @@
 package folkmoot.protocol.saga;
 
+import folkmoot.protocol.Format;
 import folkmoot.protocol.once.Digest;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -14,6 +16,8 @@ import java.util.Optional;
  * @param lastError of an attempt at this step; else empty text
  * @param cause why it is compensated; else empty text
  * @param notes the latest ones of operators, the oldest first
+ * @param warnings name what its compensation has left undone. They need {@code
+ *     Format.SAGA_WARNINGS}
  */
 public record Saga(
     Header header,
@@ -23,7 +27,8 @@ public record Saga(
     String waitsFor,
     String lastError,
     String cause,
-    List<Note> notes) {
+    List<Note> notes,
+    List<String> warnings) {
   /**
    * What never changes. Times are milliseconds since 1970.
    *
@@ -81,10 +86,11 @@ public record Saga(
 
   public Saga {
     notes = List.copyOf(notes);
+    warnings = List.copyOf(warnings);
   }
 
   public static Saga begin(Header header) {
-    return new Saga(header, State.RUNNING, 0, 0, "", "", "", List.of());
+    return new Saga(header, State.RUNNING, 0, 0, "", "", "", List.of(), List.of());
   }
 
   public String id() {
@@ -100,10 +106,22 @@ public record Saga(
 
   /** Returns this saga before the first attempt at a step. */
   Saga at(State next, int nextStep) {
-    return new Saga(header, next, nextStep, 0, "", "", cause, notes);
+    return new Saga(header, next, nextStep, 0, "", "", cause, notes, warnings);
   }
 
   Saga afterAttempt(State next, int failed, String awaited, String error) {
-    return new Saga(header, next, step, failed, awaited, error, cause, notes);
+    return new Saga(header, next, step, failed, awaited, error, cause, notes, warnings);
+  }
+
+  public Saga withWarning(String sentence) {
+    List<String> all = new ArrayList<>(warnings);
+    all.add(sentence);
+    return new Saga(header, state, step, failures, waitsFor, lastError, cause, notes, all);
+  }
+
+  /** Returns the format that its record needs, or 0. */
+  public int level() {
+    if (!warnings.isEmpty()) return Format.SAGA_WARNINGS.level();
+    return header.trace().isPresent() ? Format.SAGA_TRACES.level() : 0;
   }
 }

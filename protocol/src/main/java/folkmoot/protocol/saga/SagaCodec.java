@@ -42,6 +42,8 @@ public final class SagaCodec {
         saga.notes(),
         note ->
             into.number(note.step()).flag(note.isDone()).text(note.text()).number(note.atMillis()));
+    // An older release cannot read these, so a saga without any keeps its bytes.
+    if (!saga.warnings().isEmpty()) into.list(saga.warnings(), into::text);
     return into.toBytes();
   }
 
@@ -69,8 +71,8 @@ public final class SagaCodec {
         from.text(),
         from.text(),
         from.text(),
-        from.list(
-            () -> new Saga.Note(from.smallNumber(), from.flag(), from.text(), from.number())));
+        from.list(() -> new Saga.Note(from.smallNumber(), from.flag(), from.text(), from.number())),
+        from.hasMore() ? from.list(from::text) : List.of());
   }
 
   public static byte[] encode(List<SagaStep> steps) {

@@ -95,7 +95,16 @@ public interface SagaRule {
   /** Turns a running saga around. */
   default Saga abort(Saga saga, String cause) {
     return backward(
-        new Saga(saga.header(), saga.state(), saga.step(), 0, "", "", cause, saga.notes()),
+        new Saga(
+            saga.header(),
+            saga.state(),
+            saga.step(),
+            0,
+            "",
+            "",
+            cause,
+            saga.notes(),
+            saga.warnings()),
         firstToCompensate(saga.step()));
   }
 
@@ -113,7 +122,16 @@ public interface SagaRule {
     notes.add(new Saga.Note(saga.step(), isDone, note, nowMillis));
     if (notes.size() > MAX_NOTES) notes.remove(0);
     return backward(
-        new Saga(saga.header(), saga.state(), saga.step(), 0, "", "", saga.cause(), notes),
+        new Saga(
+            saga.header(),
+            saga.state(),
+            saga.step(),
+            0,
+            "",
+            "",
+            saga.cause(),
+            notes,
+            saga.warnings()),
         isDone ? saga.step() - 1 : saga.step());
   }
 

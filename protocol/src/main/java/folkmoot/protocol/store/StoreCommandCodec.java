@@ -74,6 +74,7 @@ public final class StoreCommandCodec {
   private static final int HAS_ANSWER_BYTES = 8;
   private static final int HAS_STAMP = 16;
   private static final int EXPIRES_GRADUALLY = 32;
+  private static final int OF_CALLER = 64;
 
   private StoreCommandCodec() {}
 
@@ -306,6 +307,7 @@ public final class StoreCommandCodec {
     if (once.keyed().flatMap(Keyed::stamp).isPresent()) bears |= HAS_STAMP;
     if (once.keyed().filter(keyed -> keyed.keeping().expiresGradually()).isPresent())
       bears |= EXPIRES_GRADUALLY;
+    if (once.keyed().filter(Keyed::isOfCaller).isPresent()) bears |= OF_CALLER;
     into.put((byte) bears);
     if (once.turn().isPresent()) {
       Turn turn = once.turn().get();
@@ -456,9 +458,7 @@ public final class StoreCommandCodec {
 
   private static StoreCommand.Once readOnce(ByteBuffer from) {
     byte bears = from.get();
-    if (bears < 1
-        || bears > (HAS_TURN | HAS_KEY | HAS_AGE | HAS_ANSWER_BYTES | HAS_STAMP | EXPIRES_GRADUALLY)
-        || ((bears & HAS_KEY) == 0 && bears != HAS_TURN)) {
+    if (bears < 1 || ((bears & HAS_KEY) == 0 && bears != HAS_TURN)) {
       throw new IllegalArgumentException("unknown marks of a store command: " + bears);
     }
     Optional<Turn> turn = (bears & HAS_TURN) == 0 ? Optional.empty() : Optional.of(readTurn(from));
@@ -488,7 +488,8 @@ public final class StoreCommandCodec {
             (bears & HAS_ANSWER_BYTES) != 0 ? VarInt.get(from) : 0,
             (bears & EXPIRES_GRADUALLY) != 0),
         (bears & HAS_AGE) != 0 ? Optional.of(VarInt.get(from)) : Optional.empty(),
-        (bears & HAS_STAMP) != 0 ? Optional.of(from.getLong()) : Optional.empty());
+        (bears & HAS_STAMP) != 0 ? Optional.of(from.getLong()) : Optional.empty(),
+        (bears & OF_CALLER) != 0);
   }
 
   private static Keeping readKeeping(ByteBuffer from) {

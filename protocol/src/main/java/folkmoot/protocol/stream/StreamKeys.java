@@ -88,6 +88,11 @@ public final class StreamKeys {
         && NUMBER.matcher(key).region(events(stream).length(), key.length()).matches();
   }
 
+  /** Returns the key of the stream that a consumer follows. */
+  public static String followed(String consumer) {
+    return "followed/" + consumer;
+  }
+
   /** Returns the key of the number up to which a consumer has processed. */
   public static String consumer(String name) {
     return "c/" + name;

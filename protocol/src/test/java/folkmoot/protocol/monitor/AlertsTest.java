@@ -94,10 +94,14 @@ class AlertsTest {
       case DISK_HANGS ->
           cluster.node(2).health =
               new NodeReport.Health(
-                  Optional.of("its disk lags"), Optional.of("a sync of the log"), List.of(GROUP));
+                  Optional.of("its disk lags"),
+                  Optional.of("a sync of the log"),
+                  List.of(GROUP),
+                  Optional.empty());
       case SLOW_NODE ->
           cluster.node(2).health =
-              new NodeReport.Health(Optional.of("its disk lags"), Optional.empty(), List.of());
+              new NodeReport.Health(
+                  Optional.of("its disk lags"), Optional.empty(), List.of(), Optional.empty());
       case MOVE_STALLED ->
           cluster.moves =
               List.of(
@@ -151,7 +155,7 @@ class AlertsTest {
   void theAlertOfAHangingDiskNamesTheNodeAndWhatHangs() {
     cause(AlertType.DISK_HANGS);
     cluster.node(4).health =
-        new NodeReport.Health(Optional.empty(), Optional.empty(), List.of(GROUP));
+        new NodeReport.Health(Optional.empty(), Optional.empty(), List.of(GROUP), Optional.empty());
     assertThat(
             new Redaction(name -> false)
                 .apply(cluster.assessment())
@@ -166,7 +170,8 @@ class AlertsTest {
   void aFullDiskIsNeitherSlowNorHanging() {
     cluster.node(2).room = DiskRoom.NONE;
     cluster.node(2).health =
-        new NodeReport.Health(Optional.of("its disk lags"), Optional.empty(), List.of(GROUP));
+        new NodeReport.Health(
+            Optional.of("its disk lags"), Optional.empty(), List.of(GROUP), Optional.empty());
     assertThat(cluster.after(Alerts.NONE, 1).all())
         .filteredOn(alert -> alert.state().notifies())
         .extracting(Alert::name)

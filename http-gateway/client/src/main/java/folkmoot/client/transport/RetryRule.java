@@ -33,6 +33,9 @@ public interface RetryRule {
   String KEY_HEADER = "Idempotency-Key";
   String AGE_HEADER = "X-Attempt-Age";
 
+  /** Begins each key that a client makes for one call. Such keys push out none of a caller. */
+  String OWN_KEY_PREFIX = "moot~";
+
   /** A call takes so many new stamps without a pause. */
   int QUICK_STAMPS = 8;
 

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.WeakHashMap;
+import java.util.function.Consumer;
 
 /** Holds the mappers of one type of entities. Types without modules and aliases share them. */
 public final class TypeJson {
@@ -117,14 +118,26 @@ public final class TypeJson {
   /** Reads a state that this version of the code or an older one has stored. */
   public static <S> S state(EntityType<?, S, ?> type, int storedVersion, byte[] json)
       throws IOException {
+    return state(type, storedVersion, json, doubt -> {});
+  }
+
+  /**
+   * Does the same, and tells if a migration has lost a field. A strict type refuses that state.
+   *
+   * @param onDoubt gets a clause that has no value of the state
+   */
+  public static <S> S state(
+      EntityType<?, S, ?> type, int storedVersion, byte[] json, Consumer<String> onDoubt)
+      throws IOException {
     try {
-      return migrated(type, storedVersion, json);
+      return migrated(type, storedVersion, json, onDoubt);
     } catch (StackOverflowError tooDeep) {
       throw new UnfaithfulValue(type.stateClass(), Difference.here(EntityJson.TOO_DEEP));
     }
   }
 
-  private static <S> S migrated(EntityType<?, S, ?> type, int storedVersion, byte[] json)
+  private static <S> S migrated(
+      EntityType<?, S, ?> type, int storedVersion, byte[] json, Consumer<String> onDoubt)
       throws IOException {
     if (storedVersion < type.retiredBelow() && type.retiredBelow() > 1)
       throw new JsonMappingException(
@@ -141,13 +154,28 @@ public final class TypeJson {
     JsonNode old = mapper.readValue(json, JsonNode.class);
     JsonNode migrated;
     try {
-      migrated = type.migration().apply(storedVersion, old);
+      migrated = type.migration().apply(storedVersion, old.deepCopy());
     } catch (RuntimeException failed) {
       throw new JsonMappingException(null, "the migration has failed: " + failed, failed);
     }
     if (migrated == null || migrated.isNull() || migrated.isMissingNode())
       throw new JsonMappingException(null, "the migration has returned no state");
     // Read from a tree, each fraction in an Object would become a BigDecimal.
-    return ofOlder.readValue(mapper.writeValueAsBytes(migrated));
+    S state = ofOlder.readValue(mapper.writeValueAsBytes(migrated));
+    Optional<String> doubt =
+        LostFields.first(
+                old,
+                migrated,
+                mapper.readTree(of(type).writerFor(type.stateClass()).writeValueAsBytes(state)))
+            .map(
+                path ->
+                    "the migration from version "
+                        + storedVersion
+                        + " leaves out the field "
+                        + type.stateClass().getSimpleName()
+                        + path);
+    if (doubt.isPresent() && type.isStrict()) throw new JsonMappingException(null, doubt.get());
+    doubt.ifPresent(onDoubt);
+    return state;
   }
 }

@@ -101,15 +101,14 @@ public record ImportRoute(PartitionRequest request) {
     return switch (KeyspaceContent.of(request.keyspace().settings())) {
       case ENTITIES -> EntityFormat.levelOf(record.key(), record.value());
       case STREAMS -> StreamFormat.levelOf(record.key(), record.value());
-      case KEYS -> isTracedSaga(record) ? Format.SAGA_TRACES.level() : 0;
+      case KEYS -> isSaga(record) ? SagaCodec.saga(record.value()).level() : 0;
     };
   }
 
-  private boolean isTracedSaga(BackupRecord record) {
+  private boolean isSaga(BackupRecord record) {
     return request.keyspace().name().equals(Keyspace.SERVICES)
         && (record.key().startsWith(SagaStore.SAGAS)
-            || record.key().startsWith(SagaStore.UNFINISHED))
-        && SagaCodec.saga(record.value()).header().trace().isPresent();
+            || record.key().startsWith(SagaStore.UNFINISHED));
   }
 
   private CompletionStage<HttpResponse> submit(

@@ -67,6 +67,10 @@ public final class Clearance {
     return has(AccessRole.READ, name);
   }
 
+  public boolean mayWrite(String name) {
+    return has(AccessRole.WRITE, name);
+  }
+
   private boolean has(AccessRole role, String name) {
     return isUnrestricted || bearer.isPresent() && bearer.get().has(role, name);
   }

@@ -12,6 +12,7 @@ import folkmoot.protocol.client.ClientReply.Served;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.client.Role;
 import folkmoot.protocol.data.Precondition;
+import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.entity.EntityRefusals;
 import folkmoot.protocol.heap.Share;
@@ -126,10 +127,21 @@ public final class DataAnswers {
   }
 
   public HttpResponse scan(RequestInfo request, ScanQuery asked, Answer answer) {
-    if (answer instanceof Answer.Merged merged) return merged(request, asked, merged);
+    if (answer instanceof Answer.Merged merged)
+      return withConflicts(merged.items(), merged(request, asked, merged));
     if (!(reply(answer) instanceof ClientReply.Page page)) return failure(request, answer);
     JsonWriter body = ScanPage.written(asked, page);
-    return responses.json(request, 200, body, served(request, answer, page.served(), page.given()));
+    return withConflicts(
+        page.items(),
+        responses.json(request, 200, body, served(request, answer, page.served(), page.given())));
+  }
+
+  private static HttpResponse withConflicts(List<ScanRange.Item> items, HttpResponse page) {
+    return items.stream().anyMatch(item -> item.conflict().orElse(false))
+        ? Warning.add(
+            page,
+            "A scan shows only the latest of the siblings of a key: read the keys with a conflict")
+        : page;
   }
 
   private HttpResponse merged(RequestInfo request, ScanQuery asked, Answer.Merged page) {
@@ -144,6 +156,8 @@ public final class DataAnswers {
     served.add(header("X-Effective-Consistency", level.label()));
     page.stalenessMillis()
         .ifPresent(millis -> served.add(header("X-Staleness-Ms", Long.toString(millis))));
+    if (page.stalenessMillis().filter(millis -> millis > CutOff.MOST_MILLIS).isPresent())
+      served.add(Warning.header(CutOff.WARNING));
     tokens.header(page.seen()).ifPresent(served::add);
     return served;
   }
@@ -413,6 +427,7 @@ public final class DataAnswers {
     given
         .stalenessMillis()
         .ifPresent(millis -> headers.add(header("X-Staleness-Ms", Long.toString(millis))));
+    if (CutOff.shows(served, given)) headers.add(Warning.header(CutOff.WARNING));
     if (answer instanceof Answer.Replied replied)
       tokens.header(replied.seen()).ifPresent(headers::add);
     return headers;

@@ -1,5 +1,6 @@
 package folkmoot.gateway.routes.common;
 
+import folkmoot.client.transport.RetryRule;
 import folkmoot.protocol.TextRule;
 import folkmoot.protocol.client.IdempotencyKey;
 import folkmoot.protocol.once.Digest;
@@ -90,6 +91,14 @@ public final class Idempotency {
             .filter(any -> request.route().fitsInLine())
             .map(millis -> millis + timeout.toMillis());
     return withStamp(key, request).map(first -> first.aged(age));
+  }
+
+  /** Tells whether a request has a key that none of our clients has made for a single call. */
+  public static boolean isOfCaller(RequestInfo request) {
+    return request
+        .idempotencyKey()
+        .filter(key -> !key.startsWith(RetryRule.OWN_KEY_PREFIX))
+        .isPresent();
   }
 
   /** Returns the key of a bundle. Its level is above that of ages, so its age always counts. */

@@ -111,8 +111,7 @@ public record Parameters(
     }
     if (ttlMillis.isPresent() && !method.equals("PUT")) unused.add("ttl");
     if (unused.length() == 0) return response;
-    return response.addHeader(
-        Responses.header("Warning", "299 - \"No effect on " + method + ": " + unused + '"'));
+    return Warning.add(response, "No effect on " + method + ": " + unused);
   }
 
   /** Refuses every parameter. */

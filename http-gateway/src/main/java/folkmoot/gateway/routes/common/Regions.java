@@ -4,7 +4,10 @@ import static folkmoot.gateway.routes.common.Responses.header;
 
 import folkmoot.gateway.KeyspaceCache;
 import folkmoot.protocol.TextRule;
+import folkmoot.protocol.catalog.Catalog;
+import folkmoot.protocol.catalog.Keyspace;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
@@ -12,8 +15,7 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /**
  * The parameter {@code region}: replicas there are preferred, and nothing depends on them. Whoever
- * names a region is told which one served: nobody can say of a region where all is silent whether
- * it is misspelt or down.
+ * names a region is told which one served, and is warned if no member is there.
  *
  * @param self the id of this node
  */
@@ -39,8 +41,30 @@ public record Regions(KeyspaceCache directory) {
     if (wanted.isEmpty() || nodes.isEmpty()) return response;
     SortedSet<String> regions = new TreeSet<>();
     for (String node : nodes.get().split(", ")) directory.regionOf(node).ifPresent(regions::add);
-    return regions.isEmpty()
-        ? response
-        : response.addHeader(header(HEADER, String.join(", ", regions)));
+    HttpResponse told =
+        regions.isEmpty()
+            ? response
+            : response.addHeader(header(HEADER, String.join(", ", regions)));
+    return regions.contains(wanted.get()) || mayHaveMember(wanted.get())
+        ? told
+        : Warning.add(told, "No member is in the region " + wanted.get());
+  }
+
+  /** A member that this node has not heard yet may be there. */
+  private boolean mayHaveMember(String region) {
+    Set<String> members =
+        directory
+            .catalog()
+            .flatMap(Catalog::topology)
+            .<Set<String>>map(topology -> topology.nodes().keySet())
+            .or(
+                () ->
+                    directory
+                        .find(Keyspace.DEFAULT)
+                        .map(everywhere -> everywhere.groups().get(0).nodes()))
+            .orElse(Set.of());
+    return members.isEmpty()
+        || members.stream()
+            .anyMatch(node -> directory.regionOf(node).map(region::equals).orElse(true));
   }
 }

@@ -34,6 +34,7 @@ final class ScanPage {
       bytes += size;
       JsonWriter written = new JsonWriter(size).field("key", item.key());
       if (asked.range().content() != ScanRange.Content.KEYS) written.raw("value", item.value());
+      if (item.conflict().orElse(false)) written.field("conflict", true);
       items.add(written.field("version", item.version()));
     }
     String last = more ? Cursors.written(page.get(page.size() - 1).key()) : null;

@@ -38,8 +38,18 @@ public record StoreCalls(
         request,
         write,
         options(request, asked.timeout())
-            .withKey(Idempotency.withTimes(key, request, asked.timeout()))
+            .withKey(marked(key, request, asked.timeout()))
             .withDefaultConcern(asked.concern().isEmpty()));
+  }
+
+  /** Adds the times of the request to its key, and who has chosen that. */
+  private Optional<IdempotencyKey> marked(
+      Optional<IdempotencyKey> key, RequestInfo request, Duration timeout) throws BadRequest {
+    Optional<IdempotencyKey> timed = Idempotency.withTimes(key, request, timeout);
+    return Idempotency.isOfCaller(request)
+            && store.keyspaces().level() >= Format.KEYS_OF_CALLERS.level()
+        ? timed.map(IdempotencyKey::chosenByCaller)
+        : timed;
   }
 
   /** Returns the format that a batch or a transaction needs for where its keys are. */
@@ -63,7 +73,7 @@ public record StoreCalls(
     CompletableFuture<RangeDeletion.Result> result = new CompletableFuture<>();
     RequestOptions options =
         options(request, asked.timeout().dividedBy(2))
-            .withKey(Idempotency.withTimes(key, request, asked.timeout()))
+            .withKey(marked(key, request, asked.timeout()))
             .withDefaultConcern(asked.concern().isEmpty());
     new RangeDeletion(store, concern, options, result::complete)
         .start(request.keyspace().orElseThrow(), prefix, bounds);

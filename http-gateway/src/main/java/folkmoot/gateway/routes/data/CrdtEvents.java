@@ -14,7 +14,7 @@ import org.apache.pekko.util.ByteStringBuilder;
  * What a watcher of values that merge is told. There are no ids: whoever comes back is told all
  * that there is anew, so that it has missed nothing, and no browser sends one.
  */
-record CrdtEvents() implements EventStream {
+record CrdtEvents(boolean showsDeletions) implements EventStream {
   /** So the client has its answer before anything is read for it. */
   @Override
   public ByteString begin(WatchId seen) {
@@ -26,9 +26,11 @@ record CrdtEvents() implements EventStream {
     WatchReply.Values values = (WatchReply.Values) reply;
     ByteStringBuilder all = ByteString.createBuilder();
     for (MergedKey key : values.keys())
-      all.append(EventStream.written("", "value", CrdtBody.written(key)));
+      if (!key.isDeleted()) all.append(EventStream.written("", "value", CrdtBody.written(key)));
+      else if (showsDeletions)
+        all.append(EventStream.written("", "delete", new JsonWriter(100).field("key", key.key())));
     if (values.present()) all.append(EventStream.written("", "present", new JsonWriter(2)));
-    return all.result();
+    return all.length() == 0 ? progress(WatchId.NOTHING) : all.result();
   }
 
   @Override

@@ -18,10 +18,11 @@ import java.util.TreeMap;
  * What a request to watch asks for.
  *
  * @param seen what its client has seen; empty if it only wants what comes
+ * @param deletions true if a watch of CRDT keys reports them, as all others do
  */
-record WatchQuery(String prefix, Optional<WatchId> seen, Duration timeout) {
-  private static final List<String> KNOWN = List.of("prefix", "from", "timeout");
-  private static final List<String> MERGING = List.of("prefix", "timeout");
+record WatchQuery(String prefix, Optional<WatchId> seen, Duration timeout, boolean deletions) {
+  private static final List<String> KNOWN = List.of("prefix", "from", "timeout", "deletions");
+  private static final List<String> MERGING = List.of("prefix", "timeout", "deletions");
   private static final String NO_LOG =
       ", for which there would have to be a log (every watch begins with all that there is),";
   private static final String INVALID_FROM = "invalid_from";
@@ -46,6 +47,7 @@ record WatchQuery(String prefix, Optional<WatchId> seen, Duration timeout) {
       switch (parameter.getKey()) {
         case "prefix" -> prefix = value.isEmpty() ? value : Keys.requireIn("prefix", value);
         case "from" -> from = Optional.of(from(value, groups, ids));
+        case "deletions" -> requireDeletions(value);
         default -> timeout = Parameters.timeout(value, settings.waits().maxTimeout());
       }
     }
@@ -54,13 +56,14 @@ record WatchQuery(String prefix, Optional<WatchId> seen, Duration timeout) {
       from =
           Optional.of(
               ids.read(request.lastEventId().get(), "Last-Event-ID", "invalid_last_event_id"));
-    return new WatchQuery(prefix, from, timeout);
+    return new WatchQuery(prefix, from, timeout, true);
   }
 
   /** Of values that merge, of which nobody remembers who has seen what. */
   static WatchQuery ofMerging(RequestInfo request, GatewaySettings settings) throws BadRequest {
     String prefix = "";
     Duration timeout = settings.waits().defaultTimeout();
+    boolean deletions = false;
     if (request.lastEventId().isPresent())
       throw BadRequest.notOfferedBy("Header Last-Event-ID" + NO_LOG, "crdt", List.of());
     for (Map.Entry<String, String> parameter : request.target().parameters().entrySet()) {
@@ -71,9 +74,21 @@ record WatchQuery(String prefix, Optional<WatchId> seen, Duration timeout) {
         throw BadRequest.unknown("parameter \"" + name + "\"", "unknown_parameter", MERGING);
       String value = parameter.getValue();
       if (name.equals("prefix")) prefix = value.isEmpty() ? value : Keys.requireIn("prefix", value);
+      else if (name.equals("deletions")) deletions = flag(value);
       else timeout = Parameters.timeout(value, settings.waits().maxTimeout());
     }
-    return new WatchQuery(prefix, Optional.empty(), timeout);
+    return new WatchQuery(prefix, Optional.empty(), timeout, deletions);
+  }
+
+  private static boolean flag(String value) throws BadRequest {
+    if (value.equals("true") || value.equals("false")) return value.equals("true");
+    throw BadRequest.bad("deletions must be true or false", "invalid_parameter");
+  }
+
+  private static void requireDeletions(String value) throws BadRequest {
+    if (!flag(value))
+      throw BadRequest.bad(
+          "deletions must be true: only a watch of CRDT keys can omit them", "invalid_parameter");
   }
 
   private static WatchId from(String text, Set<String> groups, EventIds ids) throws BadRequest {

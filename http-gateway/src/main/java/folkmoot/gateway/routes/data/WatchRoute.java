@@ -10,6 +10,7 @@ import folkmoot.gateway.client.StoreClient;
 import folkmoot.gateway.json.JsonWriter;
 import folkmoot.gateway.routes.common.Backends;
 import folkmoot.gateway.routes.common.BadRequest;
+import folkmoot.gateway.routes.common.CutOff;
 import folkmoot.gateway.routes.common.DataAnswers;
 import folkmoot.gateway.routes.common.EventStream;
 import folkmoot.gateway.routes.common.Idempotency;
@@ -27,6 +28,7 @@ import folkmoot.protocol.watch.WatchId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -59,6 +61,8 @@ public final class WatchRoute {
 
   private static final Duration GRACE = Duration.ofSeconds(2);
 
+  private static final Duration BETWEEN_CHECKS = Duration.ofSeconds(3);
+
   /** Longer than any heartbeat. */
   private static final Duration SILENCE = Duration.ofMinutes(2);
 
@@ -72,6 +76,7 @@ public final class WatchRoute {
   private final Responses responses;
   private final DataAnswers answers;
   private final RequestLog log;
+  private final CutOff cutOff;
 
   public WatchRoute(
       ActorSystem<?> system,
@@ -88,6 +93,7 @@ public final class WatchRoute {
     this.responses = responses;
     this.answers = answers;
     this.log = log;
+    this.cutOff = new CutOff(store, settings.waits().leaderWait());
   }
 
   /** The type and the data of the event that tells of a change. */
@@ -131,7 +137,11 @@ public final class WatchRoute {
                 reply instanceof WatchReply.Opened opened
                     // Each watcher's order is that of the log, and it never goes back.
                     ? streamed(
-                        exchange, opened, new RaftEvents(ids, shown), "sequential", new Told(check))
+                        exchange,
+                        opened,
+                        new RaftEvents(ids, shown),
+                        "sequential",
+                        new Told(check, groups.keySet()))
                     : refused(exchange, reply, ids));
   }
 
@@ -159,9 +169,9 @@ public final class WatchRoute {
                     ? streamed(
                         exchange,
                         opened,
-                        new CrdtEvents(),
+                        new CrdtEvents(query.deletions()),
                         "local",
-                        new Told(CompletableFuture::completedFuture))
+                        new Told(CompletableFuture::completedFuture, Set.of()))
                     : refused(exchange, reply));
   }
 
@@ -233,7 +243,14 @@ public final class WatchRoute {
     private volatile long events;
     private final Check check;
 
-    Told(Check check) {
+    /** These must have a leader. */
+    private final Set<String> groups;
+
+    private CompletableFuture<Boolean> isCutOff = CompletableFuture.completedFuture(false);
+    private long checkedNanos = began;
+
+    Told(Check check, Set<String> groups) {
+      this.groups = groups;
       this.check = check;
     }
 
@@ -251,7 +268,32 @@ public final class WatchRoute {
     return AskPattern.<WatchRequest.OfOne, WatchReply>ask(
             watch, to -> new WatchRequest.Next(to, told.disconnect), SILENCE, system.scheduler())
         .thenCompose(told.check::apply)
-        .thenApply(reply -> Optional.of(Pair.create(watch, written(reply, told, stream))));
+        .thenCompose(
+            reply ->
+                isCutOff(reply, told)
+                    .thenApply(isCutOff -> endedIf(isCutOff, written(reply, told, stream), told)))
+        .thenApply(text -> Optional.of(Pair.create(watch, text)));
+  }
+
+  /** Progress waits for the check, since it says that nothing has changed. Events never wait. */
+  private CompletionStage<Boolean> isCutOff(WatchReply reply, Told told) {
+    boolean isProgress = reply instanceof WatchReply.Progress;
+    if (told.isCutOff.isDone()
+        && !told.isCutOff.join()
+        && System.nanoTime() - told.checkedNanos >= BETWEEN_CHECKS.toNanos()) {
+      told.checkedNanos = System.nanoTime();
+      told.isCutOff = cutOff.ofAny(told.groups);
+    }
+    return isProgress
+        ? told.isCutOff
+        : CompletableFuture.completedFuture(told.isCutOff.getNow(false));
+  }
+
+  private static ByteString endedIf(boolean isCutOff, ByteString text, Told told) {
+    if (!isCutOff || told.isOver) return text;
+    told.isOver = true;
+    return text.concat(
+        EventStream.written("", "end", new JsonWriter(30).field("reason", "unavailable")));
   }
 
   private static <T> CompletionStage<Optional<T>> nothing() {

@@ -31,7 +31,7 @@ final class ConsumerRoute {
       case "PUT" -> store(request, name, body.bytes(MAX_BODY_BYTES, "Position"));
       case "DELETE" ->
           request.write(
-              always(new Step.Delete(key)),
+              always(new Step.Delete(key), new Step.Delete(StreamKeys.followed(name))),
               Idempotency.of(request.info(), "consumer", name, new byte[0]),
               ran ->
                   ran.results().get(0).found()
@@ -55,7 +55,10 @@ final class ConsumerRoute {
     String key = StreamKeys.consumer(name);
     Transaction store =
         fields.flag("reset")
-            ? always(new Step.Put(key, Counters.encode(position)), new Step.Get(key))
+            ? always(
+                new Step.Put(key, Counters.encode(position)),
+                new Step.Delete(StreamKeys.followed(name)),
+                new Step.Get(key))
             : StreamRule.STANDARD.advance(name, position);
     return request.write(
         store,

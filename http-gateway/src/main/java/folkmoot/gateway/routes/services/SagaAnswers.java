@@ -23,6 +23,7 @@ final class SagaAnswers {
         .field("cause", orNull(saga.cause()))
         .field("createdAt", saga.header().createdMillis())
         .field("deadlineAt", saga.header().deadlineMillis())
+        .list("warnings", saga.warnings())
         .objects("notes", saga.notes().stream().map(SagaAnswers::note).toList());
   }
 

@@ -7,6 +7,7 @@ import folkmoot.gateway.routes.common.Body;
 import folkmoot.gateway.routes.common.Idempotency;
 import folkmoot.gateway.routes.common.JsonFields;
 import folkmoot.gateway.routes.common.Responses;
+import folkmoot.gateway.routes.common.Warning;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.IdempotencyKey;
 import folkmoot.protocol.client.ReadLevel;
@@ -32,15 +33,19 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
  * Otherwise a repeated "done" could skip the compensation of the next stuck step.
  *
  * @param required the only state in which the change is allowed
+ * @param stepName the only step at which it is allowed, if the request names one
  */
 record SagaChange(
     ServiceRequest request,
     String id,
     Optional<IdempotencyKey> key,
     Saga.State required,
+    Optional<String> stepName,
     Function<StoredSaga, Saga> change) {
   private static final int MAX_BODY_BYTES = 4 << 10;
   private static final int MAX_NOTE_BYTES = 500;
+  private static final String WITHOUT_STEP =
+      "Name the step that is done: without it, a repetition skips the compensation of the next stuck step";
 
   /** Always fails, unless the keyspace remembers another outcome for its idempotency key. */
   private static final Transaction PROBE =
@@ -62,7 +67,12 @@ record SagaChange(
         ReadLevel.STRONG,
         recovery ->
             new SagaChange(
-                    request, id, key, Saga.State.RUNNING, stored -> cancelled(stored, recovery))
+                    request,
+                    id,
+                    key,
+                    Saga.State.RUNNING,
+                    Optional.empty(),
+                    stored -> cancelled(stored, recovery))
                 .run());
   }
 
@@ -77,16 +87,26 @@ record SagaChange(
       throws BadRequest {
     request.query().allow();
     byte[] text = body.bytes(MAX_BODY_BYTES, "Body");
-    JsonFields fields = request.fields(text, SagaBody.INVALID, "as", "note");
+    JsonFields fields = request.fields(text, SagaBody.INVALID, "as", "note", "step");
     boolean isDone = fields.choice("as", "retry", "done").equals("done");
     String note = fields.line("note", MAX_NOTE_BYTES);
-    return new SagaChange(
-            request,
-            id,
-            Idempotency.of(request.info(), "resolve", id, text),
-            Saga.State.STUCK,
-            stored -> SagaRule.STANDARD.resolve(stored.saga(), isDone, note, request.wallMillis()))
-        .run();
+    Optional<String> step =
+        fields.has("step") ? Optional.of(fields.line("step", MAX_NOTE_BYTES)) : Optional.empty();
+    CompletionStage<HttpResponse> answer =
+        new SagaChange(
+                request,
+                id,
+                Idempotency.of(request.info(), "resolve", id, text),
+                Saga.State.STUCK,
+                step,
+                stored ->
+                    SagaRule.STANDARD.resolve(stored.saga(), isDone, note, request.wallMillis()))
+            .run();
+    return isDone && step.isEmpty()
+        ? answer.thenApply(
+            response ->
+                response.status().isSuccess() ? Warning.add(response, WITHOUT_STEP) : response)
+        : answer;
   }
 
   private CompletionStage<HttpResponse> run() throws BadRequest {
@@ -101,8 +121,10 @@ record SagaChange(
     stored.requireWritable(request.info().clearance());
     Saga saga = stored.saga();
     boolean isAllowed =
-        saga.state() == required && (required != Saga.State.STUCK || saga.step() == step);
-    if (!isAllowed && key.isEmpty()) return refuse(saga);
+        saga.state() == required
+            && (required != Saga.State.STUCK || saga.step() == step)
+            && stepName.map(nameOfStep(stored)::equals).orElse(true);
+    if (!isAllowed && key.isEmpty()) return refuse(stored);
     Saga next = isAllowed ? change.apply(stored) : saga;
     return request.write(
         isAllowed ? SagaStore.STANDARD.update(next, stored.version()) : PROBE,
@@ -111,7 +133,7 @@ record SagaChange(
           boolean isReplay = ran.firstLeader().isPresent();
           if (ran.succeeded())
             return request.answer(200, SagaAnswers.whole(isReplay ? saga : next, stored.steps()));
-          if (!isAllowed && !isReplay) return refuse(saga);
+          if (!isAllowed && !isReplay) return refuse(stored);
           if (request.isOverdue())
             throw new BadRequest(503, "The saga has kept changing: try again", "unavailable");
           return StoredSaga.read(request, id, latest -> attempt(number + 1, latest, step));
@@ -123,10 +145,19 @@ record SagaChange(
         new Digest(key.name().high(), key.name().low() + number), key.request());
   }
 
-  private CompletionStage<HttpResponse> refuse(Saga saga) {
+  private static String nameOfStep(StoredSaga stored) {
+    return stored.steps().get(stored.saga().step()).name();
+  }
+
+  private CompletionStage<HttpResponse> refuse(StoredSaga stored) {
+    Saga saga = stored.saga();
     String error =
         saga.state() == required
-            ? "Somebody else has resolved the step, and the saga is stuck at another one"
+            ? "The saga is stuck at another step, "
+                + nameOfStep(stored)
+                + stepName
+                    .map(name -> ", and not at " + name)
+                    .orElse(": somebody else has resolved the first")
             : "The saga is "
                 + saga.state().label()
                 + ", and this is only for one that is "

@@ -147,6 +147,12 @@ final class ServiceRequest extends RouteRequest {
     return gate.require(level, info, timeout, then);
   }
 
+  /** Tries to raise the format, and tells {@code then} whether the cluster has it. */
+  CompletionStage<HttpResponse> prefer(Format format, Continuation<Boolean> then)
+      throws BadRequest {
+    return gate.prefer(format, info, timeout.dividedBy(4), then);
+  }
+
   /** Goes on with the context of the request's trace, unless a node could not read it in a saga. */
   CompletionStage<HttpResponse> withTraceOfSaga(Continuation<Optional<String>> then)
       throws BadRequest {
@@ -169,6 +175,22 @@ final class ServiceRequest extends RouteRequest {
   /** Returns the stamp of the call, if it has one and all nodes can read it. */
   Optional<Long> stamp() throws BadRequest {
     return Idempotency.stamp(info).filter(any -> gate.isInUse(Format.STAMPS));
+  }
+
+  /** Runs a transaction, and goes on whatever becomes of it, as when the disks are full. */
+  CompletionStage<HttpResponse> tryWrite(Transaction transaction, Continuation<Answer> then)
+      throws BadRequest {
+    Operation.Write write = new Operation.Transact(transaction, MAJORITY);
+    return withServices(
+        services ->
+            shared
+                .submitter()
+                .write(
+                    info.in(services),
+                    write,
+                    Parameters.awaiting(MAJORITY, timeout.dividedBy(4)),
+                    Optional.empty())
+                .thenCompose(answer -> then.respond(answer, info, shared.responses())));
   }
 
   /** Runs a transaction, and awaits a majority. */

@@ -99,7 +99,11 @@ record SubscriptionRoute(ServiceEvents events, Counter sentEvents) {
                 : request.read(
                     StreamKeys.consumer(consumer.get()),
                     ReadLevel.STRONG,
-                    found -> begin(request, selection, number(found), true)));
+                    found ->
+                        new FollowedStream(request, consumer.get(), stream)
+                            .check(
+                                number(found),
+                                position -> begin(request, selection, position, true))));
   }
 
   private static long number(Optional<ClientReply.Found> counter) {

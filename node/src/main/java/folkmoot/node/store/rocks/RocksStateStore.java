@@ -238,6 +238,7 @@ final class RocksStateStore extends RecordStateStore {
       // would rewrite all data again and again.
       if (RecordLayout.startsWith(key, RecordLayout.IDEMPOTENCY_KEYS)
           || RecordLayout.startsWith(key, RecordLayout.LARGE_ANSWERS)
+          || RecordLayout.startsWith(key, RecordLayout.LARGE_ANSWERS_OF_CALLERS)
           || RecordLayout.isHistoryPage(key)
           || RecordLayout.isOfHolding(key)) continue;
       if (value.isEmpty()) tombstones++;
@@ -492,6 +493,11 @@ final class RocksStateStore extends RecordStateStore {
   @Override
   protected IdempotencyRoom idempotencyRoom() {
     return stores.idempotencyRoom();
+  }
+
+  @Override
+  protected void onKeyDroppedEarly() {
+    stores.onKeyDroppedEarly().accept(group);
   }
 
   @Override

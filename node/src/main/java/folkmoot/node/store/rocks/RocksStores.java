@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -76,6 +77,7 @@ public final class RocksStores implements AutoCloseable {
   }
 
   private final IdempotencyRoom idempotencyRoom;
+  private volatile Consumer<String> onKeyDroppedEarly = group -> {};
   private final RocksDB database;
   private final RocksFamilies families;
   private final Reclaimer reclaimer;
@@ -273,6 +275,15 @@ public final class RocksStores implements AutoCloseable {
   /** Returns how many bytes the {@link WriteBuffer} of one group may keep. */
   int bufferShare() {
     return BUFFERED_BYTES / Math.max(1, openStores);
+  }
+
+  /** Tells the listener the group whenever a partition has to drop a caller's key early. */
+  public void onKeyDroppedEarly(Consumer<String> listener) {
+    onKeyDroppedEarly = listener;
+  }
+
+  Consumer<String> onKeyDroppedEarly() {
+    return onKeyDroppedEarly;
   }
 
   IdempotencyRoom idempotencyRoom() {

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Each command is applied at most once, and whoever asks again is told the same (thesis §6.3):
@@ -52,6 +53,9 @@ final class Applications {
   /** The log times of the entries that were applied with an idempotency key, by their indices. */
   private final TreeMap<Long, Long> keyedEntries = new TreeMap<>();
 
+  /** The indices of those whose keys callers have chosen. */
+  private final TreeSet<Long> ofCallers = new TreeSet<>();
+
   private SplitCommand split = SplitCommand.NONE;
   private long nowMillis;
   private long highestStamp;
@@ -72,6 +76,7 @@ final class Applications {
     outcomes.addAll(parent.outcomes.subList(0, sealIndex));
     byName.putAll(parent.byName);
     keyedEntries.putAll(parent.keyedEntries);
+    ofCallers.addAll(parent.ofCallers);
     nowMillis = parent.nowMillis;
     highestStamp = parent.highestStamp;
   }
@@ -261,6 +266,7 @@ final class Applications {
         "stamp: %s is applied with a stamp from the future, which will keep other calls out",
         entry);
     keyedEntries.put(entry.index(), nowMillis);
+    if (keyed.isOfCaller()) ofCallers.add(entry.index());
     byName.put(
         keyed.name().toString(),
         new Answered(
@@ -274,8 +280,12 @@ final class Applications {
         : stamp <= highestStamp || mayBeForgotten(keyed, known);
   }
 
+  /** Only keys of its own kind may push a key out. */
   private int keysSince(Answered known) {
-    return keyedEntries.tailMap(known.index(), false).size();
+    int byCallers = ofCallers.tailSet(known.index(), false).size();
+    return known.by().isOfCaller()
+        ? byCallers
+        : keyedEntries.tailMap(known.index(), false).size() - byCallers;
   }
 
   private boolean isWithinAge(Keyed keyed, long millis) {

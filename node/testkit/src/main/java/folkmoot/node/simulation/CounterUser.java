@@ -9,6 +9,7 @@ import folkmoot.client.transport.Repeat;
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.client.BundlePart;
 import folkmoot.gateway.client.RequestOptions;
+import folkmoot.protocol.Format;
 import folkmoot.protocol.checker.check.CounterOrder;
 import folkmoot.protocol.checker.check.CounterOrder.Access;
 import folkmoot.protocol.client.ClientReply;
@@ -333,7 +334,8 @@ final class CounterUser {
       public void run() {
         Duration timeout =
             world.chance().nextBoolean() ? CrossWorld.TIMEOUT : Duration.ofMillis(250);
-        RequestOptions options = RequestOptions.of(timeout).withKey(keyOf(call));
+        RequestOptions options =
+            RequestOptions.of(timeout).withKey(keyOf(call).map(CounterUser.this::marked));
         if (late.isPresent() && late.get().holdsBack(() -> send.accept(options, unheard -> {})))
           onAttempt(new Answer.Timeout());
         else send.accept(options, this::onAttempt);
@@ -354,6 +356,16 @@ final class CounterUser {
         }
       }
     }.run();
+  }
+
+  /**
+   * A third of the keys are those of callers. A gateway may not know yet that the format has risen.
+   */
+  private IdempotencyKey marked(IdempotencyKey key) {
+    boolean isKnown = world.catalogs().latest().level() >= Format.KEYS_OF_CALLERS.level();
+    if (key.name().low() % 3 != 0 || !isKnown || world.chance().nextInt(8) == 0) return key;
+    world.count("key_of_caller");
+    return key.chosenByCaller();
   }
 
   private static Optional<IdempotencyKey> keyOf(SimulatedCall call) {

@@ -156,7 +156,12 @@ final class EntityJudge {
               turn.entity(),
               turn.taken().stream().map(taken -> taken.input().message().command()).toList());
           steps.add(new Step.Put(WITNESSES + proposed.size(), new byte[] {'0'}));
-          proposed.add(new Proposed(turn, machine.wallMillis(), clocks, log.nowNanos()));
+          proposed.add(
+              new Proposed(
+                  turn,
+                  cluster.running(machine).actors.clock.wallMillis(),
+                  clocks,
+                  log.nowNanos()));
         }
         beforeCommit.run();
         return new Transaction(

@@ -319,6 +319,7 @@ public final class GroupsSimulation extends SimulationDriver {
       workloads.add(new DiskLosses(world, cluster, hosting, plan.has(DAMAGE) ? 1000 : 0));
     // A timer that has fired would seem early after a jump back.
     late.ifPresent(calls -> workloads.add(() -> calls.beginJumps(!plan.has(ENTITIES))));
+    if (hasWrongClock()) workloads.add(new WrongClocks(worldOf("wrong clock")));
     if (plan.has(FULL_DISKS))
       workloads.add(new FullDisks(worldOf("full disks"), conditions.journal().reserveBytes()));
     if (plan.has(DAMAGE)) workloads.add(() -> faults.damageWithin(Duration.ofSeconds(2)));
@@ -328,6 +329,11 @@ public final class GroupsSimulation extends SimulationDriver {
     if (plan.has(RECOVERY)) workloads.add(new LostMajority(this));
     else if (split.isEmpty()) workloads.add(this::bearFaults);
     if (plan.isCombined() && !plan.has(RECOVERY)) workloads.add(this::finishWorkUnderLoad);
+  }
+
+  /** While all clocks jump, there is no majority by which one of them would be wrong. */
+  private boolean hasWrongClock() {
+    return plan.has(WorkloadKind.WRONG_CLOCK) && !plan.has(CLOCK_JUMPS);
   }
 
   /** Draws the group at whose elections and snapshots some faults are aimed. */
@@ -377,6 +383,7 @@ public final class GroupsSimulation extends SimulationDriver {
     if (plan.has(DAMAGE)) countWriteAfter("disk_damaged", () -> machines.isCalm);
     if (plan.has(FULL_DISKS)) countWriteAfter("low_disk", () -> machines.isCalm);
     if (plan.has(CLOCK_JUMPS)) countWriteAfter("clock_jump", machines::isHealed);
+    if (hasWrongClock()) countWriteAfter("wrong_clock", machines::isHealed);
     if (plan.has(SLOW_DISK)) countWriteAfter("lasting_slow_disk", machines::isHealed);
   }
 

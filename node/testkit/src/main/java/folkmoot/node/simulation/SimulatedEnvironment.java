@@ -110,6 +110,9 @@ class SimulatedEnvironment implements NodeEnvironment {
   /** Without this, the node announces no fitness, as one of release 1.0.0. */
   boolean knowsRanks = true;
 
+  /** The clock of this start is so far ahead of that of its machine, by which the judges go. */
+  long wrongMillis;
+
   Predicate<Gateway.Submit> passesGateway = submit -> true;
 
   /** The stores that this start has opened, by the ids of their groups. */
@@ -259,7 +262,17 @@ class SimulatedEnvironment implements NodeEnvironment {
 
   @Override
   public Clock clock() {
-    return machine;
+    return new Clock() {
+      @Override
+      public long nanos() {
+        return machine.nanos();
+      }
+
+      @Override
+      public long wallMillis() {
+        return machine.wallMillis() + wrongMillis;
+      }
+    };
   }
 
   /**

@@ -14,6 +14,7 @@ import folkmoot.protocol.entity.Effects;
 import folkmoot.protocol.entity.EntityId;
 import folkmoot.protocol.entity.Message;
 import folkmoot.protocol.entity.Repairs;
+import folkmoot.protocol.entity.StepList;
 import folkmoot.protocol.entity.StoredEntity;
 import folkmoot.protocol.entity.Turn;
 import java.util.ArrayList;
@@ -71,7 +72,9 @@ final class SubscriptionJudge implements EntityObserver {
             run.options().rules(),
             Optional.of(EntityNodes.KEYSPACE),
             run.options().isPlainMessage(),
-            false);
+            false,
+            false,
+            StepList.NONE);
     var replay =
         new EntityCode.Invocation(
             run.stored(),

@@ -47,6 +47,7 @@ public enum WorkloadKind {
       "restored_under_load", "backup_restored", "load_adopted", "load_aborted", "restored_turn"),
   ARCHIVE("point_replayed", "point_expired", "point_refused", "target_hanging", "target_full"),
   CLOCK_JUMPS("write_after_clock_jump", "late_attempt", "late_commit", "stamp_too_old"),
+  WRONG_CLOCK("write_after_wrong_clock", "wrong_clock_at_leader", "wrong_clock_named"),
   DAMAGE("write_after_disk_damaged", "repaired", "rebuilt", "crash_while_recovering"),
   FULL_DISKS("write_after_low_disk", "full_spare", "full_target", "copy_waits_for_room"),
   SLOW_DISK("write_after_lasting_slow_disk"),
