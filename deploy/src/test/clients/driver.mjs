@@ -15,6 +15,12 @@ const commands = {
   },
   get: async (key) => value(await store.get(key, { consistency: 'session' })),
   put: async (key, json, name, text) => (await store.put(key, JSON.parse(json), {}, name && { [name]: text })).status,
+  async copy(urls, key) {
+    const exact = new Folkmoot(urls.split(','), { bigint: true });
+    const { value: read } = (await exact.get(key)).json;
+    await exact.put(key, read);
+    return typeof read.id;
+  },
   delete: async (key) => ((await store.delete(key)) ? 'deleted' : 'missing'),
   increment: async (key) => value(await store.increment(key)),
   async call(method, path, body, name, text) {
@@ -38,6 +44,7 @@ const commands = {
   },
 };
 
+process.on('warning', (warning) => warning.name === 'FolkmootWarning' && console.log(`warning: ${warning.message}`));
 for await (const line of createInterface({ input: process.stdin })) {
   const [command, ...words] = line.split('\t').map(decode);
   try {

@@ -1,6 +1,7 @@
 """Runs the commands of ClientProcess with the Python client."""
 
 import json
+import logging
 import os
 import re
 import sys
@@ -35,6 +36,7 @@ def fork(key):
     return child
 
 
+logging.basicConfig(format="warning: %(message)s")
 for line in sys.stdin:
     command, *words = map(unescape, line.rstrip("\n").split("\t"))
     try:
@@ -46,6 +48,8 @@ for line in sys.stdin:
         elif command == "get":
             found = store.get(words[0], {"consistency": "session"})
             print(value(found.json) if found else "missing")
+        elif command == "exact":
+            print(re.search(r'"value":(.*),"version"', store.get(words[0]).text)[1])
         elif command == "put":
             headers = {words[2]: words[3]} if len(words) > 2 else {}
             print(store.put(words[0], json.loads(words[1]), headers=headers).status)

@@ -290,7 +290,11 @@ paths:
                       anyOf:
                         - type: object
                           required: [key, version]
-                          properties: { key: { type: string }, value: {}, version: { type: integer, format: int64 } }
+                          properties:
+                            key: { type: string }
+                            value: {}
+                            version: { type: integer, format: int64 }
+                            conflict: { type: boolean, description: True if this is the latest of several siblings. }
                         - { $ref: "#/components/schemas/MergedKey" }
                   cursor: { type: [string, "null"], description: Null if there are no keys behind. }
                   index: { type: [integer, "null"], format: int64, description: "Null of several partitions, each of which has a log of its own, and of what has none." }
@@ -564,6 +568,10 @@ paths:
         in: query
         description: Of the keys that are watched; at most 512 bytes.
         schema: { type: string, default: "" }
+      - name: deletions
+        in: query
+        description: With true, a watch of CRDT keys also sends `delete` (`{"key"}`). All other watches always do, and refuse false.
+        schema: { type: boolean }
       - name: entityType
         in: query
         description: >-
@@ -593,7 +601,7 @@ paths:
         not seen. Events are `put` (`{"type","key","value","version"}`), `delete` and `expire` (`{"type","key","version"}`), all of one
         entry after each other; `progress` (`{"id"}`) comes first, and whenever nothing else has for a while, and says up to where all
         is told; `compacted` (`{"error","code","oldest"}`, without an id) ends the stream when what comes next is remembered no more;
-        `end` (`{"reason":"slow|stopping|closed","id"}`) ends it where the client can go on. The history is bounded (50000 changes or 16 MiB of a
+        `end` (`{"reason":"slow|stopping|closed|unavailable","id"}`) ends it where the client can go on. The history is bounded (50000 changes or 16 MiB of a
         group, unless set otherwise): who was away for longer scans again, and watches from the `index` of the first page, or, where
         there are several partitions, begins a watch first and then scans: what comes twice then is known by its version. Of several
         partitions the order is that of each. Who takes nothing for a while is left, and what all hold together is bounded.
@@ -2638,7 +2646,7 @@ paths:
           description: "saga_not_found"
           content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
         "409":
-          description: "saga_state: it is not stuck."
+          description: "saga_state: it is not stuck, or not at this step."
           content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
         default: { $ref: "#/components/responses/ServiceFailure" }
 components:
@@ -2786,7 +2794,7 @@ components:
   headers:
     ETag: { description: The version in quotes., schema: { type: string } }
     Warning:
-      description: 'Names the parameters that had no effect on a Raft or PBFT key, as in `299 - "No effect on DELETE: ttl"`.'
+      description: 'Says what the client may not expect, as in `299 - "No effect on DELETE: ttl"`. Any success may have it.'
       schema: { type: string }
     X-Served-By: { description: The node that served., schema: { type: string } }
     X-Leader-Id: { description: The leader as that node knows it., schema: { type: string } }
@@ -3863,6 +3871,7 @@ components:
       properties:
         as: { enum: [retry, done] }
         note: { type: string, minLength: 1, maxLength: 500 }
+        step: { type: string, minLength: 1, maxLength: 500, description: "The name of the step at which the saga must be stuck." }
     SagaId:
       type: object
       required: [id]
@@ -3886,6 +3895,7 @@ components:
         cause: { type: [string, "null"], description: "Why it is compensated." }
         createdAt: { type: integer, format: int64, description: "Milliseconds since 1970." }
         deadlineAt: { type: integer, format: int64, description: "Milliseconds since 1970." }
+        warnings: { type: array, items: { type: string }, description: "Name what its compensation has left undone." }
         notes: { type: array, items: { $ref: "#/components/schemas/SagaNote" } }
     SagaNote:
       type: object

@@ -35,12 +35,14 @@ public final class Bank implements EntityProvider {
 
   public static final EntityType<Command, Account, Account> TYPE =
       EntityType.of(
-          "bank-account",
-          Command.class,
-          Account.class,
-          Account.class,
-          new Account(0, 0),
-          Bank::handle);
+              "bank-account",
+              Command.class,
+              Account.class,
+              Account.class,
+              new Account(0, 0),
+              Bank::handle)
+          .strict()
+          .expect("no_funds"); // An order is dropped if the money is missing when it is due.
 
   @Override
   public List<EntityType<?, ?, ?>> types() {

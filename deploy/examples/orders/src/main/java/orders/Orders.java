@@ -61,6 +61,7 @@ public final class Orders {
               Order.class,
               new Order(Status.NEW, "", 0, null, ""),
               Orders::handle)
+          .strict()
           .internal(Result.class)
           .events(Duration.ofDays(1))
           .index("open", order -> order.finished() ? null : "yes");

@@ -1,6 +1,7 @@
 package seats;
 
 import folkmoot.client.*;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.springframework.http.ResponseEntity;
@@ -24,7 +25,7 @@ class SeatController {
       @PathVariable String id,
       @RequestParam String customer,
       @RequestHeader("Idempotency-Key") String key) {
-    return theater.entity(Seats.TYPE, id).ask(new Seats.Buy(customer), key);
+    return theater.entity(Seats.TYPE, id).ask(new Seats.Buy(customer), key, Duration.ofDays(1));
   }
 
   @GetMapping("/seats/{id}")

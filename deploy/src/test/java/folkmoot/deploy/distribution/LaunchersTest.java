@@ -285,6 +285,30 @@ class LaunchersTest {
   }
 
   @Test
+  void aNameThatIsCloseToASettingGetsAWarning() throws IOException {
+    String lines = "ARCHIV=a\nPEER=b\nDATA_DRI=c\nFOLKMOOT_PORT=1\nSMTP_HOST=d\nHOST=e\n";
+    Path file = Files.writeString(folder.resolve("env"), lines);
+    assertThat(environmentFrom(file, Map.of()))
+        .contains("ARCHIV=a", "SMTP_HOST=d")
+        .filteredOn(line -> line.startsWith("folkmoot: "))
+        .map(line -> line.substring(line.indexOf(", line ") + 2))
+        .containsExactly(
+            "line 1: ARCHIV is no setting of a node; the nearest one is ARCHIVE",
+            "line 2: PEER is no setting of a node; the nearest one is PEERS",
+            "line 3: DATA_DRI is no setting of a node; the nearest one is DATA_DIR",
+            "line 4: FOLKMOOT_PORT is no setting of a node; the nearest one is PORT");
+  }
+
+  @Test
+  void aSpaceThatSeparatesNoOptionsGetsAWarning() throws IOException {
+    Path file = Files.writeString(folder.resolve("env"), "\nJAVA_OPTS=-Da=1\u00a0-Db=2\n");
+    assertThat(environmentFrom(file, Map.of()))
+        .anyMatch(line -> line.contains("line 2: JAVA_OPTS has the character U+00A0"));
+    Files.writeString(file, "JAVA_OPTS=-Da=1\u00a0km -Db=2\n");
+    assertThat(environmentFrom(file, Map.of())).noneMatch(line -> line.contains("U+"));
+  }
+
+  @Test
   void aShellMayAppendToAnEnvironmentFileOfWindows() throws IOException {
     Path file = SavedForm.POWERSHELL.write(folder.resolve("env"), "NODE_ID=a\n");
     Files.writeString(file, "ACCESS_FILE=/a\n", StandardOpenOption.APPEND);

@@ -59,6 +59,7 @@ final class ClientProcess implements AutoCloseable {
           List.of(
               Installation.java().toString(),
               "-XX:TieredStopAtLevel=1",
+              "-Djava.util.logging.SimpleFormatter.format=warning: %5$s%n",
               "-cp",
               compiled(),
               "Driver");

@@ -216,6 +216,62 @@ class ClientRulesIT {
 
   @ParameterizedTest
   @EnumSource
+  void allAttemptsThatMayBeAppliedHaveOneStampAndAKeyOfTheClient(Kind kind) throws IOException {
+    FiveClients.Caller client = caller(kind, "direct", true);
+    nodes.play(HANG_UP, step("no_leader"), DONE);
+    assertThat(client.call("increment", "a")).isEqualTo("ok");
+    assertThat(nodes.headers("X-Call-Stamp")).hasSize(3).containsOnly(stamp(0));
+    assertThat(nodes.headers("Idempotency-Key")).allMatch(key -> key.startsWith("moot~"));
+  }
+
+  private String stamp(int attempt) {
+    return nodes.headers("X-Call-Stamp").get(attempt);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void onlyACallThatCannotBeAppliedTakesANewStamp(Language language) throws IOException {
+    FiveClients.Caller client = caller(Kind.valueOf(language.name()), "direct", true);
+    long logMillis = System.currentTimeMillis() + 3_600_000;
+    HttpHandler tooOld =
+        answer(
+            409,
+            "{\"code\":\"stamp_too_old\",\"outcome\":\"not_applied\",\"logTime\":%d}"
+                .formatted(logMillis));
+    nodes.play(tooOld, DONE, HANG_UP, tooOld);
+    assertThat(client.call("increment", "a")).isEqualTo("ok");
+    assertThat(Long.parseLong(stamp(1))).isGreaterThanOrEqualTo(1000 * (logMillis - 1));
+    assertThat(client.call("increment", "a")).isEqualTo("stamp_too_old unknown");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void theWarningOfANodeIsLogged(Language language) {
+    nodes.play(
+        exchange -> {
+          exchange.getResponseHeaders().add("Warning", "110 cache \"Stale\", 299 - \"Take care\"");
+          DONE.handle(exchange);
+        });
+    ClientProcess client = client(language).send("increment", "a");
+    assertThat(List.of(client.next(), client.next()))
+        .containsExactlyInAnyOrder("1", "warning: Take care");
+  }
+
+  @Test
+  void aLargeNumberKeepsItsDigitsOrGetsAWarning() {
+    String large = "{\"id\":1234567890123456789,\"text\":\"1234567890123456789\"}";
+    HttpHandler found = answer(200, "{\"key\":\"a\",\"value\":" + large + ",\"version\":1}");
+    nodes.play(found, found, found);
+    client(Language.PYTHON).send("exact", "a").expect(large);
+    ClientProcess client = client(Language.JAVASCRIPT).send("get", "a");
+    assertThat(client.next() + client.next()).contains("456800", "the option bigint");
+    nodes.play(DONE);
+    client.send("copy", nodes.urls(), "a").expect("bigint");
+    assertThat(nodes.requests.get(3).body()).isEqualTo(large);
+  }
+
+  @ParameterizedTest
+  @EnumSource
   void theAgeCountsFromTheFirstAttempt(Kind kind) throws IOException {
     FiveClients.Caller client = caller(kind, "direct", true);
     // The pause of one URL does not keep the client from the others for more than a second.

@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +28,7 @@ final class ScriptedNodes implements AutoCloseable {
         exchange.getResponseBody().flush();
       };
 
-  record Request(int node, String query, Headers headers, long nanos) {}
+  record Request(int node, String query, Headers headers, long nanos, String body) {}
 
   final List<Request> requests = new CopyOnWriteArrayList<>();
   private final Queue<HttpHandler> script = new ConcurrentLinkedQueue<>();
@@ -52,7 +53,7 @@ final class ScriptedNodes implements AutoCloseable {
       server.createContext(
           "/v1",
           exchange -> {
-            exchange.getRequestBody().readAllBytes();
+            byte[] body = exchange.getRequestBody().readAllBytes();
             // The typed client asks for the partitions beside its first call.
             if (exchange.getRequestURI().getPath().equals("/v1/keyspaces/default")) {
               refusal(403, "forbidden").handle(exchange);
@@ -67,7 +68,8 @@ final class ScriptedNodes implements AutoCloseable {
                     node,
                     exchange.getRequestURI().getQuery(),
                     exchange.getRequestHeaders(),
-                    System.nanoTime()));
+                    System.nanoTime(),
+                    new String(body, StandardCharsets.UTF_8)));
             if (node == 1 && illnessOfFirst.isPresent()) illnessOfFirst.get().handle(exchange);
             else
               (script.isEmpty() ? refusal(400, "end_of_script") : script.remove()).handle(exchange);

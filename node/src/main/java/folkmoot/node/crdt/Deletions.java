@@ -35,7 +35,7 @@ final class Deletions {
   private static final Duration AFTER_NOTICE = LEASE.plus(LEASE.dividedBy(5));
 
   /** The notice is the marker of this key among the flags. No client can name it. */
-  private static final String NOTICE = "";
+  static final String NOTICE = "";
 
   private record Level(String group, Copies copies) {}
 

@@ -179,7 +179,9 @@ final class WatchRegistry {
         key,
         types -> {
           if (isThere(watcher)) texts.listen(watcher.group(), key);
-          then.accept(types.isEmpty() && watcher.isPresent() ? MergedKey.DELETED : types);
+          boolean isDeleted =
+              types.isEmpty() && watcher.isPresent() && !key.equals(Deletions.NOTICE);
+          then.accept(isDeleted ? MergedKey.DELETED : types);
         });
   }
 

@@ -23,6 +23,26 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A group has more idempotency keys than its share of the heap holds. */
 class IdempotencyKeysTest {
+  /** Callers have chosen the keys from this one on. */
+  private static final int OF_CALLERS = 10_000;
+
+  @Test
+  void eachKindOfKeysPushesOutOnlyItsOwnAlsoAfterARestart() {
+    Keeping keeping = new Keeping(5, 1000);
+    for (int kept : List.of(0, OF_CALLERS)) {
+      SortedMapStateStore.Medium medium = new SortedMapStateStore.Medium();
+      medium.idempotencyRoom = Optional.of(new IdempotencyRoom(2));
+      for (int index = 1; index <= 30; index++)
+        try (StateStore store = SortedMapStateStore.open(medium)) {
+          int key = index == 1 || index == 30 ? kept : OF_CALLERS - kept + index;
+          store.apply(List.of(increment(index, 0, key, keeping)));
+          assertThat(store.get("count").orElseThrow().value())
+              .asString(UTF_8)
+              .isEqualTo("" + Math.min(index, 29));
+          store.flush();
+        }
+    }
+  }
 
   @Test
   void theShareChangesNoAnswerAndNoRecord() {
@@ -41,7 +61,8 @@ class IdempotencyKeysTest {
           millis += random.nextInt(100) == 0 ? 150 : random.nextInt(3);
           int most = random.nextInt(50) == 0 ? 10 : 40;
           Keeping keeping = new Keeping(most, 20 + random.nextInt(200), 0, seed % 2 == 1);
-          changes.add(increment(++index, millis, random.nextInt(60), keeping));
+          int key = random.nextInt(60) + (seed % 4 > 1 && random.nextBoolean() ? OF_CALLERS : 0);
+          changes.add(increment(++index, millis, key, keeping));
         }
         assertThat(small.apply(changes)).as("seed %d", seed).isEqualTo(large.apply(changes));
         assertThat(small.contentHash()).as("seed %d", seed).isEqualTo(large.contentHash());
@@ -194,7 +215,16 @@ class IdempotencyKeysTest {
 
   private static Change keyed(
       long index, long millis, int key, Keeping keeping, StoreCommand.Change change) {
-    Keyed keyed = new Keyed(new Digest(0, key), new Digest(0, 0), 2, "node-1", keeping);
+    Keyed keyed =
+        new Keyed(
+            new Digest(0, key),
+            new Digest(0, 0),
+            2,
+            "node-1",
+            keeping,
+            Optional.empty(),
+            Optional.empty(),
+            key >= OF_CALLERS);
     StoreCommand once = new StoreCommand.Once(Optional.empty(), Optional.of(keyed), change);
     return new Change(index, 1, millis, Optional.of(once));
   }

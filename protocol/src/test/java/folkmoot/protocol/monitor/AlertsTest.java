@@ -80,6 +80,13 @@ class AlertsTest {
       case ACTIVITY_STUCK ->
           cluster.node(3).entities =
               troubled(Optional.empty(), Optional.empty(), Optional.of(List.of("pay")));
+      case ENTITY_DROPPED, ENTITY_MIGRATION, IDEMPOTENCY_SHORT ->
+          cluster.node(3).incidents =
+              List.of(new NodeReport.Incident(type.label(), "stock", "item in stock (sold)"));
+      case CLOCK_SKEW ->
+          cluster.node(2).health =
+              new NodeReport.Health(
+                  Optional.empty(), Optional.empty(), List.of(), Optional.of("60 s behind node-1"));
       case LESS_GUARDED ->
           cluster.node(2).protection = Optional.of(new NodeReport.Protection(false, false));
       case ARCHIVE_LAG ->

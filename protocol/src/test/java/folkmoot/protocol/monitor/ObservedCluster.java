@@ -71,6 +71,7 @@ final class ObservedCluster {
     List<EngineReport.Moving> moving = List.of();
     List<RepairReport> repairs = List.of();
     NodeReport.Health health = NodeReport.Health.WELL;
+    List<NodeReport.Incident> incidents = List.of();
     Optional<SortedMap<String, Long>> receivedBytes = Optional.of(new TreeMap<>());
     Optional<NodeReport.Protection> protection =
         Optional.of(new NodeReport.Protection(true, false));
@@ -94,7 +95,7 @@ final class ObservedCluster {
                   archive,
                   Optional.of(health),
                   receivedBytes,
-                  Optional.empty()),
+                  Optional.of(incidents)),
               new NodeReport.Links(reaches, reaches, faults, Optional.of(slow)),
               NodeReport.Groups.of(replicas, silentReplicas, moving),
               traffic,

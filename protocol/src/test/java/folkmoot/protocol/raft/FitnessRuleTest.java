@@ -36,7 +36,7 @@ class FitnessRuleTest {
             Fitness.WELL,
             Fitness.AVOIDING,
             Fitness.SLOW,
-            Fitness.SLOW,
+            Fitness.WRONG_CLOCK,
             Fitness.UNABLE,
             Fitness.UNABLE);
   }

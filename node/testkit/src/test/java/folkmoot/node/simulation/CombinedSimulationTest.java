@@ -11,6 +11,8 @@ import folkmoot.node.simulation.GroupsSimulation.Plan;
 import folkmoot.node.simulation.machine.SimulatedMachine;
 import folkmoot.node.store.DiskBudget;
 import folkmoot.protocol.archive.ArchiveRule;
+import folkmoot.protocol.membership.ClockRule;
+import folkmoot.protocol.once.Keyed;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
@@ -107,6 +109,49 @@ class CombinedSimulationTest {
     return new MutationTarget<>(
             plan, (seed, rules) -> GroupsSimulation.run(seed, rules).violations())
         .hunt("combined: an archive of " + user.label() + " takes no cuts", broken);
+  }
+
+  static Stream<MutantHunt> brokenRules() {
+    return Stream.of(
+        with(WorkloadKind.WRONG_CLOCK)
+            .hunt(
+                "combined: all clocks agree",
+                new ClockRule() {
+                  @Override
+                  public boolean agrees(long offset, long other, boolean wasWrong) {
+                    return true;
+                  }
+                }),
+        with(WorkloadKind.CLOCK_JUMPS)
+            .hunt(
+                "combined: the keys of callers have no share",
+                new SoundIdempotencyRule() {
+                  @Override
+                  public boolean isInShareOfCallers(Keyed keyed) {
+                    return false;
+                  }
+                }),
+        with(WorkloadKind.CLOCK_JUMPS)
+            .hunt(
+                "combined: the keys of callers share a table with most others",
+                new SoundIdempotencyRule() {
+                  @Override
+                  public boolean isInShareOfCallers(Keyed keyed) {
+                    return keyed.isOfCaller() || keyed.name().high() % 2 == 0;
+                  }
+                }));
+  }
+
+  private static MutationTarget<Plan> with(WorkloadKind kind) {
+    return new MutationTarget<>(
+        Plan.combined(EnumSet.of(WorkloadKind.TRANSACTIONS, kind), Selection.ALL),
+        (seed, rules) -> GroupsSimulation.run(seed, rules).violations());
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("brokenRules")
+  void theSimulationFindsABrokenRule(MutantHunt hunt) {
+    hunt.run();
   }
 
   private static void liftLimitsOfRoom(GroupsSimulation run) {

@@ -37,6 +37,7 @@ import java.util.stream.LongStream;
  *   <li><b>lists in the heartbeats of nodes:</b> {@code HeartbeatStoriesTest}.
  *   <li><b>sick nodes, played step by step:</b> {@code SickNodeMutantsTest}, {@code
  *       HangingDiskStoriesTest}, {@code FarNodeTest}.
+ *   <li><b>wrong clocks, played step by step:</b> {@code ClockStoriesTest}.
  *   <li><b>faults that need several workloads:</b> {@code CombinedSimulationTest}.
  *   <li><b>splits and moves that do not get on:</b> {@code ProgressMutantsTest}.
  *   <li><b>flow control and late answers:</b> {@code FlowMutantsTest}, {@code SmallLinksTest}.

@@ -1,0 +1,126 @@
+package folkmoot.embedded;
+
+import static folkmoot.embedded.Nodes.failure;
+import static folkmoot.embedded.Nodes.within;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import folkmoot.client.Versioned;
+import folkmoot.entity.Effect;
+import folkmoot.entity.EntityType;
+import folkmoot.node.Poll;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** New code that would give an old state another meaning raises an alert, or is refused. */
+@Tag("slow")
+@Tag("long")
+class DoubtfulMigrationsTest {
+  record Add(long amount) {}
+
+  record Account(long balance, String status) {}
+
+  private static final EntityType<Add, Account, Long> EUROS =
+      EntityType.of(
+          "account",
+          Add.class,
+          Account.class,
+          Long.class,
+          new Account(0, "paid"),
+          (context, account, add) -> {
+            long sum = account.balance() + add.amount();
+            return Effect.persist(new Account(sum, account.status()), sum);
+          });
+  private static final EntityType<Add, Account, Long> CENTS =
+      EUROS.migrateTo(
+          2,
+          (from, json) -> ((ObjectNode) json).put("balance", 100 * json.get("balance").asLong()));
+
+  @TempDir private Path folder;
+  private EmbeddedNode node;
+  private EntityType<Add, Account, Long> deployed;
+
+  private void deploy(EntityType<Add, Account, Long> type) {
+    if (node != null) node.close();
+    deployed = type;
+    node = Nodes.builder(folder, "").entities(type).start();
+    within(node.ready());
+    within(node.client().ensureKeyspace("bank", Map.of("content", "entities")));
+  }
+
+  @AfterEach
+  void stop() {
+    node.close();
+  }
+
+  private CompletableFuture<Long> add(String id, long amount) {
+    return node.client().keyspace("bank").entity(deployed, id).ask(new Add(amount));
+  }
+
+  private boolean hasRecordedItsSteps() {
+    return Nodes.send(node, "GET", "/v1/keyspaces/bank/export", "").body().contains("m/account");
+  }
+
+  @Test
+  void codeThatHasLostAStepIsNoticed() {
+    deploy(EUROS);
+    for (String id : List.of("ann", "bob", "cid")) within(add(id, 5));
+    deploy(CENTS);
+    assertThat(within(add("ann", 1))).isEqualTo(501);
+    Poll.until("the partition has recorded the step", this::hasRecordedItsSteps);
+
+    deploy(EUROS.version(3).strict());
+    assertThat(within(add("ann", 1))).isEqualTo(502);
+    assertThat(failure(add("bob", 1))).hasMessageContaining("needs the migration to version 2");
+    deploy(EUROS.version(3).strict().withoutMigrationTo(2));
+    assertThat(within(add("bob", 1))).isEqualTo(6);
+    deploy(EUROS.version(3));
+    assertThat(within(add("cid", 1))).isEqualTo(6);
+    Nodes.awaitAlert(node, "entity_migration", "account in bank", "migration to version 2");
+  }
+
+  @Test
+  void aStepThatForgetsAFieldIsNoticed() {
+    deploy(EUROS);
+    within(add("ann", 500));
+    EntityType<Add, Account, Long> forgetful =
+        EUROS.migrateTo(
+            2, (from, json) -> JsonNodeFactory.instance.objectNode().put("status", "open"));
+
+    deploy(forgetful.strict());
+    assertThat(failure(add("ann", 1))).hasMessageContaining("leaves out the field Account.balance");
+    deploy(forgetful);
+    Nodes.awaitLogOfClient(
+        "Account.balance",
+        () -> within(node.client().keyspace("bank").entity(forgetful, "ann").state()));
+    assertThat(within(add("ann", 1))).isEqualTo(1);
+    Nodes.awaitAlert(node, "entity_migration", "Account.balance");
+  }
+
+  @Test
+  void anIndexThatHasChangedAtTheSameVersionIsNoticed() {
+    deploy(EUROS.index("status", Account::status));
+    within(add("ann", 1));
+    assertThat(find("paid")).hasSize(1);
+    Function<Account, String> capitals = account -> account.status().toUpperCase(Locale.ROOT);
+
+    deploy(EUROS.index("status", capitals));
+    Nodes.awaitAlert(node, "entity_index_failed", "account in bank", "raise its version");
+    deploy(EUROS.version(2).index("status", capitals));
+    Poll.untilAsserted(() -> assertThat(find("PAID")).hasSize(1));
+    Poll.untilAsserted(() -> assertThat(Nodes.alert(node, "entity_index_failed")).isEmpty());
+  }
+
+  private List<Versioned<Account>> find(String status) {
+    return Collector.all(node.client().keyspace("bank").find(deployed, "status", status));
+  }
+}

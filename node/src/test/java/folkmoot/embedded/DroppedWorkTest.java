@@ -1,0 +1,175 @@
+package folkmoot.embedded;
+
+import static folkmoot.embedded.Nodes.failure;
+import static folkmoot.embedded.Nodes.within;
+import static folkmoot.node.Poll.PATIENCE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import folkmoot.entity.Activity;
+import folkmoot.entity.Effect;
+import folkmoot.entity.EntityContext;
+import folkmoot.entity.EntityRef;
+import folkmoot.entity.EntityType;
+import folkmoot.node.Poll;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What an entity drops or misdirects raises an alert, and a strict type parks it instead. */
+@Tag("slow")
+@Tag("long")
+class DroppedWorkTest {
+  record Do(String what, String text) {}
+
+  private static final Activity<String, Void> CHARGE =
+      Activity.of("charge", String.class, Void.class);
+  private static final EntityType<Do, String, String> CART =
+      EntityType.of("cart", Do.class, String.class, String.class, "", DroppedWorkTest::handle);
+  private static final Do PAID = new Do("paid", "");
+
+  private static Effect<String, String> handle(EntityContext<Do> context, String state, Do task) {
+    Do reject = new Do("reject", task.text());
+    switch (task.what()) {
+      case "send" -> context.send(CART, "other", reject);
+      case "timer" -> context.schedule("timer", Duration.ZERO, reject);
+      case "ask" -> context.ask(CART, "other", reject, PAID, new Do("set", "refused"));
+      case "answer" -> context.ask(CART, "other", new Do("set", ""), reject, reject);
+      case "charge" -> context.run(CHARGE, task.text(), Duration.ofHours(1), PAID, PAID);
+      case "paid" -> {
+        return Effect.persist(state + " is paid", "");
+      }
+      case "reject" -> {
+        return Effect.reject(task.text(), "No");
+      }
+      case "erase" -> {
+        context.erase();
+        return Effect.delete("");
+      }
+      case "delete" -> {
+        return Effect.delete("");
+      }
+      default -> {}
+    }
+    return Effect.persist(task.text(), "");
+  }
+
+  @TempDir private Path folder;
+  private final Semaphore provider = new Semaphore(0);
+  private EmbeddedNode node;
+
+  private void start(EntityType<Do, String, String> type, String settings) {
+    node =
+        Nodes.builder(folder, settings)
+            .entities(type)
+            .activities(
+                CHARGE.with(
+                    (attempt, amount) -> {
+                      provider.acquire();
+                      return null;
+                    }))
+            .start();
+    within(node.ready());
+    within(node.client().createKeyspace("shop", Map.of("content", "entities")));
+  }
+
+  @AfterEach
+  void stop() {
+    node.close();
+  }
+
+  private EntityRef<Do, String, String> cart(String id) {
+    return node.client().keyspace("shop").entity(CART, id);
+  }
+
+  private void ask(String id, String what, String text) {
+    within(cart(id).ask(new Do(what, text)));
+  }
+
+  private void awaitState(String id, String state) {
+    within(cart(id).await(state::equals, PATIENCE));
+  }
+
+  private JsonNode awaitParked(int count) {
+    Supplier<JsonNode> parked =
+        () -> within(node.client().call("GET", "/v1/keyspaces/shop/parked", "")).get("parked");
+    Poll.untilAsserted(() -> assertThat(parked.get()).hasSize(count));
+    return parked.get();
+  }
+
+  @Test
+  void aRejectionThatNobodyHearsRaisesTheAlert() {
+    start(CART.expect("harmless"), "");
+    failure(cart("a").ask(new Do("reject", "heard")));
+    ask("a", "send", "harmless");
+    ask("a", "ask", "heard");
+    awaitState("a", "refused");
+    for (String way : List.of("send", "timer", "answer")) ask("b", way, "closed_" + way);
+
+    Nodes.awaitAlert(
+        node, "entity_dropped", "cart in shop (closed_send)", "closed_timer", "closed_answer");
+    assertThat(Nodes.alert(node, "entity_dropped")).doesNotContain("harmless", "heard");
+  }
+
+  @Test
+  void aStrictTypeParksItButNothingOfAnErasedEntity() {
+    start(CART.strict().expect("harmless"), "");
+    ask("a", "send", "harmless");
+    ask("a", "ask", "heard");
+    awaitState("a", "refused");
+    for (String way : List.of("send", "timer", "answer")) ask("b", way, "closed_" + way);
+    assertThat(awaitParked(3).toString()).contains("closed_send", "closed_timer", "closed_answer");
+    assertThat(Nodes.alert(node, "entity_dropped")).isEmpty();
+
+    ask("other", "erase", "");
+    ask("b", "send", "late");
+    Nodes.awaitAlert(node, "entity_dropped", "cart in shop (entity_erased)");
+    assertThat(awaitParked(2).toString()).doesNotContain("closed_send", "late");
+  }
+
+  private void replaceTheCartDuringItsCharge() {
+    ask("a", "charge", "5");
+    ask("a", "delete", "");
+    ask("a", "set", "900");
+    provider.release();
+  }
+
+  @Test
+  void anAnswerToAnEarlierLifeRaisesTheAlert() {
+    start(CART, "");
+    replaceTheCartDuringItsCharge();
+    awaitState("a", "900 is paid");
+    Nodes.awaitAlert(node, "entity_dropped", "cart in shop (entity_deleted)");
+  }
+
+  @Test
+  void aStrictTypeParksThatAnswerUntilAnOperatorRetriesIt() {
+    start(CART.strict(), "");
+    ask("b", "charge", "7");
+    ask("b", "set", "8");
+    provider.release();
+    awaitState("b", "8 is paid");
+
+    replaceTheCartDuringItsCharge();
+    JsonNode parked = awaitParked(1).get(0);
+    assertThat(parked.toString()).contains("deleted after its request");
+    assertThat(within(cart("a").state())).contains("900");
+    String retry = "/v1/keyspaces/shop/parked/" + parked.get("id").asText() + "/retry";
+    within(node.client().call("POST", retry, ""));
+    awaitState("a", "900 is paid");
+  }
+
+  @Test
+  void underAPinnedFormatAnAnswerComesAsBefore() {
+    start(CART.strict(), "folkmoot.max-format = 19");
+    replaceTheCartDuringItsCharge();
+    awaitState("a", "900 is paid");
+  }
+}

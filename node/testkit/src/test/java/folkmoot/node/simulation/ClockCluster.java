@@ -1,0 +1,103 @@
+package folkmoot.node.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import folkmoot.node.NodeRules;
+import folkmoot.node.raft.RaftReplica;
+import folkmoot.node.simulation.machine.SimulatedMachine;
+import folkmoot.node.transport.Transport;
+import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.client.Role;
+import folkmoot.protocol.membership.NodeHeartbeat;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Runs nodes whose clocks a {@link ClockStory} sets wrong. It counts nodes from 0. */
+final class ClockCluster extends SplitStoryCluster {
+  static final long HOUR = 3_600_000;
+  private static final int KEYS = 30;
+
+  /** These nodes compare no clocks, as those of release 1.0.0. */
+  final Set<Integer> older = new TreeSet<>();
+
+  /** These nodes have the setting {@code avoid-leading}. */
+  final Set<Integer> avoiding = new TreeSet<>();
+
+  /** No heartbeat that tells a time arrives before this. */
+  long silentUntilNanos;
+
+  private final Map<Integer, Long> wrongMillis = new TreeMap<>();
+  private final Map<String, Integer> leaders = new TreeMap<>();
+
+  ClockCluster(long seed, NodeRules rules) {
+    super(seed, 3, rules);
+    onEnvironment =
+        environment -> {
+          int node = members().indexOf(environment.machine);
+          environment.wrongMillis = wrongMillis.getOrDefault(node, 0L);
+          environment.avoidsLeading = () -> avoiding.contains(node);
+        };
+  }
+
+  /** Puts keys that live for half an hour into three partitions. */
+  void begin() {
+    start(3);
+    for (int key = 0; key < KEYS; key++) {
+      Operation put = new Operation.PutFor("k" + key, new byte[] {'1'}, HOUR / 2, MAJORITY);
+      reply(execute(0, put, OPTIONS), ClientReply.Written.class);
+    }
+  }
+
+  void setClock(int node, long aheadMillis) {
+    wrongMillis.put(node, aheadMillis);
+    node(node).ifPresent(running -> running.environment.wrongMillis = aheadMillis);
+  }
+
+  void restart(int node) {
+    machines().crash(members().get(node), 100);
+  }
+
+  boolean leads(int node) {
+    return leaders.containsValue(node);
+  }
+
+  Optional<String> skewOf(int node) {
+    return node(node).orElseThrow().actors.health.clockSkew();
+  }
+
+  /** A write moves the time of its log. */
+  void requireAllKeys() {
+    for (int partition = 0; partition < 3; partition++)
+      put(0, keyIn(partition, 3, "other"), "1", MAJORITY);
+    assertThat(content().keySet().stream().filter(key -> key.startsWith("k")))
+        .as("the keys that have not expired")
+        .hasSize(KEYS);
+  }
+
+  @Override
+  NodeRules rulesOf(SimulatedMachine machine) {
+    NodeRules rules = super.rulesOf(machine);
+    return older.contains(members().indexOf(machine)) ? rules.with(ClockStory.ALONE) : rules;
+  }
+
+  @Override
+  boolean arrives(SimulatedMachine from, Transport.Command command) {
+    boolean tellsTime =
+        command instanceof Transport.Send send
+            && send.message() instanceof NodeHeartbeat beat
+            && beat.wallMillis().isPresent();
+    return !(tellsTime && world.time().nowNanos() < silentUntilNanos)
+        && super.arrives(from, command);
+  }
+
+  @Override
+  void onRaftNotice(SimulatedNode node, RaftReplica.Notice notice) {
+    if (notice instanceof RaftReplica.RoleChanged changed && changed.view().role() == Role.LEADER)
+      leaders.put(changed.group(), members().indexOf(node.machine));
+    super.onRaftNotice(node, notice);
+  }
+}

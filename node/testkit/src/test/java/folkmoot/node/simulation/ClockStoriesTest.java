@@ -1,0 +1,58 @@
+package folkmoot.node.simulation;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import folkmoot.node.NodeRules;
+import folkmoot.protocol.membership.ClockRule;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** One wrong clock changes no data, and each decision of the {@link ClockRule} is needed. */
+@Tag("slow")
+@Tag("long")
+class ClockStoriesTest {
+  @ParameterizedTest
+  @EnumSource
+  void theStoryEndsWell(ClockStory story) {
+    story.play(Long.getLong("folkmoot.seed", 1), NodeRules.STANDARD);
+  }
+
+  private static void requireFound(ClockStory story, String missed, ClockRule broken) {
+    assertThatThrownBy(() -> story.play(1, NodeRules.STANDARD.with(broken)))
+        .isInstanceOf(AssertionError.class)
+        .hasMessageContaining(missed);
+  }
+
+  @Test
+  void aNodeThatGoesByItsOwnClockExpiresKeys() {
+    requireFound(ClockStory.RESTART_AN_HOUR_AHEAD, "have not expired", ClockStory.ALONE);
+  }
+
+  @Test
+  void soDoesOneThatLeadsBeforeItHasCompared() {
+    requireFound(
+        ClockStory.ALL_RESTART_AND_THE_CLOCKS_COME_LATE,
+        "have not expired",
+        new ClockRule() {
+          @Override
+          public boolean mayDate(boolean knowsAgreedTime, boolean hasWaited) {
+            return true;
+          }
+        });
+  }
+
+  @Test
+  void oneThatWaitsForEverNeverLeadsBesideOlderNodes() {
+    requireFound(
+        ClockStory.BESIDE_OLDER_NODES,
+        "",
+        new ClockRule() {
+          @Override
+          public boolean mayDate(boolean knowsAgreedTime, boolean hasWaited) {
+            return knowsAgreedTime;
+          }
+        });
+  }
+}
