@@ -128,6 +128,7 @@ public final class NodeActors {
   private final NodeEnvironment environment;
   private final ActorRef<HeartbeatSender.Command> heartbeats;
   private final HeartbeatTargets heartbeatTargets;
+  private final ClockComparison clocks;
   private final ActorRef<GroupStorage.Command> storage;
   private final ActorRef<SagaCoordinator.Leads> sagas;
   private volatile Optional<Entities> entities = Optional.empty();
@@ -203,13 +204,14 @@ public final class NodeActors {
         chosen.apply(new Engines(environment, peers, guardian, reads, sendBudget, disk));
     keyspaces = new KeyspaceCache(peers, Engines.typesOf(all));
     peers.readFormatLevelFrom(keyspaces::level);
+    clocks =
+        new ClockComparison(self(), clock, environment.rules().clocks(), this::memberIds, health);
     heartbeats =
         start(
             HeartbeatSender.create(
                 heartbeatTable,
                 heartbeatTargets,
-                new ClockComparison(
-                    self(), clock, environment.rules().clocks(), this::memberIds, health),
+                clocks,
                 settings.raft().timing().heartbeat(),
                 transport),
             "heart");
@@ -461,6 +463,7 @@ public final class NodeActors {
    */
   public void startCatalog(SortedSet<Voter> founders, Consumer<Catalog> listener) {
     founderIds = founders.stream().map(Voter::nodeId).collect(Collectors.toSet());
+    clocks.begin();
     Keyspaces.Dependencies dependencies =
         new Keyspaces.Dependencies(
             environment.self(),

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Compares the clock of this node with those in the heartbeats of the members, by the {@link
  * ClockRule}. It sets the {@link AgreedClock}, and tells the health of the node. Only the {@link
- * HeartbeatSender} may call it.
+ * HeartbeatSender} may call it, apart from {@link #begin}.
  */
 public final class ClockComparison {
   private static final Logger LOG = LoggerFactory.getLogger(ClockComparison.class);
@@ -50,6 +50,7 @@ public final class ClockComparison {
   /** When this node has started, or has last heard a new node before it had heard a majority. */
   private long newsNanos;
 
+  private volatile boolean hasBegun;
   private boolean isWrong;
   private long agreedNanos;
 
@@ -67,7 +68,15 @@ public final class ClockComparison {
     this.newsNanos = clock.nanos();
     this.agreedNanos = clock.nanos();
     heard.add(self);
-    if (rule.compares()) health.awaitClocks();
+  }
+
+  /**
+   * The node belongs to a cluster from now on, and dates nothing until it has compared its clock.
+   */
+  public void begin() {
+    if (!rule.compares()) return;
+    health.awaitClocks();
+    hasBegun = true;
   }
 
   /** Returns the time for the next heartbeat to one start of a node, if that is due. */
@@ -75,7 +84,7 @@ public final class ClockComparison {
     long now = clock.nanos();
     Told before = told.get(nodeId);
     int beats = before == null || before.life() != life ? 0 : before.beats();
-    if (!rule.compares() || (beats >= FIRST_BEATS && now - before.lastNanos() < SECOND_NANOS))
+    if (!hasBegun || (beats >= FIRST_BEATS && now - before.lastNanos() < SECOND_NANOS))
       return Optional.empty();
     told.put(nodeId, new Told(life, Math.min(FIRST_BEATS, beats + 1), now));
     return Optional.of(clock.own().wallMillis());
@@ -101,7 +110,7 @@ public final class ClockComparison {
   }
 
   void compare() {
-    if (!rule.compares()) return;
+    if (!hasBegun) return;
     long now = clock.nanos();
     Set<String> all = members.get();
     readings.values().removeIf(reading -> now - reading.atNanos() > READING_NANOS);

@@ -80,7 +80,7 @@ final class Admission {
   private Optional<String> clockTrouble() {
     if (clock.isInDoubt())
       return Optional.of(
-          "The clock of this node has jumped, and the others have not confirmed its new time");
+          "The clock of this node has jumped or is wrong, and the others have not confirmed its time");
     return rules.skew().mayTime(ahead.values())
         ? Optional.empty()
         : Optional.of("The clock of this node is far ahead of the others");

@@ -36,6 +36,10 @@ class ClockComparisonTest {
   private final ClockComparison comparison =
       new ClockComparison("a", clock, ClockRule.STANDARD, () -> Set.of("a", "b", "c"), health);
 
+  ClockComparisonTest() {
+    comparison.begin();
+  }
+
   /** For three seconds, these nodes answer at once, with clocks that are so far ahead. */
   private void hear(Map<String, Long> aheadMillis) {
     for (int second = 0; second < 3; second++) {

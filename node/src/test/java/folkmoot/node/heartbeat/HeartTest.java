@@ -29,14 +29,6 @@ class HeartTest {
   private static final Voter C = new Voter("c", "disk-c");
 
   private final ActorTestKit kit = ActorTestKit.create(SettledTime.config());
-  private static final ClockRule SILENT =
-      new ClockRule() {
-        @Override
-        public boolean compares() {
-          return false;
-        }
-      };
-
   private final ManualTime time = ManualTime.get(kit.system());
   private final TestProbe<Transport.Command> transport = kit.createTestProbe();
   private final HeartbeatTable heartbeatTable = new HeartbeatTable(Clock.system(), 3, () -> false);
@@ -46,7 +38,11 @@ class HeartTest {
               heartbeatTable,
               new HeartbeatTargets("a", group -> Optional.empty(), () -> false),
               new ClockComparison(
-                  "a", new AgreedClock(Clock.system(), SILENT), SILENT, Set::of, new NodeHealth()),
+                  "a",
+                  new AgreedClock(Clock.system(), ClockRule.STANDARD),
+                  ClockRule.STANDARD,
+                  Set::of,
+                  new NodeHealth()),
               BEAT,
               transport.ref()));
 

@@ -159,7 +159,10 @@ final class EntityJudge {
           proposed.add(
               new Proposed(
                   turn,
-                  cluster.running(machine).actors.clock.wallMillis(),
+                  cluster
+                      .node(machine)
+                      .map(node -> node.actors.clock.wallMillis())
+                      .orElse(machine.wallMillis()),
                   clocks,
                   log.nowNanos()));
         }
