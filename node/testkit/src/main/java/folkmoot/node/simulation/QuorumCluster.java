@@ -12,6 +12,7 @@ import folkmoot.node.time.SteadyClock;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceSettings;
 import folkmoot.protocol.engine.quorum.QuorumStrategy;
+import folkmoot.protocol.membership.ClockRule;
 import folkmoot.protocol.metrics.Meters;
 import folkmoot.protocol.quorum.ConflictPolicy;
 import folkmoot.protocol.quorum.KeyState;
@@ -128,8 +129,13 @@ final class QuorumCluster extends KeyspaceCluster {
 
   @Override
   SimulatedEnvironment environment(SimulatedMachine running) {
+    // The copies must also bear wrong clocks by themselves, as they do beside older nodes.
+    ClockRule clocks = parts.hasRealCatalog() ? ClockRule.STANDARD : WrongClocks.NOT_COMPARED;
     return new SimulatedEnvironment(
-        running, world, NodeRules.STANDARD.with(parts.rules()), parts.hasRealCatalog()) {
+        running,
+        world,
+        NodeRules.STANDARD.with(parts.rules()).with(clocks),
+        parts.hasRealCatalog()) {
       private final Clock clock =
           new CoarseClock(new SteadyClock(running, Meters.NONE), parts.clockMillis());
 

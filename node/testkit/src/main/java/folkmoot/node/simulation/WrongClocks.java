@@ -1,6 +1,7 @@
 package folkmoot.node.simulation;
 
 import folkmoot.node.simulation.machine.SimulatedMachine;
+import folkmoot.protocol.membership.ClockRule;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -9,6 +10,15 @@ import java.util.Optional;
  * other judge makes an allowance for it, and the time of no log may follow.
  */
 final class WrongClocks implements Workload {
+  /** Nodes of release 1.0.0 follow this rule. */
+  static final ClockRule NOT_COMPARED =
+      new ClockRule() {
+        @Override
+        public boolean compares() {
+          return false;
+        }
+      };
+
   private static final long[] WRONG_MILLIS = {3_600_000, 604_800_000, -3_600_000};
 
   /** The clocks of sound machines differ by less. */

@@ -81,7 +81,9 @@ final class ClockCluster extends SplitStoryCluster {
   @Override
   NodeRules rulesOf(SimulatedMachine machine) {
     NodeRules rules = super.rulesOf(machine);
-    return older.contains(members().indexOf(machine)) ? rules.with(ClockStory.ALONE) : rules;
+    return older.contains(members().indexOf(machine))
+        ? rules.with(WrongClocks.NOT_COMPARED)
+        : rules;
   }
 
   @Override

@@ -10,7 +10,6 @@ import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.quorum.ConflictPolicy;
 import folkmoot.protocol.quorum.KeyState;
-import folkmoot.protocol.quorum.QuorumRules;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
@@ -68,26 +67,6 @@ class ClockJumpTest {
   void aNodeThatStartsDuringAJumpDatesOnlyTheKeysThatItWritesThen() {
     writeAfterAStartDuringAJump("k");
     assertThatTheLaterWriteWins();
-  }
-
-  /** The other nodes of this class have no catalog, and so do not compare their clocks. */
-  @Test
-  void aMemberThatStartsDuringAJumpDatesNothing() {
-    var parts =
-        new QuorumCluster.Parts(
-            ConflictPolicy.LWW, QuorumRules.standard(), 1, 1000, QuorumObserver.NONE, true);
-    try (QuorumNodes members = new QuorumNodes(1, 0, 3, parts)) {
-      members.go(PATIENCE);
-      members.crash(0);
-      members.machine(0).skip(DAY);
-      members.cluster.machines().start(members.machine(0));
-      for (int moment = 0; moment < 30; moment++) {
-        members.go(MOMENT);
-        members.answer(0, operation("put", "k", "one", "1"));
-      }
-      assertThat(members.status()).isEqualTo(503);
-      assertThat(members.cluster.content(members.machine(0))).isEmpty();
-    }
   }
 
   @Test

@@ -27,7 +27,7 @@ class ClockStoriesTest {
 
   @Test
   void aNodeThatGoesByItsOwnClockExpiresKeys() {
-    requireFound(ClockStory.RESTART_AN_HOUR_AHEAD, "have not expired", ClockStory.ALONE);
+    requireFound(ClockStory.RESTART_AN_HOUR_AHEAD, "have not expired", WrongClocks.NOT_COMPARED);
   }
 
   @Test

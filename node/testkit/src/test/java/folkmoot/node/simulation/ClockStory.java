@@ -3,7 +3,6 @@ package folkmoot.node.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.node.NodeRules;
-import folkmoot.protocol.membership.ClockRule;
 import java.util.List;
 
 /** Sets clocks wrong step by step, and checks that no key expires early. */
@@ -66,14 +65,6 @@ enum ClockStory {
       assertThat(cluster.skewOf(2)).isEmpty();
     }
   };
-
-  static final ClockRule ALONE =
-      new ClockRule() {
-        @Override
-        public boolean compares() {
-          return false;
-        }
-      };
 
   abstract void play(ClockCluster cluster);
 
