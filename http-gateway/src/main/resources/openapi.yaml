@@ -601,7 +601,7 @@ paths:
         not seen. Events are `put` (`{"type","key","value","version"}`), `delete` and `expire` (`{"type","key","version"}`), all of one
         entry after each other; `progress` (`{"id"}`) comes first, and whenever nothing else has for a while, and says up to where all
         is told; `compacted` (`{"error","code","oldest"}`, without an id) ends the stream when what comes next is remembered no more;
-        `end` (`{"reason":"slow|stopping|closed|unavailable","id"}`) ends it where the client can go on. The history is bounded (50000 changes or 16 MiB of a
+        `end` (`{"reason":"slow|stopping|closed|unavailable","id"}`) ends it where the client can go on; `unavailable` has no id. The history is bounded (50000 changes or 16 MiB of a
         group, unless set otherwise): who was away for longer scans again, and watches from the `index` of the first page, or, where
         there are several partitions, begins a watch first and then scans: what comes twice then is known by its version. Of several
         partitions the order is that of each. Who takes nothing for a while is left, and what all hold together is bounded.
@@ -3466,6 +3466,7 @@ components:
         stateVersion: { type: integer, format: int32, description: "Of the code that has written it." }
         compatibleWith: { type: integer, format: int32, description: "The oldest version that may run it, if that is below stateVersion." }
         migratedVersion: { type: integer, format: int32, description: "Code below this version would misread the state. It is absent for version 1, and while no node with such code answers, unless the state has compatibleWith." }
+        migrations: { type: array, items: { type: integer, format: int32 }, description: "The later versions to which the hosts have had a migration. It is absent if there are none." }
         hadIndex: { type: boolean, description: "The type has or had an index in this keyspace, which decides the meaning of a single migrate. It is absent for version 1." }
         version: { type: integer, format: int64, description: "Of its last write; 0 if it has neither a state nor timers." }
         timers:
@@ -3531,6 +3532,7 @@ components:
               stateVersion: { type: integer, format: int32 }
               compatibleWith: { type: integer, format: int32 }
               migratedVersion: { type: integer, format: int32 }
+              migrations: { type: array, items: { type: integer, format: int32 } }
               hadIndex: { type: boolean }
               version: { type: integer, format: int64 }
         typeVersion: { type: integer, format: int32, description: "Of the code that has computed the values of the index. It is absent without an index, and while no node with the type answers." }

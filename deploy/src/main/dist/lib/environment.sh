@@ -100,6 +100,8 @@ warn_of_misspelling() {
 # export_setting NAME VALUE
 export_setting() {
   case $1 in '' | [0-9]* | *[!A-Za-z0-9_]*) fail 2 "$place: a name has only letters, digits and '_'" ;; esac
+  # systemd has put the lines of the file into the environment already.
+  warn_of_misspelling "$1"
   case $exported in *" $1 "*) present= ;; *) present=$(printenv "$1") ;; esac
   if [ -n "$present" ]; then
     [ "$present" = "$2" ] || echo "folkmoot: $place: $1 keeps the value that it has in the environment" >&2
@@ -112,7 +114,6 @@ export_setting() {
   esac
   # A shell would see a comment here, and systemd a part of the value.
   case $unquoted in *[[:space:]]'#'*) fail 2 "$place: put a comment on a line of its own, or the value in quotes" ;; esac
-  warn_of_misspelling "$1"
   [ "$1" != JAVA_OPTS ] || warn_of_spaces "$place: JAVA_OPTS" "$2"
   export "$1=$2"
   exported="$exported$1 "

@@ -342,7 +342,11 @@ final class ArchitectureRules {
     return noClasses()
         .that()
         .resideOutsideOfPackages(
-            all("deploy"), all("testkit"), all("client"), "folkmoot.gateway.outgoing")
+            all("deploy"),
+            all("testkit"),
+            all("client"),
+            "folkmoot.gateway.outgoing",
+            "folkmoot.node.s3")
         .should()
         .dependOnClassesThat()
         .haveNameMatching("java\\.net\\.http\\..*|.*URLConnection")
@@ -359,7 +363,7 @@ final class ArchitectureRules {
                         && access
                             .getName()
                             .matches("single.*|connectionTo|outgoing.*|.*Pool.*|.*[cC]lient.*")))
-        .as("in a node only gateway.outgoing has an HTTP client");
+        .as("in a node only gateway.outgoing and the target for S3 have an HTTP client");
   }
 
   private static ArchRule noActingDeciders() {
@@ -437,9 +441,12 @@ final class ArchitectureRules {
         .as("no collection whose order is another in each JVM");
   }
 
+  /** {@code ReadAhead} is no part of an actor, and is given its threads. */
   private static ArchRule noFuturesInActors() {
     return noClasses()
         .that(Uses.simulated())
+        .and()
+        .haveNameNotMatching(".*\\.ReadAhead(\\$Pending)?")
         .should()
         .dependOnClassesThat()
         .areAssignableTo(CompletionStage.class)
@@ -537,7 +544,7 @@ final class ArchitectureRules {
   private static ArchRule oneDecoderOfText() {
     String readersOfOwnFiles =
         "folkmoot\\.deploy\\.(cluster|distribution)\\..*"
-            + "|.*\\.(ProcessMeters|JoinFile|RocksLogFiles|StateDirectory|ConfigFiles)";
+            + "|.*\\.(ProcessMeters|JoinFile|RocksLogFiles|StateDirectory|ConfigFiles|ArchiveThreads)";
     return noClasses()
         .that()
         .haveNameNotMatching(readersOfOwnFiles)
@@ -564,10 +571,12 @@ final class ArchitectureRules {
         .as("DurableFiles syncs all folders, since it knows Windows and tells a refusal");
   }
 
+  /** {@code UploadClient} leaves a host with an underscore to the client of the SDK. */
   private static ArchRule noHostWithoutUnderscores() {
     return noClasses()
         .that()
-        .haveNameNotMatching(".*\\.(Urls|TlsHandshake|HostName|FolkmootClient\\$Builder)")
+        .haveNameNotMatching(
+            ".*\\.(Urls|TlsHandshake|HostName|FolkmootClient\\$Builder|UploadClient\\$Proxies)")
         .should(
             uses("URI.getHost", "URI.getPort", "SSLParameters.setEndpointIdentificationAlgorithm"))
         .as("Urls and TlsHandshake take a host with an underscore, and the JDK does not");

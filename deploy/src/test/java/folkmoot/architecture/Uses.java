@@ -44,7 +44,7 @@ final class Uses extends ArchCondition<JavaClass> {
   static DescribedPredicate<JavaClass> simulated() {
     return Predicates.resideInAnyPackage(
             "folkmoot.protocol..", "folkmoot.crdt..", "folkmoot.node.*..", "folkmoot.pow..")
-        .and(Predicates.resideOutsideOfPackage("folkmoot.node.time.."));
+        .and(Predicates.resideOutsideOfPackages("folkmoot.node.time..", "folkmoot.node.s3.."));
   }
 
   @Override

@@ -23,12 +23,14 @@ public sealed interface Answer {
    * @param more there are keys after the last item
    * @param nodes the nodes that have answered
    * @param stalenessMillis of the oldest of their states
+   * @param isCutOff true if one of them has long been without a leader
    */
   record Merged(
       List<ScanRange.Item> items,
       boolean more,
       SortedSet<String> nodes,
       Optional<Long> stalenessMillis,
+      boolean isCutOff,
       SessionToken seen)
       implements Answer {}
 

@@ -187,7 +187,7 @@ final class Node {
   }
 
   private Behavior<Command> onLastRound(LastRound asked) {
-    actors.node.archive().orElseThrow().lastRound(asked.timeout()).thenAccept(asked.then());
+    actors.node.archive().orElseThrow().lastRound(asked.timeout(), asked.then());
     return Behaviors.same();
   }
 

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import folkmoot.client.KeyspaceClient;
+import folkmoot.client.Publishers;
 import folkmoot.client.Versioned;
 import folkmoot.entity.Effect;
 import folkmoot.entity.EntityType;
@@ -81,6 +83,14 @@ class DoubtfulMigrationsTest {
     deploy(EUROS.version(3).strict());
     assertThat(within(add("ann", 1))).isEqualTo(502);
     assertThat(failure(add("bob", 1))).hasMessageContaining("needs the migration to version 2");
+    KeyspaceClient bank = node.client().keyspace("bank");
+    assertThat(within(bank.entity(deployed, "ann").state())).isPresent();
+    for (CompletableFuture<?> read :
+        List.of(
+            bank.entity(deployed, "bob").state(), Publishers.list(bank.entities(deployed, "b"))))
+      assertThat(failure(read)).hasMessageContaining("needs the migration to version 2");
+    assertThat(Nodes.warning(Nodes.send(node, "GET", "/v1/keyspaces/bank/entities/acount", "")))
+        .contains("has the type acount");
     deploy(EUROS.version(3).strict().withoutMigrationTo(2));
     assertThat(within(add("bob", 1))).isEqualTo(6);
     deploy(EUROS.version(3));

@@ -67,7 +67,9 @@ class MissedEventsTest {
         assertThat(failure(new Collector<>(late).ended()))
             .returns("compacted", FolkmootException::code)
             .hasMessageContaining("The oldest is 10");
-      assertThat(failure(whole.page(6, 100)).code()).isEqualTo("compacted");
+      assertThat(failure(whole.page(6, 100)))
+          .returns("compacted", FolkmootException::code)
+          .returns(FolkmootException.Outcome.NOT_APPLIED, FolkmootException::outcome);
       for (long from : List.of(0, 1, 10)) {
         assertThat(first(whole.subscribe(from))).isEqualTo(10);
         assertThat(Collector.all(whole.read(from))).hasSize(3);

@@ -28,6 +28,10 @@ class CutOffReadersTest {
       JsonCalls calls = new JsonCalls(nodes, 2);
       Poll.untilAsserted(() -> calls.send(200, "PUT /key/price", "5"));
       Poll.untilAsserted(() -> assertThat(warningOf(calls, "/key/price")).isEmpty());
+      String parts = calls.create("parts", "'partitions':2") + "/keys";
+      calls.send(200, "PUT " + parts + "/a", "5");
+      Poll.untilAsserted(
+          () -> assertThat(warningOf(calls, parts + "?consistency=eventual")).isEmpty());
       try (Socket watch = calls.open("GET /v1/keyspaces/default/watch", "")) {
         Iterator<String> events = JsonCalls.events(watch);
         assertThat(events.next()).startsWith("progress");
@@ -41,8 +45,10 @@ class CutOffReadersTest {
         assertThat(next.filter(event -> !event.startsWith("progress")).findFirst())
             .contains("end {'reason':'unavailable'}");
       }
-      for (String read : List.of("/key/price", KEYS + "?consistency=eventual"))
-        assertThat(warningOf(calls, read)).contains("no word of a leader");
+      for (String read :
+          List.of("/key/price", KEYS + "?consistency=eventual", parts + "?consistency=eventual"))
+        Poll.untilAsserted(
+            () -> assertThat(warningOf(calls, read)).contains("no word of a leader"));
       Poll.untilAsserted(() -> assertThat(warningOf(calls.at(0), "/key/price")).isEmpty());
     }
   }

@@ -139,6 +139,11 @@ public record Manifest(
     return !doubts(false).isEmpty();
   }
 
+  /** Tells whether a keyspace was read without one of its copies, or without a cut. */
+  public boolean hasDoubts() {
+    return !doubts(true).isEmpty();
+  }
+
   /** Returns this with a gap for each keyspace that may lack data. */
   Manifest strict(boolean wantsCuts) {
     List<String> all = new ArrayList<>(gaps);

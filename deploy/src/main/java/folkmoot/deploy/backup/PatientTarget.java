@@ -52,12 +52,23 @@ record PatientTarget(ArchiveTarget target, Duration patience) implements Archive
 
   @Override
   public void put(String name, Path content, LongConsumer progress) throws IOException {
-    target.put(name, content, progress, this::repeating);
+    put(name, content, progress, this::repeating);
+  }
+
+  @Override
+  public void put(String name, Path content, LongConsumer progress, Patience other)
+      throws IOException {
+    target.put(name, content, progress, other);
   }
 
   @Override
   public InputStream open(String name) throws IOException {
-    return new Download(name, repeating(() -> target.open(name)));
+    return new Download(name, repeating(() -> target.open(name)), 0);
+  }
+
+  @Override
+  public InputStream open(String name, long offset) throws IOException {
+    return new Download(name, repeating(() -> target.open(name, offset)), offset);
   }
 
   private final class Download extends InputStream {
@@ -66,7 +77,8 @@ record PatientTarget(ArchiveTarget target, Duration patience) implements Archive
     private long offset;
     private boolean isBroken;
 
-    Download(String name, InputStream content) {
+    Download(String name, InputStream content, long offset) {
+      this.offset = offset;
       this.name = name;
       this.content = content;
     }

@@ -146,7 +146,9 @@ final class ServicesRestore {
   }
 
   private static boolean isNewConsumer(BackupRecord record) {
-    return record.key().startsWith(StreamKeys.consumer("")) && Counters.decode(record.value()) == 0;
+    return record.key().startsWith(StreamKeys.followed(""))
+        || (record.key().startsWith(StreamKeys.consumer(""))
+            && Counters.decode(record.value()) == 0);
   }
 
   private static boolean isContent(BackupRecord record) {
@@ -154,8 +156,7 @@ final class ServicesRestore {
     boolean isOfRequest =
         key.startsWith(GrantRule.RECEIPTS)
             || (key.startsWith(LockRule.key("")) && !QueueRule.lockOf(key).equals(key));
-    boolean isOfConsumer =
-        LOCK_OF_A_FEED.matcher(key).matches() || key.startsWith(StreamKeys.followed(""));
+    boolean isOfConsumer = LOCK_OF_A_FEED.matcher(key).matches();
     return !key.equals(LockRule.GENERATION)
         && !key.equals(RESTORING)
         && !isOfRequest

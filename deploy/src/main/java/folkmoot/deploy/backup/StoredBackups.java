@@ -99,7 +99,7 @@ public final class StoredBackups {
   public String store(Path file, Manifest manifest) throws IOException {
     int number = list().stream().mapToInt(Stored::number).max().orElse(0) + 1;
     String time = TIME.format(Instant.parse(manifest.createdAt()));
-    String gaps = manifest.gaps().isEmpty() ? "" : "-gaps";
+    String gaps = manifest.gaps().isEmpty() && !manifest.lacksCopies() ? "" : "-gaps";
     String name = String.format(Locale.ROOT, "%s%09d-%s%s.zip", prefix, number, time, gaps);
     long bytes = Files.size(file);
     OpenArchive.asking(

@@ -59,6 +59,7 @@ final class EntityListCommand extends EntitySubcommand {
       Reply reply =
           client().read(after.isEmpty() ? target : target + "&" + KeyPath.query("cursor", after));
       if (!reply.answer().ok()) return tell(reply, false, body -> {}, terminal);
+      reply.answer().warnings().forEach(terminal::warn);
       JsonNode page = reply.answer().json();
       for (JsonNode entity : page.path("entities")) {
         found.add(entity);

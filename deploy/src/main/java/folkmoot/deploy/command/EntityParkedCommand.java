@@ -63,6 +63,13 @@ final class EntityParkedCommand extends EntityQueueCommand {
     if (handlesAll && spec.commandLine().getParseResult().hasMatchedOption("--limit"))
       throw Failure.usage("--limit is only for a list: use --type or --error");
     if ("".equals(error)) throw Failure.usage("--error: the text is empty");
+    // The route of parked commands takes no type, so it cannot warn of a misspelt one.
+    if (type != null && !type.isEmpty())
+      client()
+          .read(path("entities", type) + "?limit=1&consistency=eventual")
+          .answer()
+          .warnings()
+          .forEach(terminal::warn);
     return handlesAll ? handleAll(terminal) : super.run(terminal);
   }
 
@@ -76,7 +83,8 @@ final class EntityParkedCommand extends EntityQueueCommand {
           collect(
               items,
               MOST_AT_ONCE,
-              item -> new Item(item.path("id").asText(), item.path("at").asLong()));
+              item -> new Item(item.path("id").asText(), item.path("at").asLong()),
+              terminal);
       if (refusal.isPresent()) return tell(refusal.get(), false, body -> {}, terminal);
       items.sort(Comparator.comparingLong(Item::atMillis));
       ObjectNode counts = object().put(retriesAll ? "retried" : "deleted", 0);

@@ -66,13 +66,15 @@ abstract class EntityQueueCommand extends EntitySubcommand {
   }
 
   /** Collects items until it has more than so many. Returns the refusal of a page, if any. */
-  final <T> Optional<Reply> collect(List<T> found, int most, Function<JsonNode, T> kept) {
+  final <T> Optional<Reply> collect(
+      List<T> found, int most, Function<JsonNode, T> kept, Terminal terminal) {
     for (String after = ""; after != null && found.size() <= most; ) {
       List<String> query = new ArrayList<>(filters());
       if (!after.isEmpty()) query.add(KeyPath.query("cursor", after));
       Reply reply =
           client().read(path(queue) + (query.isEmpty() ? "" : "?" + String.join("&", query)));
       if (!reply.answer().ok()) return Optional.of(reply);
+      reply.answer().warnings().forEach(terminal::warn);
       JsonNode page = reply.answer().json();
       for (JsonNode item : page.path(queue)) if (isWanted(item)) found.add(kept.apply(item));
       after = page.path("cursor").textValue();
@@ -82,7 +84,7 @@ abstract class EntityQueueCommand extends EntitySubcommand {
 
   private ExitCode list(Terminal terminal) {
     List<JsonNode> found = new ArrayList<>();
-    Optional<Reply> refusal = collect(found, limit, item -> item);
+    Optional<Reply> refusal = collect(found, limit, item -> item, terminal);
     if (refusal.isPresent()) return tell(refusal.get(), false, body -> {}, terminal);
     List<JsonNode> shown = found.subList(0, Math.min(limit, found.size()));
     table(shown).lines().forEach(terminal::say);

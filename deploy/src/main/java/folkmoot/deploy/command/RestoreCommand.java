@@ -148,7 +148,8 @@ final class RestoreCommand extends BackupFileCommand {
   private String outcome(Manifest manifest) {
     if (checksOnly) {
       if (!manifest.gaps().isEmpty()) return "can be read, and has gaps";
-      return manifest.lacksCopies() ? "can be read, and may lack writes" : "is whole";
+      if (manifest.lacksCopies()) return "can be read, and may lack writes";
+      return manifest.hasDoubts() ? "can be read, and is not of one instant" : "is whole";
     }
     return isDryRun ? "can be restored; nothing was changed" : "is restored and compared";
   }

@@ -288,7 +288,7 @@ class LaunchersTest {
   void aNameThatIsCloseToASettingGetsAWarning() throws IOException {
     String lines = "ARCHIV=a\nPEER=b\nDATA_DRI=c\nFOLKMOOT_PORT=1\nSMTP_HOST=d\nHOST=e\n";
     Path file = Files.writeString(folder.resolve("env"), lines);
-    assertThat(environmentFrom(file, Map.of()))
+    assertThat(environmentFrom(file, Map.of("PEER", "b")))
         .contains("ARCHIV=a", "SMTP_HOST=d")
         .filteredOn(line -> line.startsWith("folkmoot: "))
         .map(line -> line.substring(line.indexOf(", line ") + 2))

@@ -4,6 +4,7 @@ import static folkmoot.node.Poll.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.LongNode;
+import folkmoot.client.NewEvent;
 import folkmoot.deploy.cluster.Installation;
 import folkmoot.deploy.command.Shell;
 import folkmoot.embedded.EmbeddedNode;
@@ -14,10 +15,13 @@ import folkmoot.entity.EntityRef;
 import folkmoot.entity.EntityType;
 import folkmoot.node.Poll;
 import java.io.IOException;
+import java.net.URI;
+import java.net.URLConnection;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -71,6 +75,15 @@ class RestoreEffectsTest {
     return shell;
   }
 
+  private static Optional<String> warningOfMailer(EmbeddedNode node, String stream)
+      throws IOException {
+    String path = ("/v1/streams/" + stream + "/subscribe?consumer=mailer").replace("//", "/");
+    URLConnection connection =
+        URI.create(GrowingData.url(node.httpPort()) + path).toURL().openConnection();
+    connection.getInputStream().close();
+    return Optional.ofNullable(connection.getHeaderField("Warning"));
+  }
+
   private static AutoCloseable consume(EmbeddedNode node, List<Long> amounts) {
     return node.client()
         .keyspace("shop")
@@ -92,7 +105,11 @@ class RestoreEffectsTest {
         Poll.until("the report has the event", () -> amounts.contains(1L));
       }
       ann.ask(new Bill(2)).join();
-      node.client().call("PUT", "/v1/consumers/mailer", "{\"position\":0}").join();
+      node.client().keyspace("default").stream("orders")
+          .append(0, List.of(new NewEvent("a", 1)))
+          .join();
+      assertThat(warningOfMailer(node, "orders")).isEmpty();
+      node.client().call("PUT", "/v1/consumers/mailer", "{\"position\":1}").join();
       moot(node, 0, "backup", file);
     }
     amounts.clear();
@@ -102,6 +119,7 @@ class RestoreEffectsTest {
           "the consumer has its lock",
           () -> !node.client().call("GET", "/v1/locks", "").join().get("locks").isEmpty());
       node.client().call("PUT", "/v1/consumers/other", "{\"position\":0}").join();
+      assertThat(warningOfMailer(node, "refunds")).isEmpty();
 
       Shell restore = moot(node, 0, "restore", file);
 
@@ -112,6 +130,7 @@ class RestoreEffectsTest {
       assertThat(restore.out()).contains("--above-token");
       Poll.until("the report has the next event", () -> amounts.contains(2L));
       assertThat(amounts).containsOnly(2L);
+      assertThat(warningOfMailer(node, "")).get().asString().contains("the stream orders");
     }
   }
 
@@ -157,6 +176,10 @@ class RestoreEffectsTest {
       for (int call = 0; call < 2; call++)
         assertThat(moot(node, 0, "increment", "sum", "--key=b", "--json").out())
             .contains("\"value\":1");
+      for (String list :
+          List.of("list shop custmer", "calls shop --type=custmer", "parked shop --type=custmer"))
+        assertThat(moot(node, 0, ("entity " + list).split(" ", -1)).err())
+            .contains("has the type custmer");
       assertThat(moot(node, 2, "put", "a", "1", "--key", "two words").err())
           .contains("visible ASCII");
     }

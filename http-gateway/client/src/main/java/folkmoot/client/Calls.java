@@ -92,6 +92,16 @@ record Calls(
         });
   }
 
+  /** Runs a call that changes nothing, so no failure has an unknown outcome. */
+  <T> CompletableFuture<T> read(Supplier<Call> call, Function<Fields, T> parse) {
+    return toUser(
+        run(call),
+        response -> {
+          if (!response.isOk()) throw FolkmootException.of(response);
+          return parse.apply(Fields.of(response.body()));
+        });
+  }
+
   /** Runs a call that returns nothing for a missing key. */
   <T> CompletableFuture<Optional<T>> find(Supplier<Call> call, Function<Fields, T> parse) {
     return toUser(

@@ -68,6 +68,7 @@ final class EntityValues {
         && !isCompatible
         && found.number("migratedVersion") > type.version())
       throw invalid(unfit + ": a migration lies between them");
+    if (found.has("migrations")) checkSteps(type, found.json("migrations"), unfit);
     try {
       if (stored > type.version() && isCompatible)
         return TypeJson.of(type).skippingReader(type.stateClass()).readValue(found.json("state"));
@@ -78,6 +79,17 @@ final class EntityValues {
           doubt -> Log.warnRarely("In " + type + ", " + doubt));
     } catch (IOException unreadable) {
       throw invalid(unfit, unreadable);
+    }
+  }
+
+  /** Looks for a migration that earlier code had for this state, and that the type lacks. */
+  private static void checkSteps(EntityType<?, ?, ?> type, String versions, String unfit) {
+    for (String step : versions.split("\\D+", -1)) {
+      if (step.isEmpty() || !type.lacksMigrationTo(Integer.parseInt(step))) continue;
+      String doubt =
+          unfit + ": it needs the migration to version " + step + ", which earlier code had";
+      if (type.isStrict()) throw invalid(doubt);
+      Log.warnRarely(doubt);
     }
   }
 

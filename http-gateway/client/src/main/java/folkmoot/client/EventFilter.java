@@ -1,6 +1,7 @@
 package folkmoot.client;
 
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -71,17 +72,20 @@ public final class EventFilter {
   }
 
   /**
-   * Lets a subscription fail with {@code compacted} if events after its position are deleted before
-   * it has read them. Otherwise the client logs that. Neither holds for one that begins at 0.
+   * Lets a subscription fail with {@code compacted} if any event or change of its partition is
+   * deleted before the subscription has passed it, even one that this filter leaves out. That does
+   * not hold for one that begins at 0.
    */
   public EventFilter withoutGaps() {
     return new EventFilter(parameters, true);
   }
 
-  /** Each change of a stream deletes the one before it, so their gaps are no loss. */
+  /** A node cannot tell what was in a gap, so that is no reason to warn a reader of a part. */
   Gaps gaps() {
     if (refusesGaps) return Gaps.REFUSED;
-    return parameters.containsKey("changes") ? Gaps.IGNORED : Gaps.LOGGED;
+    return Set.of("partition", "follow").containsAll(parameters.keySet())
+        ? Gaps.LOGGED
+        : Gaps.IGNORED;
   }
 
   String addTo(String path) {

@@ -217,15 +217,13 @@ public final class EventStream {
 
   /** Returns stored events from a version on: at most so many, and fewer if they exceed 1 MiB. */
   public CompletableFuture<List<StoredEvent>> page(long from, int limit) {
-    return calls.ask(
+    return calls.read(
         () ->
             events("GET", "")
                 .withParameter("from", Math.max(1, from))
                 .withParameter("limit", limit),
-        response ->
-            checked(Fields.of(response.body()), from).stream()
-                .map(event -> event(event, "", calls.values()))
-                .toList());
+        page ->
+            checked(page, from).stream().map(event -> event(event, "", calls.values())).toList());
   }
 
   /** Publishes the stored events from a version on, and completes. */

@@ -13,7 +13,7 @@ enum Gaps {
    * @throws FolkmootException if the reader must not go on
    */
   void onGap(String path, long oldest) {
-    String sentence = "Events of " + path + " were deleted before they were read";
+    String sentence = "Events or changes of " + path + " were deleted before they were read";
     if (this == LOGGED) Log.warnRarely(sentence + ": trim only behind the slowest reader");
     if (this == REFUSED)
       throw new FolkmootException(

@@ -50,6 +50,7 @@ final class PartitionedScan {
   private long heldBytes;
   private int answers;
   private boolean hasEnded;
+  private boolean isCutOff;
 
   PartitionedScan(
       Operation.Scan scan,
@@ -82,7 +83,7 @@ final class PartitionedScan {
     if (++answers == groups) {
       cutToOnePage();
       boolean more = !ends.isEmpty() || firstLeftOut.isPresent();
-      end(new Answer.Merged(List.copyOf(items), more, nodes, stalenessMillis, seen));
+      end(new Answer.Merged(List.copyOf(items), more, nodes, stalenessMillis, isCutOff, seen));
       return;
     }
     // Each group tells its first value, however large that is.
@@ -110,6 +111,7 @@ final class PartitionedScan {
             ? joined(page.items())
             : page.items());
     nodes.add(page.served().nodeId());
+    isCutOff |= LostLeader.shows(page.served(), page.given());
     if (page.more()) ends.add(items.get(items.size() - 1).key());
     stalenessMillis =
         stalenessMillis.flatMap(

@@ -31,8 +31,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
@@ -186,10 +184,9 @@ public final class Archive {
    * Asks for a point with all that is committed, since the whole cluster may be stopping. The
    * result comes within the timeout, and is the problem if there is no such point.
    */
-  public CompletionStage<Optional<String>> lastRound(Duration timeout) {
-    CompletableFuture<Optional<String>> problem = new CompletableFuture<>();
+  public void lastRound(Duration timeout, Consumer<Optional<String>> then) {
     String nodeId = notice.archiver();
-    if (nodeId.isEmpty()) problem.complete(Optional.empty());
+    if (nodeId.isEmpty()) then.accept(Optional.empty());
     else
       node.store()
           .submitAt(
@@ -197,8 +194,7 @@ public final class Archive {
               nodeId,
               new Operation.EngineCall(ROUND, "", new TreeMap<>(), new byte[0], false),
               timeout,
-              answer -> problem.complete(problemIn(answer)));
-    return problem;
+              answer -> then.accept(problemIn(answer)));
   }
 
   private Optional<String> problemIn(Answer answer) {

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -103,7 +104,7 @@ final class ParentLogs {
 
   /** Only the journal knows the storage names, so the test runs on its thread. */
   private void keepNeeded(Predicate<String> among, boolean deletesOthers) {
-    Set<String> kept = Set.copyOf(logs.keySet());
+    Set<String> kept = new TreeSet<>(logs.keySet());
     journal.tell(
         new Journal.DeleteGroups(
             storage -> {

@@ -3,6 +3,7 @@ package folkmoot.node.heartbeat;
 import folkmoot.node.health.NodeHealth;
 import folkmoot.node.time.AgreedClock;
 import folkmoot.protocol.membership.ClockRule;
+import folkmoot.protocol.membership.NodeHeartbeat;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -36,7 +37,7 @@ public final class ClockComparison {
 
   private record Told(long life, int beats, long lastNanos) {}
 
-  private record Reading(long offsetMillis, long atNanos) {}
+  private record Reading(long offsetMillis, boolean isConfirmed, long atNanos) {}
 
   private final String self;
   private final AgreedClock clock;
@@ -79,22 +80,24 @@ public final class ClockComparison {
     hasBegun = true;
   }
 
-  /** Returns the time for the next heartbeat to one start of a node, if that is due. */
-  Optional<Long> timeFor(String nodeId, long life) {
+  /** Adds the time to the next heartbeat for one start of a node. */
+  NodeHeartbeat withTimeIfDue(NodeHeartbeat heartbeat, String nodeId, long life) {
     long now = clock.nanos();
     Told before = told.get(nodeId);
     int beats = before == null || before.life() != life ? 0 : before.beats();
     if (!hasBegun || (beats >= FIRST_BEATS && now - before.lastNanos() < SECOND_NANOS))
-      return Optional.empty();
+      return heartbeat;
     told.put(nodeId, new Told(life, Math.min(FIRST_BEATS, beats + 1), now));
-    return Optional.of(clock.own().wallMillis());
+    return heartbeat.withClock(
+        clock.own().wallMillis(), clock.agreedOffset().isPresent() && !clock.isCorrected());
   }
 
   /** Notes the time in a heartbeat that answers one which this node has sent then. */
-  void onTime(String nodeId, long wallMillis, long sentNanos) {
+  void onTime(String nodeId, NodeHeartbeat heartbeat, long sentNanos) {
     long now = clock.nanos();
-    rule.offset(wallMillis, sentNanos / 1_000_000, now / 1_000_000)
-        .ifPresent(offset -> readings.put(nodeId, new Reading(offset, now)));
+    boolean isConfirmed = heartbeat.confirmed().orElse(false);
+    rule.offset(heartbeat.wallMillis().orElseThrow(), sentNanos / 1_000_000, now / 1_000_000)
+        .ifPresent(offset -> readings.put(nodeId, new Reading(offset, isConfirmed, now)));
     compare();
   }
 
@@ -124,7 +127,7 @@ public final class ClockComparison {
             + offsets.values().stream().filter(other -> rule.agrees(own, other, isWrong)).count();
     boolean isSupported = supporters > all.size() / 2;
     OptionalLong agreed =
-        isSupported ? OptionalLong.of(own) : agreedByOthers(offsets.values(), all.size() / 2 + 1);
+        isSupported ? OptionalLong.of(own) : agreedByOthers(offsets, all.size() / 2 + 1);
     isWrong = agreed.isPresent() && !rule.agrees(own, agreed.getAsLong(), isWrong);
     if (isAlone) clock.forgetAgreement();
     else agreed.ifPresent(offset -> clock.agreeOn(offset, isWrong));
@@ -133,13 +136,22 @@ public final class ClockComparison {
     report(
         isWrong
             ? Optional.of(inWords(own - agreed.getAsLong(), "the majority"))
-            : isSupported ? Optional.empty() : difference(own, offsets));
+            : agreed.isPresent() ? Optional.empty() : difference(own, offsets));
   }
 
-  /** The time that was last agreed stays while it fits, and also while no majority agrees. */
-  private OptionalLong agreedByOthers(Collection<Long> offsets, int majority) {
+  /**
+   * The time that was last agreed stays while it fits, and also while no majority agrees. A node
+   * that has started meanwhile takes it from one that still has it.
+   */
+  private OptionalLong agreedByOthers(SortedMap<String, Long> offsets, int majority) {
     OptionalLong last = clock.agreedOffset();
-    OptionalLong next = rule.agreed(offsets, majority);
+    OptionalLong next = rule.agreed(offsets.values(), majority);
+    if (next.isEmpty() && last.isEmpty())
+      return offsets.keySet().stream()
+          .map(readings::get)
+          .filter(reading -> rule.passesOn(reading.isConfirmed()))
+          .mapToLong(Reading::offsetMillis)
+          .findFirst();
     return next.isEmpty()
             || (last.isPresent() && rule.agrees(last.getAsLong(), next.getAsLong(), true))
         ? last
@@ -150,7 +162,7 @@ public final class ClockComparison {
     return offsets.entrySet().stream()
         .filter(other -> !rule.agrees(own, other.getValue(), false))
         .findFirst()
-        .map(other -> inWords(own - other.getValue(), other.getKey()) + ", and no majority agrees");
+        .map(other -> inWords(own - other.getValue(), other.getKey()) + " (no majority agrees)");
   }
 
   private static String inWords(long aheadMillis, String other) {

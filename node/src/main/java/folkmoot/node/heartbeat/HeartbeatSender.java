@@ -107,8 +107,8 @@ public final class HeartbeatSender {
       transport.tell(
           new Transport.Send(
               other.nodeId(),
-              heartbeatTable.heartbeatFor(
-                  other, clocks.timeFor(other.nodeId(), heartbeatTable.life(other)))));
+              clocks.withTimeIfDue(
+                  heartbeatTable.heartbeatFor(other), other.nodeId(), heartbeatTable.life(other))));
     return Behaviors.same();
   }
 
@@ -122,7 +122,7 @@ public final class HeartbeatSender {
           && heartbeatTable.numberOf(other) == heartbeat.number())
         heartbeatTable
             .answeredNanos(other)
-            .ifPresent(sent -> clocks.onTime(other.nodeId(), heartbeat.wallMillis().get(), sent));
+            .ifPresent(sent -> clocks.onTime(other.nodeId(), heartbeat, sent));
     }
     return Behaviors.same();
   }

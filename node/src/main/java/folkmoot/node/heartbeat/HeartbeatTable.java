@@ -4,7 +4,6 @@ import folkmoot.node.time.Clock;
 import folkmoot.protocol.membership.NodeHeartbeat;
 import folkmoot.protocol.raft.Voter;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
@@ -152,12 +151,11 @@ public final class HeartbeatTable implements PeerLiveness {
   }
 
   /** Returns the latest heartbeat of this node, as another node gets it. */
-  NodeHeartbeat heartbeatFor(Voter other, Optional<Long> wallMillis) {
+  NodeHeartbeat heartbeatFor(Voter other) {
     return new NodeHeartbeat(
         latest,
         numberOf(other),
-        lists.partFor(other, !isOlder(heardNanos(other), GAPS_WITHOUT_LIST), warned == latest),
-        wallMillis);
+        lists.partFor(other, !isOlder(heardNanos(other), GAPS_WITHOUT_LIST), warned == latest));
   }
 
   private boolean isOlder(OptionalLong nanos, int usualGaps) {

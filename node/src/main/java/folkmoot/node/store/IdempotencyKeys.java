@@ -17,6 +17,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
@@ -97,7 +98,8 @@ final class IdempotencyKeys {
    * @param changed the records of the present batch, which the store does not show yet
    */
   private Map<Boolean, List<Kept>> read(Map<ByteBuffer, Optional<byte[]>> changed) {
-    Map<Boolean, List<Kept>> found = Map.of(true, new ArrayList<>(), false, new ArrayList<>());
+    Map<Boolean, List<Kept>> found = new TreeMap<>();
+    for (boolean isOfCaller : List.of(false, true)) found.put(isOfCaller, new ArrayList<>());
     BiConsumer<byte[], Versioned> add =
         (key, stored) -> {
           Answered answered = decode(stored);

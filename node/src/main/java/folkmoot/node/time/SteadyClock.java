@@ -67,6 +67,11 @@ public final class SteadyClock implements Clock {
   }
 
   @Override
+  public boolean isCorrected() {
+    return raw.isCorrected();
+  }
+
+  @Override
   public Clock raw() {
     return raw;
   }

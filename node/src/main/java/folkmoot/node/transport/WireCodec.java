@@ -124,8 +124,7 @@ public final class WireCodec {
         return AppendEntriesCodec.encode(VERSION, APPEND_ENTRIES_REPLY, reply);
       }
       if (message instanceof NodeHeartbeat beat && peerLevel < Format.LISTED_REPLICAS.level())
-        return encodeRare(
-            new NodeHeartbeat(beat.number(), beat.echoed(), Optional.empty(), beat.wallMillis()));
+        return encodeRare(beat.withoutReplicas());
       // In CBOR, an older release skips the clock, so nodes compare theirs at any format.
       if (message instanceof NodeHeartbeat beat && beat.wallMillis().isEmpty())
         return HeartbeatCodec.encode(VERSION, beat);

@@ -6,6 +6,7 @@ import folkmoot.node.health.NodeHealth;
 import folkmoot.node.time.AgreedClock;
 import folkmoot.node.time.Clock;
 import folkmoot.protocol.membership.ClockRule;
+import folkmoot.protocol.membership.NodeHeartbeat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -45,9 +46,14 @@ class ClockComparisonTest {
     for (int second = 0; second < 3; second++) {
       millis += 1000;
       aheadMillis.forEach(
-          (node, ahead) -> comparison.onTime(node, EPOCH_MILLIS + millis + ahead, clock.nanos()));
+          (node, ahead) ->
+              comparison.onTime(node, showing(EPOCH_MILLIS + millis + ahead), clock.nanos()));
       comparison.compare();
     }
+  }
+
+  private static NodeHeartbeat showing(long wallMillis) {
+    return new NodeHeartbeat(1, 1).withClock(wallMillis, false);
   }
 
   private long error() {
@@ -83,6 +89,7 @@ class ClockComparisonTest {
 
   @Test
   void theWrongClockOfAnotherNodeChangesNothing() {
+    hear(Map.of("c", 0L));
     hear(Map.of("b", HOUR, "c", 0L));
     assertThat(error()).isZero();
     assertThat(health.clockSkew()).isEmpty();
@@ -100,7 +107,7 @@ class ClockComparisonTest {
   @Test
   void withoutAMajorityThatAgreesThereIsOnlyTheAlert() {
     hear(Map.of("b", HOUR));
-    assertThat(health.clockSkew()).contains("3600 s behind b, and no majority agrees");
+    assertThat(health.clockSkew()).contains("3600 s behind b (no majority agrees)");
     assertThat(health.hasWrongClock()).isFalse();
     assertThat(health.mayDate()).isTrue();
     assertThat(error()).isZero();
@@ -112,7 +119,7 @@ class ClockComparisonTest {
       long sentNanos = clock.nanos();
       long told = EPOCH_MILLIS + millis;
       millis += 30_000;
-      for (String node : List.of("b", "c")) comparison.onTime(node, told, sentNanos);
+      for (String node : List.of("b", "c")) comparison.onTime(node, showing(told), sentNanos);
     }
     assertThat(error()).isZero();
     assertThat(health.clockSkew()).isEmpty();

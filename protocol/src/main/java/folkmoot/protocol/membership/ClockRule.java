@@ -54,6 +54,17 @@ public interface ClockRule {
   }
 
   /**
+   * Tells whether one other node gives its time to a node that knows no majority. Otherwise a wrong
+   * clock would decide whenever one of three nodes is down.
+   *
+   * @param isConfirmed true if a majority has agreed with that node, and its clock has not jumped
+   *     since
+   */
+  default boolean passesOn(boolean isConfirmed) {
+    return isConfirmed;
+  }
+
+  /**
    * Tells whether a node may stand for election or date anything else. One entry moves the time of
    * a log for good.
    *

@@ -13,12 +13,14 @@ import java.util.Optional;
  * @param echoed the highest number of the hearer that the speaker has heard; 0 for none
  * @param replicas empty as long as neither node lists a replica to the other
  * @param wallMillis what the clock of the speaker shows, right or wrong; only some heartbeats tell
+ * @param confirmed true if that clock still has the time on which a majority has last agreed
  */
 public record NodeHeartbeat(
     long number,
     long echoed,
     @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Replicas> replicas,
-    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Long> wallMillis)
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Long> wallMillis,
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Boolean> confirmed)
     implements WireMessage {
   /**
    * Says for which replicas of the sender this heartbeat counts.
@@ -36,7 +38,16 @@ public record NodeHeartbeat(
       @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<List<Long>> ids) {}
 
   public NodeHeartbeat(long number, long echoed, Optional<Replicas> replicas) {
-    this(number, echoed, replicas, Optional.empty());
+    this(number, echoed, replicas, Optional.empty(), Optional.empty());
+  }
+
+  public NodeHeartbeat withClock(long millis, boolean isConfirmed) {
+    return new NodeHeartbeat(
+        number, echoed, replicas, Optional.of(millis), Optional.of(isConfirmed));
+  }
+
+  public NodeHeartbeat withoutReplicas() {
+    return new NodeHeartbeat(number, echoed, Optional.empty(), wallMillis, confirmed);
   }
 
   public NodeHeartbeat(long number, long echoed) {

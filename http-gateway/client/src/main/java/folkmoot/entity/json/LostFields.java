@@ -1,17 +1,65 @@
 package folkmoot.entity.json;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializationConfig;
+import com.fasterxml.jackson.databind.introspect.Annotated;
+import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
+import com.fasterxml.jackson.databind.introspect.NopAnnotationIntrospector;
+import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.ser.BeanPropertyWriter;
+import com.fasterxml.jackson.databind.ser.BeanSerializerModifier;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Optional;
 
 /** Finds a field that a migration has left out, although the old state and the class have it. */
 final class LostFields {
   private LostFields() {}
 
+  /** Returns a mapper that writes each field that can be read back, even if that is null. */
+  static ObjectMapper writerOfAllFields(ObjectMapper stored) {
+    SimpleModule module =
+        new SimpleModule(LostFields.class.getName()) {
+          private static final long serialVersionUID = 1;
+
+          @Override
+          public void setupModule(SetupContext context) {
+            context.insertAnnotationIntrospector(new AlwaysIncluded());
+            context.addBeanSerializerModifier(new OnlyReadable());
+          }
+        };
+    return stored.copy().registerModule(module);
+  }
+
+  private static final class AlwaysIncluded extends NopAnnotationIntrospector {
+    private static final long serialVersionUID = 1;
+
+    @Override
+    public JsonInclude.Value findPropertyInclusion(Annotated any) {
+      return JsonInclude.Value.construct(JsonInclude.Include.ALWAYS, JsonInclude.Include.ALWAYS);
+    }
+  }
+
+  private static final class OnlyReadable extends BeanSerializerModifier {
+    private static final long serialVersionUID = 1;
+
+    @Override
+    public List<BeanPropertyWriter> changeProperties(
+        SerializationConfig config, BeanDescription bean, List<BeanPropertyWriter> writers) {
+      for (BeanPropertyDefinition property : bean.findProperties())
+        if (!property.couldDeserialize())
+          writers.removeIf(writer -> writer.getName().equals(property.getName()));
+      return writers;
+    }
+  }
+
   /**
    * Returns the path of the first such field whose value has changed by that.
    *
-   * @param read the JSON of the object that was read from the migrated state
+   * @param read all fields of the object that was read from the migrated state
    */
   static Optional<String> first(JsonNode old, JsonNode migrated, JsonNode read) {
     if (old.isArray() && migrated.isArray())
@@ -24,7 +72,7 @@ final class LostFields {
       String name = names.next();
       if (!read.has(name)) continue;
       Optional<String> inner =
-          migrated.has(name)
+          isSet(migrated.path(name), read.get(name))
               ? first(old.get(name), migrated.get(name), read.get(name))
               : Optional.of("").filter(here -> !isSame(old.get(name), read.get(name)));
       if (inner.isPresent()) return Optional.of("." + name + inner.get());
@@ -32,8 +80,14 @@ final class LostFields {
     return Optional.empty();
   }
 
+  /** A null sets no number or boolean. It comes from a step that has misspelt the old name. */
+  private static boolean isSet(JsonNode migrated, JsonNode read) {
+    return !migrated.isMissingNode()
+        && !(migrated.isNull() && (read.isNumber() || read.isBoolean()));
+  }
+
   private static boolean isSame(JsonNode old, JsonNode read) {
-    return old.isNumber() && read.isNumber()
+    return (old.isNumber() && read.isNumber())
         ? old.doubleValue() == read.doubleValue()
         : old.isNull() || old.equals(read);
   }

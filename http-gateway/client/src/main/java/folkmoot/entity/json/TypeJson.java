@@ -27,6 +27,7 @@ public final class TypeJson {
   private final ObjectMapper stored;
   private final ObjectMapper plain;
   private final ObjectMapper growing;
+  private final ObjectMapper allFields;
   private final Losses losses;
 
   private TypeJson(List<Module> modules, Map<String, Class<?>> aliases) {
@@ -40,6 +41,7 @@ public final class TypeJson {
                 .addModules(modules)
                 .build());
     growing = plain.copy().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+    allFields = LostFields.writerOfAllFields(stored);
     losses = new Losses(plain);
   }
 
@@ -52,7 +54,8 @@ public final class TypeJson {
   /** The weak keys do not help if a type is a constant of a class that its mappers have seen. */
   static void forgetClasses() {
     OWN.clear();
-    List.of(DEFAULT.stored, DEFAULT.plain, DEFAULT.growing).forEach(ObjectMapper::clearCaches);
+    List.of(DEFAULT.stored, DEFAULT.plain, DEFAULT.growing, DEFAULT.allFields)
+        .forEach(ObjectMapper::clearCaches);
   }
 
   /** Returns the mapper of states and commands, which names the members of sealed types. */
@@ -164,9 +167,7 @@ public final class TypeJson {
     S state = ofOlder.readValue(mapper.writeValueAsBytes(migrated));
     Optional<String> doubt =
         LostFields.first(
-                old,
-                migrated,
-                mapper.readTree(of(type).writerFor(type.stateClass()).writeValueAsBytes(state)))
+                old, migrated, mapper.readTree(of(type).allFields.writeValueAsBytes(state)))
             .map(
                 path ->
                     "the migration from version "

@@ -1,13 +1,13 @@
 package folkmoot.gateway.routes.common;
 
 import folkmoot.gateway.Answer;
+import folkmoot.gateway.client.LostLeader;
 import folkmoot.gateway.client.RequestOptions;
 import folkmoot.gateway.client.StoreClient;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.Polls;
 import folkmoot.protocol.client.ReadLevel;
-import folkmoot.protocol.client.Role;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
@@ -20,7 +20,6 @@ import java.util.concurrent.TimeUnit;
  * a state that gets older. Any thread may call it.
  */
 public final class CutOff {
-  static final long MOST_MILLIS = 3000;
   static final String WARNING =
       "The copy that has answered has had no word of a leader for more than 3 s, so the answer may be old";
 
@@ -35,14 +34,6 @@ public final class CutOff {
   public CutOff(StoreClient store, Duration leaderWait) {
     this.store = store;
     this.leaderWait = leaderWait;
-  }
-
-  /** Judges the answer to a read. */
-  static boolean shows(ClientReply.Served served, ClientReply.Given given) {
-    return given.level() != ReadLevel.STRONG
-        && served.role() != Role.PEER
-        && DataAnswers.leader(served).isEmpty()
-        && given.stalenessMillis().orElse(Long.MAX_VALUE) > MOST_MILLIS;
   }
 
   /** Completes with true if this node gets no more changes of one of these groups. */
@@ -74,8 +65,10 @@ public final class CutOff {
 
   private static boolean isCutOff(Answer answer) {
     ClientReply reply = answer.clientReply().orElse(null);
-    if (reply instanceof ClientReply.Found found) return shows(found.served(), found.given());
-    if (reply instanceof ClientReply.Absent absent) return shows(absent.served(), absent.given());
+    if (reply instanceof ClientReply.Found found)
+      return LostLeader.shows(found.served(), found.given());
+    if (reply instanceof ClientReply.Absent absent)
+      return LostLeader.shows(absent.served(), absent.given());
     return !(reply instanceof ClientReply.Overloaded || answer instanceof Answer.TooMany);
   }
 }

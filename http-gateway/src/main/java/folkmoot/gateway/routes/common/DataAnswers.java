@@ -4,6 +4,7 @@ import static folkmoot.gateway.routes.common.Responses.header;
 
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.KeyspaceCache;
+import folkmoot.gateway.client.LostLeader;
 import folkmoot.gateway.client.RangeDeletion;
 import folkmoot.gateway.json.JsonWriter;
 import folkmoot.protocol.backup.DamagedCopy;
@@ -156,8 +157,7 @@ public final class DataAnswers {
     served.add(header("X-Effective-Consistency", level.label()));
     page.stalenessMillis()
         .ifPresent(millis -> served.add(header("X-Staleness-Ms", Long.toString(millis))));
-    if (page.stalenessMillis().filter(millis -> millis > CutOff.MOST_MILLIS).isPresent())
-      served.add(Warning.header(CutOff.WARNING));
+    if (page.isCutOff()) served.add(Warning.header(CutOff.WARNING));
     tokens.header(page.seen()).ifPresent(served::add);
     return served;
   }
@@ -427,7 +427,7 @@ public final class DataAnswers {
     given
         .stalenessMillis()
         .ifPresent(millis -> headers.add(header("X-Staleness-Ms", Long.toString(millis))));
-    if (CutOff.shows(served, given)) headers.add(Warning.header(CutOff.WARNING));
+    if (LostLeader.shows(served, given)) headers.add(Warning.header(CutOff.WARNING));
     if (answer instanceof Answer.Replied replied)
       tokens.header(replied.seen()).ifPresent(headers::add);
     return headers;

@@ -89,11 +89,18 @@ record CallsRoute(RouteDependencies shared, FormatGate gate) {
         list(request, type, id, from, query.limit(shared.settings().limits().scans()))
             .thenCompose(
                 listed ->
-                    request.answer(
-                        200,
-                        new JsonWriter(1024)
-                            .objects("calls", listed.calls())
-                            .field("cursor", listed.cursor().orElse(null)))));
+                    request
+                        .answer(
+                            200,
+                            new JsonWriter(1024)
+                                .objects("calls", listed.calls())
+                                .field("cursor", listed.cursor().orElse(null)))
+                        .thenApply(
+                            response ->
+                                type.filter(any -> listed.calls().isEmpty())
+                                    .map(
+                                        name -> EntityRoute.warnedIfUnknown(shared, name, response))
+                                    .orElse(response))));
   }
 
   private static String prefix(Optional<String> type) {

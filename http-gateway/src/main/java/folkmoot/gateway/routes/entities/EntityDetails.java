@@ -52,8 +52,7 @@ record EntityDetails(RouteDependencies shared, CallsRoute calls, IndexHistory hi
                                     entity.type(),
                                     ReadLevel.STRONG,
                                     request.options(),
-                                    hadIndex ->
-                                        response(request, entity, record, hadIndex, waiting)))));
+                                    past -> response(request, entity, record, past, waiting)))));
   }
 
   private static StoredEntity stored(Optional<ScanRange.Item> record) {
@@ -115,7 +114,7 @@ record EntityDetails(RouteDependencies shared, CallsRoute calls, IndexHistory hi
       QueueRequest request,
       EntityId entity,
       Optional<ScanRange.Item> record,
-      boolean hadIndex,
+      TypeHistory past,
       Waiting waiting) {
     StoredEntity stored = stored(record);
     boolean isCutOff = waiting.calls().cursor().isPresent() || waiting.parked().next().isPresent();
@@ -126,7 +125,7 @@ record EntityDetails(RouteDependencies shared, CallsRoute calls, IndexHistory hi
       return request.answer(404, Responses.error("Entity not found", "entity_not_found"));
     JsonWriter body =
         stored.hasState()
-            ? StateAnswer.of(entity.type(), stored, hadIndex, shared.behind().entityTypes())
+            ? StateAnswer.of(entity.type(), stored, past, shared.behind().entityTypes())
             : new JsonWriter(1024);
     body.field("version", record.map(ScanRange.Item::version).orElse(0L).longValue())
         .objects("timers", waiting.timers())

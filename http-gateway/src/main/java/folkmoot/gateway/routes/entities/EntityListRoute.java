@@ -62,8 +62,7 @@ record EntityListRoute(RouteDependencies shared, FormatGate gate, IndexHistory h
           type,
           level,
           query.options(),
-          hadIndex ->
-              run(request, query, level, "", hadIndex, then -> query.list(prefix, level, then)));
+          past -> run(request, query, level, "", past, then -> query.list(prefix, level, then)));
 
     String value =
         asked
@@ -83,14 +82,23 @@ record EntityListRoute(RouteDependencies shared, FormatGate gate, IndexHistory h
         request,
         timeout,
         passed ->
-            run(
-                request,
-                query,
-                level,
-                index.get(),
-                true,
-                then ->
-                    query.find(IndexRule.STANDARD, offeredCode(type), index.get(), value, then)));
+            history
+                .steps(query.keyspace().groups().get(0).id(), type, query.options())
+                .thenCompose(
+                    steps ->
+                        run(
+                            request,
+                            query,
+                            level,
+                            index.get(),
+                            new TypeHistory(true, steps),
+                            then ->
+                                query.find(
+                                    IndexRule.STANDARD,
+                                    offeredCode(type),
+                                    index.get(),
+                                    value,
+                                    then))));
   }
 
   static String idPrefix(String text) throws BadRequest {
@@ -104,12 +112,17 @@ record EntityListRoute(RouteDependencies shared, FormatGate gate, IndexHistory h
       EntityQuery query,
       ReadLevel level,
       String index,
-      boolean hadIndex,
+      TypeHistory past,
       Consumer<Consumer<EntityQuery.Result>> start) {
     CompletableFuture<EntityQuery.Result> result = new CompletableFuture<>();
     start.accept(result::complete);
     return result.thenApplyAsync(
-        found -> response(request, query, index, hadIndex, level, found),
+        found -> {
+          HttpResponse response = response(request, query, index, past, level, found);
+          return found instanceof EntityQuery.Page page && page.entities().isEmpty()
+              ? EntityRoute.warnedIfUnknown(shared, query.type(), response)
+              : response;
+        },
         shared.submitter().responders());
   }
 
@@ -117,7 +130,7 @@ record EntityListRoute(RouteDependencies shared, FormatGate gate, IndexHistory h
       RequestInfo request,
       EntityQuery query,
       String index,
-      boolean hadIndex,
+      TypeHistory past,
       ReadLevel level,
       EntityQuery.Result result) {
     String type = query.type();
@@ -130,10 +143,11 @@ record EntityListRoute(RouteDependencies shared, FormatGate gate, IndexHistory h
               request,
               200,
               index.isEmpty()
-                  ? StateAnswer.of(type, page, hadIndex, shared.behind().entityTypes().get())
+                  ? StateAnswer.of(type, page, past, shared.behind().entityTypes().get())
                   : StateAnswer.ofIndex(
                       type,
                       page,
+                      past.steps(),
                       shared.behind().entityTypes().get(),
                       query.oldestHostCode(offeredCode(type))),
               shared.answers().headersOf(page.scan(), level));

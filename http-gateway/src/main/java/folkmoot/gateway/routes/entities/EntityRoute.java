@@ -15,11 +15,13 @@ import folkmoot.gateway.routes.common.Idempotency;
 import folkmoot.gateway.routes.common.Names;
 import folkmoot.gateway.routes.common.Parameters;
 import folkmoot.gateway.routes.common.PercentDecoding;
+import folkmoot.gateway.routes.common.Regions;
 import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.Responses;
 import folkmoot.gateway.routes.common.Route;
 import folkmoot.gateway.routes.common.RouteDependencies;
 import folkmoot.gateway.routes.common.ServiceQuery;
+import folkmoot.gateway.routes.common.Warning;
 import folkmoot.gateway.routes.data.ErasedHistory;
 import folkmoot.gateway.routes.data.WatchRoute;
 import folkmoot.protocol.TextRule;
@@ -148,27 +150,22 @@ public final class EntityRoute {
             .submitter()
             .options(request, new ServiceQuery(Map.of()).timeout(shared.settings().waits()));
     return history.respond(
-        request,
-        group,
-        type,
-        ReadLevel.EVENTUAL,
-        options,
-        hadIndex -> watch(request, type, hadIndex));
+        request, group, type, ReadLevel.EVENTUAL, options, past -> watch(request, type, past));
   }
 
-  private CompletionStage<HttpResponse> watch(RequestInfo request, String type, boolean hadIndex) {
+  private CompletionStage<HttpResponse> watch(RequestInfo request, String type, TypeHistory past) {
     Duration timeout = shared.settings().waits().defaultTimeout();
     ErasedHistory erased =
         new ErasedHistory(shared.submitter(), request.keyspace().orElseThrow(), type, timeout);
     try {
       return watches.serve(
-          request, EntityKeys.records(type), change -> shown(type, hadIndex, change), erased);
+          request, EntityKeys.records(type), change -> shown(type, past, change), erased);
     } catch (BadRequest refused) {
       return CompletableFuture.completedFuture(shared.responses().refusal(request, refused));
     }
   }
 
-  private WatchRoute.Shown shown(String type, boolean hadIndex, ChangeEvent change) {
+  private WatchRoute.Shown shown(String type, TypeHistory past, ChangeEvent change) {
     String id = change.key().substring(EntityKeys.records(type).length());
     long version = change.position().index();
     StoredEntity stored =
@@ -181,10 +178,17 @@ public final class EntityRoute {
             ? StateAnswer.of(
                 type,
                 new EntityQuery.Entity(id, stored, version),
-                hadIndex,
+                past,
                 shared.behind().entityTypes())
             : new JsonWriter(id.length() + 60).field("id", id).field("version", version);
     return new WatchRoute.Shown(kind, data.field("type", kind));
+  }
+
+  /** An empty list may be that of a misspelt type. */
+  static HttpResponse warnedIfUnknown(RouteDependencies shared, String type, HttpResponse empty) {
+    return shared.behind().entityTypes().get().containsKey(type)
+        ? empty
+        : Warning.add(empty, "No node that answers has the type " + type);
   }
 
   static String type(String type) throws BadRequest {
@@ -374,13 +378,23 @@ public final class EntityRoute {
                                 entity,
                                 answer.clientReply().orElseThrow(),
                                 served,
-                                then ->
-                                    history.respond(
-                                        request, group, entity.type(), level, options, then)))
+                                // Both meanings of a migration agree on the states of version 1.
+                                (version, then) ->
+                                    version > 1
+                                        ? history.respond(
+                                            request, group, entity.type(), level, options, then)
+                                        : history
+                                            .steps(group, entity.type(), options)
+                                            .thenCompose(
+                                                steps ->
+                                                    then.apply(new TypeHistory(false, steps)))))
                     .orElseGet(
                         () ->
                             CompletableFuture.completedFuture(
-                                shared.answers().failure(request, answer))));
+                                shared.answers().failure(request, answer))))
+        .thenApply(
+            response ->
+                new Regions(shared.behind().store().keyspaces()).told(asked.region(), response));
   }
 
   /** Only a scan tells up to which version a key was absent, and a watcher must know that. */
@@ -391,9 +405,10 @@ public final class EntityRoute {
         new ScanRange(key, Optional.empty(), 1, 1).within(only), ReadLevel.STRONG);
   }
 
-  /** Calls its argument with whether the type has had an index. */
+  /** Calls its argument with the history of the type, as a state of this version needs it. */
   private interface WithHistory {
-    CompletionStage<HttpResponse> respond(Function<Boolean, CompletionStage<HttpResponse>> then);
+    CompletionStage<HttpResponse> respond(
+        int version, Function<TypeHistory, CompletionStage<HttpResponse>> then);
   }
 
   private CompletionStage<HttpResponse> state(
@@ -417,10 +432,10 @@ public final class EntityRoute {
       return CompletableFuture.completedFuture(
           shared.responses().json(request, 404, absent, served));
     long version = item.orElseThrow().version();
-    Function<Boolean, CompletionStage<HttpResponse>> response =
-        hadIndex -> {
+    Function<TypeHistory, CompletionStage<HttpResponse>> response =
+        past -> {
           JsonWriter state =
-              StateAnswer.of(entity.type(), stored, hadIndex, shared.behind().entityTypes());
+              StateAnswer.of(entity.type(), stored, past, shared.behind().entityTypes());
           return CompletableFuture.completedFuture(
               shared
                   .responses()
@@ -431,8 +446,7 @@ public final class EntityRoute {
                       served,
                       DataAnswers.etag(version)));
         };
-    // Both meanings of a migration agree on the states of version 1.
-    return stored.version() > 1 ? withHistory.respond(response) : response.apply(false);
+    return withHistory.respond(stored.version(), response);
   }
 
   private CompletionStage<HttpResponse> types(RequestInfo request) throws BadRequest {

@@ -7,6 +7,7 @@ import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.entity.IndexKeys;
+import folkmoot.protocol.entity.StepList;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -15,10 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
-/**
- * Finds out whether a type has ever had an index in a keyspace. The client needs that to migrate a
- * state as the host would. Any thread may use it.
- */
+/** Finds out the {@link TypeHistory} of a type in a keyspace. Any thread may use it. */
 final class IndexHistory {
   /** It takes two deployments to add an index and to remove it, which is far longer than this. */
   private static final long RECHECK_NANOS = Duration.ofSeconds(1).toNanos();
@@ -29,8 +27,12 @@ final class IndexHistory {
 
   private record Known(boolean hadIndex, long nanos) {}
 
+  private record KnownSteps(StepList steps, long nanos) {}
+
   private final RouteDependencies shared;
   private final Map<Subject, Known> known = new ConcurrentHashMap<>();
+
+  private final Map<Subject, KnownSteps> knownSteps = new ConcurrentHashMap<>();
 
   IndexHistory(RouteDependencies shared) {
     this.shared = shared;
@@ -38,6 +40,47 @@ final class IndexHistory {
 
   /** Returns the response of {@code then}, or the failure of the read. */
   CompletionStage<HttpResponse> respond(
+      RequestInfo request,
+      String group,
+      String type,
+      ReadLevel level,
+      RequestOptions options,
+      Function<TypeHistory, CompletionStage<HttpResponse>> then) {
+    return steps(group, type, options)
+        .thenCompose(
+            steps ->
+                withIndex(
+                    request,
+                    group,
+                    type,
+                    level,
+                    options,
+                    hadIndex -> then.apply(new TypeHistory(hadIndex, steps))));
+  }
+
+  /** Any copy knows them, since they are a deployment older than code that lacks one. */
+  CompletionStage<StepList> steps(String group, String type, RequestOptions options) {
+    Subject subject = new Subject(group, type);
+    long now = System.nanoTime();
+    KnownSteps last = knownSteps.get(subject);
+    if (last != null && now - last.nanos() < RECHECK_NANOS)
+      return CompletableFuture.completedFuture(last.steps());
+    return shared
+        .submitter()
+        .submit(group, new Operation.Read(StepList.key(type), ReadLevel.EVENTUAL, 0), options)
+        .thenApply(
+            answer -> {
+              StepList steps =
+                  answer.clientReply().orElse(null) instanceof ClientReply.Found found
+                      ? StepList.decode(found.value())
+                      : StepList.NONE;
+              if (knownSteps.size() >= MAX_TYPES) knownSteps.clear();
+              knownSteps.put(subject, new KnownSteps(steps, now));
+              return steps;
+            });
+  }
+
+  private CompletionStage<HttpResponse> withIndex(
       RequestInfo request,
       String group,
       String type,

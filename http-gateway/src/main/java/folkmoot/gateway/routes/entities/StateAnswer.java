@@ -5,12 +5,15 @@ import folkmoot.gateway.client.EntityQuery;
 import folkmoot.gateway.json.JsonWriter;
 import folkmoot.gateway.routes.common.Cursors;
 import folkmoot.protocol.entity.OfferedCode;
+import folkmoot.protocol.entity.StepList;
 import folkmoot.protocol.entity.StoredEntity;
 import folkmoot.protocol.entity.StoredEvent;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.function.Supplier;
 
 /** Writes a state with the versions by which a client knows whether it can read it, and events. */
@@ -25,13 +28,16 @@ public final class StateAnswer {
   public static JsonWriter of(
       String type,
       StoredEntity stored,
-      boolean hadIndex,
+      TypeHistory history,
       Supplier<SortedMap<String, SortedMap<String, OfferedCode>>> code) {
     JsonWriter answer =
         new JsonWriter(stored.state().length + 80)
             .raw("state", stored.state())
             .field("stateVersion", stored.version());
-    if (hadIndex && stored.version() > 1) answer.field("hadIndex", true);
+    if (history.hadIndex() && stored.version() > 1) answer.field("hadIndex", true);
+    SortedSet<Integer> later = history.steps().versions().tailSet(stored.version() + 1);
+    if (!later.isEmpty())
+      answer.raw("migrations", later.toString().replace(" ", "").getBytes(StandardCharsets.UTF_8));
     int oldest = stored.code().compatibleWith();
     if (stored.code().admitsOlder()) answer.field("compatibleWith", oldest);
     if (stored.version() > 1)
@@ -47,9 +53,9 @@ public final class StateAnswer {
   public static JsonWriter of(
       String type,
       EntityQuery.Entity entity,
-      boolean hadIndex,
+      TypeHistory history,
       Supplier<SortedMap<String, SortedMap<String, OfferedCode>>> code) {
-    return of(type, entity.stored(), hadIndex, code)
+    return of(type, entity.stored(), history, code)
         .field("id", entity.id())
         .field("version", entity.version());
   }
@@ -57,12 +63,12 @@ public final class StateAnswer {
   public static JsonWriter of(
       String type,
       EntityQuery.Page page,
-      boolean hadIndex,
+      TypeHistory history,
       SortedMap<String, SortedMap<String, OfferedCode>> code) {
     return new JsonWriter(1024)
         .objects(
             "entities",
-            page.entities().stream().map(entity -> of(type, entity, hadIndex, () -> code)).toList())
+            page.entities().stream().map(entity -> of(type, entity, history, () -> code)).toList())
         .field("cursor", page.lastId().map(Cursors::written).orElse(null));
   }
 
@@ -89,9 +95,10 @@ public final class StateAnswer {
   public static JsonWriter ofIndex(
       String type,
       EntityQuery.Page page,
+      StepList steps,
       SortedMap<String, SortedMap<String, OfferedCode>> code,
       Optional<OfferedCode> ofHosts) {
-    JsonWriter answer = of(type, page, true, code);
+    JsonWriter answer = of(type, page, new TypeHistory(true, steps), code);
     ofHosts.ifPresent(
         host ->
             answer

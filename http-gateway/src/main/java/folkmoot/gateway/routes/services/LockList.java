@@ -49,6 +49,7 @@ final class LockList {
                         request.answer(
                             200,
                             written(
+                                request.wallMillis(),
                                 first.get().items().get(0),
                                 waiters.map(page -> page.items().size()).orElse(0)))));
   }
@@ -83,6 +84,7 @@ final class LockList {
                   .map(
                       items ->
                           written(
+                              request.wallMillis(),
                               items.get(0),
                               items.stream()
                                   .filter(item -> QueueRule.isWaiter(item.key()))
@@ -120,13 +122,13 @@ final class LockList {
     return key.substring(LockRule.key("").length());
   }
 
-  private static JsonWriter written(ScanRange.Item lock, long waiters) {
+  private static JsonWriter written(long nowMillis, ScanRange.Item lock, long waiters) {
     JsonWriter body =
         LockHolder.decode(lock.value())
             .writeTo(new JsonWriter(150).field("name", nameOf(lock.key())));
     lock.expiresAtMillis()
         .ifPresentOrElse(
-            end -> body.field("remainingMs", Math.max(0, end - System.currentTimeMillis())),
+            end -> body.field("remainingMs", Math.max(0, end - nowMillis)),
             () -> body.field("remainingMs", null));
     return body.field("waiters", waiters);
   }

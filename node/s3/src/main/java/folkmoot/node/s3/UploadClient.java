@@ -100,6 +100,11 @@ final class UploadClient implements SdkHttpClient {
   }
 
   @Override
+  public String clientName() {
+    return others.clientName();
+  }
+
+  @Override
   public ExecutableHttpRequest prepareRequest(HttpExecuteRequest request) {
     SdkHttpRequest head = request.httpRequest();
     long bytes = head.firstMatchingHeader("Content-Length").map(Long::parseLong).orElse(0L);
@@ -112,8 +117,12 @@ final class UploadClient implements SdkHttpClient {
     return answersXml ? new WholeAnswer(usual) : usual;
   }
 
-  /** {@code java.net.http} knows no SOCKS, and does not ask the JVM for the password of a proxy. */
+  /**
+   * {@code java.net.http} knows no SOCKS and no host with an underscore, and does not ask the JVM
+   * for the password of a proxy.
+   */
   private boolean needsOlderClient(URI uri) {
+    if (uri.getRawAuthority().contains("_")) return true;
     Proxy.Type type = new Proxies().select(uri).get(0).type();
     return type == Proxy.Type.SOCKS
         || (type == Proxy.Type.HTTP

@@ -90,8 +90,8 @@ final class EntityRepairs {
   }
 
   /**
-   * Runs the parked activities again, and deletes the parked commands that can never succeed. Nobody
-   * waits for the answers of those.
+   * Runs the parked activities again, and deletes the parked commands that can never succeed.
+   * Nobody waits for the answers of those.
    */
   void shortenParked() {
     for (ScanRange.Item item : nodes.storedInAll(StreamKeys.events(EntityKeys.PARKED))) {

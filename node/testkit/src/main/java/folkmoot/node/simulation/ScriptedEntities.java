@@ -7,6 +7,7 @@ import folkmoot.gateway.client.EntityQuery;
 import folkmoot.gateway.json.JsonWriter;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.entities.StateAnswer;
+import folkmoot.gateway.routes.entities.TypeHistory;
 import folkmoot.node.entity.EntityCode;
 import folkmoot.node.simulation.machine.Machines;
 import folkmoot.node.simulation.machine.SimulatedConnections;
@@ -14,12 +15,14 @@ import folkmoot.node.simulation.machine.SimulatedMachine;
 import folkmoot.protocol.call.CallResult;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ReadLevel;
+import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.entity.EntityId;
 import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.entity.EntityRefusals;
 import folkmoot.protocol.entity.EntityRules;
 import folkmoot.protocol.entity.IndexKeys;
 import folkmoot.protocol.entity.Parked;
+import folkmoot.protocol.entity.StepList;
 import folkmoot.protocol.entity.StoredEntity;
 import folkmoot.protocol.watch.ChangeEvent;
 import java.nio.charset.StandardCharsets;
@@ -141,14 +144,16 @@ public final class ScriptedEntities implements AutoCloseable {
   /** Lists entities, and tells all of them as the HTTP API would tell one page. */
   public void list(String type, String idPrefix, Consumer<Response> then) {
     Function<EntityQuery.Page, JsonWriter> json =
-        page -> StateAnswer.of(type, page, hadIndex(type), nodes.offeredCode());
+        page -> StateAnswer.of(type, page, history(type), nodes.offeredCode());
     queries.list(type, idPrefix, result -> then.accept(page(type, result, json)));
   }
 
   /** Does the same by an index. */
   public void find(String type, String index, String value, Consumer<Response> then) {
     Function<EntityQuery.Page, JsonWriter> json =
-        page -> StateAnswer.ofIndex(type, page, nodes.offeredCode(), queries.hostCode);
+        page ->
+            StateAnswer.ofIndex(
+                type, page, history(type).steps(), nodes.offeredCode(), queries.hostCode);
     queries.find(type, index, value, result -> then.accept(page(type, result, json)));
   }
 
@@ -219,9 +224,17 @@ public final class ScriptedEntities implements AutoCloseable {
     }
   }
 
-  private boolean hadIndex(String type) {
-    String list = IndexKeys.list(type);
-    return nodes.storedInAll(list).stream().anyMatch(item -> item.key().equals(list));
+  private TypeHistory history(String type) {
+    return new TypeHistory(
+        stored(IndexKeys.list(type)).isPresent(),
+        stored(StepList.key(type)).map(StepList::decode).orElse(StepList.NONE));
+  }
+
+  private Optional<byte[]> stored(String key) {
+    return nodes.storedInAll(key).stream()
+        .filter(item -> item.key().equals(key))
+        .map(ScanRange.Item::value)
+        .findFirst();
   }
 
   private boolean isBusy() {
@@ -232,7 +245,7 @@ public final class ScriptedEntities implements AutoCloseable {
     return stored.hasState()
         ? response(
             200,
-            StateAnswer.of(entity.type(), stored, hadIndex(entity.type()), nodes::offeredCode)
+            StateAnswer.of(entity.type(), stored, history(entity.type()), nodes::offeredCode)
                 .toBytes())
         : error(404, "entity_not_found", "Entity not found");
   }

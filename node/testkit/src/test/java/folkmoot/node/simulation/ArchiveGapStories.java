@@ -254,8 +254,7 @@ final class ArchiveGapStories {
     putKeys(archive, "1");
     Archive ofFollower =
         cluster.node(cluster.followerBeside(-1)).orElseThrow().actors.archive().orElseThrow();
-    Optional<String> problem =
-        cluster.await(then -> ofFollower.lastRound(TIMEOUT).thenAccept(then));
+    Optional<String> problem = cluster.await(then -> ofFollower.lastRound(TIMEOUT, then));
     assertThat(problem).isEmpty();
     assertThat(
             archive.replay(
@@ -268,7 +267,7 @@ final class ArchiveGapStories {
 
     archive.target.health = Health.FULL;
     putKeys(archive, "2");
-    problem = cluster.await(then -> ofFollower.lastRound(TIMEOUT).thenAccept(then));
+    problem = cluster.await(then -> ofFollower.lastRound(TIMEOUT, then));
     assertThat(problem).contains("the target fails: no space left");
   }
 }

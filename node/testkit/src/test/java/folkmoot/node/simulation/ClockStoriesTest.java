@@ -44,6 +44,19 @@ class ClockStoriesTest {
   }
 
   @Test
+  void soDoesOneThatTakesTheTimeOnlyFromAMajority() {
+    requireFound(
+        ClockStory.RESTART_AHEAD_WHILE_A_NODE_IS_DOWN,
+        "have not expired",
+        new ClockRule() {
+          @Override
+          public boolean passesOn(boolean isConfirmed) {
+            return false;
+          }
+        });
+  }
+
+  @Test
   void oneThatWaitsForEverNeverLeadsBesideOlderNodes() {
     requireFound(
         ClockStory.BESIDE_OLDER_NODES,

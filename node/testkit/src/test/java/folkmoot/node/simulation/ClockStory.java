@@ -25,6 +25,22 @@ enum ClockStory {
     }
   },
 
+  /** Only one other node runs, but a majority has once agreed with that one. */
+  RESTART_AHEAD_WHILE_A_NODE_IS_DOWN {
+    @Override
+    void play(ClockCluster cluster) {
+      cluster.avoiding.add(0);
+      cluster.begin();
+      cluster.machines().crash(cluster.members().get(1), 600_000);
+      cluster.setClock(2, ClockCluster.HOUR);
+      cluster.restart(2);
+      cluster.pass(20_000);
+      cluster.requireAllKeys();
+      assertThat(cluster.skewOf(2)).contains("3600 s ahead of the majority");
+      assertThat(cluster.skewOf(0)).isEmpty();
+    }
+  },
+
   JUMP_OF_A_LEADER {
     @Override
     void play(ClockCluster cluster) {
