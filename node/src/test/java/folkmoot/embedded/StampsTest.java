@@ -226,8 +226,8 @@ class StampsTest {
         FolkmootClient client = FolkmootClient.builder(proxy.url()).timeout(PATIENCE).build()) {
       within(client.keyspace("again").put("x", 10, key));
       // Only the first key is dropped. The stamps of the others would keep the attempt out.
-      within(local.put("x", 20));
-      for (int other = 0; other < 2; other++) within(local.put("other", other));
+      for (String other : List.of("x", "y", "z"))
+        within(local.put(other, 20, WriteOptions.idempotencyKey(other)));
       assertThat(proxy.deliver()).singleElement().asString().contains("stamp_too_old");
     }
     assertThat(count(local, "x")).isEqualTo(20);
