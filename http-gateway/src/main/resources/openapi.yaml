@@ -4130,6 +4130,17 @@ components:
                 slowBecause: { type: [string, "null"], description: "Says why the node is slow." }
                 hangingCall: { type: [string, "null"], description: "Names the call to its disk that does not return." }
                 stalledGroups: { type: array, items: { type: string }, description: "Some of the groups whose states apply nothing." }
+                clockSkew: { type: [string, "null"], description: "Says how its clock differs from those of other nodes." }
+        incidents:
+          type: [array, "null"]
+          description: What has happened in the last ten minutes, and what no caller has seen as an error.
+          items:
+            type: object
+            required: [alert, keyspace, text]
+            properties:
+              alert: { type: string, description: "The alert that it raises." }
+              keyspace: { type: string }
+              text: { type: string }
         archive:
           anyOf:
             - type: "null"
