@@ -8,7 +8,6 @@ import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
@@ -16,8 +15,6 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 /**
  * The parameter {@code region}: replicas there are preferred, and nothing depends on them. Whoever
  * names a region is told which one served, and is warned if no member is there.
- *
- * @param self the id of this node
  */
 public record Regions(KeyspaceCache directory) {
   /** Of the region of each node that served. */
@@ -39,8 +36,9 @@ public record Regions(KeyspaceCache directory) {
   public HttpResponse told(Optional<String> wanted, HttpResponse response) {
     Optional<String> nodes = response.getHeader("X-Served-By").map(HttpHeader::value);
     if (wanted.isEmpty() || nodes.isEmpty()) return response;
-    SortedSet<String> regions = new TreeSet<>();
-    for (String node : nodes.get().split(", ")) directory.regionOf(node).ifPresent(regions::add);
+    Set<String> regions = new TreeSet<>();
+    for (String node : nodes.get().split(", ", -1))
+      directory.regionOf(node).ifPresent(regions::add);
     HttpResponse told =
         regions.isEmpty()
             ? response
