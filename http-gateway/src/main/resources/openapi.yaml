@@ -2098,16 +2098,19 @@ paths:
     parameters:
       - { $ref: "#/components/parameters/keyspace" }
       - { name: type, in: path, required: true, schema: { type: string, pattern: "^[a-z0-9-]{1,64}$" } }
-      - { name: prefix, in: query, schema: { type: string }, description: "Of the ids. It does not go with an index." }
+      - { name: prefix, in: query, schema: { type: string }, description: "Of the ids, or of the values of a sorted index." }
+      - { name: from, in: query, schema: { type: string }, description: "The least id, or the least value of a sorted index." }
+      - { name: to, in: query, schema: { type: string }, description: "The least id or value that is too high." }
+      - { name: reverse, in: query, schema: { type: boolean }, description: "Lists in descending order." }
       - { name: index, in: query, schema: { type: string }, description: "The name of an index of the type." }
-      - { name: value, in: query, schema: { type: string }, description: "Of that index; at most 128 bytes." }
+      - { name: value, in: query, schema: { type: string }, description: "Of that index; at most 128 bytes. Only a sorted index does without it, and it does not go with a range." }
       - { name: consistency, in: query, schema: { enum: [strong, eventual] }, description: "Without it, strong. It does not go with an index." }
       - { name: limit, in: query, schema: { type: integer, format: int32, minimum: 1 }, description: "As of a scan." }
       - { name: cursor, in: query, schema: { type: string }, description: "From the page before." }
       - { $ref: "#/components/parameters/timeout" }
     get:
-      summary: List the entities of a type that have a state, in the order of their ids.
-      description: An index that is not complete yet gives 503 `index_building`, and one that no node has 400 `unknown_index`.
+      summary: List the entities of a type that have a state, in the order of their ids or of a sorted index.
+      description: An index that is not complete yet gives 503 `index_building`, and one that no node has 400 `unknown_index`. A sorted one gives 409 `not_all_updated` while the format is pinned below 20.
       operationId: listEntities
       tags: [entities]
       responses:
@@ -2211,6 +2214,7 @@ paths:
       - { $ref: "#/components/parameters/idempotencyKey" }
       - { $ref: "#/components/parameters/attemptAge" }
       - { $ref: "#/components/parameters/callStamp" }
+      - { name: X-Type-Versions, in: header, schema: { type: string }, description: "The versions of entity types that the client has, as in `seat=3:2,show=1`. The number after a colon is the lowest compatible version." }
     post:
       summary: Give a command to an entity.
       operationId: askEntity
@@ -2377,6 +2381,7 @@ paths:
       tags: [entities]
       parameters:
         - { name: token, in: query, schema: { type: string }, description: "Instead of the field of the body." }
+        - { name: reset, in: query, schema: { enum: [oldest, now] }, description: "Moves the consumer before the oldest event, or behind the newest one. It does not go with a token." }
       requestBody: { content: { application/json: { schema: { $ref: "#/components/schemas/FeedPosition" } } } }
       responses:
         "200":
@@ -3576,6 +3581,8 @@ components:
         at: { type: integer, format: int64, description: "Milliseconds since 1970." }
         name: { type: string }
         typeVersion: { type: integer, format: int32 }
+        compatibleWith: { type: integer, format: int32, description: "The lowest version of the type that can read this event, if it is below `typeVersion`." }
+        migratedVersion: { type: integer, format: int32, description: "The highest version up to `typeVersion` to which the type has a migration, if the nodes know of one." }
         kind: { enum: [emitted, repaired, erased] }
         body: { description: "The fields of an emitted event." }
     EntityEventPage:

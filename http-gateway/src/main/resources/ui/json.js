@@ -2,6 +2,13 @@
 
 const TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|\{\s*\}|\[\s*\]|[{}[\],:]|[^\s"{}[\],:]+/g;
 
+/**
+ * Writes the characters that change the direction of text as JSON would escape them. Otherwise 500 could read 005.
+ * @param {string} text
+ */
+export const withVisibleDirections = (text) =>
+  text.replace(/\p{Bidi_Control}/gu, (mark) => `\\u${mark.charCodeAt(0).toString(16).padStart(4, '0')}`);
+
 // Without a limit, the spaces of a deep value would be hundreds of times its size.
 const MAX_INDENTS = 16;
 
@@ -22,7 +29,7 @@ function indented(tokens, isOneLine) {
     if (isOneLine) text += token;
     else text += (closes ? line() : '') + token + (opens || token === ',' ? line() : token === ':' ? ' ' : '');
   } while (depth > 0);
-  return text;
+  return withVisibleDirections(text);
 }
 
 /**

@@ -14,6 +14,7 @@ import { foldedCommands, problem, table } from './widgets.js';
  * @property {boolean} [isNumbered]  true if a page begins after the number of an item, not at a cursor
  * @property {string[]} headings
  * @property {(item: any) => any[]} row
+ * @property {(item: any) => Promise<void>} [complete]  reads what an item lacks, while the list is shown already
  *
  * @typedef {{listing: Listing, call: import('./api.js').Call, items: any[], cursor: ?string, error: string}} Page
  */
@@ -36,6 +37,7 @@ export async function loadPage(state, node, listing, cursor = '') {
   const items = json?.[listing.field] ?? [];
   const next = listing.isNumbered && json?.more ? items.at(-1).number : json?.cursor;
   update(page, { items, cursor: next, error: answer.error });
+  if (listing.complete) for (const item of items) if (state.page === page) await listing.complete(item);
 }
 
 /**

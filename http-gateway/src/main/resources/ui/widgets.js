@@ -1,6 +1,7 @@
 // Holds the parts that several panels use. lit-html inserts every value as text, never as markup.
 import { html, nothing } from './lit-html.js';
 import { curl } from './api.js';
+import { withVisibleDirections } from './json.js';
 import { update } from './redraw.js';
 
 const SYMBOLS = { good: '✔', warn: '▲', bad: '✖', unknown: '?' };
@@ -50,7 +51,7 @@ export const sentence = (text) =>
     .map((part, index) => (index % 2 ? html`<span class="badge">${part}</span>` : part));
 
 /** Shows a longer text in a table. */
-export const prose = (text) => html`<span class="text">${text}</span>`;
+export const prose = (text) => html`<span class="text">${typeof text === 'string' ? withVisibleDirections(text) : text}</span>`;
 
 /** Shows rows, each of which begins with its name. On a phone, each cell has its heading above it. */
 export function table(label, headings, rows) {

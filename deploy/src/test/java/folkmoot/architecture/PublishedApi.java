@@ -30,7 +30,7 @@ final class PublishedApi {
   /** The entry points of the test kit and of plug-ins, and what docs/engines.md has engines use. */
   private static final String ENTRY_POINTS =
       """
-      embedded.EmbeddedNode client.FolkmootClient client.FolkmootException
+      embedded.EmbeddedNode client.FolkmootClient client.FolkmootException client.SortKey
       pekko.FolkmootSetup pekko.FolkmootSources pekko.FolkmootReadJournal pekko.ScalaReadJournal
       pekko.FolkmootStateStore pekko.ScalaStateStore pekko.FolkmootProjection pekko.ScalaProjection pekko.JournalCopier
       client.tracing.Tracing entity.EntityProvider entity.ActivityRejected client.Publishers testkit.EntityCluster

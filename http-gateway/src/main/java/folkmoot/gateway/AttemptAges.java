@@ -51,7 +51,8 @@ public record AttemptAges(IdempotencyRule rule, LongSupplier heldNanos, IntSuppl
             key,
             ask.rememberMillis(),
             ask.firstSentMillis() - heldMillis,
-            ask.traces());
+            ask.traces(),
+            ask.caller());
   }
 
   IdempotencyKey aged(IdempotencyKey key, Operation operation, long waitedNanos) {

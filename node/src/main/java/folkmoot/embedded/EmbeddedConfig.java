@@ -3,6 +3,7 @@ package folkmoot.embedded;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigResolveOptions;
+import folkmoot.node.logging.Routine;
 import folkmoot.node.settings.UnusedSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -21,7 +22,13 @@ final class EmbeddedConfig {
   private static final Logger LOG = LoggerFactory.getLogger(EmbeddedConfig.class);
   private static final Config DEFAULTS =
       ConfigFactory.parseMap(
-          Map.of("folkmoot.insecure", false, "pekko.jvm-exit-on-fatal-error", false));
+          Map.of(
+              "folkmoot.insecure",
+              false,
+              "pekko.jvm-exit-on-fatal-error",
+              false,
+              Routine.QUIET,
+              List.of(Routine.STEP.name())));
 
   private EmbeddedConfig() {}
 

@@ -31,6 +31,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.rocksdb.RocksDB;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Runs a full node in this JVM, alone or as a member of a cluster.
@@ -40,6 +42,8 @@ import org.rocksdb.RocksDB;
  * threads keep the JVM alive until {@link #close}.
  */
 public final class EmbeddedNode implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(EmbeddedNode.class);
+
   private final LocalTransport transport = new LocalTransport();
   private final Offers offers = new Offers();
 
@@ -176,6 +180,10 @@ public final class EmbeddedNode implements AutoCloseable {
       registries.forEach(meters::showIn);
     }
     transport.connect(node);
+    if (!started.isDone()) {
+      LOG.info("the node has its dashboard and HTTP API at {}", node.url());
+      Offers.logTypes(node.entities().table().own().keySet());
+    }
     if (started.complete(node.httpPort())) Clients.awaitReady(client, ready);
   }
 

@@ -7,9 +7,11 @@ import folkmoot.node.entity.EntityCode;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
+import org.slf4j.LoggerFactory;
 
 /** Remembers the code that was offered after the start, and gives it to each start of the node. */
 final class Offers {
@@ -41,10 +43,17 @@ final class Offers {
         throw new IllegalArgumentException("the " + worker.activity() + " has two workers");
     }
     code = allTypes.values().stream().<EntityCode<?, ?, ?>>map(EntityCode::checked).toList();
+    if (!allTypes.equals(types)) logTypes(allTypes.keySet());
     types = allTypes;
     workers = allWorkers;
     isWithdrawn = false;
     pass();
+  }
+
+  static void logTypes(Set<String> names) {
+    if (!names.isEmpty())
+      LoggerFactory.getLogger(EmbeddedNode.class)
+          .info("the node runs the entity types {}", String.join(", ", names));
   }
 
   private static <T> boolean adds(Map<String, T> all, String name, T wanted) {

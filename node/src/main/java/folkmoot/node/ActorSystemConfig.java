@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
+import folkmoot.node.logging.Routine;
 import folkmoot.node.settings.NodeAddresses;
 import folkmoot.node.settings.NodeSettings;
 import folkmoot.node.settings.Resources;
@@ -30,6 +31,7 @@ final class ActorSystemConfig {
                 ? ConfigFactory.empty()
                 : resource("thread-pool"))
         .withFallback(resource("node"))
+        .withValue("pekko.loglevel", value(Routine.STEP.isQuiet(config) ? "WARNING" : "INFO"))
         .withValue(
             "pekko.actor.default-dispatcher.thread-pool-executor.fixed-pool-size",
             value(resources.threads()))

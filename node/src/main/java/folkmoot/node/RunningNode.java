@@ -23,6 +23,7 @@ import folkmoot.node.journal.WatchedDisk;
 import folkmoot.node.logs.StandardStreams;
 import folkmoot.node.pbft.FaultyMember;
 import folkmoot.node.plugin.Plugins;
+import folkmoot.node.settings.NodeAddresses;
 import folkmoot.node.settings.NodeSettings;
 import folkmoot.node.settings.Resources;
 import folkmoot.node.settings.TlsSettings;
@@ -97,10 +98,12 @@ public final class RunningNode {
   private final DataDirectory data;
   private final PrometheusMeters meters;
   private final Optional<ArchiveThreads> archive;
+  private final String url;
 
   private RunningNode(
       ActorSystem<Node.Command> system,
       GatewayServer server,
+      NodeAddresses where,
       Duration drainTimeout,
       Node.StartupHandles handles,
       DataDirectory data,
@@ -108,6 +111,7 @@ public final class RunningNode {
       Optional<ArchiveThreads> archive) {
     this.system = system;
     this.server = server;
+    this.url = where.urlOf(where.host(), server.address().getPort());
     this.drainTimeout = drainTimeout;
     this.ending = handles.ending();
     this.entities = handles.entities().join();
@@ -178,6 +182,7 @@ public final class RunningNode {
               settings.dataDir(), settings.where().nodeId(), resources.store(), meters);
       isAccepted = true;
       warnings.forEach(LOG::warn);
+      settings.where().doubtAboutPeers().ifPresent(LOG::warn);
       UnusedSettings.of(config, complete).forEach(LOG::warn);
       LOG.info(
           "the node has {}, {}",
@@ -215,7 +220,14 @@ public final class RunningNode {
                   system, gateway, backends, tls.map(each -> each::createHttpEngine)),
               handles.ending());
       return new RunningNode(
-          system, server, gateway.server().drainTimeout(), handles, data, meters, archive);
+          system,
+          server,
+          settings.where(),
+          gateway.server().drainTimeout(),
+          handles,
+          data,
+          meters,
+          archive);
     } catch (IOException | RuntimeException failed) {
       ExitReason ended = handles.ending().getNow(null);
       progress.step("stops its actor system");
@@ -323,6 +335,11 @@ public final class RunningNode {
   public CompletionStage<HttpResponse> answer(
       Bundle.Attempt attempt, Consumer<Bundle.Results> onResults) {
     return server.answer(attempt, onResults);
+  }
+
+  /** Returns the address at which others reach its HTTP API. */
+  public String url() {
+    return url;
   }
 
   /** Where the HTTP server listens. */

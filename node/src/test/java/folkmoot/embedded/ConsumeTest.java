@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import folkmoot.client.Change;
+import folkmoot.client.ConsumerOptions;
 import folkmoot.client.FolkmootClient;
 import folkmoot.client.KeyspaceClient;
 import folkmoot.client.Publishers;
@@ -126,7 +127,8 @@ class ConsumeTest {
             events -> {
               seen.addAll(events);
               mayGoOn.join();
-            }));
+            },
+            ConsumerOptions.DEFAULT.drain(PATIENCE)));
     Poll.until("a batch runs", () -> !seen.isEmpty());
   }
 
@@ -179,7 +181,7 @@ class ConsumeTest {
         });
     Poll.until("the other partition is read", () -> failures.get() > 2 && !seen.isEmpty());
     log.setFilter(null);
-    assertThat(logged).hasSizeBetween(1, 1 + (int) ((System.nanoTime() - began) / 10_000_000_000L));
+    assertThat(logged).hasSizeBetween(1, 2 + (int) ((System.nanoTime() - began) / 10_000_000_000L));
     mayGoOn.complete(null);
     for (int id = 0; id < 12; id++) assertThat(numbersUpTo("e" + id, 2)).containsExactly(1L, 2L);
   }

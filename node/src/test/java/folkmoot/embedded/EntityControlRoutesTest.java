@@ -18,6 +18,7 @@ import folkmoot.node.Unhurried;
 import folkmoot.protocol.backup.BackupRecord;
 import folkmoot.protocol.catalog.Partitioning;
 import folkmoot.protocol.data.Counters;
+import folkmoot.protocol.entity.CodeVersion;
 import folkmoot.protocol.entity.EntityId;
 import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.entity.EntityLimits;
@@ -374,7 +375,9 @@ class EntityControlRoutesTest {
   private static void loadEvent(Api api, EntityId entity, int number, StoredEvent.Kind kind) {
     String key = StreamKeys.event(EventKeys.stream(entity), number);
     byte[] event =
-        new StoredEvent(kind, new Digest(0, number), 1, "Noted", "{}".getBytes(UTF_8)).encode();
+        new StoredEvent(
+                kind, new Digest(0, number), CodeVersion.of(1), "Noted", "{}".getBytes(UTF_8))
+            .encode();
     assertThat(api.load(key, StreamEvent.stored(number, 0, StreamEvent.proposed("", event))))
         .startsWith("200");
     api.put(StreamKeys.position(number), key);

@@ -124,7 +124,13 @@ public enum Format {
    * A consumer of streams remembers what it follows. An older node would not forget that at a
    * reset.
    */
-  FOLLOWED_STREAMS(20);
+  FOLLOWED_STREAMS(20),
+  /** An event of an entity names the oldest version with which its code is compatible. */
+  COMPATIBLE_EVENTS(20),
+  /** The receipt of a command has a digest that its retries by other versions share. */
+  SHARED_DIGESTS(20),
+  /** The entries of a sorted index are in the order of their values. */
+  SORTED_INDEXES(20);
 
   private final int level;
 

@@ -1,14 +1,22 @@
 package folkmoot.deploy.command;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.util.RawValue;
+import folkmoot.deploy.client.ClusterClient.Reply;
 import folkmoot.deploy.terminal.ExitCode;
+import folkmoot.deploy.terminal.Failure;
 import folkmoot.deploy.terminal.Terminal;
+import folkmoot.gateway.json.JsonParts;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
     name = "consumers",
-    description = "Lists or deletes the consumers of the events of a type.")
+    description = "Lists, moves or deletes the consumers of the events of a type.")
 final class EntityConsumersCommand extends EntitySubcommand {
   @Parameters(index = "1", paramLabel = "TYPE", description = "The type of the entities.")
   String type;
@@ -16,17 +24,80 @@ final class EntityConsumersCommand extends EntitySubcommand {
   @Option(names = "--delete", paramLabel = "NAME", description = "Deletes this one.")
   String delete;
 
+  @Option(
+      names = "--skip",
+      paramLabel = "NAME",
+      description = "Moves this one past its next event, and prints that event.")
+  String skip;
+
+  @Option(
+      names = "--partition",
+      paramLabel = "N",
+      description = "Where to skip, if several partitions have unread events.")
+  Integer partition;
+
+  @Option(
+      names = "--reset",
+      paramLabel = "NAME",
+      description = "Moves this one to the place that --to names.")
+  String reset;
+
+  @Option(names = "--to", paramLabel = "PLACE", description = "oldest or now.")
+  String to;
+
   EntityConsumersCommand(Dependencies dependencies) {
     super(dependencies);
   }
 
   @Override
   ExitCode run(Terminal terminal) {
+    if (Stream.of(delete, skip, reset).filter(Objects::nonNull).count() > 1)
+      throw Failure.usage("--delete, --skip, --reset: only one of them");
+    if ((reset == null) != (to == null)) throw Failure.usage("--reset, --to: both or neither");
+    if (partition != null && skip == null) throw Failure.usage("--partition: only with --skip");
+    if (skip != null) return skip(terminal);
+    if (reset != null) return reset(terminal);
     if (delete != null) return write("DELETE", path("feeds", type, delete), "deleted", terminal);
     return tell(
         client().read(path("feeds", type)),
         false,
         body -> EntityTables.consumers(body.path("consumers")).lines().forEach(terminal::say),
+        terminal);
+  }
+
+  private ExitCode reset(Terminal terminal) {
+    if (!to.equals("oldest") && !to.equals("now"))
+      throw Failure.usage("--to: oldest or now, not " + Terminal.plain(to));
+    String done =
+        to.equals("now")
+            ? "it gets only the events from now on"
+            : "it gets all stored events again";
+    return write("PUT", path("feeds", type, reset) + "?reset=" + to, done, terminal);
+  }
+
+  private ExitCode skip(Terminal terminal) {
+    EventSkip feed = new EventSkip(client(), path("feeds", type, skip));
+    List<Integer> behind = partition == null ? feed.partitionsBehind() : List.of(partition);
+    if (behind.size() > 1)
+      throw Failure.usage(
+          "--partition: name one of "
+              + behind
+              + ", which all have unread events; the log of the consumer says where it fails");
+    Reply page =
+        behind.stream()
+            .findFirst()
+            .flatMap(feed::next)
+            .orElseThrow(() -> Failure.of(ExitCode.NOT_FOUND, "the consumer has no unread event"));
+    byte[] event = JsonParts.items(JsonParts.fields(page.answer().body()).get("events")).get(0);
+    // It comes first, since the outcome of the write may stay unknown.
+    terminal.say(Terminal.plain(KeyRange.oneLine(event)));
+    return tell(
+        feed.pass(page),
+        true,
+        body -> {
+          ((ObjectNode) body).putRawValue("skipped", new RawValue(KeyRange.oneLine(event)));
+          terminal.say("skipped in partition " + behind.get(0));
+        },
         terminal);
   }
 }

@@ -8,6 +8,8 @@ import folkmoot.deploy.client.KeyPath;
 import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Failure;
 import folkmoot.deploy.terminal.Terminal;
+import java.util.ArrayList;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -19,17 +21,38 @@ final class EntityListCommand extends EntitySubcommand {
   @Parameters(index = "1", paramLabel = "TYPE", description = "The type of the entities.")
   String type;
 
-  @Option(names = "--prefix", paramLabel = "TEXT", description = "Only those whose ids begin so.")
+  @Option(
+      names = "--prefix",
+      paramLabel = "TEXT",
+      description = "Only those whose ids, or values in a sorted index, begin so.")
   String prefix;
 
   @Option(
       names = "--index",
       paramLabel = "NAME",
-      description = "Only those that have --value in this index.")
+      description = "Reads this index: one --value, or a range if it is sorted.")
   String index;
 
   @Option(names = "--value", paramLabel = "TEXT", description = "The value of --index.")
   String value;
+
+  @Option(
+      names = "--from",
+      paramLabel = "TEXT",
+      description = "Only ids or values from this one on.")
+  String from;
+
+  @Option(names = "--to", paramLabel = "TEXT", description = "Only ids or values before this one.")
+  String to;
+
+  @Option(names = "--reverse", description = "Lists in descending order.")
+  boolean reverse;
+
+  @Option(
+      names = "--cursor",
+      paramLabel = "TEXT",
+      description = "Goes on where an earlier list has ended.")
+  String cursor = "";
 
   @Option(
       names = "--limit",
@@ -44,16 +67,10 @@ final class EntityListCommand extends EntitySubcommand {
   @Override
   ExitCode run(Terminal terminal) {
     requireBetween("--limit", limit, 1, 10_000);
-    if ((index == null) != (value == null))
-      throw Failure.usage("--index, --value: both or neither");
-    if (index != null && prefix != null) throw Failure.usage("--index, --prefix: one or the other");
-    String query =
-        index == null
-            ? KeyPath.query("prefix", prefix == null ? "" : prefix)
-            : KeyPath.query("index", index) + "&" + KeyPath.query("value", value);
+    String query = query();
     ObjectNode result = object().put("more", false);
     ArrayNode found = result.putArray("entities");
-    for (String after = ""; after != null && found.size() < limit; ) {
+    for (String after = cursor; after != null && found.size() < limit; ) {
       String target =
           path("entities", type) + "?" + query + "&limit=" + Math.min(PAGE, limit - found.size());
       Reply reply =
@@ -69,10 +86,26 @@ final class EntityListCommand extends EntitySubcommand {
                 + Terminal.plain(entity.path("state").toString()));
       }
       after = page.path("cursor").textValue();
-      result.put("more", after != null);
+      result.put("more", after != null).put("cursor", after);
     }
-    if (result.path("more").asBoolean()) terminal.complain("there may be more: use --limit");
+    if (result.path("more").asBoolean())
+      terminal.complain(
+          "there may be more: use --limit, or --cursor " + result.path("cursor").asText());
     terminal.result(result);
     return ExitCode.OK;
+  }
+
+  private String query() {
+    if (value != null && index == null) throw Failure.usage("--value: only with --index");
+    if (value != null && (prefix != null || from != null || to != null || reverse))
+      throw Failure.usage("--value: not with --prefix, --from, --to or --reverse");
+    List<String> query = new ArrayList<>();
+    if (index != null) query.add(KeyPath.query("index", index));
+    if (value != null) query.add(KeyPath.query("value", value));
+    else query.add(KeyPath.query("prefix", prefix == null ? "" : prefix));
+    if (from != null) query.add(KeyPath.query("from", from));
+    if (to != null) query.add(KeyPath.query("to", to));
+    if (reverse) query.add("reverse=true");
+    return String.join("&", query);
   }
 }

@@ -7,6 +7,7 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.LocatorAssertions;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.ColorScheme;
+import folkmoot.client.SortKey;
 import folkmoot.deploy.cluster.Installation;
 import folkmoot.deploy.command.Shell;
 import folkmoot.embedded.EmbeddedNode;
@@ -64,6 +65,22 @@ class EntityToolsIT {
               EntityToolsIT::handle)
           .internal(Mark.class);
 
+  record Show(String title, int day) {}
+
+  private static final EntityType<Show, Show, String> SHOW =
+      EntityType.of(
+              "show",
+              Show.class,
+              Show.class,
+              String.class,
+              new Show("", 0),
+              (context, old, show) -> {
+                context.emit(show);
+                return Effect.persist(show, "");
+              })
+          .events(DAY)
+          .sortedIndex("by-day", show -> SortKey.of(show.day()));
+
   private static EmbeddedNode node;
   private static Shell shell;
 
@@ -84,7 +101,7 @@ class EntityToolsIT {
         EmbeddedNode.builder(folder)
             .ports(FreePorts.next(), FreePorts.next())
             .timeout(PATIENCE)
-            .entities(TYPE)
+            .entities(TYPE, SHOW)
             .activities(
                 CHARGE.with(
                     (attempt, card) -> {
@@ -169,6 +186,75 @@ class EntityToolsIT {
 
     for (String id : List.of("a", "b")) moot(0, "ask", "desk", "order", id, "Place");
     assertThat(moot(0, "calls", "desk", "--limit", "1")).hasLineCount(3).contains("there are more");
+  }
+
+  /** Makes 30 shows, whose days fall as their ids rise, and a consumer that has read nothing. */
+  private static void fillTheater(String keyspace) {
+    node.client().createKeyspace(keyspace, Map.of("content", "entities", "partitions", 2)).join();
+    for (int day = 1; day <= 30; day++)
+      node.client()
+          .keyspace(keyspace)
+          .entity(SHOW, "s" + (40 - day))
+          .ask(new Show("\u202eHamlet", day))
+          .join();
+    node.client().call("PUT", "/v1/keyspaces/" + keyspace + "/feeds/show/report", "").join();
+  }
+
+  private static String moot(int exitCode, String line) {
+    return moot(exitCode, line.split(" ", -1));
+  }
+
+  @Test
+  void mootListsPagesAndMovesAConsumer() {
+    fillTheater("stage");
+    String list = "list stage show --index by-day --from a8, --to b13, --reverse --limit 3";
+    String first = moot(0, list);
+    assertThat(first).containsSubsequence("s28", "s29", "s30").doesNotContain("s27", "s31");
+    String cursor = first.substring(first.lastIndexOf("--cursor")).strip();
+    assertThat(moot(0, list + " " + cursor)).containsSubsequence("s31", "s32").hasLineCount(2);
+    assertThat(moot(2, "list stage show " + cursor)).contains("by-day");
+
+    String consumers = "consumers stage show ";
+    assertThat(moot(2, consumers + "--skip report")).contains("--partition", "[0, 1]");
+    assertThat(moot(0, consumers + "--skip report --partition 1"))
+        .contains("Hamlet")
+        .isNotEqualTo(moot(0, consumers + "--skip report --partition 1"));
+    moot(0, consumers + "--reset report --to now");
+    assertThat(moot(3, consumers + "--skip report")).contains("no unread event");
+    node.client().keyspace("stage").entity(SHOW, "late").ask(new Show("Lear", 31)).join();
+    assertThat(moot(0, consumers + "--skip report --json")).contains("\"skipped\"", "Lear");
+    moot(3, consumers + "--skip report");
+    moot(0, consumers + "--reset report --to oldest");
+    moot(2, consumers + "--skip report");
+    moot(3, consumers + "--reset nobody --to now");
+    assertThat(moot(2, consumers + "--reset report --to never")).contains("oldest or now");
+  }
+
+  @Test
+  void theDashboardOpensWithTheTypesAndListsSortedPages() {
+    try (Chromium chromium = new Chromium()) {
+      PlaywrightAssertions.setDefaultAssertionTimeout((double) PATIENCE.toMillis());
+      fillTheater("arena");
+      Page page = chromium.window(1280, ColorScheme.LIGHT).newPage();
+      page.navigate(GrowingData.url(node.httpPort()) + "/#entities");
+      expect(page, "[aria-label=types]").containsText("report: ");
+      Chromium.inspect(page, "entity-types");
+
+      page.selectOption("select[aria-label=Kind]", "entities");
+      page.fill("[name=type]", "show");
+      page.fill("[name=index]", "by-day");
+      page.fill("[name=from]", SortKey.of(4));
+      page.getByLabel("Descending").check();
+      click(page, "#entity-lists", "List");
+      expect(page, "[aria-label=entities] tbody tr:first-child")
+          .containsText("{\"title\":\"\\u202eHamlet\",\"day\":30}");
+      Chromium.inspect(page, "entity-range");
+      click(page, "#entity-lists", "Next page");
+      expect(page, "[aria-label=entities] tbody th").hasText(new String[] {"s35", "s36"});
+      page.locator("#entity-lists a").first().click();
+      expect(page, "#state").containsText("\\u202eHamlet");
+      assertThat(chromium.closeWindows()).isEmpty();
+    }
   }
 
   static LocatorAssertions expect(Page page, String selector) {

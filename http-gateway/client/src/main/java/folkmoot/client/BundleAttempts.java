@@ -11,6 +11,7 @@ import folkmoot.client.transport.Repeat;
 import folkmoot.client.transport.Response;
 import folkmoot.client.transport.RetryRule;
 import folkmoot.client.transport.Transport;
+import folkmoot.client.transport.TypeVersions;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -147,7 +148,10 @@ final class BundleAttempts implements Cluster.Open {
             first.stamp(),
             Attempts.timeoutOfNode(patience),
             (BitSet) done.clone(),
-            traces);
+            traces,
+            bundle.kind() == Bundle.Kind.COMMANDS
+                ? TypeVersions.join(calls.stream().map(call -> call.form().typeVersion()))
+                : "");
     int number = ++attempts;
     int to = node;
     forEachOpen(unanswered::set);

@@ -9,6 +9,7 @@ import folkmoot.client.transport.Request;
 import folkmoot.client.transport.Response;
 import folkmoot.client.transport.RetryRule;
 import folkmoot.client.transport.Transport;
+import folkmoot.client.transport.TypeVersions;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -58,6 +59,7 @@ final class BundleExchange {
     if (attempt.stamp() > 0) headers.put(CallStamps.HEADER, Long.toString(attempt.stamp()));
     if (!attempt.traces().isEmpty())
       headers.put(CallTraces.HEADER, CallTraces.write(attempt.traces()));
+    if (!attempt.typeVersions().isEmpty()) headers.put(TypeVersions.HEADER, attempt.typeVersions());
     return Request.binary(path, headers, BundleCodec.write(bundle.items()));
   }
 

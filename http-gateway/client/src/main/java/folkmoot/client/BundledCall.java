@@ -27,10 +27,18 @@ record BundledCall<T>(
    *
    * @param parse reads a success, or the 404 of a missing key
    * @param alone makes the same call as a request of its own
+   * @param typeVersion is the entry of a command for {@link TypeVersions}
    */
   record Form<T>(
       Function<Bundle.Result, T> parse,
-      BiFunction<Calls, Bundle.Item, CompletableFuture<T>> alone) {}
+      BiFunction<Calls, Bundle.Item, CompletableFuture<T>> alone,
+      String typeVersion) {
+    Form(
+        Function<Bundle.Result, T> parse,
+        BiFunction<Calls, Bundle.Item, CompletableFuture<T>> alone) {
+      this(parse, alone, "");
+    }
+  }
 
   Duration left() {
     return calls.cluster().timeout().minusNanos(System.nanoTime() - beganNanos);

@@ -8,6 +8,7 @@ import folkmoot.entity.EntityRef;
 import folkmoot.entity.EntityType;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -59,10 +60,18 @@ public final class Clients {
   }
 
   /** Reads the answer that has a page of entities. */
-  public static <S> List<Versioned<S>> entities(EntityType<?, S, ?> type, Response answer) {
-    return EntityValues.checkedPage(type, Fields.of(answer.body())).objects("entities").stream()
-        .map(item -> EntityValues.versioned(type, item, ""))
-        .toList();
+  public static <S> VersionedPage<S> entities(EntityType<?, S, ?> type, Response answer) {
+    Fields page = EntityValues.checkedPage(type, Fields.of(answer.body()));
+    return new VersionedPage<>(
+        page.objects("entities").stream()
+            .map(item -> EntityValues.versioned(type, item, ""))
+            .toList(),
+        Optional.of(page.text("cursor")).filter(cursor -> !cursor.isEmpty()));
+  }
+
+  /** Returns the parameters with which a range is scanned. */
+  public static Map<String, String> parameters(Range range) {
+    return range.parameters();
   }
 
   /** Reads the answer that has a page of events, of an entity or of a feed. */

@@ -23,7 +23,8 @@ final class EntityValues {
     String json = new Values(mappers.stored()).write(command);
     try {
       mappers
-          .requireFaithful(command, json.getBytes(StandardCharsets.UTF_8), command.getClass())
+          .requireFaithful(
+              command, json.getBytes(StandardCharsets.UTF_8), SealedTypes.classOf(command))
           .ifPresent(loss -> Log.warn("In a command of " + type + ", " + loss));
       return json;
     } catch (IOException unfit) {

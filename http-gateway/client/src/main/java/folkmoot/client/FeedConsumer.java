@@ -1,39 +1,60 @@
 package folkmoot.client;
 
+import folkmoot.client.transport.FeedPace;
 import folkmoot.client.transport.Repeat;
 import folkmoot.client.transport.Response;
 import folkmoot.entity.EntityEvent;
 import folkmoot.entity.EntityType;
 import java.time.Duration;
-import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
 /**
- * Gives a handler the events of a type, on a thread of its own. It never reads ahead: a page from
- * before a split could otherwise come after a later one.
+ * Gives a handler the events of a type, while it holds the lock of the consumer. It never reads
+ * ahead: a page from before a split could otherwise come after a later one.
+ *
+ * <p>It gives the lock up if its handler keeps failing, or if it meets events that a newer instance
+ * should read. The queue of the lock then serves those that wait, and this instance last.
  */
 final class FeedConsumer implements AutoCloseable, Cluster.Open {
   private static final int PAGE_EVENTS = 10_000;
   private static final long POLL_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final long CHECK_MILLIS = 50;
   private static final long BETWEEN_WARNINGS_NANOS = TimeUnit.SECONDS.toNanos(10);
   private static final Duration LOCK_TTL = Duration.ofSeconds(10);
+
+  /** Holds what it knows of one partition. That outlasts the lock. */
+  private final class Partition {
+    final int number = partitions.size();
+    final FeedPace pace = new FeedPace(PAGE_EVENTS, options.firstPause, options.longestPause);
+    long dueNanos = System.nanoTime();
+  }
 
   private final Calls calls;
   private final EntityType<?, ?, ?> type;
   private final String path;
   private final String name;
-  private final Consumer<List<EntityEvent>> handler;
+  private final ConsumerOptions options;
+  private final HandlerThread handler;
+  private final ConsumerVersions versions;
   private final Thread thread = new Thread(this::run, "folkmoot-consumer");
+  private final List<Partition> partitions = new ArrayList<>();
   private volatile CompletableFuture<?> awaited = new CompletableFuture<>();
   private volatile boolean isClosed;
-  private int partitions = 1;
+
+  /** Once it is closed, the page that runs is interrupted at this time. */
+  private volatile long drainEndNanos;
+
+  private boolean yieldsLock;
   private long nextWarningNanos = System.nanoTime();
 
   FeedConsumer(
@@ -41,7 +62,8 @@ final class FeedConsumer implements AutoCloseable, Cluster.Open {
       String keyspace,
       EntityType<?, ?, ?> type,
       String consumer,
-      Consumer<List<EntityEvent>> handler) {
+      Consumer<List<EntityEvent>> handler,
+      ConsumerOptions options) {
     if (!consumer.matches("[A-Za-z0-9_-]{1,64}"))
       throw new IllegalArgumentException(
           "the name of a consumer is 1 to 64 of A-Z, a-z, 0-9, _ and -, not \"" + consumer + "\"");
@@ -53,7 +75,9 @@ final class FeedConsumer implements AutoCloseable, Cluster.Open {
     this.path =
         "/v1/keyspaces/" + Text.escaped(keyspace) + "/feeds/" + type.name() + "/" + consumer;
     this.name = String.join(":", "feed", Text.escaped(keyspace), type.name(), consumer);
-    this.handler = Objects.requireNonNull(handler, "handler");
+    this.options = Objects.requireNonNull(options, "options");
+    this.handler = new HandlerThread(Objects.requireNonNull(handler, "handler"));
+    this.versions = new ConsumerVersions(this.calls, name, type.version());
   }
 
   AutoCloseable start() {
@@ -63,53 +87,114 @@ final class FeedConsumer implements AutoCloseable, Cluster.Open {
     return this;
   }
 
-  private void run() {
+  static CompletableFuture<Optional<HeldLock>> lock(Calls calls, String name) {
     String owner = "process " + ProcessHandle.current().pid();
+    return LockAttempt.start(calls, name, owner, LOCK_TTL, Duration.ofDays(1));
+  }
+
+  private void run() {
+    partitions.add(new Partition());
+    versions.announce();
     while (!isClosed) {
       try {
+        await(handler.idle());
         await(put(Map.of()));
-        await(LockAttempt.start(calls, name, owner, LOCK_TTL, Duration.ofDays(1)))
-            .ifPresent(this::follow);
+        await(lock(calls, name)).ifPresent(this::follow);
       } catch (RuntimeException failed) {
-        warn(failed);
+        warn("", failed);
         pause(POLL_NANOS);
       }
     }
+    handler.stop();
+    awaitRelease(versions.withdraw());
     calls.cluster().end(this);
   }
 
+  /** Each partition that is due has its turn before the lock is given up. */
   private void follow(HeldLock lock) {
-    Map<Integer, Long> dueNanos = new HashMap<>();
-    while (!isClosed && lock.isHeld()) {
-      long now = System.nanoTime();
+    yieldsLock = false;
+    while (mayDeliver(lock) && !yieldsLock) {
       long wait = POLL_NANOS;
-      for (int partition = 0; partition < partitions && !isClosed; partition++) {
-        if (dueNanos.getOrDefault(partition, now) - now <= 0)
-          dueNanos.put(partition, poll(partition, lock));
-        wait = Math.min(wait, dueNanos.get(partition) - now);
+      for (int number = 0; number < partitions.size() && mayDeliver(lock); number++) {
+        Partition partition = partitions.get(number);
+        if (partition.dueNanos - System.nanoTime() <= 0) poll(partition, lock);
+        wait = Math.min(wait, partition.dueNanos - System.nanoTime());
       }
-      pause(now + wait - System.nanoTime());
+      if (!yieldsLock) pause(wait);
     }
-    // The user's executor completes this future, and its only thread may be waiting in close().
-    lock.release().orTimeout(LOCK_TTL.toSeconds(), TimeUnit.SECONDS).join();
+    awaitRelease(lock.release());
   }
 
-  /**
-   * Returns when the partition is due again. One that fails slowly leaves the others as much time.
-   */
-  private long poll(int partition, HeldLock lock) {
+  private boolean mayDeliver(HeldLock lock) {
+    return !isClosed && lock.isHeld() && handler.endsWithin(0);
+  }
+
+  /** The user's executor completes this future, and its only thread may be waiting in close(). */
+  private static void awaitRelease(CompletableFuture<Void> release) {
+    release.orTimeout(LOCK_TTL.toSeconds(), TimeUnit.SECONDS).exceptionally(runsOut -> null).join();
+  }
+
+  /** Sets when the partition is due again. One that fails slowly leaves the others as much time. */
+  private void poll(Partition partition, HeldLock lock) {
     long began = System.nanoTime();
     try {
-      return deliver(partition, lock) ? began : began + POLL_NANOS;
-    } catch (Throwable failed) {
-      warn(failed);
-      return System.nanoTime() + Math.max(POLL_NANOS, System.nanoTime() - began);
+      partition.dueNanos = deliver(partition, lock) ? began : began + POLL_NANOS;
+      return;
+    } catch (PageFailed failed) {
+      partition.dueNanos = System.nanoTime() + onFailure(partition, failed).toNanos();
+    } catch (RuntimeException failed) {
+      warn(" to read the partition " + partition.number, failed);
+      partition.dueNanos = System.nanoTime() + POLL_NANOS;
     }
+    long now = System.nanoTime();
+    if (partitions.size() > 1 && partition.dueNanos - now < now - began)
+      partition.dueNanos = now + (now - began);
+  }
+
+  private Duration onFailure(Partition partition, PageFailed failed) {
+    Duration pause = partition.pace.onFailure(failed.events.size());
+    yieldsLock |= partition.pace.isStuck();
+    if (partition.pace.hasFoundBadEvent()) nextWarningNanos = System.nanoTime();
+    EntityEvent first = failed.events.get(0);
+    warn(
+        String.format(
+            Locale.ROOT,
+            " in the partition %d at %s %s (%s, number %d of the entity %s)",
+            partition.number,
+            failed.events.size() == 1
+                ? "the event"
+                : failed.events.size() + " events, of which the first is",
+            first.id(),
+            first.name(),
+            first.number(),
+            first.entityId()),
+        failed.getCause());
+    return pause;
   }
 
   /** Handles one page, and returns true if the next one should be read at once. */
-  private boolean deliver(int partition, HeldLock lock) {
-    String query = "?partition=" + partition + "&limit=" + PAGE_EVENTS;
+  private boolean deliver(Partition partition, HeldLock lock) throws PageFailed {
+    Fields page = read(partition);
+    List<EntityEvent> events = ReceivedEvent.allOf(type, page);
+    if (events.stream().anyMatch(event -> event.typeVersion() > type.version())
+        && await(versions.isNewerRunning())) {
+      yieldsLock = true;
+      return false;
+    }
+    if (!mayDeliver(lock)) return false;
+    if (!events.isEmpty()) handle(events, lock);
+    partition.pace.onSuccess();
+    try {
+      if (page.flag("advances")) put(Map.of("token", page.text("token"))).join();
+      return page.flag("more");
+    } catch (CompletionException failed) {
+      if (hasCode(failed, "precondition_failed")) return true;
+      throw failed;
+    }
+  }
+
+  private Fields read(Partition partition) {
+    String query = "?partition=" + partition.number + "&limit=" + partition.pace.positions();
     Fields page;
     try {
       page =
@@ -120,17 +205,53 @@ final class FeedConsumer implements AutoCloseable, Cluster.Open {
       if (hasCode(failed, "consumer_not_found")) await(put(Map.of()));
       throw failed;
     }
-    partitions = (int) page.requiredNumber("partitions");
-    List<EntityEvent> events = ReceivedEvent.allOf(type, page);
-    if (isClosed || !lock.isHeld()) return false;
-    Thread.interrupted(); // An interrupt that the last batch has left would fail all later ones.
-    if (!events.isEmpty()) handler.accept(events);
+    long count = page.requiredNumber("partitions");
+    while (partitions.size() < count) partitions.add(new Partition());
+    while (partitions.size() > Math.max(1, count)) partitions.remove(partitions.size() - 1);
+    return page;
+  }
+
+  /** Waits for the handler, and interrupts it when its page may no longer run. */
+  private void handle(List<EntityEvent> events, HeldLock lock) throws PageFailed {
+    long began = System.nanoTime();
+    CompletableFuture<Void> page = handler.begin(events);
+    Optional<String> reason = Optional.empty();
+    while (reason.isEmpty() && !handler.endsWithin(CHECK_MILLIS))
+      reason = reasonToInterrupt(began, lock);
+    if (reason.isPresent()) {
+      handler.interrupt();
+      if (isClosed)
+        Log.warn("The consumer " + name + " interrupts its handler, since " + reason.get());
+      // Most handlers return now, and the next instance should not run beside them.
+      handler.endsWithin(1000);
+      throw new PageFailed(
+          events, new TimeoutException("The handler was interrupted, since " + reason.get()));
+    }
     try {
-      if (page.flag("advances")) put(Map.of("token", page.text("token"))).join();
-      return page.flag("more");
+      page.join();
     } catch (CompletionException failed) {
-      if (hasCode(failed, "precondition_failed")) return true;
-      throw failed;
+      throw new PageFailed(events, failed.getCause());
+    }
+  }
+
+  private Optional<String> reasonToInterrupt(long beganNanos, HeldLock lock) {
+    long now = System.nanoTime();
+    if (isClosed && now - drainEndNanos >= 0)
+      return Optional.of("it was closed. The events come again");
+    if (!lock.isHeld()) return Optional.of("the lock is lost");
+    return options
+        .pageTimeout
+        .filter(limit -> now - beganNanos >= limit.toNanos())
+        .map(limit -> "it has taken " + limit.toMillis() + " ms");
+  }
+
+  private static final class PageFailed extends Exception {
+    private static final long serialVersionUID = 1;
+    final transient List<EntityEvent> events;
+
+    PageFailed(List<EntityEvent> events, Throwable cause) {
+      super(cause);
+      this.events = events;
     }
   }
 
@@ -157,23 +278,31 @@ final class FeedConsumer implements AutoCloseable, Cluster.Open {
     if (!isClosed) over.exceptionally(closed -> null).join();
   }
 
-  private void warn(Throwable failure) {
+  private void warn(String where, Throwable failure) {
     if (isClosed || System.nanoTime() - nextWarningNanos < 0) return;
     nextWarningNanos = System.nanoTime() + BETWEEN_WARNINGS_NANOS;
-    Log.warn("The consumer " + name + " has failed, and tries again", Calls.cause(failure));
+    Log.warn(
+        "The consumer " + name + " has failed" + where + ", and tries again", Calls.cause(failure));
   }
 
-  @Override
-  public void onClose() {
+  private synchronized void stopWithin(Duration drain) {
+    long end = System.nanoTime() + drain.toNanos();
+    if (!isClosed || end - drainEndNanos < 0) drainEndNanos = end;
     isClosed = true;
     awaited.cancel(false);
   }
 
+  /** Without its client, no page can store its position. */
+  @Override
+  public void onClose() {
+    stopWithin(Duration.ZERO);
+  }
+
   @Override
   public void close() {
-    onClose();
+    stopWithin(options.drain);
     try {
-      if (!Thread.currentThread().equals(thread)) thread.join();
+      if (!handler.isCurrent()) thread.join();
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }

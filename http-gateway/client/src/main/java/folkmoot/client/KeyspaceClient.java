@@ -29,6 +29,7 @@ import java.util.function.UnaryOperator;
  */
 public final class KeyspaceClient {
   private static final int PAGE_KEYS = 1000;
+  private static final String DESCENDING = "d.";
   private static final Set<String> CHANGES =
       Set.of("put", "delete", "expire", "progress", "value", "present");
 
@@ -228,6 +229,45 @@ public final class KeyspaceClient {
   private <T> Flow.Publisher<Versioned<T>> scan(Range range, ValueType<T> type) {
     Supplier<Call> first = () -> range.addToScan(ofRange("GET")).withParameter("limit", PAGE_KEYS);
     return calls.publish(() -> pages(first, "items"), item -> calls.values().versioned(item, type));
+  }
+
+  /**
+   * Reads one page of a range.
+   *
+   * @param limit from 1 to 1000, or to {@code gateway.scan-max-keys} of the nodes
+   * @param cursor of the previous page, or null for the first one
+   */
+  public <T> CompletableFuture<VersionedPage<T>> scanPage(
+      Range range, Class<T> type, int limit, String cursor) {
+    return scanPage(range, ValueType.of(type), limit, cursor);
+  }
+
+  public <T> CompletableFuture<VersionedPage<T>> scanPage(
+      Range range, TypeReference<T> type, int limit, String cursor) {
+    return scanPage(range, ValueType.of(type), limit, cursor);
+  }
+
+  /** The cursor of a node does not say in which direction it was made, so the client marks it. */
+  private <T> CompletableFuture<VersionedPage<T>> scanPage(
+      Range range, ValueType<T> type, int limit, String cursor) {
+    String given = cursor == null ? "" : cursor;
+    boolean isMarked = given.startsWith(DESCENDING);
+    Supplier<Call> first =
+        () -> {
+          if (!given.isEmpty() && isMarked != range.isReverse())
+            throw new FolkmootException(
+                400,
+                "invalid_cursor",
+                "The cursor is one for the other direction",
+                FolkmootException.Outcome.NOT_APPLIED,
+                null);
+          return range.addToScan(ofRange("GET"));
+        };
+    return new PageRead(calls, first, limit, page -> page.objects("items"))
+        .read(
+            isMarked ? given.substring(DESCENDING.length()) : given,
+            item -> calls.values().versioned(item, type),
+            next -> range.isReverse() ? DESCENDING + next : next);
   }
 
   private Pages<Fields> pages(Supplier<Call> first, String field) {
@@ -449,15 +489,46 @@ public final class KeyspaceClient {
                 .withParameter("value", Text.escaped(value)));
   }
 
+  /**
+   * Reads one page of the entities whose values in a {@linkplain EntityType#sortedIndex sorted
+   * index} are within a range. They come in the order of their values, and then of their ids. An
+   * entity whose value does not change comes exactly once in all pages. It fails with {@code
+   * index_building} if the index is not complete within the timeout.
+   *
+   * @param limit from 1 to 1000, or to {@code gateway.scan-max-keys} of the nodes
+   * @param cursor of the previous page, or null for the first one. It must be of the same index and
+   *     direction
+   */
+  public <S> CompletableFuture<VersionedPage<S>> findPage(
+      EntityType<?, S, ?> type, String index, Range range, int limit, String cursor) {
+    Objects.requireNonNull(index, "index");
+    return page(
+        type,
+        () -> range.addToScan(ofType(type).withParameter("index", Text.escaped(index))),
+        limit,
+        cursor);
+  }
+
+  /** Reads one page of the entities whose ids are within a range, as {@link #findPage} does. */
+  public <S> CompletableFuture<VersionedPage<S>> entitiesPage(
+      EntityType<?, S, ?> type, Range range, int limit, String cursor) {
+    return page(type, () -> range.addToScan(ofType(type)), limit, cursor);
+  }
+
+  private <S> CompletableFuture<VersionedPage<S>> page(
+      EntityType<?, S, ?> type, Supplier<Call> first, int limit, String cursor) {
+    return new PageRead(
+            calls, first, limit, page -> EntityValues.checkedPage(type, page).objects("entities"))
+        .read(cursor, item -> EntityValues.versioned(type, item, ""), next -> next);
+  }
+
+  private Call ofType(EntityType<?, ?, ?> type) {
+    return Call.of("GET", path() + "/entities/" + type.name(), "", place(Optional.empty()));
+  }
+
   private <S> Flow.Publisher<Versioned<S>> entities(
       EntityType<?, S, ?> type, UnaryOperator<Call> selection) {
-    Supplier<Call> first =
-        () ->
-            selection
-                .apply(
-                    Call.of(
-                        "GET", path() + "/entities/" + type.name(), "", place(Optional.empty())))
-                .withParameter("limit", PAGE_KEYS);
+    Supplier<Call> first = () -> selection.apply(ofType(type)).withParameter("limit", PAGE_KEYS);
     return calls.publish(
         () ->
             calls.pages(
@@ -497,13 +568,24 @@ public final class KeyspaceClient {
    * _services}.
    *
    * @param consumer 1 to 64 letters, digits, {@code _} or {@code -}
-   * @param handler gets one batch at a time, and may block. If it throws, the events come again
-   * @return stops the reading, and waits for the running batch. The consumer keeps its position
+   * @param handler gets one page at a time, and may block. If it throws, the events come again, in
+   *     smaller pages
+   * @return stops the reading, and waits up to 10 s for the running page. The consumer keeps its
+   *     position
    * @throws IllegalArgumentException if the name is not allowed
    */
   public AutoCloseable consume(
       EntityType<?, ?, ?> type, String consumer, Consumer<List<EntityEvent>> handler) {
-    return new FeedConsumer(calls, name, type, consumer, handler).start();
+    return consume(type, consumer, handler, ConsumerOptions.DEFAULT);
+  }
+
+  /** Does the same with options, such as a time limit for each page. */
+  public AutoCloseable consume(
+      EntityType<?, ?, ?> type,
+      String consumer,
+      Consumer<List<EntityEvent>> handler,
+      ConsumerOptions options) {
+    return new FeedConsumer(calls, name, type, consumer, handler, options).start();
   }
 
   private CrdtKey crdt(String key, String type) {

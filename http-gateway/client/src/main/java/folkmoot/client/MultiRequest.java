@@ -7,6 +7,7 @@ import folkmoot.client.transport.Request;
 import folkmoot.client.transport.Response;
 import folkmoot.client.transport.RetryRule;
 import folkmoot.client.transport.Transport;
+import folkmoot.client.transport.TypeVersions;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
@@ -103,7 +104,7 @@ final class MultiRequest {
 
   void send(Transport transport, int node, Threads threads) {
     CompletableFuture<Transport.Feed> opened =
-        transport.open(node, new Request("POST", "/v1/multi", stamps(), body(), false));
+        transport.open(node, new Request("POST", "/v1/multi", outerHeaders(), body(), false));
     opened.whenComplete(
         (feed, failure) -> {
           if (failure != null) end(failure);
@@ -189,14 +190,19 @@ final class MultiRequest {
     if (hasEnded.compareAndSet(false, true)) onEnd.run();
   }
 
-  /** Released nodes refuse an unknown header in a line, so the request lists the stamps. */
-  private Map<String, String> stamps() {
+  /** Released nodes refuse an unknown header in a line, so the request has the newer ones. */
+  private Map<String, String> outerHeaders() {
     StringJoiner listed = new StringJoiner(",");
     for (int id = 0; id < lines.length(); id++)
       listed.add(lines.get(id).request().headers().getOrDefault(CallStamps.HEADER, ""));
-    return listed.length() < lines.length()
-        ? Map.of()
-        : Map.of(CallStamps.HEADER, listed.toString());
+    Map<String, String> headers = new HashMap<>();
+    if (listed.length() >= lines.length()) headers.put(CallStamps.HEADER, listed.toString());
+    String versions =
+        TypeVersions.join(
+            openLines().stream()
+                .map(line -> line.request().headers().getOrDefault(TypeVersions.HEADER, "")));
+    if (!versions.isEmpty()) headers.put(TypeVersions.HEADER, versions);
+    return headers;
   }
 
   private String body() {
@@ -212,7 +218,8 @@ final class MultiRequest {
         if (!request.headers().isEmpty()) {
           json.writeObjectFieldStart("headers");
           for (Map.Entry<String, String> header : request.headers().entrySet())
-            if (!header.getKey().equals(CallStamps.HEADER))
+            if (!header.getKey().equals(CallStamps.HEADER)
+                && !header.getKey().equals(TypeVersions.HEADER))
               json.writeStringField(header.getKey(), header.getValue());
           json.writeEndObject();
         }

@@ -1,8 +1,12 @@
 package folkmoot.client;
 
-import java.util.Map;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
-/** Names keys by their bytes. */
+import java.util.Arrays;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Names keys, ids or the values of a sorted index by their UTF-8 bytes. */
 public final class Range {
   private final Map<String, String> bounds;
   private final boolean isReverse;
@@ -30,9 +34,52 @@ public final class Range {
     return new Range(Map.of("from", from, "to", to), false);
   }
 
+  /** Returns those of these keys that are not below one. That also holds in the opposite order. */
+  public Range startingAt(String least) {
+    return narrowed("from", least, 1);
+  }
+
+  /**
+   * Returns those of these keys that are below one. That also holds in the opposite order.
+   *
+   * @throws IllegalArgumentException if it is empty, since the nodes would take that for no end
+   */
+  public Range endingBefore(String tooHigh) {
+    if (tooHigh.isEmpty())
+      throw new IllegalArgumentException("a range cannot end before the empty text");
+    return narrowed("to", tooHigh, -1);
+  }
+
+  /** Of two bounds on one side, that counts which lies further in this direction. */
+  private Range narrowed(String side, String bound, int direction) {
+    Map<String, String> narrower = new TreeMap<>(bounds);
+    narrower.merge(
+        side,
+        bound,
+        (old, given) ->
+            old.isEmpty()
+                    || direction
+                            * Arrays.compareUnsigned(given.getBytes(UTF_8), old.getBytes(UTF_8))
+                        > 0
+                ? given
+                : old);
+    return new Range(narrower, isReverse);
+  }
+
   /** Returns the same keys in the opposite order. */
   public Range reverse() {
     return new Range(bounds, !isReverse);
+  }
+
+  boolean isReverse() {
+    return isReverse;
+  }
+
+  /** Returns the parameters of a scan, as they are before their escaping. */
+  Map<String, String> parameters() {
+    Map<String, String> all = new TreeMap<>(bounds);
+    if (isReverse) all.put("reverse", "true");
+    return all;
   }
 
   Call addTo(Call keys) {

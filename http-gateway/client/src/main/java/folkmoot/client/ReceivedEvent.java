@@ -14,7 +14,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 
-/** Holds an event of an entity as a node has sent it. */
+/**
+ * Holds an event of an entity as a node has sent it.
+ *
+ * @param compatibleWith the lowest version for which its writer has promised the same meaning
+ * @param migratedVersion that of the last migration up to its own version, or 0 if no node knows it
+ */
 record ReceivedEvent(
     EntityType<?, ?, ?> type,
     String entityId,
@@ -23,6 +28,8 @@ record ReceivedEvent(
     Instant at,
     String name,
     int typeVersion,
+    int compatibleWith,
+    int migratedVersion,
     Kind kind,
     String body)
     implements EntityEvent {
@@ -39,6 +46,8 @@ record ReceivedEvent(
         Instant.ofEpochMilli(event.number("at")),
         event.text("name"),
         (int) event.number("typeVersion"),
+        (int) event.number(event.has("compatibleWith") ? "compatibleWith" : "typeVersion"),
+        (int) event.number("migratedVersion"),
         Kind.valueOf(event.text("kind").toUpperCase(Locale.ROOT)),
         event.json("body"));
   }
@@ -46,11 +55,12 @@ record ReceivedEvent(
   @Override
   public <T> T as(Class<T> wanted) {
     if (kind != Kind.EMITTED) throw unfit(wanted, "its kind is " + kind + ", so it has no body");
+    if (compatibleWith > type.version()) onNewerCode(wanted);
     Class<? extends T> member =
         SealedTypes.named(wanted, name, type.aliases())
             .orElseThrow(() -> unfit(wanted, "no member has this name, or two have"));
-    if (member.isRecord()
-        && !member.getSimpleName().equals(name)
+    if (SealedTypes.isLikeRecord(member)
+        && !SealedTypes.simpleName(member).equals(name)
         && !member.equals(type.aliases().get(name)))
       throw unfit(
           wanted, "check name() first, or give the type an alias if the record was renamed");
@@ -59,6 +69,21 @@ record ReceivedEvent(
     } catch (JsonProcessingException unreadable) {
       throw unfit(wanted, EntityJson.describe(unreadable));
     }
+  }
+
+  /** A separate service may rightly keep an older type, so only a strict one refuses. */
+  private void onNewerCode(Class<?> wanted) {
+    if (type.isStrict())
+      throw unfit(
+          wanted,
+          "version " + typeVersion + " has written it, which is not compatible with " + type);
+    if (migratedVersion > type.version())
+      Log.warnRarely(
+          "The code of "
+              + type
+              + " reads events of version "
+              + typeVersion
+              + ", and a migration lies between them: their fields may have other names or meanings");
   }
 
   /**

@@ -4,9 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import folkmoot.client.transport.Bundle;
 import folkmoot.client.transport.RetryRule;
+import folkmoot.client.transport.TypeVersions;
 import folkmoot.entity.EntityEvent;
 import folkmoot.entity.EntityRef;
 import folkmoot.entity.EntityType;
+import folkmoot.entity.json.SealedTypes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +26,7 @@ record RemoteEntity<C, S, R>(Calls calls, String keyspace, EntityType<C, S, R> t
 
   @Override
   public CompletableFuture<R> ask(C command) {
-    String name = command.getClass().getSimpleName();
+    String name = SealedTypes.nameOf(command);
     return calls.bundled(
         keyspace,
         () ->
@@ -41,7 +43,8 @@ record RemoteEntity<C, S, R>(Calls calls, String keyspace, EntityType<C, S, R> t
                     () ->
                         command(name, new String(item.value(), UTF_8))
                             .withParameter("remember", REMEMBER_OWN_KEY_MILLIS),
-                    response -> reply(response.body()))));
+                    response -> reply(response.body())),
+            version()));
   }
 
   @Override
@@ -59,14 +62,18 @@ record RemoteEntity<C, S, R>(Calls calls, String keyspace, EntityType<C, S, R> t
   }
 
   private CompletableFuture<R> ask(C command, UnaryOperator<Call> options) {
-    String name = command.getClass().getSimpleName();
+    String name = SealedTypes.nameOf(command);
     return calls.ask(
         () -> options.apply(command(name, EntityValues.command(type, command))),
         response -> reply(response.body()));
   }
 
   private Call command(String name, String json) {
-    return call("POST", "/" + Text.escaped(name), json);
+    return call("POST", "/" + Text.escaped(name), json).withHeader(TypeVersions.HEADER, version());
+  }
+
+  private String version() {
+    return TypeVersions.entry(type.name(), type.version(), type.compatibleWith());
   }
 
   private R reply(String json) {

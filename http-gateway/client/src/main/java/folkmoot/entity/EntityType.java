@@ -2,6 +2,7 @@ package folkmoot.entity;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.Module;
+import folkmoot.entity.json.SealedTypes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -22,7 +23,8 @@ import java.util.function.Supplier;
 /**
  * Describes a kind of entities. It is immutable. Commands, states and replies are stored as JSON.
  *
- * @param <C> the commands: a record, or a sealed interface of records
+ * @param <C> the commands: a class such as a record, or a sealed interface of such classes. {@code
+ *     JsonSubTypes} may name them instead
  * @param <S> the state
  * @param <R> the reply
  */
@@ -45,6 +47,7 @@ public final class EntityType<C, S, R> {
 
   private record Options<S>(
       SortedMap<String, Function<? super S, String>> indexes,
+      Set<String> sorted,
       List<Class<?>> internal,
       SortedMap<String, Class<?>> aliases,
       List<Module> modules) {}
@@ -106,8 +109,8 @@ public final class EntityType<C, S, R> {
    *
    * @param name 1 to 64 of {@code a-z}, {@code 0-9} and {@code -}
    * @param emptyState what an entity has before it persists a state
-   * @throws IllegalArgumentException if the name is not allowed, a command is no record, or two
-   *     commands have one simple name
+   * @throws IllegalArgumentException if the name is not allowed, a command is abstract or of the
+   *     JDK, or two commands have one simple name
    */
   public static <C, S, R> EntityType<C, S, R> of(
       String name,
@@ -131,21 +134,25 @@ public final class EntityType<C, S, R> {
             Objects.requireNonNull(handler, "handler")),
         Migrations.NONE,
         new Options<S>(
-            Collections.emptySortedMap(), List.of(), Collections.emptySortedMap(), List.of()),
+            Collections.emptySortedMap(),
+            Set.of(),
+            List.of(),
+            Collections.emptySortedMap(),
+            List.of()),
         new Policies(0, 0, Optional.empty(), reason -> false),
         new Care(false, Set.of(), Set.of(), false));
   }
 
   private static <C> void collect(
       Class<C> root, Class<?> type, SortedMap<String, Class<? extends C>> commands) {
-    if (type.isInterface() && type.isSealed()) {
-      for (Class<?> permitted : type.getPermittedSubclasses()) collect(root, permitted, commands);
-      return;
-    }
-    if (!type.isRecord())
+    List<Class<?>> members = SealedTypes.subclasses(type);
+    for (Class<?> member : members) collect(root, member, commands);
+    if (!SealedTypes.isNamed(type) && !members.isEmpty()) return;
+    if (!SealedTypes.isNamed(type))
       throw new IllegalArgumentException(
-          type.getName() + " is neither a record nor a sealed interface of records");
-    Class<?> other = commands.put(type.getSimpleName(), type.asSubclass(root));
+          type.getName()
+              + " cannot be the commands: use a record or another class of yours, a sealed interface, or name the members with @JsonSubTypes");
+    Class<?> other = commands.put(SealedTypes.simpleName(type), type.asSubclass(root));
     if (other != null && !other.equals(type))
       throw new IllegalArgumentException(
           "the commands " + other.getName() + " and " + type.getName() + " have one simple name");
@@ -412,6 +419,30 @@ public final class EntityType<C, S, R> {
    *     indexes
    */
   public EntityType<C, S, R> index(String name, Function<? super S, String> value) {
+    return withIndex(name, value, options.sorted());
+  }
+
+  /**
+   * Returns this type with an index whose entries sort by their values, and then by id. {@link
+   * folkmoot.client.KeyspaceClient#findPage} reads a range of them. All else is as with {@link
+   * #index}.
+   *
+   * @param value returns a {@link folkmoot.client.SortKey}, or other text without control
+   *     characters; null leaves the entity out
+   */
+  public EntityType<C, S, R> sortedIndex(String name, Function<? super S, String> value) {
+    Set<String> sorted = new HashSet<>(options.sorted());
+    sorted.add(name);
+    return withIndex(name, value, Set.copyOf(sorted));
+  }
+
+  /** Tells whether it has a {@linkplain #sortedIndex sorted index} of this name. */
+  public boolean isSorted(String index) {
+    return options.sorted().contains(index);
+  }
+
+  private EntityType<C, S, R> withIndex(
+      String name, Function<? super S, String> value, Set<String> sorted) {
     if (!name.matches("[A-Za-z0-9-]{1,64}"))
       throw new IllegalArgumentException(
           "the name of an index is 1 to 64 of A-Z, a-z, 0-9 and -, not \"" + name + "\"");
@@ -424,6 +455,7 @@ public final class EntityType<C, S, R> {
         changed(() -> migrations.exact().checked()),
         new Options<S>(
             Collections.unmodifiableSortedMap(indexes),
+            sorted,
             options.internal(),
             options.aliases(),
             options.modules()));
@@ -446,7 +478,11 @@ public final class EntityType<C, S, R> {
     return with(
         migrations,
         new Options<S>(
-            options.indexes(), List.copyOf(internal), options.aliases(), options.modules()));
+            options.indexes(),
+            options.sorted(),
+            List.copyOf(internal),
+            options.aliases(),
+            options.modules()));
   }
 
   /** Tells whether the command of this name or alias is refused to clients. */
@@ -471,6 +507,7 @@ public final class EntityType<C, S, R> {
         migrations,
         new Options<S>(
             options.indexes(),
+            options.sorted(),
             options.internal(),
             Collections.unmodifiableSortedMap(aliases),
             options.modules()));
@@ -487,7 +524,11 @@ public final class EntityType<C, S, R> {
     return with(
         migrations,
         new Options<S>(
-            options.indexes(), options.internal(), options.aliases(), List.copyOf(modules)));
+            options.indexes(),
+            options.sorted(),
+            options.internal(),
+            options.aliases(),
+            List.copyOf(modules)));
   }
 
   public List<Module> jacksonModules() {

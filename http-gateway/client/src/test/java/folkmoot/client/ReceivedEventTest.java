@@ -29,6 +29,8 @@ class ReceivedEventTest {
             Instant.EPOCH,
             name,
             version,
+            version,
+            1,
             EntityEvent.Kind.EMITTED,
             body.replace('\'', '"'))
         .as(Paid.class);

@@ -23,11 +23,18 @@ public final class CommandSplit {
   private record Call(String group, Optional<CommandBundle.Command> command) {}
 
   private final UnaryOperator<String> origins;
+  private final Map<String, Operation.Ask.Caller> callers;
 
   /** Each list has a place for every call, also for those that are not sent. */
   private final Map<Host, List<Call>> byHost = new LinkedHashMap<>();
 
   public CommandSplit(UnaryOperator<String> origins) {
+    this(origins, Map.of());
+  }
+
+  /** Takes the code of the client, by the names of the types. */
+  public CommandSplit(UnaryOperator<String> origins, Map<String, Operation.Ask.Caller> callers) {
+    this.callers = callers;
     this.origins = origins;
   }
 
@@ -62,7 +69,12 @@ public final class CommandSplit {
                       ? alone(host.type(), sent.get(0), key, firstSentMillis)
                       : CommandBundle.ask(host.type(), sent, key, firstSentMillis);
               int[] positions = sent.stream().mapToInt(CommandBundle.Command::position).toArray();
-              parts.add(new BundlePart(ofGroup.getKey(), positions, ask, Optional.empty()));
+              parts.add(
+                  new BundlePart(
+                      ofGroup.getKey(),
+                      positions,
+                      ask.from(Optional.ofNullable(callers.get(host.type()))),
+                      Optional.empty()));
             }
           }
         });

@@ -136,6 +136,33 @@ public record EntityFeed(
             found -> then.accept(found.contains(true)));
   }
 
+  /** Moves a consumer before the oldest event, or behind the newest one. Its tokens then fail. */
+  public void reset(String consumer, boolean toNow, Runnable then) {
+    all().write((calls, done) -> reset(calls, keyOf(consumer), toNow, done), any -> then.run());
+  }
+
+  private void reset(PartitionCalls calls, String key, boolean toNow, Consumer<Boolean> then) {
+    Consumer<Boolean> onWritten =
+        isDone -> {
+          if (isDone) then.accept(true);
+          else reset(calls, key, toNow, then);
+        };
+    consumer(
+        calls,
+        key,
+        own -> {
+          List<Comparison> same = List.of(unchanged(key, own.version()));
+          if (!toNow) write(calls, same, rule.creation(type, key), onWritten);
+          else
+            calls.read(
+                StreamKeys.LAST_POSITION,
+                last -> {
+                  byte[] position = Counters.encode(Counters.decode(last.value()));
+                  write(calls, same, List.of(new Step.Put(key, position)), onWritten);
+                });
+        });
+  }
+
   /** Reads the events among the next {@code limit} positions of a partition. */
   public void read(String consumer, int partition, int limit, BiConsumer<Page, Token> then) {
     PartitionCalls calls = calls(keyspace.groups().get(partition));
@@ -331,8 +358,7 @@ public record EntityFeed(
   }
 
   private void consumers(PartitionCalls calls, Consumer<List<Item>> then) {
-    ScanRange all = new ScanRange(keyOf(""), Optional.empty(), 4 * EntityLimits.CONSUMERS, 1 << 17);
-    calls.scan(all, page -> then.accept(page.items()));
+    calls.scan(EventKeys.consumerScan(type), page -> then.accept(page.items()));
   }
 
   private static ScanRange positionsAfter(Item consumer, int limit, int bytes) {

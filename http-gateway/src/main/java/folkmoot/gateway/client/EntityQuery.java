@@ -22,20 +22,19 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * Reads one page of the entities of a type, in the order of their ids. Its result comes on the
- * thread of the gateway.
+ * Reads one page of the entities of a type, in the order of their ids or of a sorted index. Its
+ * result comes on the thread of the gateway.
  *
- * @param afterId the last id of the previous page
+ * @param after the {@link Page#last} of the previous page
  */
 public record EntityQuery(
     StoreClient store,
     Keyspace keyspace,
     String type,
-    Optional<String> afterId,
+    Optional<String> after,
     int limit,
     int mostBytes,
     RequestOptions options) {
@@ -48,9 +47,10 @@ public record EntityQuery(
   /**
    * It may be empty although more follows.
    *
-   * @param lastId after which the next page begins, if there is one
+   * @param last after which the next page begins, if there is one: an id, or else the value and the
+   *     id of an entry in a range
    */
-  public record Page(List<Entity> entities, Optional<String> lastId, Answer.Merged scan)
+  public record Page(List<Entity> entities, Optional<String> last, Answer.Merged scan)
       implements Result {}
 
   /**
@@ -62,58 +62,108 @@ public record EntityQuery(
 
   public record Failed(Answer answer) implements Result {}
 
+  /** Has the stored name of an index, and the start that all keys of a scan share. */
+  private record IndexScan(String index, String start, ScanRange range) {}
+
   @SuppressWarnings("ArrayRecordComponent") // Nobody calls equals.
   private record Key(long version, byte[] bytes) {}
 
-  public void list(String idPrefix, ReadLevel level, Consumer<Result> then) {
+  /** Lists by id. The bounds are ids, too. */
+  public void list(
+      String idPrefix, ScanRange.Bounds bounds, ReadLevel level, Consumer<Result> then) {
     String records = EntityKeys.records(type);
-    Operation.Scan scan =
-        new Operation.Scan(
-            new ScanRange(records + idPrefix, afterId.map(records::concat), limit, mostBytes),
-            level);
+    Operation.Scan scan = new Operation.Scan(range(records, idPrefix, bounds, after), level);
     store.scan(
         keyspace.groupsWith(records + idPrefix),
         scan,
         options,
-        answer -> then.accept(page(answer, records, stored -> true)));
+        answer -> then.accept(page(answer, records, Optional.empty())));
+  }
+
+  /** Puts a common start before the prefix, the bounds and the last key. */
+  private ScanRange range(
+      String start, String prefix, ScanRange.Bounds bounds, Optional<String> last) {
+    String from = bounds.from().isEmpty() ? "" : start + bounds.from();
+    return new ScanRange(start + prefix, last.map(start::concat), limit, mostBytes)
+        .within(
+            new ScanRange.Bounds(
+                from, bounds.to().map(start::concat), bounds.reverse(), bounds.content()));
+  }
+
+  /** Finds the entities that have one value in an index of either kind. */
+  public void find(
+      IndexRule rule,
+      Collection<OfferedCode> code,
+      String name,
+      String value,
+      Consumer<Result> then) {
+    readLists(
+        then,
+        before -> {
+          String sorted = IndexKeys.sorted(name);
+          boolean isSorted =
+              IntStream.range(0, before.size() / 2)
+                  .anyMatch(partition -> listOf(before, partition).names().contains(sorted));
+          String index = isSorted ? sorted : name;
+          String entries = IndexKeys.entries(type, index, value);
+          ScanRange range =
+              range(
+                  entries,
+                  "",
+                  ScanRange.Bounds.NONE.with(ScanRange.Content.VALUES_AND_TARGETS),
+                  after);
+          scanIndex(rule, code, new IndexScan(index, entries, range), before, then);
+        });
+  }
+
+  /** Finds the entities whose values in a sorted index have a prefix, and are within bounds. */
+  public void findRange(
+      IndexRule rule,
+      Collection<OfferedCode> code,
+      String name,
+      String prefix,
+      ScanRange.Bounds bounds,
+      Consumer<Result> then) {
+    String index = IndexKeys.sorted(name);
+    String entries = IndexKeys.entries(type, index);
+    ScanRange range =
+        range(
+            entries,
+            prefix,
+            bounds.with(ScanRange.Content.VALUES_AND_TARGETS),
+            after.map(rule::resumesAfter));
+    readLists(
+        then, before -> scanIndex(rule, code, new IndexScan(index, entries, range), before, then));
   }
 
   /**
    * The index must be complete before the scan, and its list unchanged after it: newer code may
    * take the name off, and a restore may begin.
    */
-  public void find(
+  private void scanIndex(
       IndexRule rule,
       Collection<OfferedCode> code,
-      String index,
-      String value,
+      IndexScan scan,
+      List<Key> before,
       Consumer<Result> then) {
-    String entries = IndexKeys.entries(type, index, value);
-    ScanRange range =
-        new ScanRange(entries, afterId.map(entries::concat), limit, mostBytes)
-            .within(ScanRange.Bounds.NONE.with(ScanRange.Content.VALUES_AND_TARGETS));
-    Predicate<StoredEntity> matches = stored -> value.equals(stored.indexValues().get(index));
-    readLists(
-        then,
-        before -> {
-          if (!isComplete(rule, code, index, before)) then.accept(incomplete(index, before));
-          else
-            store.scan(
-                keyspace.groups(),
-                new Operation.Scan(range, ReadLevel.STRONG),
-                options,
-                answer -> {
-                  if (!(answer instanceof Answer.Merged)) then.accept(new Failed(answer));
-                  else
-                    readLists(
-                        then,
-                        after ->
-                            then.accept(
-                                versions(after).equals(versions(before))
-                                    ? page(answer, entries, matches)
-                                    : new Incomplete(true)));
-                });
-        });
+    if (!isComplete(rule, code, scan.index(), before))
+      then.accept(incomplete(scan.index(), before));
+    else
+      store.scan(
+          keyspace.groups(),
+          new Operation.Scan(scan.range(), ReadLevel.STRONG),
+          options,
+          answer -> {
+            if (!(answer instanceof Answer.Merged)) then.accept(new Failed(answer));
+            else
+              readLists(
+                  then,
+                  now ->
+                      then.accept(
+                          versions(now).equals(versions(before))
+                              ? page(answer, scan.start(), Optional.of(scan.index()))
+                              : new Incomplete(true)));
+          });
   }
 
   /** Reads the list and the mark of restores in each partition, in this order. */
@@ -181,6 +231,20 @@ public record EntityQuery(
         .min(Comparator.comparingInt(OfferedCode::version));
   }
 
+  /**
+   * Returns the stored names of the indexes. One of other code than that of the hosts is not being
+   * built.
+   */
+  public List<String> offeredIndexes(Collection<OfferedCode> offered) {
+    Optional<Integer> hosting = oldestHostCode(offered).map(OfferedCode::version);
+    return offered.stream()
+        .filter(code -> hosting.isEmpty() || hosting.get() == code.version())
+        .flatMap(code -> code.indexes().stream())
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
   private boolean isComplete(
       IndexRule rule, Collection<OfferedCode> code, String index, List<Key> keys) {
     return IntStream.range(0, keys.size() / 2)
@@ -199,18 +263,25 @@ public record EntityQuery(
   }
 
   /** A member of a PBFT group that lies can store anything, so what cannot be read is left out. */
-  private static Result page(Answer answer, String prefix, Predicate<StoredEntity> matches) {
+  private Result page(Answer answer, String start, Optional<String> index) {
     if (!(answer instanceof Answer.Merged scan)) return new Failed(answer);
     List<Entity> entities = new ArrayList<>();
-    String id = "";
+    String last = "";
     for (ScanRange.Item item : scan.items()) {
-      id = item.key().substring(prefix.length());
-      Optional<StoredEntity> stored =
-          Stored.read(() -> StoredEntity.decode(item.value()))
-              .filter(StoredEntity::hasState)
-              .filter(matches);
-      if (stored.isPresent()) entities.add(new Entity(id, stored.get(), item.version()));
+      last = item.key().substring(start.length());
+      String id = last.substring(last.indexOf(IndexKeys.END_OF_VALUE) + 1);
+      Stored.read(() -> StoredEntity.decode(item.value()))
+          .filter(
+              stored ->
+                  stored.hasState()
+                      && (index.isEmpty() || hasEntry(id, stored, index.get(), item.key())))
+          .ifPresent(stored -> entities.add(new Entity(id, stored, item.version())));
     }
-    return new Page(entities, scan.more() ? Optional.of(id) : Optional.empty(), scan);
+    return new Page(entities, scan.more() ? Optional.of(last) : Optional.empty(), scan);
+  }
+
+  private boolean hasEntry(String id, StoredEntity stored, String index, String key) {
+    String value = stored.indexValues().get(index);
+    return value != null && key.equals(IndexKeys.entries(type, index, value) + id);
   }
 }

@@ -24,7 +24,7 @@ final class AuditFields {
   private static final Pattern PARAMETERS =
       Pattern.compile(
           "partition|mode|versions|purpose|cut|step|name|load|page|node|records|hash|force"
-              + "|keyspace|deep|erase|stateVersion|positions|formerPartitions|inherited");
+              + "|keyspace|deep|erase|stateVersion|positions|formerPartitions|inherited|reset");
 
   /** A name of another form may be a secret that a client has put into the query by mistake. */
   private static final Pattern OTHER_PARAMETER = Pattern.compile("[a-z][a-zA-Z_-]{0,19}");
@@ -112,7 +112,7 @@ final class AuditFields {
     return fields.toString();
   }
 
-  private static Map<String, String> parameters(RequestInfo request) {
+  static Map<String, String> parameters(RequestInfo request) {
     try {
       return request.target().parameters();
     } catch (BadRequest refusedByItsRoute) {

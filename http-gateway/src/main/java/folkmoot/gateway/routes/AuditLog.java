@@ -93,7 +93,9 @@ final class AuditLog {
   private static boolean isAudited(RequestInfo request) {
     return !ORDINARY.contains(request.route())
         || needsAdmin(request)
-        || (request.route() == Route.FEED && request.method().equals("DELETE"));
+        || (request.route() == Route.FEED
+            && (request.method().equals("DELETE")
+                || AuditFields.parameters(request).containsKey("reset")));
   }
 
   private static boolean needsAdmin(RequestInfo request) {

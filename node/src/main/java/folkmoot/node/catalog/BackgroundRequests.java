@@ -1,6 +1,7 @@
 package folkmoot.node.catalog;
 
 import folkmoot.node.engine.Engine;
+import folkmoot.node.logging.Routine;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceSettings;
@@ -142,6 +143,6 @@ final class BackgroundRequests {
   void onReply(Task task, CatalogReply reply) {
     open.remove(task);
     if (!(reply instanceof CatalogReply.Advanced))
-      context.getLog().info("the catalog has answered this node: {}", reply);
+      Routine.STEP.log(context, "the catalog has answered this node: {}", reply);
   }
 }

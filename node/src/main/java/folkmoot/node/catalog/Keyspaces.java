@@ -7,6 +7,7 @@ import folkmoot.gateway.client.StoreClient;
 import folkmoot.node.engine.Engine;
 import folkmoot.node.engine.EngineRouter;
 import folkmoot.node.engine.GroupStorage;
+import folkmoot.node.logging.Routine;
 import folkmoot.node.store.StateStore.Versioned;
 import folkmoot.node.time.Clock;
 import folkmoot.node.watch.Watches;
@@ -258,9 +259,11 @@ public final class Keyspaces {
     Catalog before = catalog;
     catalog = CatalogCodec.decode(announced.value().value());
     version = announced.value().version();
-    context
-        .getLog()
-        .info("keyspaces as of {}: {}", version, String.join(", ", catalog.keyspaces().keySet()));
+    Routine.STEP.log(
+        context,
+        "keyspaces as of {}: {}",
+        version,
+        String.join(", ", catalog.keyspaces().keySet()));
     groups.apply(catalog, version);
     dependencies.keyspaces().become(catalog);
     updateRepairStatus();

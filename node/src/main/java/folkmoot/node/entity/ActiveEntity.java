@@ -266,7 +266,7 @@ final class ActiveEntity {
               EntityRefusals.noHost(
                   entity.type()
                       + " needs the indexes "
-                      + String.join(", ", list.names())
+                      + String.join(", ", list.names().stream().map(IndexKeys::nameOf).toList())
                       + ", or a version above "
                       + list.version())));
     }

@@ -22,9 +22,9 @@ import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
- * Runs the passes of a job that deletes data of one type in one partition. A step that fails ends
- * the pass, and the next poll begins anew. That of the partition's host is active, and two that are
- * active do no harm.
+ * Runs the passes of a job that deletes or surveys data of one type in one partition. A step that
+ * fails ends the pass, and the next poll begins anew. That of the partition's host is active, and
+ * two that are active do no harm.
  */
 final class Cleanup {
   sealed interface Command {}
@@ -107,6 +107,10 @@ final class Cleanup {
   /** Tells whether the step that runs is the only one of its pass. */
   boolean isAlone() {
     return openSteps == 0;
+  }
+
+  void updateMeters() {
+    partitions.tell(new EntityPartitions.QueuesChanged());
   }
 
   CleanupRule rule() {

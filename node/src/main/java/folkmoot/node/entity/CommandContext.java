@@ -4,6 +4,7 @@ import folkmoot.entity.Activity;
 import folkmoot.entity.Answer;
 import folkmoot.entity.EntityContext;
 import folkmoot.entity.EntityType;
+import folkmoot.entity.json.SealedTypes;
 import folkmoot.entity.json.SortedJson;
 import folkmoot.entity.json.TypeJson;
 import folkmoot.gateway.outgoing.PathRule;
@@ -52,7 +53,9 @@ final class CommandContext<C> implements EntityContext<C> {
     this.invocation = invocation;
     SplittableRandom numbers = new SplittableRandom(invocation.seed());
     this.random = numbers.split();
-    this.requests = new Requests<>(type, id(), new Nonces(invocation, numbers));
+    this.requests =
+        new Requests<>(
+            type, id(), new Nonces(invocation, numbers), invocation.options().notesLife());
     this.activities = new TreeMap<>(invocation.stored().activities());
     this.timers = new TreeMap<>(invocation.stored().timers());
     this.parkedTimers = new TreeMap<>(invocation.stored().parkedTimers());
@@ -263,7 +266,9 @@ final class CommandContext<C> implements EntityContext<C> {
     LimitExceeded.check(
         type.eventRetention().isPresent(),
         "The type " + type.name() + " has no events: declare them with events(keep)");
-    LimitExceeded.check(event instanceof java.lang.Record, "An event is a record");
+    LimitExceeded.check(
+        event != null && SealedTypes.isNamed(SealedTypes.classOf(event)),
+        "An event is a record, or of another class of yours that has a name");
     LimitExceeded.check(
         events.size() < EntityLimits.EVENTS,
         "A command emits at most " + EntityLimits.EVENTS + " events");

@@ -31,6 +31,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
@@ -125,7 +126,9 @@ public final class Entities implements Consumer<ClientRequest> {
                 Format.ACTIVITIES,
                 Format.ENTITY_CONTROLS,
                 Format.ENTITY_LIVES,
-                Format.RECORDED_MIGRATIONS),
+                Format.RECORDED_MIGRATIONS,
+                Format.SHARED_DIGESTS,
+                Format.SORTED_INDEXES),
             new CallTargets(setup, parts, table.late()),
             new CallLog(parts.clock(), parts.incidents()),
             parts.clock(),
@@ -133,6 +136,7 @@ public final class Entities implements Consumer<ClientRequest> {
             parts.meters(),
             new ConcurrentSkipListMap<>(),
             new ConcurrentSkipListMap<>(),
+            new ConcurrentHashMap<>(),
             new ConcurrentHashMap<>(),
             new ConcurrentHashMap<>(),
             new ConcurrentHashMap<>(),
@@ -226,6 +230,7 @@ public final class Entities implements Consumer<ClientRequest> {
   /** Returns what the monitor must know. */
   public NodeReport.Entities report() {
     List<NodeReport.Finding> waiting = findings(node.unsent());
+    waiting.addAll(unservedPins());
     List<NodeReport.Finding> paused = new ArrayList<>();
     node.queues()
         .forEach(
@@ -246,7 +251,51 @@ public final class Entities implements Consumer<ClientRequest> {
         some(node.targets().checkThreads().stream()),
         Optional.of(Stream.concat(first(waiting), first(unindexed)).toList()),
         Optional.of(first(paused).toList()),
-        Optional.of(first(findings(node.lagging())).toList()));
+        Optional.of(first(laggingConsumers()).toList()));
+  }
+
+  /** Names the pins that keep all code at the nodes from running. */
+  private List<NodeReport.Finding> unservedPins() {
+    List<NodeReport.Finding> findings = new ArrayList<>();
+    for (Keyspace keyspace : node.store().client().keyspaces().all())
+      keyspace
+          .pins()
+          .forEach(
+              (type, pin) -> {
+                if (table().lacksPinnedCode(type, pin))
+                  findings.add(
+                      new NodeReport.Finding(
+                          keyspace.name(),
+                          type
+                              + " ("
+                              + keyspace.name()
+                              + " pins it to version "
+                              + pin.version()
+                              + ", which no node runs: use moot entity unpin)"));
+              });
+    return findings;
+  }
+
+  private List<NodeReport.Finding> laggingConsumers() {
+    List<NodeReport.Finding> findings = findings(node.lagging());
+    node.consumers()
+        .forEach(
+            (subject, lags) -> {
+              for (ConsumerLags.Lag lag : lags)
+                if (lag.isStalled())
+                  findings.add(
+                      finding(
+                          subject.group(),
+                          String.format(
+                              Locale.ROOT,
+                              "%s of %s in %s (it has not advanced in the partition %d for %d minutes)",
+                              lag.consumer(),
+                              subject.type(),
+                              Keyspace.nameOf(subject.group()),
+                              EntityKeys.partitionOf(subject.group()),
+                              ConsumerLags.STALL.toMinutes())));
+            });
+    return findings;
   }
 
   private static List<NodeReport.Finding> findings(Map<EntityNode.TypeInGroup, String> texts) {

@@ -3,6 +3,7 @@ package folkmoot.node.entity;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectReader;
 import folkmoot.entity.Effect;
 import folkmoot.entity.EntityType;
@@ -20,6 +21,7 @@ import folkmoot.protocol.entity.Effects;
 import folkmoot.protocol.entity.EntityLimits;
 import folkmoot.protocol.entity.EntityRefusals;
 import folkmoot.protocol.entity.EntityRules;
+import folkmoot.protocol.entity.IndexKeys;
 import folkmoot.protocol.entity.Lives;
 import folkmoot.protocol.entity.Message;
 import folkmoot.protocol.entity.OfferedCode;
@@ -40,6 +42,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -100,7 +103,7 @@ public final class EntityCode<C, S, R> {
    *
    * @param keyspaceOfNonces is present if the nonces follow from the command
    * @param isPlainMessage true if nobody would learn of a rejection
-   * @param hasCompatibleNewer true if a client may have sent the fields of such code
+   * @param client says how the command of a client is read
    * @param notesLife true if the format allows requests to name the life of their entity
    * @param steps the migrations that the partition has recorded
    */
@@ -108,9 +111,19 @@ public final class EntityCode<C, S, R> {
       EntityRules rules,
       Optional<String> keyspaceOfNonces,
       boolean isPlainMessage,
-      boolean hasCompatibleNewer,
+      ClientCode client,
       boolean notesLife,
       StepList steps) {}
+
+  /** Tells how the code of a client relates to that of the host. */
+  public enum ClientCode {
+    /** Its command may lack the fields that were added since. */
+    OLDER,
+    /** It is the same, or it is not known. */
+    SAME,
+    /** Its command may have unknown fields that are null, 0 or false. */
+    COMPATIBLE_NEWER
+  }
 
   private final EntityType<C, S, R> type;
   private final OfferedCode offered;
@@ -172,8 +185,14 @@ public final class EntityCode<C, S, R> {
     return offered;
   }
 
+  /** Returns the names under which its indexes are stored. */
   Set<String> indexes() {
-    return type.indexes().keySet();
+    return states.indexNames();
+  }
+
+  /** Tells whether its partitions store something of format 20 beside the commands. */
+  boolean prefersNewestFormat() {
+    return !type.migrationVersions().isEmpty() || indexes().stream().anyMatch(IndexKeys::isSorted);
   }
 
   boolean isInternal(String command) {
@@ -182,8 +201,18 @@ public final class EntityCode<C, S, R> {
 
   /** Returns the digest of a client's command with its maps and sets in order, if it has any. */
   Optional<Digest> sortedDigest(Asked asked) {
+    return digest(asked, SortedJson::of);
+  }
+
+  /** Returns a digest that the same command of each version has, if its client has named one. */
+  Optional<Digest> sharedDigest(Asked asked) {
+    return asked.caller().flatMap(named -> digest(asked, SortedJson::withoutDefaults));
+  }
+
+  private Optional<Digest> digest(
+      Asked asked, BiFunction<Class<?>, byte[], Optional<String>> form) {
     return type.command(Repairs.plainName(asked.message().command()))
-        .flatMap(record -> SortedJson.of(record, asked.message().body()))
+        .flatMap(record -> form.apply(record, asked.message().body()))
         .map(
             sorted -> Digest.of(asked.message().command().getBytes(UTF_8), sorted.getBytes(UTF_8)));
   }
@@ -338,8 +367,12 @@ public final class EntityCode<C, S, R> {
     try {
       boolean isOfClient = message.version() == Message.FROM_CLIENT;
       ObjectReader reader = isOfClient ? mappers.readerOfClients() : mappers.stored().reader();
+      if (options.client() == ClientCode.OLDER)
+        reader = reader.without(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES);
       boolean mayBeNewer =
-          isOfClient ? options.hasCompatibleNewer() : message.version() > type.version();
+          isOfClient
+              ? options.client() == ClientCode.COMPATIBLE_NEWER
+              : message.version() > type.version();
       C command =
           mayBeNewer
               ? NewerJson.whole(type, reader, record, message.body())

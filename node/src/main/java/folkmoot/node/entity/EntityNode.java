@@ -36,6 +36,7 @@ import org.apache.pekko.actor.typed.ChildFailed;
  * @param unindexed why an index is not finished; {@link IndexBuilder} writes it
  * @param unsent why calls cannot be sent; {@link CallSender} writes it
  * @param lagging the consumer that keeps old events; {@link EventExpiry} writes it
+ * @param consumers how far each is behind; {@link ConsumerLags} writes it
  * @param suspended the groups in which the last turn that looked has found a pause
  * @param walks limits the pages that all builders of indexes hold
  * @param relays limits the pages that all relays hold
@@ -57,6 +58,7 @@ record EntityNode(
     Map<TypeInGroup, String> unindexed,
     Map<TypeInGroup, String> unsent,
     Map<TypeInGroup, String> lagging,
+    Map<TypeInGroup, List<ConsumerLags.Lag>> consumers,
     Set<String> suspended,
     Semaphore walks,
     Heap heap,

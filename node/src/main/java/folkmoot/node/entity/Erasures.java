@@ -11,6 +11,7 @@ import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.data.Transaction.Step;
 import folkmoot.protocol.entity.Attachment;
 import folkmoot.protocol.entity.Call;
+import folkmoot.protocol.entity.CodeVersion;
 import folkmoot.protocol.entity.Due;
 import folkmoot.protocol.entity.EntityId;
 import folkmoot.protocol.entity.EntityKeys;
@@ -192,7 +193,8 @@ final class Erasures implements Cleanup.Job {
     int version = cleanup.node.hosts().own().get(type);
     return TurnBuilder.append(
         stream,
-        new StoredEvent(StoredEvent.Kind.ERASED, id, version, "erased", new byte[0]).encode());
+        new StoredEvent(StoredEvent.Kind.ERASED, id, CodeVersion.of(version), "erased", new byte[0])
+            .encode());
   }
 
   private List<Step> deletion(ScanRange.Item item) {

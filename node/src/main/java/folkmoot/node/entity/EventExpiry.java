@@ -7,7 +7,6 @@ import folkmoot.protocol.data.Counters;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.data.Transaction.Step;
 import folkmoot.protocol.entity.EntityKeys;
-import folkmoot.protocol.entity.EntityLimits;
 import folkmoot.protocol.entity.EventKeys;
 import folkmoot.protocol.entity.Stored;
 import folkmoot.protocol.entity.StoredEvent;
@@ -118,15 +117,13 @@ final class EventExpiry implements Cleanup.Job {
     }
     List<String> keys = new ArrayList<>(List.of(EventKeys.feed(type)));
     old.stream().filter(Old::isErasure).map(Old::counter).forEach(keys::add);
-    ScanRange consumers =
-        new ScanRange(
-            EventKeys.consumers(type), Optional.empty(), 4 * EntityLimits.CONSUMERS, 1 << 17);
+
     cleanup.read(
         keys,
         true,
         values ->
             cleanup.scan(
-                consumers,
+                EventKeys.consumerScan(type),
                 true,
                 page -> {
                   if (!page.more()) delete(old, values.iterator(), page.items(), whenAllAreGone);
@@ -171,6 +168,11 @@ final class EventExpiry implements Cleanup.Job {
           .lagging()
           .put(
               cleanup.subject,
-              name + " of " + type + " in " + Keyspace.nameOf(cleanup.subject.group()));
+              name
+                  + " of "
+                  + type
+                  + " in "
+                  + Keyspace.nameOf(cleanup.subject.group())
+                  + " (it keeps old events from being deleted)");
   }
 }

@@ -223,6 +223,13 @@ public final class HostTable {
         .map(pin -> type + " is pinned to version " + pin.version());
   }
 
+  /** Tells whether this node has a type, but no node has code that may run under its pin. */
+  boolean lacksPinnedCode(String type, VersionPin pin) {
+    return runsHere(type)
+        && knowsWhoAnswers()
+        && code(type).values().stream().noneMatch(code -> code.serves(pin.version()));
+  }
+
   boolean mayRun(String group, String type) {
     return runsHere(type) && excludingPin(group, type).isEmpty();
   }

@@ -189,14 +189,17 @@ final class IndexBuilder {
     boolean isOwn = node.setup().rules().index().mayRun(list, code.offered());
     boolean mayAdd = node.hosts().mayAddIndexes(group, code.name(), code.indexes());
     Set<String> wanted = new TreeSet<>(code.indexes());
+    // The first command or page raises that format.
+    if (!node.gate(Format.SORTED_INDEXES).isInUse())
+      wanted.removeIf(name -> IndexKeys.isSorted(name) && !list.names().contains(name));
+    boolean lacksIndex = !list.names().containsAll(wanted);
     List<String> pinned = node.hosts().pinnedIndexes(group, code.name());
     wanted.removeIf(name -> !mayAdd && !list.names().contains(name) && !pinned.contains(name));
     // From this format on, no node runs a command under a list that does not fit its code.
     boolean mayRebuild = mayAdd || node.gate(Format.ENTITY_CONTROLS).isInUse();
     // An index function may have changed with the version.
     boolean isOutdated =
-        !list.names().containsAll(code.indexes())
-            || (!list.names().isEmpty() && !list.code().equals(node.listed(code).code()));
+        lacksIndex || (!list.names().isEmpty() && !list.code().equals(node.listed(code).code()));
     boolean lists =
         isOutdated
             && (isOwn || node.hosts().mayReplace(group, code.name(), list))

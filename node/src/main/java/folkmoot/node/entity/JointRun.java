@@ -176,7 +176,8 @@ final class JointRun {
     boolean isLeftOut =
         effects.status() == EntityCode.INVALID
             || effects.status() == EntityCode.WAITS
-            || host.awaitsLives(share.latest.invocation().stored(), effects)
+            || host.awaitsFormat(
+                task.command().input(), share.latest.invocation().stored(), effects)
             || (!host.node().gateFor(effects).isInUse()
                 && EntityFormat.isNeeded(task.command().input(), effects));
     if (!isLeftOut) hasRoom &= builder.add(task.bundle(), task.command(), effects);

@@ -117,7 +117,12 @@ final class Mailboxes {
       request.replyTo().tell(busy(request.requestId()));
     } else if (earlier
         .map(first -> (Asked) first.input)
-        .filter(first -> !isSame(asked, first.request(), () -> code.sortedDigest(first)))
+        .filter(
+            first ->
+                !isSame(
+                    asked,
+                    first.request(),
+                    () -> code.sharedDigest(first).or(() -> code.sortedDigest(first))))
         .isPresent()) {
       request.replyTo().tell(reused(request.requestId(), mailbox));
     } else {
@@ -126,10 +131,14 @@ final class Mailboxes {
     return mailbox;
   }
 
-  /** A map or a set may have another order in each JVM. */
+  /**
+   * A map or a set may have another order in each JVM, and another version may have more fields.
+   */
   private boolean isSame(Asked asked, Digest request, Supplier<Optional<Digest>> sorted) {
-    return asked.request().equals(request)
-        || (sorted.get().isPresent() && sorted.get().equals(code.sortedDigest(asked)));
+    if (asked.request().equals(request)) return true;
+    Optional<Digest> first = sorted.get();
+    return first.isPresent()
+        && (first.equals(code.sharedDigest(asked)) || first.equals(code.sortedDigest(asked)));
   }
 
   private Pending add(Mailbox mailbox, Asked asked) {

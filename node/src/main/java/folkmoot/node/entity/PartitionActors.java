@@ -23,12 +23,14 @@ final class PartitionActors {
   private final SortedMap<String, ActorRef<EntityHost.Command>> hosts;
   private final ActorRef<Outboxes.Command> outboxes;
 
-  /** The keys are the names of the queues. In the other three maps they are those of the types. */
+  /** The keys are the names of the queues. In the other maps they are those of the types. */
   private final SortedMap<String, ActorRef<EntityScheduler.Command>> schedulers = new TreeMap<>();
 
   private final SortedMap<String, ActorRef<IndexBuilder.Command>> builders = new TreeMap<>();
   private final SortedMap<String, ActorRef<Cleanup.Command>> erasures = new TreeMap<>();
   private final SortedMap<String, ActorRef<Cleanup.Command>> expiries = new TreeMap<>();
+  private final SortedMap<String, ActorRef<Cleanup.Command>> lags = new TreeMap<>();
+
   private int pollsLeft = LAST_POLLS;
 
   /**
@@ -99,11 +101,13 @@ final class PartitionActors {
           .eventRetention()
           .map(keep -> Cleanup.create(node, subject, parent, steps -> new EventExpiry(steps, keep)))
           .ifPresent(expiry -> expiries.put(code.name(), watched(expiry)));
+      if (code.type().eventRetention().isPresent())
+        lags.put(code.name(), watched(Cleanup.create(node, subject, parent, ConsumerLags::new)));
     }
   }
 
   private void stopWorkOnTypes() {
-    for (var actors : List.of(schedulers, builders, erasures, expiries)) {
+    for (var actors : List.of(schedulers, builders, erasures, expiries, lags)) {
       actors.values().forEach(context::stop);
       actors.clear();
     }
@@ -130,6 +134,7 @@ final class PartitionActors {
     schedulers.values().forEach(scheduler -> scheduler.tell(EntityScheduler.Signal.POLL));
     erasures.values().forEach(erasure -> erasure.tell(Cleanup.Signal.POLL));
     expiries.values().forEach(expiry -> expiry.tell(Cleanup.Signal.POLL));
+    lags.values().forEach(survey -> survey.tell(Cleanup.Signal.POLL));
     for (EntityCode<?, ?, ?> code : types)
       if (!code.indexes().isEmpty()) builders.get(code.name()).tell(IndexBuilder.Signal.POLL);
     recordSteps();

@@ -1,7 +1,9 @@
 package folkmoot.node.entity;
 
+import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.metrics.Gauge;
 import folkmoot.protocol.metrics.MeterFamily;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -18,6 +20,7 @@ final class QueueMeters {
   private final EntityNode node;
   private final Gauge parked;
   private final SortedMap<String, Series> series = new TreeMap<>();
+  private final Map<List<String>, Gauge> consumers = new HashMap<>();
   private int ownTypes;
 
   QueueMeters(EntityNode node) {
@@ -52,7 +55,34 @@ final class QueueMeters {
             family.gauge("queue_age_seconds", "How long the oldest of them has waited.")));
   }
 
+  /** The keys are the keyspace, the type and the consumer. */
+  private void updateConsumers() {
+    Map<List<String>, Long> ages = new HashMap<>();
+    node.consumers()
+        .forEach(
+            (subject, lags) -> {
+              for (ConsumerLags.Lag lag : lags)
+                ages.merge(
+                    List.of(Keyspace.nameOf(subject.group()), subject.type(), lag.consumer()),
+                    lag.ageMillis(),
+                    Math::max);
+            });
+    for (List<String> labels : ages.keySet())
+      if (consumers.size() < MOST_SERIES) consumers.computeIfAbsent(labels, this::lagGauge);
+    consumers.forEach((labels, gauge) -> gauge.set(ages.getOrDefault(labels, 0L) / 1000));
+  }
+
+  private Gauge lagGauge(List<String> labels) {
+    return MeterFamily.of(node.meters(), EntityMeters.PREFIX, "keyspace", labels.get(0))
+        .with("type", labels.get(1))
+        .with("consumer", labels.get(2))
+        .gauge(
+            "consumer_lag_seconds",
+            "The age of the oldest unread event in the partitions that this node hosts.");
+  }
+
   void update() {
+    updateConsumers();
     parked.set(node.parked());
     Map<String, List<QueueSurvey.Queue>> byName =
         node.allQueues().collect(Collectors.groupingBy(QueueSurvey.Queue::name));

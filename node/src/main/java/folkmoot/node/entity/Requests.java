@@ -1,6 +1,7 @@
 package folkmoot.node.entity;
 
 import folkmoot.entity.EntityType;
+import folkmoot.entity.json.SealedTypes;
 import folkmoot.protocol.entity.Attachment;
 import folkmoot.protocol.entity.Call;
 import folkmoot.protocol.entity.CodeVersion;
@@ -12,7 +13,7 @@ import folkmoot.protocol.once.Digest;
 import java.util.function.ToLongFunction;
 
 /** Turns what a handler asks for into the messages, calls and events that are stored. */
-record Requests<C>(EntityType<C, ?, ?> type, String id, Nonces nonces) {
+record Requests<C>(EntityType<C, ?, ?> type, String id, Nonces nonces, boolean notesCompatibility) {
   private static final String MESSAGE = "message";
   private static final String SUCCESS = "onSuccess";
   private static final String FAILURE = "onFailure";
@@ -87,7 +88,12 @@ record Requests<C>(EntityType<C, ?, ?> type, String id, Nonces nonces) {
   StoredEvent event(StoredEvent.Kind kind, Nonces.Body body) {
     ToLongFunction<String> nonce = nonces.of("event", "", kind.name(), 0, body);
     Digest eventId = new Digest(nonce.applyAsLong("high"), nonce.applyAsLong("low"));
-    return new StoredEvent(kind, eventId, type.version(), body.name(), body.json());
+    return new StoredEvent(
+        kind,
+        eventId,
+        notesCompatibility ? versionOf(type) : CodeVersion.of(type.version()),
+        body.name(),
+        body.json());
   }
 
   private static Nonces.Body command(EntityType<?, ?, ?> target, Object command) {
@@ -95,9 +101,9 @@ record Requests<C>(EntityType<C, ?, ?> type, String id, Nonces nonces) {
   }
 
   private static Nonces.Body body(EntityType<?, ?, ?> reader, Object value, String what) {
-    Class<?> record = value.getClass();
+    Class<?> record = SealedTypes.classOf(value);
     return new Nonces.Body(
-        record.getSimpleName(),
+        SealedTypes.simpleName(record),
         record,
         BoundedJson.writeFaithfully(value, record, EntityLimits.MESSAGE_BYTES, what, reader));
   }

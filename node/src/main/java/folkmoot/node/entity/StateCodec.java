@@ -15,6 +15,7 @@ import folkmoot.protocol.entity.StoredEntity;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -35,10 +36,22 @@ final class StateCodec<S> {
   record Read<S>(S state, CodeVersion code, Optional<NewerJson<S>> newer, List<Remark> doubts) {}
 
   private final EntityType<?, S, ?> type;
+
+  /** Holds the functions by the stored names of their indexes. */
+  private final SortedMap<String, Function<? super S, String>> indexes = new TreeMap<>();
+
   private volatile byte[] emptyState = new byte[0];
 
   StateCodec(EntityType<?, S, ?> type) {
     this.type = type;
+    type.indexes()
+        .forEach(
+            (name, function) ->
+                indexes.put(type.isSorted(name) ? IndexKeys.sorted(name) : name, function));
+  }
+
+  Set<String> indexNames() {
+    return Collections.unmodifiableSet(indexes.keySet());
   }
 
   Read<S> read(StoredEntity stored, boolean hasHadIndex) throws IOException {
@@ -173,17 +186,16 @@ final class StateCodec<S> {
 
   SortedMap<String, String> indexValues(S state, Set<String> names) {
     SortedMap<String, String> values = new TreeMap<>();
-    type.indexes()
-        .forEach(
-            (name, function) -> {
-              if (names.contains(name))
-                indexValue(name, function, state).ifPresent(value -> values.put(name, value));
-            });
+    indexes.forEach(
+        (name, function) -> {
+          if (names.contains(name))
+            indexValue(name, function, state).ifPresent(value -> values.put(name, value));
+        });
     return values;
   }
 
   private Optional<String> indexValue(String name, Function<? super S, String> function, S state) {
-    String index = "The index " + name + " of " + type.name();
+    String index = "The index " + IndexKeys.nameOf(name) + " of " + type.name();
     String value;
     try {
       value = function.apply(state);
@@ -198,6 +210,9 @@ final class StateCodec<S> {
             + " has a value that is not text of at most "
             + EntityLimits.INDEX_VALUE_BYTES
             + " bytes");
+    LimitExceeded.check(
+        value == null || !IndexKeys.isSorted(name) || IndexKeys.isSortedValue(value),
+        index + " has a value with a control character: make it with SortKey.of");
     return Optional.ofNullable(value);
   }
 }

@@ -40,10 +40,10 @@ record StepRecorder(EntityNode node, String group, EntityCode<?, ?, ?> code) {
         node.learnSteps(new EntityNode.TypeInGroup(group, code.name()), value, isFresh);
     StepList all = stored.with(code.type().migrationVersions());
     if (all.equals(stored)) return;
-    FormatGate gate = node.gate(Format.RECORDED_MIGRATIONS);
-    if (gate.isInUse() && isFresh) write(all, value.version());
-    else if (gate.isInUse()) read(true);
-    else if (gate.obstacle().isEmpty()) gate.raise(this::poll);
+    // The first command raises the format.
+    if (!node.gate(Format.RECORDED_MIGRATIONS).isInUse()) return;
+    if (isFresh) write(all, value.version());
+    else read(true);
   }
 
   private void write(StepList list, long version) {

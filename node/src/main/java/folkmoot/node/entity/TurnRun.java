@@ -110,7 +110,7 @@ record TurnRun(
         unasked = Optional.of(controls);
         break;
       }
-      if (host.awaitsLives(stored, effects)) {
+      if (host.awaitsFormat(input, stored, effects)) {
         added = Added.NO_FORMAT;
         unasked = Optional.of(host.node().gate(Format.ENTITY_LIVES));
         break;
@@ -221,7 +221,7 @@ record TurnRun(
         () ->
             earlier != null
                     && earlier.beganWith(stored, indexes)
-                    && !host.awaitsLives(stored, earlier.effects())
+                    && !host.awaitsFormat(input, stored, earlier.effects())
                 ? earlier.effects()
                 : host.run(
                         group,
@@ -257,7 +257,7 @@ record TurnRun(
     if (input instanceof Asked asked) {
       boolean mayBeRepeated = !asked.request().equals(Asked.NO_REQUEST);
       return new Turn.Taken(
-          mayBeRepeated ? asked.withSorted(host.code().sortedDigest(asked)) : asked, effects);
+          mayBeRepeated ? asked.withSorted(host.digestOfRetries(asked)) : asked, effects);
     }
     Due due = (Due) input;
     Optional<String> timer =

@@ -1,5 +1,6 @@
 package folkmoot.node.membership;
 
+import folkmoot.node.logging.Routine;
 import folkmoot.node.transport.Transport;
 import folkmoot.protocol.membership.DowningRule;
 import folkmoot.protocol.membership.DowningRule.Reach;
@@ -232,7 +233,7 @@ public final class Membership extends AbstractBehavior<Membership.Command> {
   private Behavior<Command> apply(Applied message) {
     if (rules.formation().accepts(applied, message.formation())) {
       applied = Optional.of(message.formation());
-      getContext().getLog().info("the log says: {}", message.formation());
+      Routine.STEP.log(getContext(), "the log says: {}", message.formation());
     }
     return decide();
   }
@@ -387,7 +388,7 @@ public final class Membership extends AbstractBehavior<Membership.Command> {
    */
   private Behavior<Command> becomeUp() {
     inEpoch = joining;
-    if (!isUp) getContext().getLog().info("in the Pekko Cluster of epoch {}", inEpoch);
+    if (!isUp) Routine.STEP.log(getContext(), "in the Pekko Cluster of epoch {}", inEpoch);
     isUp = true;
     unknownFor = 0;
     bootstrap.tell(new Bootstrap.InFormation(inEpoch));
@@ -492,13 +493,13 @@ public final class Membership extends AbstractBehavior<Membership.Command> {
   }
 
   private void propose(StoreCommand.FormCluster formation) {
-    getContext().getLog().info("proposes {}", formation);
+    Routine.STEP.log(getContext(), "proposes {}", formation);
     parent.tell(new Propose(formation));
     timers.startSingleTimer(new ProposeAgain(), settings.presenceTimeout());
   }
 
   private void join(long epoch, Address via) {
-    getContext().getLog().info("joins the Pekko Cluster of epoch {} via {}", epoch, via);
+    Routine.STEP.log(getContext(), "joins the Pekko Cluster of epoch {} via {}", epoch, via);
     joining = epoch;
     cluster.manager().tell(Join.create(via));
   }

@@ -1,6 +1,7 @@
 package folkmoot.node.raft;
 
 import folkmoot.node.journal.Journal;
+import folkmoot.node.logging.Routine;
 import folkmoot.node.raft.RaftReplica.Close;
 import folkmoot.node.raft.RaftReplica.Closed;
 import folkmoot.node.raft.RaftReplica.Command;
@@ -216,15 +217,14 @@ final class ReplicaLoader {
             new StateMachineRef(stateMachine, stateMachineReplies),
             state,
             log);
-    context
-        .getLog()
-        .info(
-            "{}: log after {} up to {}, state up to {}, term {}",
-            settings.group(),
-            durable.terms().base(),
-            durable.terms().end(),
-            state.appliedIndex(),
-            durable.term());
+    Routine.STEP.log(
+        context,
+        "{}: log after {} up to {}, state up to {}, term {}",
+        settings.group(),
+        durable.terms().base(),
+        durable.terms().end(),
+        state.appliedIndex(),
+        durable.term());
     catalog.ifPresent(replica.catalogCatchUp()::announce);
     Behavior<Command> begun = replica.begin();
     earlyReports.forEach(replica.storageEvents()::onStateMachine);

@@ -1,5 +1,6 @@
 package folkmoot.node.raft;
 
+import folkmoot.node.logging.Routine;
 import folkmoot.protocol.raft.HardState;
 import folkmoot.protocol.raft.Voter;
 import java.time.Duration;
@@ -27,6 +28,7 @@ final class Transitions {
   private ReplicaRole role;
   private long attempts;
   private String logged = "";
+  private Optional<String> lastLeader = Optional.empty();
 
   Transitions(Replica replica) {
     this.replica = replica;
@@ -70,7 +72,8 @@ final class Transitions {
 
   /** Turns the leader into a follower of the same term, and logs why. */
   void stepDown(String reason) {
-    replica.context().getLog().info("{}: leadership of term {} ends", reason, replica.term());
+    Routine.NEW_LEADER.log(
+        replica.context(), "{}: leadership of term {} ends", reason, replica.term());
     follower(Optional.empty());
   }
 
@@ -157,6 +160,12 @@ final class Transitions {
             view.leaderId().orElse("unknown"));
     if (now.equals(logged)) return;
     logged = now;
-    replica.context().getLog().info("{}: {}", replica.settings().group(), now);
+    boolean isNewLeader =
+        view.leaderId().isPresent()
+            && lastLeader.isPresent()
+            && !lastLeader.equals(view.leaderId());
+    if (view.leaderId().isPresent()) lastLeader = view.leaderId();
+    (isNewLeader ? Routine.NEW_LEADER : Routine.STEP)
+        .log(replica.context(), "{}: {}", replica.settings().group(), now);
   }
 }

@@ -1,5 +1,6 @@
 package folkmoot.node.transport;
 
+import folkmoot.node.logging.Routine;
 import folkmoot.protocol.Format;
 import folkmoot.protocol.Release;
 import folkmoot.protocol.faults.FaultMessage;
@@ -336,9 +337,8 @@ final class PeerConnection {
         return Behaviors.same();
       }
       case NEW -> {
-        context
-            .getLog()
-            .info("{} speaks at {}, incarnation {}", frame.from(), peer, frame.incarnation());
+        Routine.STEP.log(
+            context, "{} speaks at {}, incarnation {}", frame.from(), peer, frame.incarnation());
         reassembly.reset();
         flow.reset();
         peerLevel = Release.FIRST_LEVEL;

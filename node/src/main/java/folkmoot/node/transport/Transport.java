@@ -1,5 +1,6 @@
 package folkmoot.node.transport;
 
+import folkmoot.node.logging.Routine;
 import folkmoot.node.time.PreciseTimer;
 import folkmoot.protocol.Invariants;
 import folkmoot.protocol.faults.Impairment;
@@ -283,7 +284,7 @@ public final class Transport {
           .removeIf(
               other ->
                   other.getValue().equals(bind.address()) && !other.getKey().equals(bind.nodeId()));
-      context.getLog().info("node {} is at {}", bind.nodeId(), bind.address());
+      Routine.STEP.log(context, "node {} is at {}", bind.nodeId(), bind.address());
     }
     return Behaviors.same();
   }

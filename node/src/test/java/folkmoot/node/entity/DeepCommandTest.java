@@ -49,6 +49,11 @@ class DeepCommandTest {
             Set.of(),
             Optional.empty(),
             new EntityCode.Options(
-                EntityRules.STANDARD, Optional.empty(), false, false, false, StepList.NONE)));
+                EntityRules.STANDARD,
+                Optional.empty(),
+                false,
+                EntityCode.ClientCode.SAME,
+                false,
+                StepList.NONE)));
   }
 }

@@ -104,7 +104,12 @@ class LongFailuresTest {
             Set.of(),
             Optional.empty(),
             new EntityCode.Options(
-                EntityRules.STANDARD, Optional.empty(), false, false, false, StepList.NONE));
+                EntityRules.STANDARD,
+                Optional.empty(),
+                false,
+                EntityCode.ClientCode.SAME,
+                false,
+                StepList.NONE));
     EntityCode<Go, Long, Long> code = new EntityCode<>(throwing(huge(part)));
     assertShort(EntityCode.class, () -> code.run(invocation).error());
   }

@@ -38,6 +38,7 @@ class MailboxTest {
                 Optional.empty(),
                 0,
                 0,
+                Optional.empty(),
                 Optional.empty())));
 
     assertThat(mailbox.waitingLike(command(ofRun)).isPresent()).isEqualTo(serves);

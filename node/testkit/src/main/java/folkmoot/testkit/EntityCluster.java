@@ -2,8 +2,9 @@ package folkmoot.testkit;
 
 import folkmoot.client.Change;
 import folkmoot.client.Clients;
+import folkmoot.client.Range;
 import folkmoot.client.Versioned;
-import folkmoot.client.transport.Response;
+import folkmoot.client.VersionedPage;
 import folkmoot.entity.ActivityWorker;
 import folkmoot.entity.EntityEvent;
 import folkmoot.entity.EntityRef;
@@ -17,7 +18,9 @@ import folkmoot.protocol.entity.Repairs;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -180,7 +183,8 @@ public final class EntityCluster implements AutoCloseable {
   /** Lists the entities of a type whose ids have a prefix. The key of each is its id. */
   public <S> CompletableFuture<List<Versioned<S>>> entities(
       EntityType<?, S, ?> type, String idPrefix) {
-    return query(type, then -> cluster.list(type.name(), idPrefix, then));
+    return query(type, Map.of("prefix", idPrefix), OptionalInt.empty())
+        .thenApply(VersionedPage::items);
   }
 
   /**
@@ -190,10 +194,40 @@ public final class EntityCluster implements AutoCloseable {
    */
   public <S> CompletableFuture<List<Versioned<S>>> find(
       EntityType<?, S, ?> type, String index, String value) {
+    requireIndex(type, index);
+    return query(type, Map.of("index", index, "value", value), OptionalInt.empty())
+        .thenApply(VersionedPage::items);
+  }
+
+  /**
+   * Reads one page of a sorted index, as {@link folkmoot.client.KeyspaceClient#findPage} does.
+   *
+   * @throws IllegalArgumentException if the type has no such index
+   */
+  public <S> CompletableFuture<VersionedPage<S>> findPage(
+      EntityType<?, S, ?> type, String index, Range range, int limit, String cursor) {
+    requireIndex(type, index);
+    Map<String, String> parameters = parameters(range, cursor);
+    parameters.put("index", index);
+    return query(type, parameters, OptionalInt.of(limit));
+  }
+
+  /** Reads one page of the entities whose ids are within a range. The first has the cursor null. */
+  public <S> CompletableFuture<VersionedPage<S>> entitiesPage(
+      EntityType<?, S, ?> type, Range range, int limit, String cursor) {
+    return query(type, parameters(range, cursor), OptionalInt.of(limit));
+  }
+
+  private static Map<String, String> parameters(Range range, String cursor) {
+    Map<String, String> parameters = new TreeMap<>(Clients.parameters(range));
+    if (cursor != null && !cursor.isEmpty()) parameters.put("cursor", cursor);
+    return parameters;
+  }
+
+  private static void requireIndex(EntityType<?, ?, ?> type, String index) {
     if (!type.indexes().containsKey(index))
       throw new IllegalArgumentException(
           type + " has no index " + index + ", only " + type.indexes().keySet());
-    return query(type, then -> cluster.find(type.name(), index, value, then));
   }
 
   /**
@@ -221,10 +255,13 @@ public final class EntityCluster implements AutoCloseable {
     runUntil(isOpen, "no node has begun the watch");
   }
 
-  private static <S> CompletableFuture<List<Versioned<S>>> query(
-      EntityType<?, S, ?> type, Consumer<Consumer<Response>> start) {
-    CompletableFuture<List<Versioned<S>>> found = new CompletableFuture<>();
-    start.accept(
+  private <S> CompletableFuture<VersionedPage<S>> query(
+      EntityType<?, S, ?> type, Map<String, String> parameters, OptionalInt limit) {
+    CompletableFuture<VersionedPage<S>> found = new CompletableFuture<>();
+    cluster.list(
+        type.name(),
+        parameters,
+        limit,
         answer -> SimulatedEntity.complete(found, answer, () -> Clients.entities(type, answer)));
     return found;
   }

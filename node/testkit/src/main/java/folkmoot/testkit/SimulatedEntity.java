@@ -7,7 +7,9 @@ import folkmoot.client.transport.Response;
 import folkmoot.entity.EntityEvent;
 import folkmoot.entity.EntityRef;
 import folkmoot.entity.EntityType;
+import folkmoot.entity.json.SealedTypes;
 import folkmoot.node.simulation.ScriptedEntities;
+import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.entity.EntityId;
 import folkmoot.protocol.entity.EntityLimits;
@@ -53,7 +55,13 @@ record SimulatedEntity<C, S, R>(ScriptedEntities cluster, EntityType<C, S, R> ty
           answer -> complete(reply, answer, () -> Clients.reply(type, answer));
       if (body.length <= EntityLimits.MESSAGE_BYTES)
         cluster.ask(
-            id, command.getClass().getSimpleName(), body, idempotencyKey, rememberMillis, onAnswer);
+            id,
+            SealedTypes.nameOf(command),
+            body,
+            idempotencyKey,
+            rememberMillis,
+            Optional.of(new Operation.Ask.Caller(type.version(), type.compatibleWith())),
+            onAnswer);
       else
         onAnswer.accept(
             new Response(
@@ -118,6 +126,7 @@ record SimulatedEntity<C, S, R>(ScriptedEntities cluster, EntityType<C, S, R> ty
         change,
         Optional.empty(),
         EntityLimits.LEAST_REMEMBER_MILLIS,
+        Optional.empty(),
         answer -> complete(done, answer, () -> null));
     return done;
   }

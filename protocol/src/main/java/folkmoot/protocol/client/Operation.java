@@ -407,6 +407,7 @@ public sealed interface Operation {
    * @param rememberMillis how long its receipt lives
    * @param firstSentMillis when the first attempt was made, at the earliest
    * @param traces the contexts of the commands, by their positions in a bundle, or else by 0
+   * @param caller the code of the client, if that has named it
    */
   record Ask(
       String type,
@@ -416,8 +417,12 @@ public sealed interface Operation {
       IdempotencyKey key,
       long rememberMillis,
       long firstSentMillis,
-      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<SortedMap<Integer, String>> traces)
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<SortedMap<Integer, String>> traces,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Caller> caller)
       implements Operation {
+    /** Names the version of the type that a client has, and the lowest one that is compatible. */
+    public record Caller(int version, int compatibleWith) {}
+
     public Ask(
         String type,
         String id,
@@ -426,7 +431,16 @@ public sealed interface Operation {
         IdempotencyKey key,
         long rememberMillis,
         long firstSentMillis) {
-      this(type, id, command, body, key, rememberMillis, firstSentMillis, Optional.empty());
+      this(
+          type,
+          id,
+          command,
+          body,
+          key,
+          rememberMillis,
+          firstSentMillis,
+          Optional.empty(),
+          Optional.empty());
     }
 
     /** Gives the command at this position the context of a trace. */
@@ -435,7 +449,11 @@ public sealed interface Operation {
       SortedMap<Integer, String> all = new TreeMap<>(traces.orElseGet(TreeMap::new));
       all.put(position, context.get());
       return new Ask(
-          type, id, command, body, key, rememberMillis, firstSentMillis, Optional.of(all));
+          type, id, command, body, key, rememberMillis, firstSentMillis, Optional.of(all), caller);
+    }
+
+    public Ask from(Optional<Caller> client) {
+      return new Ask(type, id, command, body, key, rememberMillis, firstSentMillis, traces, client);
     }
   }
 

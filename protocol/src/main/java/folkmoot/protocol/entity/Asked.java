@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param rememberMillis how long its receipt lives
  * @param lastRunMillis after this time an earlier receipt may be gone, so it must not run
  * @param stamp of its call; see {@link Stamps}
+ * @param caller the code of its client, if that has named it
  */
 public record Asked(
     Message message,
@@ -23,7 +24,8 @@ public record Asked(
     Optional<Digest> sorted,
     long rememberMillis,
     long lastRunMillis,
-    Optional<Long> stamp)
+    Optional<Long> stamp,
+    Optional<Operation.Ask.Caller> caller)
     implements Input {
   /** The digest of a command without an idempotency key, and of a stored one. */
   public static final Digest NO_REQUEST = new Digest(0, 0);
@@ -46,7 +48,8 @@ public record Asked(
         Optional.empty(),
         ask.rememberMillis(),
         ask.firstSentMillis() + ask.rememberMillis() / 2,
-        ask.key().stamp());
+        ask.key().stamp(),
+        ask.caller());
   }
 
   /** Returns its message with a nonce that follows from its idempotency key. */
@@ -57,6 +60,6 @@ public record Asked(
   }
 
   public Asked withSorted(Optional<Digest> digest) {
-    return new Asked(message, key, request, digest, rememberMillis, lastRunMillis, stamp);
+    return new Asked(message, key, request, digest, rememberMillis, lastRunMillis, stamp, caller);
   }
 }

@@ -45,7 +45,8 @@ public record AskedBundle(Asked whole, List<Entry> commands) {
               Optional.empty(),
               whole.rememberMillis(),
               whole.lastRunMillis(),
-              whole.stamp());
+              whole.stamp(),
+              whole.caller());
       commands.add(new Entry(each.position(), input));
     }
     return new AskedBundle(whole, commands);

@@ -58,7 +58,8 @@ public final class CommandBundle {
         key,
         EntityLimits.LEAST_REMEMBER_MILLIS,
         firstSentMillis,
-        traces.isEmpty() ? Optional.empty() : Optional.of(traces));
+        traces.isEmpty() ? Optional.empty() : Optional.of(traces),
+        Optional.empty());
   }
 
   public static boolean isBundle(Operation operation) {

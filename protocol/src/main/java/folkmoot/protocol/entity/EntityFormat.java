@@ -72,6 +72,9 @@ public final class EntityFormat {
   public static int levelOf(String key, byte[] value) {
     Object content = EntityKeys.check(key, value);
     if (content instanceof StepList) return Format.RECORDED_MIGRATIONS.level();
+    if (content instanceof StoredEvent event && event.code().admitsOlder())
+      return Format.COMPATIBLE_EVENTS.level();
+    if (hasSortedIndex(key, content)) return Format.SORTED_INDEXES.level();
     if (hasLife(content)) return Format.ENTITY_LIVES.level();
     if (hasControls(key, content)) return Format.ENTITY_CONTROLS.level();
     if ((content instanceof Call traced && traced.trace().isPresent())
@@ -84,6 +87,12 @@ public final class EntityFormat {
                 && stored.timers().keySet().stream().anyMatch(EntityKeys::isDeadline));
     if (isOfActivities) return Format.ACTIVITIES.level();
     return isNeeded(key, content) ? Format.ASK_AND_INDEX.level() : 0;
+  }
+
+  private static boolean hasSortedIndex(String key, Object content) {
+    if (content instanceof StoredEntity stored)
+      return stored.indexValues().keySet().stream().anyMatch(IndexKeys::isSorted);
+    return IndexKeys.isSortedEntry(key);
   }
 
   private static boolean hasLife(Object content) {

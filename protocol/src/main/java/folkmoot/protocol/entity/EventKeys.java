@@ -1,5 +1,6 @@
 package folkmoot.protocol.entity;
 
+import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.stream.StreamKeys;
 import java.util.Locale;
 import java.util.Optional;
@@ -37,6 +38,11 @@ public final class EventKeys {
   /** Returns the prefix of the positions of the consumers of a type. The rest is a name. */
   public static String consumers(String type) {
     return KeyKind.CONSUMER.prefix + type + "/";
+  }
+
+  /** Returns the scan of the positions of all consumers of a type. */
+  public static ScanRange consumerScan(String type) {
+    return new ScanRange(consumers(type), Optional.empty(), 4 * EntityLimits.CONSUMERS, 1 << 17);
   }
 
   /** Returns the key that is written with each new consumer, and that a deletion compares. */

@@ -87,6 +87,11 @@ public interface IndexRule {
     return OfferedCode.newest(offered).map(list::fits).orElse(true);
   }
 
+  /** Returns the entry after which a page goes on. Further entities may have the same value. */
+  default String resumesAfter(String lastEntry) {
+    return lastEntry;
+  }
+
   /** Replaces the list, unless it has changed. */
   static Transaction replace(String type, long version, IndexList next) {
     List<Comparison> comparisons = new ArrayList<>(STANDARD.requiresList(type, version));

@@ -10,7 +10,7 @@ import java.util.Optional;
  *
  * @param request the digest of the command
  * @param status and {@code json} are those of the HTTP API
- * @param sorted the digest of the command with its maps and sets in order, if it has any
+ * @param sorted the digest of the command in a form that all its retries share, if they may differ
  */
 @SuppressWarnings("ArrayRecordComponent") // Nobody calls equals.
 public record Receipt(Digest request, int status, byte[] json, Optional<Digest> sorted) {

@@ -10,12 +10,14 @@ import java.util.HexFormat;
  * Holds an event of an entity. Its stream adds the number, the position and the time.
  *
  * @param id is made as a nonce is, so a replay after a restore gives it again
+ * @param code that has written it. It admits older code only from {@code Format.COMPATIBLE_EVENTS}
+ *     on
  * @param name the simple name of its record; otherwise {@code set}, {@code deleted} or {@code
  *     erased}
  * @param body JSON in UTF-8; no bytes unless it was emitted
  */
 @SuppressWarnings("ArrayRecordComponent") // Nobody calls equals.
-public record StoredEvent(Kind kind, Digest id, int typeVersion, String name, byte[] body) {
+public record StoredEvent(Kind kind, Digest id, CodeVersion code, String name, byte[] body) {
   /** The position of a constant is stored. */
   public enum Kind {
     EMITTED,
@@ -33,7 +35,7 @@ public record StoredEvent(Kind kind, Digest id, int typeVersion, String name, by
         .code(kind.ordinal())
         .bits(id.high())
         .bits(id.low())
-        .number(typeVersion)
+        .number(code.encode())
         .text(name)
         .block(body)
         .toBytes();
@@ -46,7 +48,7 @@ public record StoredEvent(Kind kind, Digest id, int typeVersion, String name, by
             new StoredEvent(
                 from.oneOf(Kind.values()),
                 new Digest(from.bits(), from.bits()),
-                from.smallNumber(),
+                CodeVersion.read(from),
                 from.text(),
                 from.block()));
   }

@@ -429,7 +429,7 @@ final class Diagnosis {
     return ofAlert(
         "waiting commands",
         AlertType.ENTITY_WAITING,
-        "See with moot entity types whether a node has the newest version of the type, and start one that has. For calls, moot entity calls shows what they wait for.");
+        "See with moot entity types whether a node has the newest version of the type, and start one that has. End a pin that no node can serve with moot entity unpin. For calls, moot entity calls shows what they wait for.");
   }
 
   RunbookStep failedIndexes() {
@@ -450,7 +450,7 @@ final class Diagnosis {
     return ofAlert(
         "consumers of events",
         AlertType.ENTITY_FEED_LAG,
-        "See the lags with moot entity consumers. Start or repair the consumer, or delete it if nobody needs it.");
+        "See the lags with moot entity consumers. Start or repair the consumer, or delete it if nobody needs it. Its log names an event that keeps failing, which --skip passes over.");
   }
 
   RunbookStep stuckActivities() {

@@ -111,7 +111,7 @@ final class Measurements {
           ofEntities(
               NodeReport.Entities::waitingTypes,
               "No message, timer or unsent call of an entity has waited for long.",
-              "Messages, timers or unsent calls have waited for more than 15 s for these types of entities: ");
+              "Commands cannot run, or messages, timers or unsent calls have waited for more than 15 s, for these types of entities: ");
       case ENTITY_INDEX_FAILED ->
           ofEntities(
               NodeReport.Entities::unindexed,
@@ -125,8 +125,8 @@ final class Measurements {
       case ENTITY_FEED_LAG ->
           ofEntities(
               entities -> entities.laggingConsumers().map(Measurements::texts),
-              "No consumer keeps old events from being deleted.",
-              "These consumers keep old events from being deleted: ");
+              "No consumer of events is stalled, or keeps old events from being deleted.",
+              "These consumers of events are behind: ");
       case ACTIVITY_STUCK ->
           ofEntities(
               NodeReport.Entities::stuckActivities,

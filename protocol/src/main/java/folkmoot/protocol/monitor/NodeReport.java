@@ -140,7 +140,7 @@ public record NodeReport(
    * @param findings the keyspaces of {@code waitingTypes} and {@code unindexed}; empty below level
    *     19
    * @param paused the keyspaces whose timers, messages and calls an operator has stopped
-   * @param laggingConsumers those that keep old events from being deleted
+   * @param laggingConsumers those that do not advance, or keep old events from being deleted
    */
   public record Entities(
       int parked,

@@ -80,6 +80,7 @@ public record Bundle(String keyspace, Kind kind, List<Item> items) {
    * @param stamp is the same for all attempts, too; 0 for none
    * @param done the positions of the calls that need no answer any more
    * @param traces the entries of {@link CallTraces}
+   * @param typeVersions the header of {@link TypeVersions}; empty for none
    */
   public record Attempt(
       Bundle bundle,
@@ -88,10 +89,11 @@ public record Bundle(String keyspace, Kind kind, List<Item> items) {
       long stamp,
       long timeoutMillis,
       BitSet done,
-      Map<Integer, String> traces) {
+      Map<Integer, String> traces,
+      String typeVersions) {
     public Attempt(
         Bundle bundle, String key, long ageMillis, long stamp, long timeoutMillis, BitSet done) {
-      this(bundle, key, ageMillis, stamp, timeoutMillis, done, Map.of());
+      this(bundle, key, ageMillis, stamp, timeoutMillis, done, Map.of(), "");
     }
   }
 

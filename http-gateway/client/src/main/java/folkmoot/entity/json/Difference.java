@@ -146,6 +146,8 @@ record Difference(String path, String what, String withoutData) {
       if (given instanceof Object[] items && read instanceof Object[] other)
         return collections(Arrays.asList(items), Arrays.asList(other));
       if (Shape.isOfTheJdk(given.getClass())) return leaves(given, read);
+      if (ScalaCollections.isOne(given) && ScalaCollections.isOne(read))
+        return ofScala(given, read);
       if (given.getClass() != read.getClass()) return ofClasses(given, read);
       if (visited == null) visited = Collections.newSetFromMap(new IdentityHashMap<>());
       return visited.add(given) ? objects(given, read) : null;
@@ -238,6 +240,13 @@ record Difference(String path, String what, String withoutData) {
         index++;
       }
       return null;
+    }
+
+    /** Its class is a detail, such as that of a short map, unless it keeps the elements sorted. */
+    private Difference ofScala(Object given, Object read) {
+      if (ScalaCollections.kind(given) != ScalaCollections.kind(read))
+        return ofClasses(given, read);
+      return collections(ScalaCollections.elements(given), ScalaCollections.elements(read));
     }
 
     private Difference maps(Map<?, ?> given, Map<?, ?> read) {

@@ -69,11 +69,12 @@ public final class EntityJson {
   static JsonMapper.Builder faithful() {
     SimpleModule keys = new SimpleModule();
     keys.setKeyDeserializers(new RecordKeys());
-    return JsonMapper.builder()
+    return new JsonMapper.Builder(new WholeTextMapper())
         .addModules(
             new Jdk8Module(),
             new JavaTimeModule(),
             new ExactNumbers(),
+            new Singletons(),
             keys,
             new SimpleModule().setDeserializerModifier(new PlausibleTimes()),
             new SimpleModule().setDeserializerModifier(new NoGuesses(false)),

@@ -119,7 +119,7 @@ public final class NewerJson<T> {
     return byName;
   }
 
-  private static boolean isAbsent(JsonNode node) {
+  static boolean isAbsent(JsonNode node) {
     if (node.isNumber()) return node.decimalValue().signum() == 0;
     return node.isMissingNode() || node.isNull() || (node.isBoolean() && !node.booleanValue());
   }

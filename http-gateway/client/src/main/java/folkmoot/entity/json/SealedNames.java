@@ -105,7 +105,7 @@ final class SealedNames extends SimpleModule {
 
     @Override
     public String idFromValueAndType(Object value, Class<?> type) {
-      return value == null ? type.getSimpleName() : idFromValue(value);
+      return value == null ? SealedTypes.simpleName(type) : idFromValue(value);
     }
 
     @Override

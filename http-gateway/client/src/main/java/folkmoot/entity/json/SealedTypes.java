@@ -1,15 +1,21 @@
 package folkmoot.entity.json;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import java.lang.reflect.Modifier;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Names the members of sealed types, which their JSON does not tell apart. */
+/**
+ * Names the members of sealed types, which their JSON does not tell apart. A type with {@link
+ * JsonSubTypes} counts as sealed, since the JVM does not see the members of a sealed trait of
+ * Scala.
+ */
 public final class SealedTypes {
   private static final ClassValue<List<Class<?>>> MEMBERS =
       new ClassValue<>() {
@@ -23,15 +29,46 @@ public final class SealedTypes {
 
   private SealedTypes() {}
 
-  /** An enum whose constants have bodies is sealed, too. */
   private static boolean isFamily(Class<?> type) {
-    return type.isSealed() && !type.isEnum() && !Shape.isOfTheJdk(type);
+    return !subclasses(type).isEmpty();
+  }
+
+  /** Returns the direct members of a sealed type, or else none. */
+  public static List<Class<?>> subclasses(Class<?> type) {
+    // An enum whose constants have bodies is sealed, too.
+    if (type.isEnum() || Shape.isOfTheJdk(type)) return List.of();
+    if (type.isSealed()) return List.of(type.getPermittedSubclasses());
+    JsonSubTypes listed = type.getDeclaredAnnotation(JsonSubTypes.class);
+    return listed == null || !Modifier.isAbstract(type.getModifiers())
+        ? List.of()
+        : Stream.of(listed.value())
+            .<Class<?>>map(JsonSubTypes.Type::value)
+            .filter(member -> member != type && type.isAssignableFrom(member))
+            .toList();
+  }
+
+  /** Tells whether a class can be that of a command or an event, which is stored under its name. */
+  public static boolean isNamed(Class<?> type) {
+    return (type.isEnum() || !Modifier.isAbstract(type.getModifiers()))
+        && !Shape.isOfTheJdk(type)
+        && !type.isAnonymousClass()
+        && !type.isHidden()
+        && !type.isArray();
+  }
+
+  /** Tells whether a class is a record, or what Kotlin and Scala have in its place. */
+  public static boolean isLikeRecord(Class<?> type) {
+    return type.isRecord()
+        || Stream.of(type.getAnnotations())
+            .anyMatch(mark -> mark.annotationType().getName().equals("kotlin.Metadata"))
+        || Stream.of(type.getInterfaces())
+            .anyMatch(trait -> trait.getName().equals("scala.Product"));
   }
 
   private static boolean readsItself(Class<?> root) {
     BeanDescription bean = Shape.of(root).description();
     boolean isScalar =
-        Stream.of(root.getPermittedSubclasses())
+        subclasses(root).stream()
             .allMatch(member -> Shape.of(member).description().findJsonValueAccessor() != null);
     return bean.getClassAnnotations().has(JsonTypeInfo.class)
         || bean.getClassAnnotations().has(JsonDeserialize.class)
@@ -41,10 +78,7 @@ public final class SealedTypes {
 
   private static Stream<Class<?>> withMembers(Class<?> type) {
     return Stream.concat(
-        Stream.of(type),
-        isFamily(type)
-            ? Stream.of(type.getPermittedSubclasses()).flatMap(SealedTypes::withMembers)
-            : Stream.empty());
+        Stream.of(type), subclasses(type).stream().flatMap(SealedTypes::withMembers));
   }
 
   /** Returns none for a type that is not sealed, or that tells Jackson how to read it. */
@@ -52,9 +86,21 @@ public final class SealedTypes {
     return MEMBERS.get(root);
   }
 
-  static String nameOf(Object value) {
-    return (value instanceof Enum<?> constant ? constant.getDeclaringClass() : value.getClass())
-        .getSimpleName();
+  public static Class<?> classOf(Object value) {
+    return value instanceof Enum<?> constant ? constant.getDeclaringClass() : value.getClass();
+  }
+
+  /** Returns the name under which a value is stored. */
+  public static String nameOf(Object value) {
+    return simpleName(classOf(value));
+  }
+
+  /** The class of an object of Scala has a dollar sign behind the name in its source. */
+  public static String simpleName(Class<?> type) {
+    String name = type.getSimpleName();
+    return name.endsWith("$") && Singletons.constantOf(type).isPresent()
+        ? name.substring(0, name.length() - 1)
+        : name;
   }
 
   /** Returns the simple name of the class of a reply, if a reader needs it. */
@@ -69,7 +115,7 @@ public final class SealedTypes {
     if (name.isEmpty() || members.isEmpty()) return Optional.of(root);
     List<Class<?>> found =
         members.stream()
-            .filter(it -> it.getSimpleName().equals(name) || it.equals(aliases.get(name)))
+            .filter(it -> simpleName(it).equals(name) || it.equals(aliases.get(name)))
             .toList();
     return found.size() == 1 ? Optional.of(found.get(0).asSubclass(root)) : Optional.empty();
   }

@@ -50,6 +50,7 @@ public final class SortedJson {
       };
 
   private boolean isUnordered;
+  private boolean dropsDefaults;
 
   private SortedJson() {}
 
@@ -64,6 +65,28 @@ public final class SortedJson {
     } catch (IOException | IllegalArgumentException invalid) {
       return Optional.empty();
     }
+  }
+
+  /**
+   * Sorts a command, and leaves out what a version without a field would not have sent: null, and 0
+   * or false unless the field could be null instead. It returns nothing if the command is no JSON.
+   */
+  public static Optional<String> withoutDefaults(Class<?> command, byte[] json) {
+    try {
+      SortedJson sorting = new SortedJson();
+      sorting.dropsDefaults = true;
+      return Optional.of(
+          sorting.text(
+              EntityJson.MAPPER.readValue(json, JsonNode.class),
+              EntityJson.MAPPER.constructType(command)));
+    } catch (IOException | IllegalArgumentException invalid) {
+      return Optional.empty();
+    }
+  }
+
+  private static boolean isDefault(JsonNode value, JavaType declared) {
+    return value.isNull()
+        || ((declared == null || declared.isPrimitive()) && NewerJson.isAbsent(value));
   }
 
   /** Sorts any value, also the fields of its records. Stored nonces depend on the result. */
@@ -199,6 +222,9 @@ public final class SortedJson {
     into.append('{');
     String separator = "";
     for (Map.Entry<String, String> name : names.entrySet()) {
+      if (dropsDefaults
+          && !isMap
+          && isDefault(node.get(name.getValue()), fields.get(name.getValue()))) continue;
       into.append(separator).append(name.getKey());
       write(node.get(name.getValue()), fields.getOrDefault(name.getValue(), content), into);
       separator = ",";

@@ -10,7 +10,9 @@ import folkmoot.gateway.routes.common.Idempotency;
 import folkmoot.gateway.routes.common.Parameters;
 import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.Route;
+import folkmoot.gateway.routes.entities.EntityRoute;
 import folkmoot.protocol.client.IdempotencyKey;
+import folkmoot.protocol.client.Operation;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.HexFormat;
@@ -25,6 +27,7 @@ import java.util.regex.Pattern;
  * @param key empty for reads
  * @param ageMillis since the first attempt, as the client says
  * @param traces the entries of {@link CallTraces}, not yet checked
+ * @param callers the code of the client, by the types of entities
  */
 record BundleRequest(
     List<Bundle.Item> items,
@@ -32,7 +35,8 @@ record BundleRequest(
     Duration timeout,
     Optional<IdempotencyKey> key,
     long ageMillis,
-    Map<Integer, String> traces) {
+    Map<Integer, String> traces,
+    Map<String, Operation.Ask.Caller> callers) {
   private static final List<String> PARAMETERS = List.of("timeout", "done");
   private static final Pattern DONE = Pattern.compile("([0-9a-fA-F]{2}){1,32}");
 
@@ -60,7 +64,8 @@ record BundleRequest(
                     millis,
                     Optional.of(attempt.stamp()).filter(stamp -> stamp > 0))),
         attempt.ageMillis(),
-        attempt.traces());
+        attempt.traces(),
+        EntityRoute.callers(attempt.typeVersions()));
   }
 
   static BundleRequest of(RequestInfo request, Body body, GatewaySettings.Waits waits)
@@ -93,7 +98,8 @@ record BundleRequest(
                     timeout.toMillis(),
                     Idempotency.stamp(request))),
         ageMillis,
-        request.headers().apply("x-call-traces").map(CallTraces::read).orElse(Map.of()));
+        request.headers().apply("x-call-traces").map(CallTraces::read).orElse(Map.of()),
+        EntityRoute.callers(EntityRoute.typeVersions(request)));
   }
 
   private static BitSet done(String text, int calls) throws BadRequest {

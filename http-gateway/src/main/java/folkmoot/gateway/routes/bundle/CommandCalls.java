@@ -40,7 +40,8 @@ final class CommandCalls implements BundleCalls {
     this.limits = limits;
     this.keyspace = keyspace;
     this.bundle = bundle;
-    this.split = new CommandSplit(new Origins(keyspace, SplitRules.STANDARD.ancestors()));
+    this.split =
+        new CommandSplit(new Origins(keyspace, SplitRules.STANDARD.ancestors()), bundle.callers());
     this.wallMillis = wallMillis;
     this.spans = spans;
   }

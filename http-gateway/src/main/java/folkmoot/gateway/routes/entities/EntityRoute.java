@@ -1,5 +1,6 @@
 package folkmoot.gateway.routes.entities;
 
+import folkmoot.client.transport.TypeVersions;
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.GatewaySettings;
 import folkmoot.gateway.client.EntityQuery;
@@ -48,6 +49,7 @@ import folkmoot.protocol.watch.ChangeEvent;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -143,7 +145,7 @@ public final class EntityRoute {
   /** Follows the states of one type. A record without a state is told as a deletion. */
   public CompletionStage<HttpResponse> watch(RequestInfo request) throws BadRequest {
     String type = type(request.target().parameters().get("entityType"));
-    EntityListRoute.idPrefix(request.target().parameters().getOrDefault("prefix", ""));
+    EntityListing.idPrefix(request.target().parameters().getOrDefault("prefix", ""));
     String group = request.keyspace().orElseThrow().groups().get(0).id();
     RequestOptions options =
         shared
@@ -288,7 +290,8 @@ public final class EntityRoute {
                 given.orElseGet(EntityRoute::newKey),
                 given.isPresent() ? remember : EntityLimits.LEAST_REMEMBER_MILLIS,
                 shared.wallMillis() - Idempotency.attemptAge(request).orElse(0L))
-            .traced(0, request.traceContext());
+            .traced(0, request.traceContext())
+            .from(Optional.ofNullable(callers(typeVersions(request)).get(entity.type())));
     return shared
         .submitter()
         .submit(
@@ -307,6 +310,28 @@ public final class EntityRoute {
                             told.json(),
                             shared.answers().headersOfSuccess(request, answer).orElseThrow())
                     : failure(request, command, answer));
+  }
+
+  /** Reads the header in which a client names its versions of types. */
+  public static Map<String, Operation.Ask.Caller> callers(String header) throws BadRequest {
+    Map<String, Operation.Ask.Caller> callers = new HashMap<>();
+    try {
+      TypeVersions.read(header)
+          .forEach(
+              (type, version) ->
+                  callers.put(
+                      type, new Operation.Ask.Caller(version.number(), version.compatibleWith())));
+    } catch (IllegalArgumentException malformed) {
+      throw BadRequest.bad(
+          TypeVersions.HEADER
+              + " must list types with their versions, and perhaps the lowest compatible ones, as in seat=3:2,show=1",
+          "invalid_header");
+    }
+    return callers;
+  }
+
+  public static String typeVersions(RequestInfo request) {
+    return request.headers().apply("x-type-versions").orElse("");
   }
 
   static IdempotencyKey newKey() {

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
@@ -31,8 +32,7 @@ record FeedRoute(ControlRequest request, EntityFeed feed) {
     long after = request.query().number("after", 0, ServiceQuery.MAX_NUMBER, 0);
     int limit = limit();
     return request.run(
-        () ->
-            feed.events(id, after, limit, page -> request.succeedWith(() -> StateAnswer.of(page))));
+        () -> feed.events(id, after, limit, page -> request.succeedWith(() -> written(page))));
   }
 
   CompletionStage<HttpResponse> consumers() throws BadRequest {
@@ -60,14 +60,24 @@ record FeedRoute(ControlRequest request, EntityFeed feed) {
   private void answer(EntityFeed.Page page, EntityFeed.Token token) {
     request.succeedWith(
         () ->
-            StateAnswer.of(page)
+            written(page)
                 .field("token", token.text())
                 .field("advances", token.advances())
                 .field("partitions", request.keyspace.groups().size()));
   }
 
+  private CompletionStage<HttpResponse> reset(String name, Body body) throws BadRequest {
+    request.query().allow("reset");
+    request.fields(body, "invalid_parameter");
+    String to = request.query().text("reset").orElseThrow();
+    if (!to.equals("oldest") && !to.equals("now"))
+      throw BadRequest.bad("The parameter reset must be oldest or now", "invalid_parameter");
+    return request.run(() -> feed.reset(name, to.equals("now"), request::succeed));
+  }
+
   private CompletionStage<HttpResponse> put(String name, Body body) throws BadRequest {
-    request.query().allow("token");
+    request.query().allow("token", "reset");
+    if (request.query().text("reset").isPresent()) return reset(name, body);
     JsonFields fields = request.fields(body, "invalid_token", "token");
     Optional<String> inQuery = request.query().text("token");
     if (!fields.has("token") && inQuery.isEmpty())
@@ -83,6 +93,18 @@ record FeedRoute(ControlRequest request, EntityFeed feed) {
         new BadRequest(
             412, "The feed or the consumer has changed: read again", "precondition_failed");
     return request.run(() -> feed.advance(token, request.succeedOr(stale)));
+  }
+
+  private JsonWriter written(EntityFeed.Page page) {
+    return StateAnswer.of(
+        page,
+        request
+            .shared()
+            .behind()
+            .entityTypes()
+            .get()
+            .getOrDefault(feed.type(), new TreeMap<>())
+            .values());
   }
 
   private int limit() throws BadRequest {

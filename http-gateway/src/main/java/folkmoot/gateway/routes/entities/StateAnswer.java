@@ -9,6 +9,7 @@ import folkmoot.protocol.entity.StepList;
 import folkmoot.protocol.entity.StoredEntity;
 import folkmoot.protocol.entity.StoredEvent;
 import java.nio.charset.StandardCharsets;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -69,15 +70,17 @@ public final class StateAnswer {
         .objects(
             "entities",
             page.entities().stream().map(entity -> of(type, entity, history, () -> code)).toList())
-        .field("cursor", page.lastId().map(Cursors::written).orElse(null));
+        .field("cursor", page.last().map(Cursors::written).orElse(null));
   }
 
-  public static JsonWriter of(EntityFeed.Page page) {
-    List<JsonWriter> events = page.events().stream().map(StateAnswer::of).toList();
+  /** Returns a page of events. {@code offered} is the code of their type at the nodes. */
+  public static JsonWriter of(EntityFeed.Page page, Collection<OfferedCode> offered) {
+    List<JsonWriter> events = page.events().stream().map(event -> of(event, offered)).toList();
     return new JsonWriter(1024).objects("events", events).field("more", page.more());
   }
 
-  public static JsonWriter of(EntityFeed.Event event) {
+  private static JsonWriter of(EntityFeed.Event event, Collection<OfferedCode> offered) {
+    int version = event.content().code().number();
     StoredEvent content = event.content();
     JsonWriter json =
         new JsonWriter(content.body().length + 200)
@@ -86,8 +89,17 @@ public final class StateAnswer {
             .field("id", content.idText())
             .field("at", event.entry().atMillis())
             .field("name", content.name())
-            .field("typeVersion", content.typeVersion())
+            .field("typeVersion", version)
             .field("kind", content.kind().name().toLowerCase(Locale.ROOT));
+    if (version > 1) {
+      // Events from before format 20 do not say it themselves.
+      int oldest = content.code().compatibleWith();
+      for (OfferedCode code : offered)
+        if (code.serves(version)) oldest = Math.min(oldest, code.code().compatibleWith());
+      if (oldest < version) json.field("compatibleWith", oldest);
+      OfferedCode.migratedVersion(offered, version)
+          .ifPresent(migrated -> json.field("migratedVersion", migrated.intValue()));
+    }
     return content.kind() == StoredEvent.Kind.EMITTED ? json.raw("body", content.body()) : json;
   }
 

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BinaryOperator;
+import java.util.function.Function;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.ReadOptions;
@@ -386,9 +387,13 @@ final class RocksStateStore extends RecordStateStore {
   @Override
   protected RecordCursor from(byte[] key) {
     RocksIterator records = newIterator(scanning);
-    RocksCursor stored = new RocksCursor(calls, records, empty.skip(key), false, this::readFailure);
-    if (hasManyTombstones()) rememberGap(key, records, AFTER_ALL);
-    return buffer.over(stored, key);
+    return buffer.over(
+        overGaps(
+            key,
+            AFTER_ALL,
+            false,
+            first -> new RocksCursor(calls, records, first, false, this::readFailure)),
+        key);
   }
 
   /**
@@ -401,15 +406,22 @@ final class RocksStateStore extends RecordStateStore {
     Slice bound = new Slice(upper);
     ReadOptions bounded = new ReadOptions(scanning).setIterateUpperBound(bound);
     RocksIterator records = newIterator(bounded);
-    RocksCursor stored =
-        new RocksCursor(calls, records, empty.skip(lower), false, this::readFailure)
-            .closing(bounded, bound);
-    if (hasManyTombstones()) rememberGap(lower, records, upper);
+    RecordCursor stored =
+        overGaps(
+            lower,
+            upper,
+            false,
+            first ->
+                new RocksCursor(calls, records, first, false, this::readFailure)
+                    .closing(bounded, bound));
     return buffer.over(stored, lower);
   }
 
-  private boolean hasManyTombstones() {
-    return own.garbage().tombstones() >= MANY_TOMBSTONES;
+  private RecordCursor overGaps(
+      byte[] lower, byte[] upper, boolean descends, Function<byte[], RecordCursor> open) {
+    return own.garbage().tombstones() >= MANY_TOMBSTONES
+        ? new GapCursor(empty, lower, upper, descends, open, System::nanoTime)
+        : open.apply(descends ? upper : empty.skip(lower));
   }
 
   @Override
@@ -418,21 +430,17 @@ final class RocksStateStore extends RecordStateStore {
     Slice tooHigh = new Slice(upper);
     ReadOptions bounded =
         new ReadOptions(scanning).setIterateLowerBound(least).setIterateUpperBound(tooHigh);
+    RocksIterator records = newIterator(bounded);
     return buffer.over(
-        new RocksCursor(calls, newIterator(bounded), upper, true, this::readFailure)
-            .closing(bounded, least, tooHigh),
+        overGaps(
+            lower,
+            upper,
+            true,
+            first ->
+                new RocksCursor(calls, records, first, true, this::readFailure)
+                    .closing(bounded, least, tooHigh)),
         upper,
         (one, other) -> Arrays.compareUnsigned(other, one));
-  }
-
-  private void rememberGap(byte[] from, RocksIterator sought, byte[] end) {
-    try {
-      sought.status();
-      empty.add(from, sought.isValid() ? sought.key() : end);
-    } catch (RocksDBException failed) {
-      sought.close();
-      throw readFailure("cannot scan", failed);
-    }
   }
 
   @Override

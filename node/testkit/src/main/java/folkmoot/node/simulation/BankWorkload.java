@@ -23,6 +23,7 @@ import folkmoot.protocol.entity.Attachment;
 import folkmoot.protocol.entity.CleanupRule;
 import folkmoot.protocol.entity.EntityId;
 import folkmoot.protocol.entity.EntityKeys;
+import folkmoot.protocol.entity.IndexKeys;
 import folkmoot.protocol.entity.Message;
 import folkmoot.protocol.entity.Parked;
 import folkmoot.protocol.entity.Receipt;
@@ -33,6 +34,7 @@ import folkmoot.protocol.hold.HoldRules;
 import folkmoot.protocol.stream.StreamKeys;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -42,6 +44,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -57,6 +60,7 @@ import java.util.stream.IntStream;
  * <ul>
  *   <li>a node without the code of the entities,
  *   <li>a rolling upgrade that adds or replaces an index, and perhaps a rollback,
+ *   <li>a sorted index, whose ranges are read in small pages, also in the restored bank,
  *   <li>a low {@code entities.max-backlog},
  *   <li>outboxes that reuse their message numbers, as after the restore of an older backup,
  *   <li>cuts, as a backup takes them.
@@ -102,6 +106,7 @@ final class BankWorkload implements Workload {
   private final int firstVersion;
   private final boolean upgrades;
   private final boolean goesBack;
+  private final boolean sorts;
   private final EntityQueries queries;
   private final IndexJudge indexJudge;
   private final boolean lacksCode;
@@ -135,13 +140,14 @@ final class BankWorkload implements Workload {
     upgrades = chance.nextInt(2) == 0;
     goesBack = upgrades && chance.nextInt(3) == 0;
     lacksCode = chance.nextInt(3) == 0;
+    sorts = lastVersion() > 1 && driver.lots.of("sorted index", 0).nextInt(3) > 0;
     SortedMap<String, BiFunction<String, String, CallResult>> participants =
         new TreeMap<>(Map.of(SimulatedBank.PARTICIPANT, (path, body) -> audit()));
     EntityNodes.Parts parts =
         new EntityNodes.Parts(
             isPbft ? "pbft" : "raft",
             setting.growth().get(0),
-            List.of(new EntityCode<>(SimulatedBank.type(firstVersion))),
+            List.of(new EntityCode<>(SimulatedBank.type(firstVersion, sorts))),
             participants,
             chance.nextInt(4) == 0 ? 30 : 100_000,
             // The bank is small, and its walks and shared commits must still meet faults.
@@ -162,13 +168,14 @@ final class BankWorkload implements Workload {
     conditions =
         String.format(
             Locale.ROOT,
-            "%s, partitions=%d, accounts=%d, firstVersion=%d, upgrades=%b, goesBack=%b, lacksCode=%b, maxBacklog=%d",
+            "%s, partitions=%d, accounts=%d, firstVersion=%d, upgrades=%b, goesBack=%b, sorts=%b, lacksCode=%b, maxBacklog=%d",
             parts.strategy(),
             partitions,
             accounts,
             firstVersion,
             upgrades,
             goesBack,
+            sorts,
             lacksCode,
             parts.maxBacklog());
   }
@@ -247,7 +254,7 @@ final class BankWorkload implements Workload {
     if (installed.getOrDefault(machine.voter.nodeId(), firstVersion) == version) return;
     installed.put(machine.voter.nodeId(), version);
     faults.count(version > firstVersion ? "upgrade" : "downgrade");
-    nodes.install(machine, List.of(new EntityCode<>(SimulatedBank.type(version))));
+    nodes.install(machine, List.of(new EntityCode<>(SimulatedBank.type(version, sorts))));
     nodes.cluster.machines().stop(machine);
   }
 
@@ -270,18 +277,23 @@ final class BankWorkload implements Workload {
 
     private void query(Consumer<Boolean> then) {
       if (lastVersion() == 1) {
-        queries.list(
-            SimulatedBank.NAME, "", result -> then.accept(result instanceof EntityQuery.Page));
+        queries.read(
+            SimulatedBank.NAME,
+            Map.of(),
+            result -> then.accept(result instanceof EntityQuery.Page));
+        return;
+      }
+      if (sorts && random.nextBoolean()) {
+        readRange(random, then);
         return;
       }
       int version = isFinishing || random.nextBoolean() ? lastVersion() : 2;
       String value = Integer.toString(random.nextInt(version));
       Consumer<List<EntityQuery.Entity>> judged =
           indexJudge.begin(SimulatedBank.indexOf(version), value);
-      queries.find(
+      queries.read(
           SimulatedBank.NAME,
-          SimulatedBank.indexOf(version),
-          value,
+          Map.of("index", SimulatedBank.indexOf(version), "value", value),
           result -> {
             if (result instanceof EntityQuery.Page page) {
               faults.count("found");
@@ -290,6 +302,26 @@ final class BankWorkload implements Workload {
             then.accept(result instanceof EntityQuery.Page);
           });
     }
+  }
+
+  /** Reads all pages of some range of the sorted index, and tells whether that has succeeded. */
+  private void readRange(Random random, Consumer<Boolean> then) {
+    Map<String, String> range = new TreeMap<>(Map.of("index", SimulatedBank.BY_BALANCE));
+    if (random.nextInt(4) == 0) range.put("prefix", Integer.toString(1 + random.nextInt(3)));
+    if (random.nextInt(3) == 0) range.put("from", Integer.toString(10 + random.nextInt(20)));
+    if (random.nextInt(3) == 0) range.put("to", Integer.toString(3 + random.nextInt(7)));
+    if (random.nextBoolean()) range.put("reverse", "true");
+    Consumer<List<EntityQuery.Entity>> judged = indexJudge.begin(range);
+    queries.read(
+        SimulatedBank.NAME,
+        range,
+        result -> {
+          if (result instanceof EntityQuery.Page page) {
+            faults.count("range_found");
+            judged.accept(page.entities());
+          }
+          then.accept(result instanceof EntityQuery.Page);
+        });
   }
 
   /** Lets an empty outbox use its last numbers again, as the restore of an older backup does. */
@@ -447,7 +479,8 @@ final class BankWorkload implements Workload {
 
   @Override
   public void judge() {
-    Set<String> indexes = SimulatedBank.type(lastVersion()).indexes().keySet();
+    Set<String> indexes = new TreeSet<>(SimulatedBank.type(lastVersion()).indexes().keySet());
+    if (sorts) indexes.add(IndexKeys.sorted(SimulatedBank.BY_BALANCE));
     driver.goUntil(() -> indexJudge.areBuilt(indexes), Duration.ofMillis(500), 120);
     if (log.none()) nodes.drainAndJudge(driver::go);
     if (log.none()) indexJudge.judge(indexes);
@@ -469,8 +502,20 @@ final class BankWorkload implements Workload {
     driver.goUntil(() -> indexJudge.areBuilt(indexes), Duration.ofMillis(500), 120);
     nodes.drain(driver::go);
     if (nodes.judge.restoredTurns > 0) faults.count("restored_turn");
+    if (sorts && log.none()) readRestoredRange();
     if (log.none()) indexJudge.judge(indexes);
     if (log.none()) judgeMoney("restore", paid, 0);
+  }
+
+  private void readRestoredRange() {
+    List<Boolean> outcomes = new ArrayList<>();
+    for (int attempt = 0; attempt < 10 && !outcomes.contains(true) && log.none(); attempt++) {
+      outcomes.clear();
+      readRange(chance, outcomes::add);
+      driver.goUntil(() -> !outcomes.isEmpty(), Duration.ofMillis(100), 600);
+    }
+    log.check(
+        outcomes.contains(true), "liveness: the sorted index of the restored bank cannot be read");
   }
 
   private void judgeMoney(String promise, long certain, long possible) {

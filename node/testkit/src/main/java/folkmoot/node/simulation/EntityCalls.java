@@ -72,16 +72,24 @@ final class EntityCalls {
       byte[] body,
       Optional<String> idempotencyKey,
       Consumer<Result> then) {
-    ask(entity, command, body, idempotencyKey, EntityLimits.USUAL_REMEMBER_MILLIS, then);
+    ask(
+        entity,
+        command,
+        body,
+        idempotencyKey,
+        EntityLimits.USUAL_REMEMBER_MILLIS,
+        Optional.empty(),
+        then);
   }
 
-  /** Does the same, and has a given key remembered for so long. */
+  /** Does the same, names the code of the client, and has a given key remembered for so long. */
   void ask(
       EntityId entity,
       String command,
       byte[] body,
       Optional<String> idempotencyKey,
       long rememberMillis,
+      Optional<Operation.Ask.Caller> caller,
       Consumer<Result> then) {
     IdempotencyKey key =
         new IdempotencyKey(
@@ -97,13 +105,14 @@ final class EntityCalls {
             newCall(Repeat.WITH_KEY, key, entity),
             (firstSentMillis, stamp) ->
                 new Operation.Ask(
-                    entity.type(),
-                    entity.id(),
-                    command,
-                    body,
-                    key.stamped(stamp),
-                    remember,
-                    firstSentMillis),
+                        entity.type(),
+                        entity.id(),
+                        command,
+                        body,
+                        key.stamped(stamp),
+                        remember,
+                        firstSentMillis)
+                    .from(caller),
             result -> {
               tell(
                   command + " of " + entity,

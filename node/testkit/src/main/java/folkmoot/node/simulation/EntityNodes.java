@@ -3,6 +3,7 @@ package folkmoot.node.simulation;
 import folkmoot.client.tracing.Tracing;
 import folkmoot.entity.ActivityWorker;
 import folkmoot.node.Engines;
+import folkmoot.node.NodeActors;
 import folkmoot.node.NodeRules;
 import folkmoot.node.catalog.Keyspaces;
 import folkmoot.node.engine.Engine;
@@ -167,15 +168,21 @@ final class EntityNodes {
   /** Raises the format, while all nodes run. */
   void raiseFormat(Format format) {
     for (int attempt = 0; attempt < 50 && !allKnow(format) && world.findings().none(); attempt++) {
-      cluster
-          .running(cluster.members().get(0))
-          .actors
-          .tellCatalog(
-              new Keyspaces.Asked(
-                  new CatalogRequest.RaiseLevel(
-                      format.level(), Duration.ofSeconds(1), cluster.system().nobody())));
+      tellCatalog(cluster.running(cluster.members().get(0)).actors, format);
       world.time().runUntil(world.time().nowNanos() + 200_000_000L, world.findings()::none);
     }
+  }
+
+  /** Asks for a format that a node does not know to be in use, and does not wait for it. */
+  void askForFormat(NodeActors node, Format format) {
+    if (node.keyspaces.level() < format.level()) tellCatalog(node, format);
+  }
+
+  private void tellCatalog(NodeActors node, Format format) {
+    node.tellCatalog(
+        new Keyspaces.Asked(
+            new CatalogRequest.RaiseLevel(
+                format.level(), Duration.ofSeconds(1), cluster.system().nobody())));
   }
 
   private boolean allKnow(Format format) {

@@ -16,11 +16,14 @@ import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.VersionPin;
 import folkmoot.protocol.client.CatalogReply;
 import folkmoot.protocol.client.CatalogRequest;
+import folkmoot.protocol.entity.OfferedCode;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
@@ -116,7 +119,10 @@ final class EntityOperator {
                             || told instanceof CatalogReply.Unavailable))));
   }
 
-  static List<EntityEvent> events(EntityType<?, ?, ?> type, EntityFeed.Page page) {
-    return Clients.events(type, ScriptedEntities.response(200, StateAnswer.of(page).toBytes()));
+  List<EntityEvent> events(EntityType<?, ?, ?> type, EntityFeed.Page page) {
+    Collection<OfferedCode> offered =
+        nodes.offeredCode().getOrDefault(type.name(), new TreeMap<>()).values();
+    return Clients.events(
+        type, ScriptedEntities.response(200, StateAnswer.of(page, offered).toBytes()));
   }
 }

@@ -3,18 +3,23 @@ package folkmoot.node.simulation;
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.client.EntityQuery;
 import folkmoot.gateway.client.RequestOptions;
+import folkmoot.gateway.routes.common.BadRequest;
+import folkmoot.gateway.routes.common.ServiceQuery;
+import folkmoot.gateway.routes.entities.EntityListing;
 import folkmoot.node.NodeActors;
+import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.entity.OfferedCode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
@@ -40,39 +45,36 @@ final class EntityQueries {
     this.patience = patience;
   }
 
-  /** Its result is a page with all entities, or else the last failure. */
-  void list(String type, String idPrefix, Consumer<EntityQuery.Result> then) {
-    new Pages(type, (query, result) -> query.list(idPrefix, ReadLevel.STRONG, result), then).next();
+  /** Reads all entities that these parameters of the HTTP API select. */
+  void read(String type, Map<String, String> parameters, Consumer<EntityQuery.Result> then) {
+    read(type, parameters, Integer.MAX_VALUE, then);
   }
 
-  void find(String type, String index, String value, Consumer<EntityQuery.Result> then) {
-    new Pages(
-            type,
-            (query, result) -> {
-              Collection<OfferedCode> offered =
-                  nodes.offeredCode().getOrDefault(type, new TreeMap<>()).values();
-              hostCode = query.oldestHostCode(offered);
-              query.find(nodes.indexRule(), offered, index, value, result);
-            },
-            then)
-        .next();
+  /** Its result is one page with up to so many entities, or else the last failure. */
+  void read(
+      String type, Map<String, String> parameters, int limit, Consumer<EntityQuery.Result> then) {
+    try {
+      new Pages(EntityListing.of(type, new ServiceQuery(parameters)), limit, then).next();
+    } catch (BadRequest bad) {
+      then.accept(refusal(bad.code(), bad.getMessage()));
+    }
+  }
+
+  static EntityQuery.Result refusal(String code, String reason) {
+    return new EntityQuery.Failed(new Answer.Replied(new ClientReply.Refused(0, code, reason)));
   }
 
   private final class Pages {
-    private final String type;
-    private final BiConsumer<EntityQuery, Consumer<EntityQuery.Result>> page;
+    private final int limit;
     private final Consumer<EntityQuery.Result> then;
     private final List<EntityQuery.Entity> found = new ArrayList<>();
-    private Optional<String> afterId = Optional.empty();
+    private EntityListing listing;
     private long beganNanos = nodes.world.time().nowNanos();
     private int number;
 
-    Pages(
-        String type,
-        BiConsumer<EntityQuery, Consumer<EntityQuery.Result>> page,
-        Consumer<EntityQuery.Result> then) {
-      this.type = type;
-      this.page = page;
+    Pages(EntityListing listing, int limit, Consumer<EntityQuery.Result> then) {
+      this.listing = listing;
+      this.limit = limit;
       this.then = then;
     }
 
@@ -83,27 +85,53 @@ final class EntityQueries {
               .cluster
               .node(chance.nextInt(nodes.cluster.members().size()))
               .map(running -> running.actors);
-      Optional<Keyspace> keyspace =
-          node.flatMap(actors -> actors.keyspaces.find(EntityNodes.KEYSPACE));
+      Optional<Keyspace> keyspace = node.flatMap(actors -> actors.keyspaces.find(nodes.judged));
       nodes.world.after(
           keyspace.isEmpty() ? 1 : 3 * (int) ATTEMPT.toMillis(),
           () -> onResult(attempt, new EntityQuery.Failed(new Answer.Timeout())));
-      if (keyspace.isPresent())
-        page.accept(
-            new EntityQuery(
-                node.get().client,
-                keyspace.get(),
-                type,
-                afterId,
-                nextPageSize(),
-                1 << 20,
-                RequestOptions.of(ATTEMPT)),
+      if (keyspace.isEmpty()) return;
+      try {
+        ask(
+            node.get(),
+            keyspace.get(),
             result -> nodes.world.after(1, () -> onResult(attempt, result)));
+      } catch (BadRequest bad) {
+        number++;
+        then.accept(refusal(bad.code(), bad.getMessage()));
+      }
+    }
+
+    /** Raises the format as the route does. */
+    private void ask(NodeActors node, Keyspace keyspace, Consumer<EntityQuery.Result> onResult)
+        throws BadRequest {
+      EntityQuery query =
+          new EntityQuery(
+              node.client,
+              keyspace,
+              listing.type(),
+              listing.after(),
+              nextPageSize(),
+              1 << 20,
+              RequestOptions.of(ATTEMPT));
+      Collection<OfferedCode> offered =
+          nodes.offeredCode().getOrDefault(listing.type(), new TreeMap<>()).values();
+      hostCode = query.oldestHostCode(offered);
+      nodes.askForFormat(node, listing.format(query.offeredIndexes(offered)));
+      listing.read(
+          query,
+          ReadLevel.STRONG,
+          nodes.indexRule(),
+          offered,
+          result -> {
+            if (result instanceof EntityQuery.Incomplete && EntityListing.isInRollout(offered))
+              nodes.askForFormat(node, Format.ENTITY_CONTROLS);
+            onResult.accept(result);
+          });
     }
 
     /** A long load makes many entities, and tiny pages of them all would take most of a run. */
     private int nextPageSize() {
-      return Math.max(pageSize, Math.min(found.size() / 3, 100));
+      return Math.min(limit - found.size(), Math.max(pageSize, Math.min(found.size() / 3, 100)));
     }
 
     private void onResult(int attempt, EntityQuery.Result result) {
@@ -112,10 +140,12 @@ final class EntityQueries {
       long now = nodes.world.time().nowNanos();
       if (result instanceof EntityQuery.Page told) {
         found.addAll(told.entities());
-        afterId = told.lastId();
         beganNanos = now;
-        if (afterId.isPresent()) next();
-        else then.accept(new EntityQuery.Page(found, afterId, told.scan()));
+        if (told.last().isPresent() && found.size() < limit) {
+          listing = listing.after(told.last().get());
+          next();
+        } else
+          then.accept(listing.withCursor(new EntityQuery.Page(found, told.last(), told.scan())));
       } else if (now - beganNanos < patience.toNanos()) {
         nodes.world.after(20 + chance.nextInt(200), this::next);
       } else {

@@ -8,7 +8,9 @@ import folkmoot.protocol.entity.IndexKeys;
 import folkmoot.protocol.entity.IndexList;
 import folkmoot.protocol.entity.StoredEntity;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -61,6 +63,56 @@ final class IndexJudge {
           what);
       finds.add(new Find(what, missing, nodes.world.time().nowNanos()));
     };
+  }
+
+  /**
+   * Notes that a read of a range of the sorted index begins, and returns what takes the entities of
+   * all its pages.
+   *
+   * @param range the parameters of the HTTP API
+   */
+  Consumer<List<EntityQuery.Entity>> begin(Map<String, String> range) {
+    List<ScanRange.Item> missing =
+        new ArrayList<>(nodes.storedInAll(EntityKeys.records(SimulatedBank.NAME)));
+    missing.removeIf(record -> !isWithin(range, StoredEntity.decode(record.value())));
+    Comparator<EntityQuery.Entity> ascending =
+        Comparator.<EntityQuery.Entity, String>comparing(entity -> sortedValue(entity.stored()))
+            .thenComparing(EntityQuery.Entity::id);
+    Comparator<EntityQuery.Entity> order =
+        range.containsKey("reverse") ? ascending.reversed() : ascending;
+    return entities -> {
+      for (int place = 0; place < entities.size() && log.none(); place++) {
+        EntityQuery.Entity entity = entities.get(place);
+        log.check(
+            isWithin(range, entity.stored()),
+            "index: %s is not within %s, and was found",
+            entity.id(),
+            range);
+        if (place > 0 && log.none())
+          log.check(
+              order.compare(entities.get(place - 1), entity) < 0,
+              "index: %s has found %s twice, or out of order",
+              range,
+              entity.id());
+        missing.removeIf(
+            record -> record.key().equals(EntityKeys.records(SimulatedBank.NAME) + entity.id()));
+      }
+      finds.add(new Find(range.toString(), missing, nodes.world.time().nowNanos()));
+    };
+  }
+
+  private static String sortedValue(StoredEntity stored) {
+    return stored.hasState()
+        ? SimulatedBank.indexValue(IndexKeys.sorted(SimulatedBank.BY_BALANCE), stored.state())
+        : null;
+  }
+
+  private static boolean isWithin(Map<String, String> range, StoredEntity stored) {
+    String value = sortedValue(stored);
+    return value != null
+        && value.startsWith(range.getOrDefault("prefix", ""))
+        && value.compareTo(range.getOrDefault("from", "")) >= 0
+        && value.compareTo(range.getOrDefault("to", "~")) < 0;
   }
 
   /** Tells whether all partitions have built exactly these indexes. */

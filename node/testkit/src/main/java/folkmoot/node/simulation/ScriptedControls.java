@@ -15,7 +15,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -94,7 +96,7 @@ public final class ScriptedControls {
             nodes.operator.feed(
                 type.name(), (feed, page) -> feed.events(id, after, 1000, page), told),
         page -> {
-          found.addAll(EntityOperator.events(type, page));
+          found.addAll(nodes.operator.events(type, page));
           if (page.more()) events(type, id, found.get(found.size() - 1).number(), found, then);
           else then.run();
         });
@@ -120,7 +122,11 @@ public final class ScriptedControls {
     this.<Response>await(
         "a read",
         told ->
-            cluster.list("", "", page -> told.accept(Optional.of(page).filter(Response::isOk))));
+            cluster.list(
+                "",
+                Map.of(),
+                OptionalInt.empty(),
+                page -> told.accept(Optional.of(page).filter(Response::isOk))));
   }
 
   public AutoCloseable consume(

@@ -14,6 +14,7 @@ import folkmoot.node.simulation.machine.SimulatedConnections;
 import folkmoot.node.simulation.machine.SimulatedMachine;
 import folkmoot.protocol.call.CallResult;
 import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.entity.EntityId;
@@ -31,6 +32,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
@@ -55,6 +57,9 @@ public final class ScriptedEntities implements AutoCloseable {
       int maxBacklog) {}
 
   private static final int FAULT_PAUSE_MILLIS = 1500;
+
+  /** The default of {@code gateway.scan-max-keys}. */
+  private static final int MAX_PAGE = 1000;
 
   /** The clocks jump to so long before a timer, since the nodes look for timers every 5 s. */
   private static final long LEAD_MILLIS = 6500;
@@ -109,6 +114,7 @@ public final class ScriptedEntities implements AutoCloseable {
       byte[] body,
       Optional<String> idempotencyKey,
       long rememberMillis,
+      Optional<Operation.Ask.Caller> caller,
       Consumer<Response> then) {
     openCalls++;
     calls.ask(
@@ -117,6 +123,7 @@ public final class ScriptedEntities implements AutoCloseable {
         body,
         idempotencyKey,
         rememberMillis,
+        caller,
         result -> {
           openCalls--;
           then.accept(
@@ -141,20 +148,28 @@ public final class ScriptedEntities implements AutoCloseable {
         });
   }
 
-  /** Lists entities, and tells all of them as the HTTP API would tell one page. */
-  public void list(String type, String idPrefix, Consumer<Response> then) {
-    Function<EntityQuery.Page, JsonWriter> json =
-        page -> StateAnswer.of(type, page, history(type), nodes.offeredCode());
-    queries.list(type, idPrefix, result -> then.accept(page(type, result, json)));
-  }
-
-  /** Does the same by an index. */
-  public void find(String type, String index, String value, Consumer<Response> then) {
+  /**
+   * Lists entities, and tells them as the HTTP API would tell one page.
+   *
+   * @param parameters of that API
+   * @param limit empty for all entities
+   */
+  public void list(
+      String type, Map<String, String> parameters, OptionalInt limit, Consumer<Response> then) {
     Function<EntityQuery.Page, JsonWriter> json =
         page ->
-            StateAnswer.ofIndex(
-                type, page, history(type).steps(), nodes.offeredCode(), queries.hostCode);
-    queries.find(type, index, value, result -> then.accept(page(type, result, json)));
+            parameters.containsKey("index")
+                ? StateAnswer.ofIndex(
+                    type, page, history(type).steps(), nodes.offeredCode(), queries.hostCode)
+                : StateAnswer.of(type, page, history(type), nodes.offeredCode());
+    if (limit.isPresent() && (limit.getAsInt() < 1 || limit.getAsInt() > MAX_PAGE))
+      then.accept(error(400, "invalid_limit", "limit must be from 1 to " + MAX_PAGE));
+    else
+      queries.read(
+          type,
+          parameters,
+          limit.orElse(Integer.MAX_VALUE),
+          result -> then.accept(page(type, result, json)));
   }
 
   private static Response page(

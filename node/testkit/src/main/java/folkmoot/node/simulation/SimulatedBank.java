@@ -8,6 +8,7 @@ import folkmoot.entity.Effect;
 import folkmoot.entity.EntityContext;
 import folkmoot.entity.EntityType;
 import folkmoot.entity.json.EntityJson;
+import folkmoot.protocol.entity.IndexKeys;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -20,6 +21,10 @@ import java.util.Random;
  */
 final class SimulatedBank {
   static final String NAME = "account";
+
+  /** Its values are decimal, so that some are prefixes of others. */
+  static final String BY_BALANCE = "by-balance";
+
   static final String PARTICIPANT = "auditor";
 
   static final Activity<Account, Long> STATEMENT =
@@ -100,12 +105,22 @@ final class SimulatedBank {
     return version == 1 ? type : type.index(index, state -> indexValue(index, state.balance()));
   }
 
+  /** Does the same. If it sorts, each version above 1 also has {@link #BY_BALANCE}. */
+  static EntityType<Command, Account, Long> type(int version, boolean sorts) {
+    return sorts && version > 1
+        ? type(version)
+            .sortedIndex(
+                BY_BALANCE, state -> indexValue(IndexKeys.sorted(BY_BALANCE), state.balance()))
+        : type(version);
+  }
+
   /** The index of a version has the rest of the balance by that version. */
   static String indexOf(int version) {
     return "rest-" + version;
   }
 
   private static String indexValue(String index, long balance) {
+    if (IndexKeys.isSorted(index)) return balance == 0 ? null : Long.toString(balance);
     return balance == 0
         ? null
         : Long.toString(balance % Integer.parseInt(index.substring("rest-".length())));

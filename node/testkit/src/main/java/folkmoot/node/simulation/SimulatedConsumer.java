@@ -1,9 +1,13 @@
 package folkmoot.node.simulation;
 
+import folkmoot.client.transport.FeedPace;
 import folkmoot.entity.EntityEvent;
 import folkmoot.entity.EntityType;
 import folkmoot.gateway.client.EntityFeed;
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
@@ -20,10 +24,12 @@ final class SimulatedConsumer {
   boolean isClosed;
 
   private int partition;
+  private boolean hasFailed;
   private final EntityNodes nodes;
   private final EntityType<?, ?, ?> type;
   private final String name;
   private final int limit;
+  private final Map<Integer, FeedPace> paces = new HashMap<>();
   private final Consumer<List<EntityEvent>> handler;
 
   SimulatedConsumer(
@@ -55,7 +61,7 @@ final class SimulatedConsumer {
             feed.read(
                 name,
                 partition % all,
-                limit,
+                pace().positions(),
                 (page, token) -> told.accept(new Read(page, token, all)));
           },
           this::onRead);
@@ -63,22 +69,36 @@ final class SimulatedConsumer {
 
   private void onRead(Read read) {
     try {
-      if (!read.page().events().isEmpty()) handler.accept(EntityOperator.events(type, read.page()));
+      if (!read.page().events().isEmpty()) handler.accept(nodes.operator.events(type, read.page()));
     } catch (RuntimeException failed) {
       nodes.world.findings().note("the consumer %s fails: %s", name, failed);
-      later();
+      pace().onFailure(read.page().events().size());
+      // The other partitions go on, but a round with a failure does not count.
+      hasFailed = true;
+      nextPartition(read);
       return;
     }
+    pace().onSuccess();
     if (read.token().advances())
       this.<Boolean>ask((feed, told) -> feed.advance(read.token(), told), isStored -> goOn(read));
     else goOn(read);
   }
 
   private void goOn(Read read) {
-    if (!read.page().more()) partition++;
-    if (partition < read.partitions()) read();
+    if (read.page().more()) read();
+    else nextPartition(read);
+  }
+
+  private FeedPace pace() {
+    return paces.computeIfAbsent(
+        partition, first -> new FeedPace(limit, Duration.ZERO, Duration.ZERO));
+  }
+
+  private void nextPartition(Read read) {
+    if (++partition < read.partitions()) read();
     else {
-      rounds++;
+      if (!hasFailed) rounds++;
+      hasFailed = false;
       partition = 0;
       later();
     }

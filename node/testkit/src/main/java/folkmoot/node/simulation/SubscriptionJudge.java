@@ -72,7 +72,7 @@ final class SubscriptionJudge implements EntityObserver {
             run.options().rules(),
             Optional.of(EntityNodes.KEYSPACE),
             run.options().isPlainMessage(),
-            false,
+            EntityCode.ClientCode.SAME,
             false,
             StepList.NONE);
     var replay =

@@ -31,7 +31,9 @@ import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
@@ -241,7 +243,11 @@ public final class ControlScripts {
           !IndexList.decode(list.value()).names().contains("bonus"),
           "pin: an index locks its version out");
     log.check(
-        status(told -> cluster.find(TYPE, "items", "n0", told)) == 200,
+        status(
+                told ->
+                    cluster.list(
+                        TYPE, Map.of("index", "items", "value", "n0"), OptionalInt.empty(), told))
+            == 200,
         "index: find stops during a rollout");
   }
 
@@ -418,7 +424,15 @@ public final class ControlScripts {
   private int ask(String id, Order order) {
     byte[] body = EntityJson.MAPPER.valueToTree(order).toString().getBytes(UTF_8);
     return status(
-        told -> cluster.ask(new EntityId(TYPE, id), "Order", body, Optional.empty(), 0, told));
+        told ->
+            cluster.ask(
+                new EntityId(TYPE, id),
+                "Order",
+                body,
+                Optional.empty(),
+                0,
+                Optional.empty(),
+                told));
   }
 
   private int status(Consumer<Consumer<Response>> call) {

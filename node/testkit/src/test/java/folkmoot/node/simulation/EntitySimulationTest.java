@@ -14,6 +14,7 @@ import folkmoot.protocol.entity.Due;
 import folkmoot.protocol.entity.Effects;
 import folkmoot.protocol.entity.EntityId;
 import folkmoot.protocol.entity.EntityKeys;
+import folkmoot.protocol.entity.IndexKeys;
 import folkmoot.protocol.entity.IndexList;
 import folkmoot.protocol.entity.IndexRule;
 import folkmoot.protocol.entity.Input;
@@ -71,6 +72,7 @@ class EntitySimulationTest {
             "outbox_rewound",
             "parked",
             "found",
+            "range_found",
             "bundled",
             "bundled_repeated",
             "left_out",
@@ -367,6 +369,14 @@ class EntitySimulationTest {
           @Override
           public boolean isComplete(IndexList list, String name, long pausedVersion) {
             return list.names().contains(name);
+          }
+        });
+    all.put(
+        "a page goes on behind the value of the last entry",
+        new IndexRule() {
+          @Override
+          public String resumesAfter(String lastEntry) {
+            return lastEntry.substring(0, lastEntry.indexOf(IndexKeys.END_OF_VALUE) + 1) + "~";
           }
         });
     all.put(

@@ -99,6 +99,7 @@ public final class SimulatedSystem implements AutoCloseable {
   private static Config config() {
     return ConfigFactory.parseString(
             """
+            folkmoot-quiet-lines = [STEP, NEW_LEADER]
             pekko {
               use-slf4j = off
               loglevel = OFF
