@@ -108,5 +108,31 @@
         </plugins>
       </build>
     </profile>
+    <!-- Makes the application smaller. It then runs on Linux alone. -->
+    <profile>
+      <id>small</id>
+      <dependencies>
+        <dependency>
+          <groupId>folkmoot</groupId>
+          <artifactId>folkmoot-runtime</artifactId>
+          <exclusions>
+            <exclusion>
+              <groupId>org.rocksdb</groupId>
+              <artifactId>rocksdbjni</artifactId>
+            </exclusion>
+            <exclusion>
+              <groupId>org.lmdbjava</groupId>
+              <artifactId>lmdbjava</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>org.rocksdb</groupId>
+          <artifactId>rocksdbjni</artifactId>
+          <version>11.8.1</version>
+          <classifier>linux64</classifier>
+        </dependency>
+      </dependencies>
+    </profile>
   </profiles>
 </project>

@@ -2,7 +2,11 @@ package orders;
 
 import folkmoot.client.FolkmootException;
 import folkmoot.client.KeyspaceClient;
+import folkmoot.client.Range;
+import folkmoot.client.SortKey;
+import folkmoot.client.Versioned;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.springframework.http.ResponseEntity;
@@ -12,6 +16,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 @RestController
@@ -38,6 +43,20 @@ class OrderRoutes {
   @PutMapping("/orders/{id}")
   CompletableFuture<Orders.Order> place(@PathVariable String id, @RequestBody Orders.Place place) {
     return shop.entity(Orders.TYPE, id).ask(place);
+  }
+
+  /** Its cursor is null on the last page. */
+  record OrderPage(List<Versioned<Orders.Order>> orders, String cursor) {}
+
+  /** Lists the orders of a customer, the newest first. */
+  @GetMapping("/customers/{customer}/orders")
+  CompletableFuture<OrderPage> orders(
+      @PathVariable String customer,
+      @RequestParam(defaultValue = "20") int limit,
+      @RequestParam(required = false) String cursor) {
+    Range newestFirst = Range.prefix(SortKey.of(customer)).reverse();
+    return shop.findPage(Orders.TYPE, "by-customer", newestFirst, limit, cursor)
+        .thenApply(page -> new OrderPage(page.items(), page.cursor().orElse(null)));
   }
 
   /** Waits until the order is paid or cancelled. */

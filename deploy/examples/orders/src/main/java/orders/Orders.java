@@ -1,5 +1,6 @@
 package orders;
 
+import folkmoot.client.SortKey;
 import folkmoot.entity.Activity;
 import folkmoot.entity.Answer;
 import folkmoot.entity.Effect;
@@ -12,8 +13,8 @@ import java.time.Instant;
 public final class Orders {
   public sealed interface Command {}
 
-  /** It is charged at {@code payAt}, or at once if that is null. */
-  public record Place(String sku, int count, Instant payAt) implements Command {}
+  /** It is charged at {@code payAt}, or at once if that is null. A guest has no customer. */
+  public record Place(String customer, String sku, int count, Instant payAt) implements Command {}
 
   /** Only the stock, the timer and the payment provider can cause these. */
   public sealed interface Result extends Command {}
@@ -43,7 +44,14 @@ public final class Orders {
   }
 
   /** Its note is the id of the payment, or says why there is none. */
-  public record Order(Status status, String sku, int count, Instant payAt, String note) {
+  public record Order(
+      Status status,
+      String customer,
+      Instant placedAt,
+      String sku,
+      int count,
+      Instant payAt,
+      String note) {
     public boolean finished() {
       return status == Status.PAID || status == Status.CANCELLED;
     }
@@ -59,12 +67,16 @@ public final class Orders {
               Command.class,
               Order.class,
               Order.class,
-              new Order(Status.NEW, "", 0, null, ""),
+              new Order(Status.NEW, null, null, "", 0, null, ""),
               Orders::handle)
           .strict()
           .internal(Result.class)
           .events(Duration.ofDays(1))
-          .index("open", order -> order.finished() ? null : "yes");
+          .index("open", order -> order.finished() ? null : "yes")
+          .sortedIndex(
+              "by-customer",
+              order ->
+                  order.customer() == null ? null : SortKey.of(order.customer(), order.placedAt()));
 
   static final Activity<Charge, Receipt> CHARGE =
       Activity.of("charge", Charge.class, Receipt.class);
@@ -116,24 +128,43 @@ public final class Orders {
   private static Effect<Order, Order> place(
       EntityContext<Command> context, Order order, Place place) {
     if (order.status() != Status.NEW)
-      return place.equals(new Place(order.sku(), order.count(), order.payAt()))
+      return place.equals(new Place(order.customer(), order.sku(), order.count(), order.payAt()))
           ? Effect.reply(order)
           : Effect.reject("taken", "Another order has this id");
     if (place.sku() == null || place.count() < 1)
       return Effect.reject("empty", "An order needs a SKU and a count");
+    // The value of an index has at most 128 bytes.
+    if (place.customer() != null && !place.customer().matches("[\\w.@-]{1,50}"))
+      return Effect.reject("customer", "A customer is 1 to 50 letters, digits, or any of _ . @ -");
     context.ask(
         Stock.TYPE,
         place.sku(),
         new Stock.Reserve(place.count()),
         new Reserved(),
         new OutOfStock());
-    Order placed = new Order(Status.NEW, place.sku(), place.count(), place.payAt(), "");
+    Order placed =
+        new Order(
+            Status.NEW,
+            place.customer(),
+            context.now(),
+            place.sku(),
+            place.count(),
+            place.payAt(),
+            "");
     return become(context, placed, Status.RESERVING, "");
   }
 
   private static Effect<Order, Order> become(
       EntityContext<Command> context, Order order, Status status, String note) {
-    Order next = new Order(status, order.sku(), order.count(), order.payAt(), note);
+    Order next =
+        new Order(
+            status,
+            order.customer(),
+            order.placedAt(),
+            order.sku(),
+            order.count(),
+            order.payAt(),
+            note);
     context.emit(next);
     return Effect.persist(next, next);
   }

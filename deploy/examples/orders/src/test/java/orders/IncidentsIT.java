@@ -159,7 +159,7 @@ class IncidentsIT {
     assertTrue(moot("restore", "trial.zip", "--keyspace", "shop=trial").contains("paused"));
     assertTrue(get("trial/entity-pause").get("paused").asBoolean());
     assertFalse(get("shop/entity-pause").get("paused").asBoolean());
-    order("trial", "copied").ask(new Orders.Place("tea", 1, null)).join();
+    order("trial", "copied").ask(new Orders.Place(null, "tea", 1, null)).join();
   }
 
   /**

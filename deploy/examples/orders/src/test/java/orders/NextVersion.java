@@ -21,11 +21,12 @@ final class NextVersion {
     source =
         replaced(
             source,
-            "Instant payAt, String note) {",
+            "String note) {",
             """
-        Instant payAt, String note, int points) {
-          Order(Status status, String sku, int count, Instant payAt, String note) {
-            this(status, sku, count, payAt, note, 10 * count);
+        String note, int points) {
+          Order(Status status, String customer, Instant placedAt, String sku, int count,
+              Instant payAt, String note) {
+            this(status, customer, placedAt, sku, count, payAt, note, 10 * count);
           }""");
     source = replaced(source, ".internal(", ".version(2).compatibleWith(1).internal(");
     Path file = Files.writeString(folder.resolve("Orders.java"), source);

@@ -3,7 +3,9 @@ package orders;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -28,6 +30,14 @@ class OrdersIT {
       shop.send(0, "PUT", "/orders/2", "{\"sku\":\"tea\",\"count\":2}");
       assertEquals(
           "out_of_stock", shop.send(0, "GET", "/orders/2/result", "").get("note").asText());
+      for (int id = 3; id <= 5; id++)
+        shop.send(0, "PUT", "/orders/" + id, "{\"customer\":\"ann\",\"sku\":\"tea\",\"count\":9}");
+      JsonNode newest = shop.send(0, "GET", "/customers/ann/orders?limit=2", "");
+      assertEquals(List.of("5", "4"), newest.findValuesAsText("key"));
+      JsonNode older =
+          shop.send(0, "GET", "/customers/ann/orders?cursor=" + newest.get("cursor").asText(), "");
+      assertEquals(List.of("3"), older.findValuesAsText("key"));
+      assertTrue(older.get("cursor").isNull());
       assertTrue(shop.lines(0, "/").anyMatch(line -> line.contains("Open orders")));
       assertEquals(
           "UP",
