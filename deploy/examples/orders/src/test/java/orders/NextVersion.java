@@ -21,7 +21,7 @@ final class NextVersion {
     source =
         replaced(
             source,
-            "String note) {",
+            "    String note) {",
             """
         String note, int points) {
           Order(Status status, String customer, Instant placedAt, String sku, int count,
