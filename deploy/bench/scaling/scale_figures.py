@@ -93,6 +93,6 @@ def page(text: str, kept: dict[str, Any]) -> str:
                           *(number(median(taken[unit][side])) if side in taken[unit] else ""
                             for side in ("this", "other", "etcd")), median_and_range(ratios_of(taken[unit]))])
             sources.append(source(kept[name]["where"]))
-    headings = ["measured", "Folkmoot", "the other checkout", "etcd", "ratio of the pairs"]
+    headings = ["measured", "Folkmoot", "the release before", "etcd", "ratio of the pairs"]
     part = [*markdown(headings, lines), "", *dict.fromkeys(sources)]
     return str(replaced(text, BEGIN, "\n".join(part if lines else ["No run of it is published."]) + "\n"))

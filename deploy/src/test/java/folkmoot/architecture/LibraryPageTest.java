@@ -71,7 +71,7 @@ class LibraryPageTest {
         .filteredOn(block -> block.startsWith("\n"))
         .flatMap(block -> block.strip().lines().toList())
         .isNotEmpty()
-        .allMatch(line -> line.toString().matches("(deploy/moot|curl|mvn verify) .*"));
+        .allMatch(line -> line.toString().matches("(deploy/moot|curl|mvn verify|#) .*"));
   }
 
   @Test

@@ -19,7 +19,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Compares the list of formats with the table in {@code docs/upgrade.md}. */
+/** Compares the list of formats with the table in {@code docs/formats.md}. */
 class FormatTest {
   private static final Pattern ROW = Pattern.compile("(?m)^\\| (\\d+) \\|(.*)$");
   private static final Pattern SECTION = Pattern.compile("### What raises format (\\d+)([^#]*)");
@@ -57,7 +57,7 @@ class FormatTest {
 
   /** Returns the row of each format, followed by its own section if it has one. */
   private static SortedMap<Integer, String> table() throws IOException {
-    String page = Files.readString(Path.of("../docs/upgrade.md"));
+    String page = Files.readString(Path.of("../docs/formats.md"));
     String formats = page.substring(page.indexOf("\n## Format versions"));
     SortedMap<Integer, String> table = new TreeMap<>();
     for (Matcher found : new Matcher[] {ROW.matcher(formats), SECTION.matcher(formats)})

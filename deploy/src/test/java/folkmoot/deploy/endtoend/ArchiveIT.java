@@ -52,8 +52,8 @@ class ArchiveIT {
   @Test
   void aFolderServesTheDrillAndOutlivesItsCluster() throws IOException {
     target = folder.resolve("archive").toString();
-    String page = Files.readString(Path.of("../docs/backup.md"));
-    String block = page.split("### A drill\n", -1)[1].split("```(sh)?\n", -1)[1];
+    String page = Files.readString(Path.of("../docs/restore.md"));
+    String block = page.split("## A drill\n", -1)[1].split("```(sh)?\n", -1)[1];
     String[] drill = block.split("(?m)^sleep 60.*\n", -1);
     shell(drill[0]);
     long second = awaitPointWithAllWrites().getEpochSecond();

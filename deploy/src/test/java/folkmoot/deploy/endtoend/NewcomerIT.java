@@ -77,16 +77,17 @@ class NewcomerIT {
 
   @Test
   @Order(2)
-  void theReadmeRunsAClusterAndReadsWhatItHasWritten() throws IOException {
-    List<List<String>> commands = Readme.commands("README.md");
-    assertThat(commands.get(0)).containsExactly("deploy/moot", "up", "-n", "" + NODES);
-    assertThat(commands.get(commands.size() - 1)).containsExactly("deploy/moot", "down");
-    for (List<String> words : commands.subList(1, commands.size() - 1)) {
-      Readme.Curl curl = Readme.Curl.of(words);
-      HttpAnswer answer = curl.send(ground.port(curl.node()));
-      assertThat(answer.status()).as(answer.text()).isEqualTo(200);
-      assertThat(answer.json().path("value").asText()).isEqualTo("Alice");
+  void theAccountOfTheReadmeOutlivesANode() throws IOException {
+    List<Readme.Line> lines = Readme.lines("README.md");
+    assertThat(lines.get(0).words()).containsExactly("deploy/moot", "up", "-n", "" + NODES);
+    assertThat(lines.get(lines.size() - 1).words()).containsExactly("deploy/moot", "down");
+    TutorialReader reader = new TutorialReader(ground);
+    for (Readme.Line line : lines.subList(1, lines.size() - 1)) {
+      assertThat(line.output()).as("the output of %s", line.words()).isNotEmpty();
+      line.requireIn(reader.type(line.words()));
     }
+    everyoneBack("restart", "n1");
+    ground.dropKeyspaces();
   }
 
   /** Its last command is that of {@link #downWithWipeRemovesEverything}. */
@@ -97,12 +98,12 @@ class NewcomerIT {
     List<Readme.Line> lines = Readme.lines("docs/tutorial.md");
     assertThat(lines).hasSizeGreaterThan(20);
     assertThat(lines.get(0).words()).containsExactly("deploy/moot", "up", "-n", "" + NODES);
-    assertThat(up.out()).contains(lines.get(0).comment());
-    assertThat(lines.get(lines.size() - 1))
-        .isEqualTo(new Readme.Line(List.of("deploy/moot", "down", "--wipe"), ""));
+    lines.get(0).requireIn(up.out());
+    assertThat(lines.get(lines.size() - 1).words())
+        .containsExactly("deploy/moot", "down", "--wipe");
     TutorialReader reader = new TutorialReader(ground);
     for (Readme.Line line : lines.subList(1, lines.size() - 1))
-      assertThat(reader.type(line.words())).as("%s", line.words()).contains(line.comment());
+      line.requireIn(reader.type(line.words()));
   }
 
   /** One after the other on this cluster; {@code down} has tests of its own below. */

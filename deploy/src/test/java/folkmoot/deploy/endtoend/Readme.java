@@ -1,6 +1,7 @@
 package folkmoot.deploy.endtoend;
 
 import static folkmoot.node.Poll.PATIENCE;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.deploy.client.HttpAnswer;
 import folkmoot.deploy.client.HttpConnection;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The commands in the documentation, as a reader would type them. They stand in blocks of code
@@ -23,11 +25,13 @@ final class Readme {
   /** The pages whose commands are run, in this order on one cluster of three nodes. */
   static final List<String> PAGES =
       List.of(
-          "README.md",
           "docs/cli.md",
           "docs/http-api.md",
           "docs/consistency.md",
           "docs/keyspaces.md",
+          "docs/splits.md",
+          "docs/crdt.md",
+          "docs/quorum.md",
           "docs/monitoring.md",
           "docs/services.md");
 
@@ -41,7 +45,20 @@ final class Readme {
     return lines(page).stream().map(Line::words).toList();
   }
 
-  record Line(List<String> words, String comment) {}
+  /** Has a command, and the lines below it that begin with {@code #}, which show its output. */
+  record Line(List<String> words, List<String> output) {
+    /** Returns the pieces of the output in their order. The page leaves out what varies. */
+    List<String> pieces() {
+      return output.stream()
+          .flatMap(line -> Stream.of(line.split(" ?… ?")))
+          .filter(piece -> !piece.isEmpty())
+          .toList();
+    }
+
+    void requireIn(String printed) {
+      if (!output.isEmpty()) assertThat(printed).as("%s", words).containsSubsequence(pieces());
+    }
+  }
 
   static List<Line> lines(String page) throws IOException {
     Path root = Path.of(System.getProperty("moot.launcher")).getParent().getParent();
@@ -51,8 +68,9 @@ final class Readme {
       if (line.startsWith(FENCE)) {
         block = block.isEmpty() ? line : "";
       } else if (block.equals(FENCE) && line.matches("(deploy/moot|curl) .*")) {
-        String[] parts = line.split("\\s+# ", 2);
-        lines.add(new Line(words(parts[0]), parts.length == 2 ? parts[1] : ""));
+        lines.add(new Line(words(line.split("\\s+# ", 2)[0]), new ArrayList<>()));
+      } else if (block.equals(FENCE) && line.startsWith("# ") && !lines.isEmpty()) {
+        lines.get(lines.size() - 1).output().add(line.substring(2));
       }
     }
     return lines;

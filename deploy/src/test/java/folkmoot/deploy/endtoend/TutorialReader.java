@@ -30,18 +30,26 @@ final class TutorialReader {
                 .map(word -> word.replace("LEADER", leader))
                 .toArray(String[]::new));
     assertThat(said.code()).as("%s", said).isZero();
-    if (command.equals("status")) leader = cluster.awaitLeader();
+    if (words.contains("describe")) leader = leaderIn(said.out());
     // A reader is slower than this test: the nodes have caught up before the next step.
     if (command.equals("restart") || command.equals("heal"))
       for (int node = 1; node <= 3; node++) {
         int port = cluster.port(node);
         Poll.until(
             "node " + node + " serves",
-            () -> Http.ready(port) && Http.get(port, "/key/city?consistency=strong").ok());
+            () ->
+                Http.ready(port) && Http.get(port, "/key/city?consistency=strong").status() < 500);
       }
     if (String.join(" ", words).matches("\\S+ keyspace create .*--strategy crdt.*"))
       awaitAllCopies(words.get(3));
     return said.out();
+  }
+
+  /** The last line describes the only partition. During an election, any node will do. */
+  private static String leaderIn(String description) {
+    List<String> lines = description.lines().toList();
+    String named = lines.get(lines.size() - 1).split(" +", -1)[1];
+    return named.startsWith("node-") ? named : "node-1";
   }
 
   /** A node without CRDT keyspaces is ready before it has joined the Pekko Cluster again. */
