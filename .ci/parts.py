@@ -20,7 +20,7 @@ from pathlib import Path
 VERIFY = "verify"
 CORE = "core"
 PARTS = ("1", "2", "3")
-CHECKS = ("javadoc", "kubernetes", "real_partition", "slow_link")
+CHECKS = ("javadoc", "kubernetes", "real_partition", "site", "slow_link")
 SECONDS_OF_A_DAY = 86_400
 
 TEST = r"@(Test|ParameterizedTest|RepeatedTest|TestFactory|TestTemplate|ArchTest)\b"
