@@ -4,7 +4,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>folkmoot</groupId>
   <artifactId>folkmoot</artifactId>
-  <version>1.0.0</version>
+  <version>1.1.0</version>
   <packaging>pom</packaging>
   <name>Folkmoot</name>
   <description>A replicated state runtime of typed actors: one API, a choice of guarantees.</description>
@@ -474,6 +474,11 @@
         </plugin>
         <plugin>
           <artifactId>maven-install-plugin</artifactId>
+          <version>3.1.4</version>
+        </plugin>
+        <!-- Writes the Maven repository of a release into a folder. -->
+        <plugin>
+          <artifactId>maven-deploy-plugin</artifactId>
           <version>3.1.4</version>
         </plugin>
         <plugin>

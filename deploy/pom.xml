@@ -5,7 +5,7 @@
   <parent>
     <groupId>folkmoot</groupId>
     <artifactId>folkmoot</artifactId>
-    <version>1.0.0</version>
+    <version>1.1.0</version>
   </parent>
   <artifactId>folkmoot-deploy</artifactId>
   <name>Folkmoot deploy: how it is run</name>

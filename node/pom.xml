@@ -5,7 +5,7 @@
   <parent>
     <groupId>folkmoot</groupId>
     <artifactId>folkmoot</artifactId>
-    <version>1.0.0</version>
+    <version>1.1.0</version>
   </parent>
   <artifactId>folkmoot-runtime</artifactId>
   <name>Folkmoot runtime: the actors of a node, and the server</name>

@@ -5,7 +5,7 @@
   <parent>
     <groupId>folkmoot</groupId>
     <artifactId>folkmoot</artifactId>
-    <version>1.0.0</version>
+    <version>1.1.0</version>
   </parent>
   <artifactId>folkmoot-protocol</artifactId>
   <name>Folkmoot protocol: what is said and how it is decided</name>

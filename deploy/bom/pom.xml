@@ -5,7 +5,7 @@
   <!-- It has no parent: a project that imports it would get the parent's versions of Jackson, Pekko and Spring, too. -->
   <groupId>folkmoot</groupId>
   <artifactId>folkmoot-bom</artifactId>
-  <version>1.0.0</version>
+  <version>1.1.0</version>
   <packaging>pom</packaging>
   <name>Folkmoot BOM</name>
   <description>Gives all artifacts of Folkmoot one version.</description>

@@ -26,7 +26,7 @@
       <dependency>
         <groupId>folkmoot</groupId>
         <artifactId>folkmoot-bom</artifactId>
-        <version>1.0.0</version>
+        <version>1.1.0</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>

@@ -1,7 +1,7 @@
 openapi: 3.1.0
 info:
   title: Folkmoot
-  version: 1.0.0
+  version: 1.1.0
   description: >-
     Replicated state with one API. Any node answers any request: what it cannot answer itself it forwards to the replica
     that can. Every answer bears X-Request-Id, X-Served-By and Access-Control-Allow-Origin.
