@@ -37,6 +37,13 @@ final class EntityConsumersCommand extends EntitySubcommand {
   Integer partition;
 
   @Option(
+      names = "--event",
+      paramLabel = "ID",
+      description =
+          "Skips only if the next event has this id, so that the command can be repeated.")
+  String eventId;
+
+  @Option(
       names = "--reset",
       paramLabel = "NAME",
       description = "Moves this one to the place that --to names.")
@@ -54,7 +61,8 @@ final class EntityConsumersCommand extends EntitySubcommand {
     if (Stream.of(delete, skip, reset).filter(Objects::nonNull).count() > 1)
       throw Failure.usage("--delete, --skip, --reset: only one of them");
     if ((reset == null) != (to == null)) throw Failure.usage("--reset, --to: both or neither");
-    if (partition != null && skip == null) throw Failure.usage("--partition: only with --skip");
+    if ((partition != null || eventId != null) && skip == null)
+      throw Failure.usage("--partition, --event: only with --skip");
     if (skip != null) return skip(terminal);
     if (reset != null) return reset(terminal);
     if (delete != null) return write("DELETE", path("feeds", type, delete), "deleted", terminal);
@@ -77,7 +85,8 @@ final class EntityConsumersCommand extends EntitySubcommand {
 
   private ExitCode skip(Terminal terminal) {
     EventSkip feed = new EventSkip(client(), path("feeds", type, skip));
-    List<Integer> behind = partition == null ? feed.partitionsBehind() : List.of(partition);
+    List<Integer> behind =
+        partition == null ? feed.partitionsBehind(this::isMeant) : List.of(partition);
     if (behind.size() > 1)
       throw Failure.usage(
           "--partition: name one of "
@@ -87,7 +96,14 @@ final class EntityConsumersCommand extends EntitySubcommand {
         behind.stream()
             .findFirst()
             .flatMap(feed::next)
-            .orElseThrow(() -> Failure.of(ExitCode.NOT_FOUND, "the consumer has no unread event"));
+            .filter(this::isMeant)
+            .orElseThrow(
+                () ->
+                    Failure.of(
+                        ExitCode.NOT_FOUND,
+                        eventId == null
+                            ? "the consumer has no unread event"
+                            : "that is not the next event of the consumer, so nothing is skipped"));
     byte[] event = JsonParts.items(JsonParts.fields(page.answer().body()).get("events")).get(0);
     // It comes first, since the outcome of the write may stay unknown.
     terminal.say(Terminal.plain(KeyRange.oneLine(event)));
@@ -99,5 +115,9 @@ final class EntityConsumersCommand extends EntitySubcommand {
           terminal.say("skipped in partition " + behind.get(0));
         },
         terminal);
+  }
+
+  private boolean isMeant(Reply page) {
+    return eventId == null || eventId.equals(page.answer().json().at("/events/0/id").asText());
   }
 }

@@ -6,17 +6,20 @@ import folkmoot.deploy.client.ClusterClient.Reply;
 import folkmoot.deploy.client.HttpAnswer;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** Moves a consumer past its next event, by the routes with which it reads. */
 record EventSkip(ClusterClient client, String feed) {
   private static final int PAGE = 1000;
 
-  /** Returns the partitions in which the consumer has unread events. */
-  List<Integer> partitionsBehind() {
+  /**
+   * Returns the partitions in which the consumer has unread events, of which the first is meant.
+   */
+  List<Integer> partitionsBehind(Predicate<Reply> isMeant) {
     int partitions = read(0, 1).answer().json().path("partitions").asInt();
     return IntStream.range(0, partitions)
-        .filter(partition -> next(partition).isPresent())
+        .filter(partition -> next(partition).filter(isMeant).isPresent())
         .boxed()
         .toList();
   }

@@ -135,7 +135,9 @@ class EntityToolsIT {
         shell.run(Stream.concat(Stream.of("entity"), Stream.of(words)).toArray(String[]::new));
     String said = shell.out() + shell.err();
     assertThat(code).as(said).isEqualTo(exitCode);
-    assertThat(said.lines()).noneMatch(line -> line.chars().anyMatch(Character::isISOControl));
+    // A tab separates the id from the state in a list.
+    String texts = words[0].equals("list") ? said.replace("\t{", " {") : said;
+    assertThat(texts.lines()).noneMatch(line -> line.chars().anyMatch(Character::isISOControl));
     return said;
   }
 
@@ -226,6 +228,12 @@ class EntityToolsIT {
     moot(3, consumers + "--skip report");
     moot(0, consumers + "--reset report --to oldest");
     moot(2, consumers + "--skip report");
+    String id = moot(0, consumers + "--skip report --partition 0").split("\"id\":\"", -1)[1];
+    String once = consumers + "--skip report --event " + id.substring(0, id.indexOf('"'));
+    assertThat(moot(3, once)).contains("nothing is skipped");
+    moot(0, consumers + "--reset report --to oldest");
+    assertThat(moot(0, once)).contains("skipped in partition 0");
+    moot(3, once);
     moot(3, consumers + "--reset nobody --to now");
     assertThat(moot(2, consumers + "--reset report --to never")).contains("oldest or now");
   }

@@ -353,7 +353,10 @@ public record EntityFeed(
         key,
         own -> {
           if (own.version() > 0) then.accept(own);
-          else calls.refuse(NO_CONSUMER, type + " has no such consumer: create it with a PUT");
+          else
+            calls.refuse(
+                NO_CONSUMER,
+                type + " has no such consumer: it begins when it first runs, or with a PUT");
         });
   }
 

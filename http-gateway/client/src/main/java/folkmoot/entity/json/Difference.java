@@ -13,6 +13,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -148,6 +149,9 @@ record Difference(String path, String what, String withoutData) {
       if (Shape.isOfTheJdk(given.getClass())) return leaves(given, read);
       if (ScalaCollections.isOne(given) && ScalaCollections.isOne(read))
         return ofScala(given, read);
+      // A tuple of numbers has a class of its own, and comes back as a plain one.
+      if (ScalaProducts.isTuple(given) && ScalaProducts.isTuple(read))
+        return collections(ScalaProducts.elements(given), ScalaProducts.elements(read));
       if (given.getClass() != read.getClass()) return ofClasses(given, read);
       if (visited == null) visited = Collections.newSetFromMap(new IdentityHashMap<>());
       return visited.add(given) ? objects(given, read) : null;
@@ -207,6 +211,8 @@ record Difference(String path, String what, String withoutData) {
       for (Field field : shape.fields()) {
         Difference found = compare(Shape.valueOf(field, given), Shape.valueOf(field, read));
         if (found == null) continue;
+        // The equals of Scala ignores the class of a number, and the order of a collection.
+        if (ScalaProducts.isElement(given, field)) return found.below("." + field.getName());
         // A class may round a number that it writes, and its equals then says that this is the
         // same.
         if (found.path().isEmpty()
@@ -246,7 +252,13 @@ record Difference(String path, String what, String withoutData) {
     private Difference ofScala(Object given, Object read) {
       if (ScalaCollections.kind(given) != ScalaCollections.kind(read))
         return ofClasses(given, read);
-      return collections(ScalaCollections.elements(given), ScalaCollections.elements(read));
+      if (ScalaCollections.hasDefault(given)) return here("comes back without its default value");
+      if (ScalaCollections.losesOrdering(given, read)) return here(NO_COMPARATOR);
+      List<Object> items = ScalaCollections.elements(given);
+      List<Object> others = ScalaCollections.elements(read);
+      return ScalaCollections.isHashed(given)
+          ? collections(new HashSet<>(items), new HashSet<>(others))
+          : collections(items, others);
     }
 
     private Difference maps(Map<?, ?> given, Map<?, ?> read) {

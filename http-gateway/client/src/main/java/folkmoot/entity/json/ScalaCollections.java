@@ -3,10 +3,15 @@ package folkmoot.entity.json;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Reads the collections of Scala by reflection, since the client does not depend on Scala. */
 final class ScalaCollections {
+  /** Matches the orderings of basic types, and that of any class that is comparable. */
+  private static final Pattern NATURAL_ORDERING =
+      Pattern.compile("scala\\.math\\.(Ordering\\$\\w+\\$|LowPriorityOrderingImplicits.*)");
+
   private ScalaCollections() {}
 
   static boolean isOne(Object value) {
@@ -21,6 +26,30 @@ final class ScalaCollections {
         .filter(trait -> trait.isInstance(collection))
         .findFirst()
         .orElseThrow();
+  }
+
+  /** Tells whether its order is that of hash codes, on which no program can rely. */
+  static boolean isHashed(Object collection) {
+    return collection.getClass().getSimpleName().startsWith("Hash");
+  }
+
+  static boolean hasDefault(Object collection) {
+    return collection.getClass().getSimpleName().equals("WithDefault");
+  }
+
+  /** Both must be of one kind. Jackson gives a sorted collection the natural order. */
+  static boolean losesOrdering(Object given, Object read) {
+    if (!kind(given).getSimpleName().startsWith("Sorted")) return false;
+    Class<?> ordering = orderingOf(given);
+    return ordering != orderingOf(read) && !NATURAL_ORDERING.matcher(ordering.getName()).matches();
+  }
+
+  private static Class<?> orderingOf(Object sorted) {
+    try {
+      return trait("SortedOps", sorted).getMethod("ordering").invoke(sorted).getClass();
+    } catch (ReflectiveOperationException failed) {
+      throw new IllegalStateException(failed);
+    }
   }
 
   private static Class<?> trait(String name, Object value) {

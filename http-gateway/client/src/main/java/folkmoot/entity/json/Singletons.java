@@ -41,10 +41,20 @@ final class Singletons extends SimpleModule {
     if (!Stream.of(type.getDeclaredConstructors())
         .allMatch(made -> made.isSynthetic() || Modifier.isPrivate(made.getModifiers())))
       return Optional.empty();
-    return Stream.of(type.getDeclaredFields())
-        .filter(field -> CONSTANTS.contains(field.getName()) && field.getType() == type)
+    return Stream.concat(
+            Stream.of(type.getDeclaredFields())
+                .filter(field -> CONSTANTS.contains(field.getName())),
+            companionsOf(type))
+        .filter(field -> field.getType() == type && Modifier.isStatic(field.getModifiers()))
         .filter(field -> Modifier.isFinal(field.getModifiers()) && field.trySetAccessible())
         .findFirst();
+  }
+
+  /** The constant of a companion object is in the class around it, and has the same name. */
+  private static Stream<Field> companionsOf(Class<?> type) {
+    return Stream.ofNullable(type.getDeclaringClass())
+        .flatMap(outer -> Stream.of(outer.getDeclaredFields()))
+        .filter(field -> field.getName().equals(type.getSimpleName()));
   }
 
   /** Jackson refuses to write a class without properties. */
@@ -63,7 +73,7 @@ final class Singletons extends SimpleModule {
   private static final class Reading extends BeanDeserializerModifier {
     private static final long serialVersionUID = 1;
 
-    /** Its properties are written for other readers, and cannot change it. */
+    /** Its properties without a setter are written for other readers, and cannot change it. */
     @Override
     public BeanDeserializerBuilder updateBuilder(
         DeserializationConfig config, BeanDescription bean, BeanDeserializerBuilder builder) {
@@ -75,6 +85,7 @@ final class Singletons extends SimpleModule {
           || usual.canCreateUsingDelegate()
           || usual.canCreateFromString()) return builder;
       for (BeanPropertyDefinition property : Shape.of(type).description().findProperties()) {
+        if (property.hasSetter()) continue;
         builder.removeProperty(property.getFullName());
         builder.addIgnorable(property.getName());
       }

@@ -50,6 +50,24 @@ class OtherLanguagesTest {
     private Held() {}
   }
 
+  static final class Outer {
+    public static final Named Named = new Named();
+
+    static final class Named {
+      private static int count;
+
+      private Named() {}
+
+      public int getCount() {
+        return count;
+      }
+
+      public void setCount(int given) {
+        count = given;
+      }
+    }
+  }
+
   record Row(List<Seat> seats, Sold last) {}
 
   static final class PriceReader extends JsonDeserializer<Price> {
@@ -81,6 +99,12 @@ class OtherLanguagesTest {
     assertThat(ValueJson.MAPPER.readValue("{}", Sold.class)).isSameAs(Sold.INSTANCE);
     assertThatThrownBy(() -> STORED.readValue("{\"@type\":\"Sold\",\"row\":1}", Seat.class))
         .hasMessageContaining("row");
+  }
+
+  @Test
+  void aCompanionComesBackAsItselfAndKeepsItsSetters() throws IOException {
+    assertThat(STORED.readValue("{\"count\":7}", Outer.Named.class)).isSameAs(Outer.Named);
+    assertThat(Outer.Named.getCount()).isEqualTo(7);
   }
 
   @Test
