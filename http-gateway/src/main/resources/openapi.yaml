@@ -974,7 +974,7 @@ paths:
       - { name: hash, in: query, description: The hash that an adoption expects., schema: { type: string, pattern: "^[0-9a-f]{16}$" } }
     post:
       summary: Take a step of a load, which fills an empty Raft partition beside its log.
-      description: The body of a page is binary. The section "Routes" of docs/backup.md describes the steps.
+      description: The body of a page is binary. The section "Routes" of docs/backup-reference.md describes the steps.
       operationId: stageRecords
       requestBody:
         required: false

@@ -7,7 +7,7 @@ import java.util.SortedSet;
  * A set of texts from which only what was observed is removed (Bieniusa et al., An Optimized
  * Conflict-free Replicated Set, 2012): an add that the remover had not seen stays.
  *
- * <p>Immutable. Not Pekko's OR-Set, though there is one: see docs/protocols.md.
+ * <p>Immutable. Not Pekko's OR-Set, though there is one: see docs/protocol-crdt.md.
  */
 public final class OrSet extends DottedValue<OrSet, String> {
   public static final OrSet EMPTY = new OrSet(DotStore.empty(), Optional.empty());

@@ -4,7 +4,7 @@ package folkmoot.protocol;
  * Lists each feature that an older node cannot read, with the {@linkplain Release level} of the
  * format that it needs, in ascending order. All that one release adds shares one new format.
  *
- * <p>A feature is named with words from the row of its format in {@code docs/upgrade.md}.
+ * <p>A feature is named with words from the row of its format in {@code docs/formats.md}.
  */
 public enum Format {
   /** All that the first release stores and sends. */

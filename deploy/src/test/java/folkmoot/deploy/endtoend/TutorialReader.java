@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import folkmoot.node.Poll;
 import java.io.IOException;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** Types the commands of docs/tutorial.md, and fills in the leader as its reader would. */
 final class TutorialReader {
@@ -67,6 +68,12 @@ final class TutorialReader {
     if (!words.get(1).equals("entity") || !words.get(2).equals("get")) return;
     String path =
         "/v1/keyspaces/%s/entities/%s/%s".formatted(words.get(3), words.get(4), words.get(5));
-    Poll.until(path + " exists", () -> Http.get(cluster.port(1), path).ok());
+    Poll.until(
+        path + " exists",
+        () ->
+            IntStream.rangeClosed(1, 3)
+                .map(cluster::port)
+                .filter(Http::ready)
+                .anyMatch(port -> Http.get(port, path).ok()));
   }
 }

@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 
-/** Makes the decisions of the log archive, which {@code docs/protocols.md} describes. */
+/** Makes the decisions of the log archive, which {@code docs/protocol-archive.md} describes. */
 public interface ArchiveRule {
   ArchiveRule STANDARD = new ArchiveRule() {};
 

@@ -6,7 +6,7 @@ import java.util.Optional;
  * What a replica may do whose log is whole and whose state is not: it was damaged and thrown away,
  * or ends before the log begins. Its promises are in its log and its vote, so it keeps its voice;
  * its state comes from another's and from the log, and answers nobody before it is what it was. The
- * proof is in docs/protocols.md.
+ * proof is in docs/protocol-raft.md.
  */
 public interface RebuildRule {
   /** How a replica begins. */

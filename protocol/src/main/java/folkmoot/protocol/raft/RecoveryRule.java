@@ -5,7 +5,7 @@ import java.util.Optional;
 /**
  * What a replica may do whose log has lost what was durable, and when it is whole again (Alagappan
  * et al., "Protocol-Aware Recovery for Consensus-Based Storage", FAST 2018). The proof is in
- * docs/protocols.md.
+ * docs/protocol-raft.md.
  */
 public interface RecoveryRule {
   /** Whether it votes, says that it would, and stands. */

@@ -1,7 +1,8 @@
 /**
  * Defines the messages and rules by which the replicas of a group agree on one log, after Ongaro
  * and Ousterhout, <i>In Search of an Understandable Consensus Algorithm</i> (2014, "Raft") and
- * Ongaro's dissertation (2014, "thesis"). docs/protocols.md lists the differences, with reasons.
+ * Ongaro's dissertation (2014, "thesis"). docs/protocol-raft.md lists the differences, with
+ * reasons.
  *
  * <p>{@link folkmoot.protocol.raft.RaftRules} has all rules, so that a test can replace one of
  * them. The actors of {@code folkmoot.node.raft} ask them.

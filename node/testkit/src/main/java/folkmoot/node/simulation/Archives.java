@@ -238,9 +238,9 @@ final class Archives implements Workload {
   }
 
   /**
-   * Returns false in the cases that docs/backup.md excepts. The archive cannot begin while a member
-   * that is down has not announced the format. A journal may be too short for one round. And a cut
-   * needs a majority that can commit twice in 4 s.
+   * Returns false in the cases that docs/backup-reference.md excepts. The archive cannot begin
+   * while a member that is down has not announced the format. A journal may be too short for one
+   * round. And a cut needs a majority that can commit twice in 4 s.
    */
   private boolean hasPromise(BackgroundWork work) {
     boolean mayBegin =

@@ -40,7 +40,7 @@ final class BackgroundWork {
   /** Each returns further open jobs. */
   final List<Supplier<List<Job>>> others = new ArrayList<>();
 
-  /** Is false if a move may not end under load: see "Speed of moves" in docs/operations.md. */
+  /** Is false if a move may not end under load: see "Speed of moves" in docs/sizing.md. */
   boolean demandsMoves = true;
 
   private final SimulationDriver driver;

@@ -524,7 +524,7 @@ public final class GroupsSimulation extends SimulationDriver {
     if (plan.has(MEMBERSHIP, REPAIRS) && lots.of("held log", 0).nextInt(3) == 0)
       drawn = drawn.with(LITTLE_LOG);
     // Under load, a new copy catches up only if the retained log lasts for its snapshot, and if the
-    // disks keep up with the writes: see "Speed of moves" in docs/operations.md.
+    // disks keep up with the writes: see "Speed of moves" in docs/sizing.md.
     if (plan.has(SPLITS) && movesCopies()) drawn = drawn.withRetention(ENOUGH_LOG_BYTES);
     if (hasLateCalls()) {
       RaftSettings.Memory memory = drawn.memory();

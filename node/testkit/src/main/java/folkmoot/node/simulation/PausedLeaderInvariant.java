@@ -20,7 +20,7 @@ final class PausedLeaderInvariant {
   private static final Duration SURELY_LONG =
       Conditions.TIMING.checkQuorum().multipliedBy(108).dividedBy(100).plusMillis(20);
 
-  /** See "A group is idle" in docs/protocols.md. */
+  /** See "A group is idle" in docs/protocol-raft.md. */
   private static final Duration IDLE_GRACE = Duration.ofMillis(1500);
 
   private static final int MANY_REPLICAS = 16;
