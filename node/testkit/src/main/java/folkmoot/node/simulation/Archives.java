@@ -357,6 +357,10 @@ final class Archives implements Workload {
       run.go(Duration.ofSeconds(1));
     }
     read(() -> reader().check(done -> {}));
+    if (run.plan.has(WorkloadKind.RECOVERY)) return;
+    // The nodes learn from the next bookmarks which logs the archive no longer needs.
+    run.go(Duration.ofSeconds(2));
+    run.inspectJournals();
   }
 
   private boolean hasPointAfter(long millis) {

@@ -291,9 +291,11 @@ final class BankWorkload implements Workload {
       String value = Integer.toString(random.nextInt(version));
       Consumer<List<EntityQuery.Entity>> judged =
           indexJudge.begin(SimulatedBank.indexOf(version), value);
+      Map<String, String> parameters = new TreeMap<>(Map.of("value", value));
+      parameters.put("index", SimulatedBank.indexOf(version));
       queries.read(
           SimulatedBank.NAME,
-          Map.of("index", SimulatedBank.indexOf(version), "value", value),
+          parameters,
           result -> {
             if (result instanceof EntityQuery.Page page) {
               faults.count("found");

@@ -190,8 +190,11 @@ final class GroupsSettled {
         });
   }
 
+  void requireAnswers() {
+    if (log.none()) log.check(awaited == 0, "liveness: %s journals have not answered", awaited);
+  }
+
   void judge() {
-    log.check(awaited == 0, "liveness: %s journals have not answered", awaited);
     groups().forEach(this::judge);
   }
 

@@ -481,8 +481,8 @@ public final class GroupsSimulation extends SimulationDriver {
     if (movesCopies()) await(settled::unbalanced, SETTLE_SECONDS + BACK_OFF_SECONDS);
     settled.beginQuiet();
     go(QUIET);
-    if (log.none()) settled.inspect(cluster.system());
-    go(INSPECTION);
+    // While the target of an archive fails, the nodes must keep the logs of split partitions.
+    if (archives.isEmpty()) inspectJournals();
     // Timers and expiring keys go on writing, so the copies are equal only now and then.
     if (plan.isCombined())
       goUntil(() -> settled.behind().isEmpty(), Duration.ofMillis(20), SETTLE_SECONDS * 50);
@@ -498,6 +498,13 @@ public final class GroupsSimulation extends SimulationDriver {
     settled.judge();
     invariants.all().values().forEach(RaftInvariants::judgeOutcomes);
     super.judge();
+  }
+
+  /** Requires that no node has anything left of a dropped group. */
+  void inspectJournals() {
+    if (log.none()) settled.inspect(cluster.system());
+    go(INSPECTION);
+    settled.requireAnswers();
   }
 
   @Override

@@ -69,6 +69,16 @@ class CombinedSimulationTest {
     assertThat(GroupsSimulation.run(seed, favored).violations()).isEmpty();
   }
 
+  /** The target fails until the end, so the log of a split partition goes only after its cure. */
+  @Test
+  void theLogOfASplitPartitionGoesWhenTheArchiveHasIt() {
+    Plan favored =
+        Plan.combined(
+            WorkloadKind.drawnBy(34372, WorkloadKind.parseFavored("archive,wrong_clock")),
+            Selection.ALL);
+    assertThat(GroupsSimulation.run(34372, favored).violations()).isEmpty();
+  }
+
   @Test
   void everyThirdSeedAddsTheFavoredWorkloadsToItsOwn() {
     Set<WorkloadKind> favored = WorkloadKind.parseFavored("slow_disk,splits");
