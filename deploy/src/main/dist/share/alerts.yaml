@@ -111,7 +111,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: 'The clock of {{ $labels.instance }} has jumped.'
-          runbook: docs/operations.md
+          runbook: docs/clocks.md
 
       - alert: FolkmootAccessFileRefused
         expr: folkmoot_access_file_usable == 0

@@ -311,7 +311,7 @@ final class ArchitectureRules {
             all("client"), all("entity"), all("pekko"), all("deploy.client"), all("deploy.command"))
         .and()
         .haveNameNotMatching(
-            ".*\\.(Fields|Values|AnswerCheck|EntityJson|Shape"
+            ".*\\.(Fields|Values|AnswerCheck|EntityJson|Shape|WholeTextMapper"
                 + "|HttpAnswer|Warnings|AdviseCommand|DemoCommand)")
         .should(
             uses(
@@ -385,9 +385,12 @@ final class ArchitectureRules {
         .as("deciders have no threads, files, sockets, loggers");
   }
 
+  /** No simulation runs RocksDB, whose store measures how long a scan passes tombstones. */
   private static ArchRule noTimeOfItsOwn() {
     return noClasses()
         .that(Uses.simulated())
+        .and()
+        .doNotHaveFullyQualifiedName("folkmoot.node.store.rocks.RocksStateStore")
         .should(
             uses(
                 "System.nanoTime",

@@ -21,7 +21,7 @@ final class EngineBoundary {
   private static final Pattern OFFERED =
       Pattern.compile(
           "folkmoot\\.((protocol|crdt|gateway\\.json)\\..*|gateway\\.(KeyspaceCache|TokenSeal)(\\$.*)?"
-              + "|node\\.(engine|plugin|transport|heartbeat|health|journal|statemachine|store|watch|crypto|time)\\..*)");
+              + "|node\\.(engine|plugin|transport|heartbeat|health|journal|statemachine|store|watch|crypto|time|logging)\\..*)");
 
   /**
    * These are the engines' own settings, rules and files, of which a plug-in has its equivalents.

@@ -2,7 +2,10 @@ package folkmoot.entity.json;
 
 import java.lang.reflect.Method;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -12,18 +15,29 @@ final class ScalaCollections {
   private static final Pattern NATURAL_ORDERING =
       Pattern.compile("scala\\.math\\.(Ordering\\$\\w+\\$|LowPriorityOrderingImplicits.*)");
 
+  private static final ClassValue<Map<String, Class<?>>> SUPERTYPES =
+      new ClassValue<>() {
+        @Override
+        protected Map<String, Class<?>> computeValue(Class<?> type) {
+          Map<String, Class<?>> byName = new HashMap<>(Map.of(type.getName(), type));
+          if (type.getSuperclass() != null) byName.putAll(get(type.getSuperclass()));
+          for (Class<?> trait : type.getInterfaces()) byName.putAll(get(trait));
+          return byName;
+        }
+      };
+
   private ScalaCollections() {}
 
   static boolean isOne(Object value) {
     return value.getClass().getName().startsWith("scala.collection.")
-        && trait("Iterable", value).isInstance(value);
+        && trait("Iterable", value) != null;
   }
 
   /** Returns the first of the traits that decide how a collection behaves. */
   static Class<?> kind(Object collection) {
     return Stream.of("SortedMap", "SortedSet", "Map", "Set", "Seq", "Iterable")
         .<Class<?>>map(name -> trait(name, collection))
-        .filter(trait -> trait.isInstance(collection))
+        .filter(Objects::nonNull)
         .findFirst()
         .orElseThrow();
   }
@@ -52,12 +66,9 @@ final class ScalaCollections {
     }
   }
 
+  /** Returns null if the value does not have that trait. */
   private static Class<?> trait(String name, Object value) {
-    try {
-      return Class.forName("scala.collection." + name, false, value.getClass().getClassLoader());
-    } catch (ClassNotFoundException impossible) {
-      throw new IllegalStateException(impossible);
-    }
+    return SUPERTYPES.get(value.getClass()).get("scala.collection." + name);
   }
 
   /** Returns its elements in their order. Those of a map are pairs. */

@@ -51,6 +51,7 @@ class OtherLanguagesTest {
   }
 
   static final class Outer {
+    @SuppressWarnings("VariableNameSameAsType") // Kotlin names it so.
     public static final Named Named = new Named();
 
     static final class Named {

@@ -417,6 +417,7 @@ final class RocksStateStore extends RecordStateStore {
     return buffer.over(stored, lower);
   }
 
+  /** The real time only decides which gaps are remembered, and changes no result. */
   private RecordCursor overGaps(
       byte[] lower, byte[] upper, boolean descends, Function<byte[], RecordCursor> open) {
     return own.garbage().tombstones() >= MANY_TOMBSTONES
