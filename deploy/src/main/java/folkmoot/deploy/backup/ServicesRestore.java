@@ -33,9 +33,13 @@ final class ServicesRestore {
   /** Names the restore while its unfinished sagas are written. */
   private static final String RESTORING = "restoring";
 
-  /** A consumer of entities takes this lock as soon as its application starts. */
+  /**
+   * A consumer of entities takes such locks, for itself and its version, when its application
+   * starts.
+   */
   private static final Pattern LOCK_OF_A_FEED =
-      Pattern.compile(LockRule.key("feed:[^:]+:[a-z0-9-]+:[A-Za-z0-9_-]+"));
+      Pattern.compile(
+          LockRule.key("feed:([^:]+:[a-z0-9-]+:[A-Za-z0-9_-]+|[0-9a-f-]{36})(:v[0-9]+)?"));
 
   private final RestoreEffects effects = new RestoreEffects();
   private final ClusterAccess cluster;

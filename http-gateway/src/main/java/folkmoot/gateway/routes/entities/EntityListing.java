@@ -19,6 +19,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Says which entities a request lists: a range of ids, one value of an index, or a range of a
@@ -59,10 +60,12 @@ public record EntityListing(
         new ScanRange.Bounds(from, to, asked.flag("reverse", false), ScanRange.Content.VALUES);
     EntityListing first =
         new EntityListing(type, index, value, bound(asked, "prefix"), bounds, Optional.empty());
-    if (value.isPresent() && first.hasBounds())
+    if (value.isPresent()
+        && Stream.of("prefix", "from", "to", "reverse")
+            .anyMatch(name -> asked.text(name).isPresent()))
       throw BadRequest.bad(
           "The parameter value does not go with prefix, from, to or reverse, which are for a sortedIndex",
-          INVALID);
+          "unknown_parameter");
     Optional<String> cursor = asked.text("cursor");
     return cursor.isEmpty() ? first : first.after(first.positionIn(Cursors.read(cursor.get())));
   }
@@ -92,10 +95,6 @@ public record EntityListing(
     return text.isEmpty()
         ? text
         : Names.require(text, EntityLimits.ID_BYTES, "A prefix of ids", "invalid_id");
-  }
-
-  private boolean hasBounds() {
-    return !prefix.isEmpty() || !bounds.equals(ScanRange.Bounds.NONE);
   }
 
   private boolean isRangeOfIndex() {
