@@ -434,7 +434,7 @@ class EntitiesTest {
                     String.class,
                     "",
                     (context, state, any) -> null))
-        .hasMessageContaining("neither a record");
+        .hasMessageContaining("use a record or another class of yours");
     assertThatThrownBy(
             () ->
                 EntityType.of(

@@ -12,6 +12,7 @@ import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.Role;
 import folkmoot.protocol.engine.EngineTypes;
 import folkmoot.protocol.engine.raft.RaftStrategy;
+import folkmoot.protocol.membership.ClockRule;
 import folkmoot.protocol.placement.LeaderPlan;
 import folkmoot.protocol.placement.PlacementRule;
 import folkmoot.protocol.raft.Configuration;
@@ -163,7 +164,7 @@ final class GroupsSettled {
   /** Returns the nodes that still have to hand leaderships over. */
   List<String> unbalanced() {
     List<String> open = new ArrayList<>();
-    LeaderPlan plan = LeaderPlan.of(catalogs.latest().keyspaces().values(), new TreeSet<>());
+    LeaderPlan plan = LeaderPlan.of(catalogs.latest().keyspaces().values(), driftedAway());
     for (SimulatedMachine machine : cluster.members()) {
       SortedSet<String> led = new TreeSet<>(groups().keySet());
       led.removeIf(group -> !leads(invariants.find(group).orElseThrow(), machine));
@@ -171,6 +172,25 @@ final class GroupsSettled {
         open.add(machine + " leads too many: " + led);
     }
     return open;
+  }
+
+  /**
+   * Returns the nodes that leave the leaderships to the others, since their clocks have drifted. A
+   * node counts only if its clock really differs from another by as much as the rule allows.
+   */
+  private SortedSet<String> driftedAway() {
+    SortedSet<String> nodes = new TreeSet<>();
+    for (SimulatedMachine machine : cluster.members()) {
+      boolean isFar =
+          cluster.members().stream()
+              .anyMatch(
+                  other ->
+                      Math.abs(other.wallMillis() - machine.wallMillis()) > ClockRule.MOST_MILLIS);
+      if (isFar
+          && cluster.node(machine).filter(node -> node.actors.health.hasWrongClock()).isPresent())
+        nodes.add(machine.voter.nodeId());
+    }
+    return nodes;
   }
 
   private Behavior<Journal.Event> inspector(Voter voter, String group) {

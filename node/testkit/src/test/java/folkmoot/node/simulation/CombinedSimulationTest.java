@@ -121,6 +121,7 @@ class CombinedSimulationTest {
         .hunt("combined: an archive of " + user.label() + " takes no cuts", broken);
   }
 
+  /** The entities raise the format to that in which callers have keys of their own. */
   static Stream<MutantHunt> brokenRules() {
     return Stream.of(
         with(WorkloadKind.WRONG_CLOCK)
@@ -132,7 +133,7 @@ class CombinedSimulationTest {
                     return true;
                   }
                 }),
-        with(WorkloadKind.CLOCK_JUMPS)
+        with(WorkloadKind.CLOCK_JUMPS, WorkloadKind.ENTITIES)
             .hunt(
                 "combined: the keys of callers have no share",
                 new SoundIdempotencyRule() {
@@ -141,7 +142,7 @@ class CombinedSimulationTest {
                     return false;
                   }
                 }),
-        with(WorkloadKind.CLOCK_JUMPS)
+        with(WorkloadKind.CLOCK_JUMPS, WorkloadKind.ENTITIES)
             .hunt(
                 "combined: the keys of callers share a table with most others",
                 new SoundIdempotencyRule() {
@@ -152,9 +153,9 @@ class CombinedSimulationTest {
                 }));
   }
 
-  private static MutationTarget<Plan> with(WorkloadKind kind) {
+  private static MutationTarget<Plan> with(WorkloadKind... kinds) {
     return new MutationTarget<>(
-        Plan.combined(EnumSet.of(WorkloadKind.TRANSACTIONS, kind), Selection.ALL),
+        Plan.combined(EnumSet.of(WorkloadKind.TRANSACTIONS, kinds), Selection.ALL),
         (seed, rules) -> GroupsSimulation.run(seed, rules).violations());
   }
 
