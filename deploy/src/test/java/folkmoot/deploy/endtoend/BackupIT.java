@@ -277,7 +277,7 @@ class BackupIT {
     assertThat(moot(0, "backup", file + ".3").err()).contains("carts was read without node-4");
     assertThat(moot(0, "restore", file + ".3", "--check").out()).contains("may lack writes");
     assertThat(moot(7, "backup", file + ".4", "--strict").err()).contains("without node-4");
-    assertThat(moot(7, "restore", file + ".4", "--check").out()).contains("has gaps");
+    assertThat(moot(0, "restore", file + ".4", "--check").out()).contains("has gaps");
 
     nodes.subList(1, 3).forEach(InProcessNode::crash);
     for (String keyspace : List.of("default", "ledger", "carts", "profiles"))

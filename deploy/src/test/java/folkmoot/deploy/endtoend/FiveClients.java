@@ -109,6 +109,8 @@ final class FiveClients implements AutoCloseable {
       default -> process.send(verb, key);
     }
     String line = process.next();
+    // A client may warn of an answer that it reads, as JavaScript does of a rounded number.
+    while (line.startsWith("warning: ")) line = process.next();
     String[] words = line.split(" ", -1);
     if (words.length == 3) return failed(words[1], words[2].equals("unknown"));
     return line.matches("[0-9 ]+|deleted") ? "ok" : line;
