@@ -15,6 +15,7 @@ from faults.namespaces import Node
 from faults.soak_archive import MARKS, Archive
 from faults.soak_builds import PreviousRelease
 from faults.soak_events import Events
+from faults.soak_large_server import LargeServer
 from faults.soak_rollback import Rollback
 
 
@@ -159,6 +160,20 @@ class RollbackTest(WithoutCluster):
 
     def test_each_workload_must_go_on(self):
         self.assertFalse(self.passes(old_release_serves=False))
+
+
+class LargeServerTest(WithoutCluster):
+    def passes(self, log):
+        home = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        (home / "node-2").mkdir()
+        (home / "node-2/jvm.log").write_text(log)
+        return LargeServer("jdk").judge(home)
+
+    def test_the_jvm_must_confirm_its_version_its_cores_and_its_collector(self):
+        log = "Version: 25.0.1+8\nCPUs: 2 total, 16 available\nHeap Region Size: 1M\n"
+        self.assertTrue(self.passes(log))
+        for right, wrong in (("25.0", "17.0"), ("16 available", "2 available"), ("Heap Region Size", "")):
+            self.assertFalse(self.passes(log.replace(right, wrong)), right)
 
 
 class BulkTest(WithoutCluster):
