@@ -38,7 +38,13 @@ class LibraryPageTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"../docs/library.md", "../docs/spring-boot.md", "../README.md"})
+  @ValueSource(
+      strings = {
+        "../docs/library.md",
+        "../docs/java-client.md",
+        "../docs/spring-boot.md",
+        "../README.md"
+      })
   void allCodeIsThatOfTheExample(String page) throws IOException {
     String example = example().replaceAll("\\s", "");
     assertThat(matches("(?s)```(?:java|xml)\\R(.*?)```", Files.readString(Path.of(page))))

@@ -32,6 +32,7 @@ final class ConfigurationPage {
   private static final Pattern OLD_NAME = Pattern.compile("\\$\\{\\?folkmoot\\.([a-z.-]+)}");
   private static final Pattern RANGE = Pattern.compile("(?s)(.*?) ?Range: (.+)\\.");
   private static final Pattern DEFAULT = Pattern.compile("(?s)(.*?) ?Default: (.+)\\.");
+  private static final Pattern SENTENCE_END = Pattern.compile("(?<=\\.) (?=[A-Z`\\[0-9])");
   private static final Pattern ALLOWED = Pattern.compile("(?s).*: allowed (?:is|are) (.*)");
   private static final Pattern BOUNDS =
       Pattern.compile("a .*(number|time|duration|size) from (\\d+) ?(\\w*) to (\\d+) ?(\\w*).*");
@@ -145,6 +146,7 @@ final class ConfigurationPage {
     boolean variables = keys.stream().anyMatch(key -> !key.variable().isEmpty());
     row("key", "default", "range", variables ? "environment variable" : null, "meaning");
     row("---", "---", "---", variables ? "---" : null, "---");
+    StringBuilder notes = new StringBuilder();
     for (Key key : keys) {
       String meaning = key.comment();
       String range = allowed(key.name());
@@ -162,8 +164,14 @@ final class ConfigurationPage {
       if (meaning.isEmpty() || value.isEmpty() || range.isEmpty())
         throw new AssertionError("no meaning, default or range in the comment of " + key);
       if (!key.oldName().isEmpty()) meaning += " Old name: " + code(key.oldName()) + ".";
+      String[] sentences = SENTENCE_END.split(meaning);
+      if (sentences.length > 2) {
+        notes.append("\n**").append(code(key.name())).append(".** ").append(meaning).append('\n');
+        meaning = sentences[0] + " More is below the table.";
+      }
       row(code(key.name()), value, range, variables ? code(key.variable()) : null, meaning);
     }
+    page.append(notes);
     keys.clear();
   }
 

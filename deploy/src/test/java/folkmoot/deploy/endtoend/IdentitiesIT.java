@@ -19,7 +19,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Each column of the table "What clients keep" in docs/consistency.md, one event after the other.
+ * Each column of the table in docs/kept-values.md, one event after the other.
  */
 @Tag("long")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -176,7 +176,7 @@ class IdentitiesIT {
 
   private static void assertColumn(String event, List<String> outcomes) throws IOException {
     List<List<String>> table =
-        Files.readAllLines(Path.of("../docs/consistency.md")).stream()
+        Files.readAllLines(Path.of("../docs/kept-values.md")).stream()
             .dropWhile(line -> !line.startsWith("| kept |"))
             .takeWhile(line -> line.startsWith("|"))
             .map(line -> List.of(line.replaceAll("[*`]", "").split(" *\\| *")))

@@ -64,7 +64,7 @@ final class KeptIdentities {
     for (int i = 0; i < 3; i++) written = ok("PUT", KEY + "?w=1", value(WRITES));
   }
 
-  /** Returns the outcomes in the order of the table in docs/consistency.md. */
+  /** Returns the outcomes in the order of the table in docs/kept-values.md. */
   List<String> outcomes(int otherPort) throws Exception {
     port = otherPort;
     String session =

@@ -14,7 +14,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Runs nginx on loopback, with the server of {@code docs/clients.md} in front of each port. */
+/** Runs nginx on loopback, with the server of {@code docs/proxy.md} in front of each port. */
 final class Nginx implements AutoCloseable {
   private static final String CONFIGURATION =
       """
@@ -45,7 +45,7 @@ final class Nginx implements AutoCloseable {
   Nginx(Path folder, List<Integer> ports, UnaryOperator<String> change) throws IOException {
     Matcher example =
         Pattern.compile("(?s)```nginx(.*?)```")
-            .matcher(Files.readString(Path.of("../docs/clients.md")));
+            .matcher(Files.readString(Path.of("../docs/proxy.md")));
     assertThat(example.find()).isTrue();
     StringBuilder servers = new StringBuilder();
     for (int port : ports) {

@@ -33,7 +33,11 @@ final class Readme {
           "docs/crdt.md",
           "docs/quorum.md",
           "docs/monitoring.md",
-          "docs/services.md");
+          "docs/locks.md",
+          "docs/streams.md",
+          "docs/stream-keyspaces.md",
+          "docs/services.md",
+          "docs/sagas.md");
 
   private static final String FENCE = "```";
   private static final Pattern WORD = Pattern.compile("(?:'[^']*'|[^\\s'])+");
