@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -45,7 +46,7 @@ public final class ClockComparison {
   private final Supplier<Set<String>> members;
   private final NodeHealth health;
   private final Map<String, Told> told = new HashMap<>();
-  private final SortedMap<String, Reading> readings = new TreeMap<>();
+  private final NavigableMap<String, Reading> readings = new TreeMap<>();
   private final Set<String> heard = new HashSet<>();
 
   /** When this node has started, or has last heard a new node before it had heard a majority. */

@@ -412,12 +412,13 @@ final class QuorumReplica {
     boolean isSame = Arrays.equals(KeyStateCodec.outline(state), fetch.outline());
     // The coordinator treats this as a lost message, and asks the other members.
     if (!isSame && !dependencies.budget().trySend(StateValues.bytes(state))) return;
-    peers.send(
-        sender.nodeId(),
+    Fetched answer =
         new Fetched(
             fetch.number(),
             partition.counts(fetch.replies()),
-            isSame ? Optional.empty() : Optional.of(state)));
+            isSame ? Optional.empty() : Optional.of(state));
+    if (isSame) peers.send(sender.nodeId(), answer);
+    else peers.answerOnce(sender.nodeId(), fetch.number(), answer);
   }
 
   private void onHave(Writer sender, Have have, Optional<Long> leadMicros) {

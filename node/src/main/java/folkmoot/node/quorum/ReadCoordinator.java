@@ -33,6 +33,9 @@ final class ReadCoordinator {
   /** Before the members are asked that were not needed at first. */
   private static final long PATIENCE_NANOS = Duration.ofMillis(100).toNanos();
 
+  /** A message without an answer is repeated after this time, which then doubles. */
+  private static final long REPEAT_NANOS = Duration.ofSeconds(1).toNanos();
+
   /** As long a client waits for the copies of members that do not answer. */
   private static final long LISTING_NANOS = Duration.ofSeconds(1).toNanos();
 
@@ -62,6 +65,7 @@ final class ReadCoordinator {
     private final List<Writer> repaired = new ArrayList<>();
 
     private Optional<KeyState> merged = Optional.empty();
+    private long repeatAfterNanos = REPEAT_NANOS;
     private boolean isToldToAll;
     private boolean isAnswered;
 
@@ -179,9 +183,13 @@ final class ReadCoordinator {
     SortedSet<String> news = new TreeSet<>(some);
     news.removeAll(read.asked);
     read.asked.addAll(news);
+    fetch(number, read, news);
+  }
+
+  private void fetch(long number, Pending read, SortedSet<String> some) {
     byte[] outline = read.isListing ? NO_OUTLINE : KeyStateCodec.outline(read.own);
     int replies = read.isListing ? 1 : read.request.level().least(members.count());
-    peers.send(news, new Fetch(number, read.request.key(), replies, outline));
+    peers.send(some, new Fetch(number, read.request.key(), replies, outline));
   }
 
   /** Another member has told what it has. */
@@ -316,7 +324,22 @@ final class ReadCoordinator {
     boolean isLate = read.request.deadlineNanos() - nowNanos <= 0;
     if (read.isListing && (isLate || nowNanos - read.sinceNanos > LISTING_NANOS)) list(read);
     else if (isLate) answer(read, late(read));
+    else if (nowNanos - read.sinceNanos > read.repeatAfterNanos) repeat(number, read, nowNanos);
     else if (nowNanos - read.sinceNanos > PATIENCE_NANOS) hurry(number, read);
+  }
+
+  /**
+   * A message may be lost, or reach a member that has not opened its replica yet. A question about
+   * a large value is not repeated, since members drop those on purpose when they get too many.
+   */
+  private void repeat(long number, Pending read, long nowNanos) {
+    read.repeatAfterNanos = 2 * (nowNanos - read.sinceNanos);
+    KeyState known = read.merged.orElseGet(() -> partition.told(read.request.key()));
+    if (ValueBudget.isLarge(StateValues.bytes(known))) return;
+    SortedSet<String> silent = peers.others();
+    silent.removeAll(members.names(read.merged.isEmpty() ? read.states.keySet() : read.repaired));
+    if (read.merged.isEmpty()) fetch(number, read, silent);
+    else tell(read, silent);
   }
 
   private ClientReply late(Pending read) {

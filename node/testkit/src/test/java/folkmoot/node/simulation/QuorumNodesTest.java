@@ -14,11 +14,14 @@ import folkmoot.protocol.quorum.SkewRule;
 import folkmoot.protocol.quorum.Writer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Short stories about nodes with a quorum keyspace. */
@@ -46,6 +49,45 @@ class QuorumNodesTest {
       nodes.put(0, "k", "all");
       nodes.go(Duration.ofMillis(500));
       assertThat(nodes.replies).isEmpty();
+      nodes.network.rejoin(nodes.address(2));
+      nodes.go(PATIENCE);
+      assertThat(nodes.status()).isEqualTo(200);
+    }
+  }
+
+  /** A member that has not yet opened its replica of a new keyspace drops questions, too. */
+  @ParameterizedTest
+  @CsvSource({"read, '', 404", "put, '{\"a\":1}', 200"})
+  void aReadIsAnsweredThoughItsQuestionWasLost(String verb, String json, int status) {
+    try (QuorumNodes nodes = new QuorumNodes(ConflictPolicy.MERGE, QuorumObserver.NONE)) {
+      nodes.network.cutOff(nodes.address(2));
+      nodes.send(0, QuorumNodes.operation(verb, "k", "all", json));
+      nodes.go(Duration.ofMillis(500));
+      assertThat(nodes.replies).isEmpty();
+      nodes.network.rejoin(nodes.address(2));
+      nodes.go(PATIENCE);
+      assertThat(nodes.status()).isEqualTo(status);
+    }
+  }
+
+  @Test
+  void aReadIsAnsweredThoughItsRepairsWereLost() {
+    List<Runnable> onRepair = new ArrayList<>();
+    QuorumObserver observer =
+        new QuorumObserver() {
+          @Override
+          public void sent(Writer self, QuorumMessage message) {
+            if (message instanceof QuorumMessage.Store) onRepair.forEach(Runnable::run);
+          }
+        };
+    try (QuorumNodes nodes = new QuorumNodes(ConflictPolicy.LWW, observer)) {
+      nodes.writeWithoutThird(QuorumNodes.operation("put", "k", "quorum", "1"));
+      nodes.replies.clear();
+      onRepair.add(() -> nodes.network.cutOff(nodes.address(2)));
+      nodes.send(0, QuorumNodes.operation("read", "k", "all", ""));
+      nodes.go(Duration.ofMillis(500));
+      assertThat(nodes.replies).isEmpty();
+      onRepair.clear();
       nodes.network.rejoin(nodes.address(2));
       nodes.go(PATIENCE);
       assertThat(nodes.status()).isEqualTo(200);
