@@ -291,6 +291,15 @@ final class Backups implements Workload {
     private void onRead(ClientReply page) {
       Map<String, byte[]> found = new TreeMap<>();
       ((ClientReply.Page) page).items().forEach(item -> found.put(item.key(), item.value()));
+      // A host may list its migrations in the new keyspace before the pause. The command allows
+      // that, too, unless the backup has a list of its own.
+      if (hasEntities)
+        found
+            .keySet()
+            .removeIf(
+                key ->
+                    KeyKind.of(key).equals(Optional.of(KeyKind.MIGRATIONS))
+                        && backup.stream().noneMatch(record -> record.key().equals(key)));
       for (BackupRecord record : backup) {
         byte[] value = found.remove(record.key());
         if (value == null ? !mayHaveExpired(record) : !Arrays.equals(value, record.value()))
