@@ -158,8 +158,8 @@ class HeldFormatTest {
     try (EmbeddedNode free = Nodes.ready(folder, "")) {
       for (int key = 1; key <= 8192; key++) {
         if (key == 8192) assertThat(format(free).get("inUse").asInt()).isLessThan(20);
-        // It is refused, and so waits for no sync.
-        Nodes.send(free, "PUT", "/key/k?w=none", "1", "Idempotency-Key", "key-" + key);
+        // It is refused, and so waits for no sync. One key of a caller would raise the format.
+        Nodes.send(free, "PUT", "/key/k?w=none", "1", "Idempotency-Key", "moot~" + key);
       }
       Poll.until("format 20", () -> format(free).get("inUse").asInt() == 20);
     }

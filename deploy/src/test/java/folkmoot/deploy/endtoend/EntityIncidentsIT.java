@@ -103,7 +103,9 @@ class EntityIncidentsIT {
     assertThat(moot(0, "entity get copy plan ann")).contains("\"bills\":0");
 
     drop("shop", "copy", "running");
-    assertThat(moot(0, restore + "=renamed")).doesNotContain("paused");
+    assertThat(moot(0, restore + "=renamed"))
+        .contains("renamed goes on at once")
+        .doesNotContain("moot entity resume");
     awaitText("entity get renamed plan bob", "'bills':1");
     drop("renamed");
   }

@@ -8,6 +8,7 @@ import folkmoot.gateway.json.JsonWriter;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.entities.StateAnswer;
 import folkmoot.gateway.routes.entities.TypeHistory;
+import folkmoot.node.NodeRules;
 import folkmoot.node.entity.EntityCode;
 import folkmoot.node.simulation.machine.Machines;
 import folkmoot.node.simulation.machine.SimulatedConnections;
@@ -95,6 +96,8 @@ public final class ScriptedEntities implements AutoCloseable {
                 settings.maxBacklog(),
                 rules,
                 false));
+    // A skip stands for time that passes. Nodes that compared their clocks would doubt it at first.
+    nodes.use(NodeRules.STANDARD.with(WrongClocks.NOT_COMPARED));
     nodes.installActivities(settings.activities());
     calls = new EntityCalls(nodes);
     queries = new EntityQueries(nodes, 1000, Duration.ofSeconds(20));

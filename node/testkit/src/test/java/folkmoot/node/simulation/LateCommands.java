@@ -100,7 +100,8 @@ public final class LateCommands implements AutoCloseable {
                 100,
                 rules.entities(),
                 false));
-    nodes.use(rules.nodes());
+    // Each jump must reach the log at once, as beside nodes of 1.0.0.
+    nodes.use(rules.nodes().with(WrongClocks.NOT_COMPARED));
     nodes.startAll();
     nodes.raiseFormat(Format.STAMPS);
     pass(3000);
