@@ -18,9 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/**
- * Each column of the table in docs/kept-values.md, one event after the other.
- */
+/** Each column of the table in docs/kept-values.md, one event after the other. */
 @Tag("long")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class IdentitiesIT {
