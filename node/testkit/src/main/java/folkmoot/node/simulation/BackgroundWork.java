@@ -43,6 +43,9 @@ final class BackgroundWork {
   /** Is false if a move may not end under load: see "Speed of moves" in docs/sizing.md. */
   boolean demandsMoves = true;
 
+  /** Knows the committed voters of each group. A move that was redirected may have changed them. */
+  GroupInvariants invariants = new GroupInvariants();
+
   private final SimulationDriver driver;
   private final SimulatedCluster cluster;
   private final Machines machines;
@@ -169,9 +172,18 @@ final class BackgroundWork {
     return !move.isLost()
         && added.stream().allMatch(disk -> runs(disk) && isMember(disk))
         && newCopies(group).stream().allMatch(this::runs)
+        && group.members().stream().allMatch(copy -> runs(copy) || isVoter(copy, group))
         && hasMajority(target)
         && hasMajorities(group)
         && planned.anyGroup(Keyspace.SYSTEM).stream().allMatch(this::hasMajorities);
+  }
+
+  /** A member that an earlier step of the move has removed must join again, as a new copy does. */
+  private boolean isVoter(Voter copy, Keyspace.Group group) {
+    return invariants
+        .find(group.id())
+        .map(each -> each.changes().committed().isVoter(copy))
+        .orElse(true);
   }
 
   private boolean isMember(Voter disk) {

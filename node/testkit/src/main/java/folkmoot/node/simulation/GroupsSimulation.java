@@ -225,6 +225,7 @@ public final class GroupsSimulation extends SimulationDriver {
         && (movesCopies() || (split.isPresent() && founders > 3))) cluster.spareDisks();
     if (movesCopies()) catalogs.onStep(faults::onStep);
     work = new BackgroundWork(this);
+    work.invariants = invariants;
     work.demandsMoves = conditions.snapshots().heldBytes() >= ENOUGH_LOG_BYTES;
     if (plan.isCombined()) work.others.add(() -> work.repairsOf(cluster.memberDisks()));
     addUsers();

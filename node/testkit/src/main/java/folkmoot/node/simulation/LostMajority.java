@@ -191,7 +191,11 @@ final class LostMajority implements Workload {
       String nodeId = machine.voter.nodeId();
       if (advice.stream().noneMatch(text -> text.contains(nodeId + ", is damaged"))) continue;
       run.faults.count("damaged_copy_named");
-      run.log.check(machine.disk().isDamaged(), "recovery: %s is not damaged: %s", machine, reply);
+      run.log.check(
+          machine.disk().isDamaged() || hasOnlyMissedSwitches(machine, reply),
+          "recovery: %s is not damaged: %s",
+          machine,
+          reply);
       if (advice.stream().noneMatch(text -> text.contains("with " + nodeId + " as lost"))) continue;
       cluster.machines().crash(machine);
       machine.staysDown();
@@ -200,6 +204,22 @@ final class LostMajority implements Workload {
       return true;
     }
     return false;
+  }
+
+  /** A copy that has missed the switch of a split has a log but no state: see docs/recovery.md. */
+  private boolean hasOnlyMissedSwitches(SimulatedMachine machine, CatalogReply reply) {
+    if (!(reply instanceof CatalogReply.Recovered recovered)) return false;
+    String nodeId = machine.voter.nodeId();
+    return recovered.groups().stream()
+        .filter(each -> each.damage().filter(named -> named.nodeId().equals(nodeId)).isPresent())
+        .allMatch(
+            each ->
+                store(machine, each.group()).map(StateStore::appliedIndex).orElse(0L)
+                    < cluster
+                        .latestCatalog()
+                        .group(each.group())
+                        .map(group -> group.parentSeal().index())
+                        .orElse(0L));
   }
 
   private void noteApplied(String group, StateStore copy) {
