@@ -34,10 +34,10 @@ class ClientVersionsTest {
 
     record Held() {}
 
-    static EntityType<Hold, Integer, Integer> type(String name) {
+    static EntityType<First.Hold, Integer, Integer> type(String name) {
       return EntityType.of(
               name,
-              Hold.class,
+              First.Hold.class,
               Integer.class,
               Integer.class,
               0,
@@ -49,10 +49,10 @@ class ClientVersionsTest {
   static final class Second {
     record Hold(String customer, boolean isVip, Set<String> seats, Integer discount) {}
 
-    static EntityType<Hold, Integer, Integer> type(String name) {
+    static EntityType<Second.Hold, Integer, Integer> type(String name) {
       return EntityType.of(
               name,
-              Hold.class,
+              Second.Hold.class,
               Integer.class,
               Integer.class,
               0,
