@@ -53,6 +53,7 @@ final class LostMajority implements Workload {
 
   private final boolean sparesDamaged;
   private SimulatedMachine survivor;
+  private boolean isBeyondRecovery;
 
   LostMajority(GroupsSimulation run) {
     this.run = run;
@@ -73,12 +74,20 @@ final class LostMajority implements Workload {
     Collections.shuffle(machines, chance);
     run.goUntil(() -> !survivors(machines).isEmpty(), Duration.ofMillis(50), 1200);
     List<SimulatedMachine> survivors = survivors(machines);
-    if (run.log.none()) run.log.check(!survivors.isEmpty(), "liveness: no sound member runs");
+    // Damage beside a lost disk may leave no sound copy of a group that cannot be dropped.
+    isBeyondRecovery =
+        survivors.isEmpty() && cluster.volunteersBesideDamage && cluster.isAnyDamaged();
+    if (run.log.none())
+      run.log.check(!survivors.isEmpty() || isBeyondRecovery, "liveness: no sound member runs");
     if (!run.log.none()) return;
-    survivor = survivors.get(0);
     run.clients.forEach(ClientLoop::stop);
     run.log.keepOnly(
         List.of("recovery", "failure", "no storm", "nonce", "field", "version", "archive"));
+    if (isBeyondRecovery) {
+      cluster.loseMajority();
+      return;
+    }
+    survivor = survivors.get(0);
     if (sparesDamaged)
       damageOneOf(machines.stream().filter(each -> !survivors.contains(each)).toList());
     cluster.loseMajority();
@@ -140,6 +149,7 @@ final class LostMajority implements Workload {
 
   @Override
   public void settle() {
+    if (isBeyondRecovery) return;
     run.go(Duration.ofMillis(1 + chance.nextInt(3000)));
     repeat(30, this::recover);
     // Hidden damage may be found only now, in a copy that has taken over. A restart finds it.
@@ -246,6 +256,7 @@ final class LostMajority implements Workload {
 
   @Override
   public void judge() {
+    if (isBeyondRecovery) return;
     // An open circuit breaker lets only one call a minute through.
     repeat(300, this::inFlight);
     repeat(SimulationDriver.SETTLE_SECONDS, this::writeToAll);
