@@ -195,17 +195,22 @@ final class FlowControl {
       forget(arrived.channel(), arrived.subject());
     }
     count();
-    while (!queue.isEmpty() && window.hasRoom(budget.free())) send(queue.remove());
+    while (!queue.isEmpty() && window.hasRoom(budget.free())) {
+      Message next = queue.remove();
+      if (next.isOverdue(nanos.getAsLong())) drop(next);
+      else send(next);
+    }
     count();
   }
 
   private void dropQueue() {
-    while (!queue.isEmpty()) {
-      Message dropped = queue.remove();
-      forget(dropped.channel(), dropped.subject());
-      meters.withheld();
-    }
+    while (!queue.isEmpty()) drop(queue.remove());
     count();
+  }
+
+  private void drop(Message message) {
+    forget(message.channel(), message.subject());
+    meters.withheld();
   }
 
   /** The process of the peer has ended, or this link does. */

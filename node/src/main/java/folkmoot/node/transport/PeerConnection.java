@@ -3,6 +3,7 @@ package folkmoot.node.transport;
 import folkmoot.node.logging.Routine;
 import folkmoot.protocol.Format;
 import folkmoot.protocol.Release;
+import folkmoot.protocol.client.Forwarded;
 import folkmoot.protocol.faults.FaultMessage;
 import folkmoot.protocol.faults.Impairment;
 import folkmoot.protocol.membership.Hello;
@@ -15,10 +16,12 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -207,8 +210,23 @@ final class PeerConnection {
     else if (!isLimited) pack(bytes);
     else
       flow.add(
-          new SendQueue.Message(channel, bytes, subject, ExpressLane.isHeartbeatOfLeader(message)));
+          new SendQueue.Message(
+              channel,
+              bytes,
+              subject,
+              ExpressLane.isHeartbeatOfLeader(message),
+              deadlineOf(message)));
     return Behaviors.same();
+  }
+
+  /**
+   * Heartbeats pass the window, so the receiver cannot tell how long a request has waited here. The
+   * age of a repeated write covers such a delay only up to its timeout.
+   */
+  private OptionalLong deadlineOf(WireMessage message) {
+    if (!(message instanceof Forwarded.Request request)) return OptionalLong.empty();
+    long leftNanos = TimeUnit.MILLISECONDS.toNanos(request.timeLeftMillis());
+    return OptionalLong.of(shared.resources().nanos().getAsLong() + leftNanos);
   }
 
   /** Tells whether a message is needed most when the link is full. All of these are small. */

@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.PriorityQueue;
 
 /**
@@ -21,9 +22,24 @@ final class SendQueue {
    * An encoded message.
    *
    * @param isHeartbeat true if the next heartbeat of its channel says all that this one says
+   * @param deadlineNanos after which it is dropped if it still waits
    */
   @SuppressWarnings("ArrayRecordComponent") // Messages are never compared.
-  record Message(String channel, byte[] bytes, Optional<Object> subject, boolean isHeartbeat) {
+  record Message(
+      String channel,
+      byte[] bytes,
+      Optional<Object> subject,
+      boolean isHeartbeat,
+      OptionalLong deadlineNanos) {
+    /** Makes a message that may wait for any time. */
+    Message(String channel, byte[] bytes, Optional<Object> subject, boolean isHeartbeat) {
+      this(channel, bytes, subject, isHeartbeat, OptionalLong.empty());
+    }
+
+    boolean isOverdue(long nowNanos) {
+      return deadlineNanos.isPresent() && nowNanos - deadlineNanos.getAsLong() > 0;
+    }
+
     int weight() {
       return bytes.length + OVERHEAD_BYTES;
     }

@@ -8,6 +8,7 @@ import folkmoot.protocol.metrics.Meters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 /** The sending side of links, on a clock that the test moves. */
@@ -207,5 +208,21 @@ class FlowControlTest {
     }
     link.fill("group");
     assertThat(link.sent).hasSizeGreaterThan(3 * least);
+  }
+
+  @Test
+  void aMessageThatHasWaitedBeyondItsDeadlineIsDropped() {
+    link.stall();
+    for (int length = 1; length <= 2; length++) {
+      OptionalLong deadline = OptionalLong.of(nanos + length * 100 * MILLISECOND);
+      link.flow.add(
+          new SendQueue.Message(
+              "requests", new byte[length], Optional.of(length), false, deadline));
+    }
+    link.sent.clear();
+    nanos += 150 * MILLISECOND;
+    link.confirmAll();
+    assertThat(link.sent).extracting(bytes -> bytes.length).containsExactly(2);
+    assertThat(link.flow.isOnItsWay("requests", 1)).isFalse();
   }
 }
