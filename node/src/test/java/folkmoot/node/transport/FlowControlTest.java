@@ -214,7 +214,7 @@ class FlowControlTest {
   void aMessageThatHasWaitedBeyondItsDeadlineIsDropped() {
     link.stall();
     for (int length = 1; length <= 2; length++) {
-      OptionalLong deadline = OptionalLong.of(nanos + length * 100 * MILLISECOND);
+      OptionalLong deadline = OptionalLong.of(nanos + 100 * MILLISECOND * length);
       link.flow.add(
           new SendQueue.Message(
               "requests", new byte[length], Optional.of(length), false, deadline));
