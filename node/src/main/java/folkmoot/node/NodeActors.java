@@ -558,6 +558,8 @@ public final class NodeActors {
       tellCatalog(new Keyspaces.UpToDate());
     } else if (notice instanceof RaftReplica.Flushed flushed) {
       tellCatalog(new Keyspaces.Flushed(flushed.index()));
+    } else if (notice instanceof RaftReplica.ParentReleased released) {
+      tellCatalog(new Keyspaces.ParentReleased(released.group()));
     }
   }
 

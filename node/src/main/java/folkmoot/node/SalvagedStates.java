@@ -11,7 +11,10 @@ import folkmoot.protocol.backup.ExportPage;
 import folkmoot.protocol.backup.ExportRequest;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.raft.LogEntry;
+import folkmoot.protocol.split.SplitCommand;
+import folkmoot.protocol.split.SplitProgress;
 import folkmoot.protocol.store.StateRules;
+import folkmoot.protocol.store.StoreCommand;
 import folkmoot.protocol.store.StoreCommandCodec;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,9 +23,11 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -36,6 +41,7 @@ final class SalvagedStates implements AutoCloseable {
 
   private final Map<String, Long> storedIndices = new HashMap<>();
   private final Map<String, RocksStores> latest = new HashMap<>();
+  private final Set<String> divided = new HashSet<>();
   private final Path journalFolder;
   private final List<SalvagedLogs> journals;
 
@@ -79,6 +85,38 @@ final class SalvagedStates implements AutoCloseable {
       if (store.staged().isPresent()) store.install();
     } catch (StoreFailedException failed) {
       if (!failed.isForDamage()) throw failed;
+    }
+  }
+
+  /** Returns up to which entry the latest state of a group has applied its log, or 0. */
+  long appliedIndex(String group) {
+    return storageOf(group).map(this::storedIndex).orElse(0L);
+  }
+
+  /**
+   * Splits the working copy of a state, and gives the records and gaps of one child. Returns the
+   * index of that child, which is 0 if the split has failed.
+   */
+  long exportChild(
+      String parent, SplitCommand sealing, String child, Consumer<BackupRecord> records) {
+    String storage = storageOf(parent).orElseThrow();
+    RocksStores database = databaseOf(storage);
+    try {
+      if (divided.add(storage)) divide(database, storage, sealing);
+    } catch (StoreFailedException failed) {
+      if (!failed.isForDamage()) throw failed;
+    }
+    installStaged(database, child);
+    return export(database, child, records);
+  }
+
+  private static void divide(RocksStores database, String storage, SplitCommand sealing) {
+    try (StateStore parent = database.store(storage, StateRules.paper())) {
+      Optional<StoreCommand> seal = Optional.of(new StoreCommand.Split(sealing));
+      parent.apply(
+          List.of(new StateStore.Change(parent.appliedIndex() + 1, parent.appliedTerm(), 0, seal)));
+      parent.afterApply();
+      while (parent.split().fill() == SplitProgress.Fill.COPYING) parent.fillChildren(true);
     }
   }
 
@@ -167,9 +205,13 @@ final class SalvagedStates implements AutoCloseable {
 
   /** Gives the records and the gaps of a state, and returns how far it has applied its log. */
   long export(String storage, Consumer<BackupRecord> records) {
+    return export(databaseOf(storage), storage, records);
+  }
+
+  private static long export(RocksStores database, String storage, Consumer<BackupRecord> records) {
     String from = "";
     while (true) {
-      ExportPage page = databaseOf(storage).with(StateRules.paper()).salvage(storage, from);
+      ExportPage page = database.with(StateRules.paper()).salvage(storage, from);
       page.records().forEach(records);
       if (page.status() != ExportPage.Status.READ || page.next().equals(ExportRequest.END))
         return page.index();

@@ -11,6 +11,7 @@ import folkmoot.node.store.StoreFailedException;
 import folkmoot.node.store.rocks.SalvagedRows;
 import folkmoot.node.time.Clock;
 import folkmoot.protocol.backup.BackupRecord;
+import folkmoot.protocol.catalog.Ancestry;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.engine.EngineType;
@@ -18,6 +19,8 @@ import folkmoot.protocol.engine.crdt.CrdtStrategy;
 import folkmoot.protocol.engine.pbft.PbftStrategy;
 import folkmoot.protocol.engine.quorum.QuorumStrategy;
 import folkmoot.protocol.engine.raft.RaftStrategy;
+import folkmoot.protocol.split.Ancestor;
+import folkmoot.protocol.split.SplitCommand;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,6 +43,9 @@ public final class StoppedNode implements Closeable {
 
   private static final BackupRecord NO_COPY =
       BackupRecord.gap("all keys, since this folder has no readable copy");
+
+  private static final BackupRecord NO_PARENT =
+      BackupRecord.gap("any keys that it had before its split");
 
   private final Path dataDir;
   private final Path scratch;
@@ -118,6 +124,8 @@ public final class StoppedNode implements Closeable {
     } else if (type instanceof QuorumStrategy) {
       exportSiblings(group, inParts(type, keyspace, records));
     } else {
+      Optional<Ancestor> kept = keptAncestor(keyspace, group);
+      if (kept.isPresent()) return exportFrom(kept.get(), keyspace, group, records);
       Optional<String> storage = states.storageOf(group.id());
       if (storage.isEmpty()) records.accept(NO_COPY);
       else if (type instanceof RaftStrategy)
@@ -125,11 +133,35 @@ public final class StoppedNode implements Closeable {
       // One member of PBFT cannot tell which entries of its log were committed.
       else records.accept(BackupRecord.gap("any writes that its state had not stored yet"));
       long index = storage.map(name -> states.export(name, records)).orElse(0L);
-      if (storage.isPresent() && index < group.parentSeal().index())
-        records.accept(BackupRecord.gap("any keys that it had before its split"));
+      if (storage.isPresent() && index < group.parentSeal().index()) records.accept(NO_PARENT);
       return index;
     }
     return 0;
+  }
+
+  /** Returns the latest ancestor with a state here, if the group has none of its own. */
+  private Optional<Ancestor> keptAncestor(Keyspace keyspace, Keyspace.Group group) {
+    if (states.appliedIndex(group.id()) > 0) return Optional.empty();
+    return new Ancestry(keyspace)
+        .of(group.id()).stream()
+            .filter(ancestor -> states.appliedIndex(ancestor.group()) > 0)
+            .reduce((older, newer) -> newer);
+  }
+
+  private long exportFrom(
+      Ancestor ancestor, Keyspace keyspace, Keyspace.Group group, Consumer<BackupRecord> records) {
+    records.accept(
+        BackupRecord.gap(
+            "any writes after entry "
+                + states.appliedIndex(ancestor.group())
+                + " of "
+                + ancestor.group()
+                + ", and any that were under way between partitions, since this node has missed"
+                + " a split"));
+    SplitCommand sealing = new Ancestry(keyspace).sealing(ancestor);
+    long index = states.exportChild(ancestor.group(), sealing, group.id(), records);
+    if (index == 0) records.accept(NO_PARENT);
+    return index;
   }
 
   private void exportSiblings(Keyspace.Group group, Consumer<BackupRecord> records)

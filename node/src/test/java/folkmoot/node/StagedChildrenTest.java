@@ -9,8 +9,10 @@ import folkmoot.node.store.rocks.TableFiles;
 import folkmoot.protocol.catalog.Ancestry;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.catalog.Partitioning;
 import folkmoot.protocol.split.Seal;
 import folkmoot.protocol.split.SplitStage;
+import folkmoot.protocol.split.Splits;
 import folkmoot.protocol.store.StateRules;
 import folkmoot.protocol.store.StoreCommand;
 import java.io.IOException;
@@ -64,13 +66,52 @@ class StagedChildrenTest {
     }
     Keyspace after =
         new Ancestry(before).swapped(before.splits().running().orElseThrow(), List.of(seal));
-    assertThat(export(after)).contains("any keys that it had before its split");
+    assertThat(export(after)).containsAll(KEYS);
     try (RocksStores stores = stores();
         StateStore parent = parent(stores)) {
       parent.fillChildren(true);
     }
     assertThat(export(after)).containsExactlyInAnyOrderElementsOf(KEYS);
     assertThat(export(before)).containsAll(KEYS).contains("any writes after its split");
+  }
+
+  @Test
+  void aNodeThatHasMissedSplitsExportsEachKeyOfTheParentInItsNewPartition() throws IOException {
+    Keyspace once = swapped(before);
+    Keyspace twice =
+        swapped(once.with(once.splits().with(new Splits.Running(once.number() + 1, 4, true))));
+    for (Keyspace after : List.of(once, twice))
+      try (StoppedNode node = stopped()) {
+        for (int partition = 0; partition < after.groups().size(); partition++) {
+          List<String> exported = new ArrayList<>();
+          node.export(after, after.groups().get(partition), record -> exported.add(record.key()));
+          assertThat(exported).anyMatch(gap -> gap.contains("missed a split"));
+          for (String key : KEYS)
+            assertThat(exported.contains(key))
+                .as("%s is in the partition %s", key, partition)
+                .isEqualTo(Partitioning.KEY.partitionOf(key, after.groups().size()) == partition);
+        }
+      }
+  }
+
+  @Test
+  void aChildWithoutAParentNamesItsGap() throws IOException {
+    Keyspace after = swapped(before);
+    try (RocksStores stores = stores()) {
+      stores.forget(before.groups().get(0).id()::equals);
+      for (Keyspace.Group child : after.groups())
+        stores.store(child.id(), StateRules.paper()).close();
+    }
+    assertThat(export(after)).contains("any keys that it had before its split");
+  }
+
+  /** Ends a split with seals that this node has not seen. */
+  private static Keyspace swapped(Keyspace splitting) {
+    Seal seal = new Seal(9, 1000 * splitting.number(), 0);
+    return new Ancestry(splitting)
+        .swapped(
+            splitting.splits().running().orElseThrow(),
+            Collections.nCopies(splitting.groups().size(), seal));
   }
 
   @Test

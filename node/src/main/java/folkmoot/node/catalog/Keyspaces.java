@@ -79,6 +79,9 @@ public final class Keyspaces {
   /** The catalog as it was at this index survives a crash. */
   public record Flushed(long index) implements Command {}
 
+  /** The copy of this group no longer needs the state of the partition that it was split from. */
+  public record ParentReleased(String group) implements Command {}
+
   /** An engine of this node has closed or moved a group. */
   public record FromEngine(Engine.Notice notice) implements Command {}
 
@@ -238,6 +241,7 @@ public final class Keyspaces {
         .onMessage(CaughtUp.class, caughtUp -> onCaughtUp())
         .onMessage(UpToDate.class, upToDate -> onUpToDate())
         .onMessage(Flushed.class, flushed -> onFlushed(flushed.index()))
+        .onMessage(ParentReleased.class, this::onParentReleased)
         .onMessage(FromEngine.class, told -> onNotice(told.notice()))
         .onMessage(LeaderIs.class, this::onLeader)
         .onMessage(Seen.class, this::onSeen)
@@ -300,6 +304,11 @@ public final class Keyspaces {
 
   private Behavior<Command> onFlushed(long index) {
     groups.onFlushed(index);
+    return Behaviors.same();
+  }
+
+  private Behavior<Command> onParentReleased(ParentReleased released) {
+    groups.onParentReleased(released.group());
     return Behaviors.same();
   }
 

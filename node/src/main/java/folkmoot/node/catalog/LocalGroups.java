@@ -12,6 +12,7 @@ import folkmoot.protocol.catalog.KeyspaceSettings;
 import folkmoot.protocol.engine.Mobility;
 import folkmoot.protocol.engine.raft.RaftStrategy;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -25,6 +26,7 @@ import java.util.function.Predicate;
 final class LocalGroups {
   private final Keyspaces.Dependencies dependencies;
   private final OpenGroups open = new OpenGroups();
+  private final KeptParents parents = new KeptParents();
   private Catalog catalog = Catalog.EMPTY;
   private long version;
   private boolean caughtUp;
@@ -39,6 +41,7 @@ final class LocalGroups {
   void apply(Catalog next, long nextVersion) {
     catalog = next;
     version = nextVersion;
+    parents.follow(next, this::isHere);
     setGroups();
     tellRecovered();
     deleteDropped();
@@ -64,6 +67,10 @@ final class LocalGroups {
     if (catalog.group(group).filter(this::isHere).isPresent() || catalog.heirOf(group).isPresent())
       setGroups();
     deleteDropped();
+  }
+
+  void onParentReleased(String child) {
+    if (parents.release(child)) deleteDropped();
   }
 
   /** Tells each engine which groups of its strategies are placed on this node. */
@@ -142,7 +149,12 @@ final class LocalGroups {
             storage ->
                 dependencies.rule().isDropped(known, Keyspace.groupOfStorage(storage))
                     || hasMovedAway(known, storage));
-    dependencies.storage().tell(new GroupStorage.Delete(deleted));
+    Set<String> kept = parents.groups();
+    dependencies
+        .storage()
+        .tell(
+            new GroupStorage.Delete(
+                deleted, storage -> kept.contains(Keyspace.groupOfStorage(storage))));
     dependencies.engines().tellAll(new Engine.DeleteGroups(deleted));
   }
 

@@ -190,7 +190,7 @@ final class RecoveryHandler {
       return refuse(group.id() + " is not recovered: " + refuse.reason());
     Optional<DamagedSurvivor> damage =
         decision instanceof SurvivorRule.NothingLeft
-            ? planner.membership().removal().damageAmong(copies)
+            ? planner.membership().removal().damageAmong(copies).map(copy -> copy.in(group))
             : Optional.empty();
     if (damage.isPresent()) {
       if (damage.get().olderCopy().isPresent() && planner.canElect(group, copies))

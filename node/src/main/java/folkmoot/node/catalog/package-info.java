@@ -48,6 +48,9 @@
  * vote that it had given. A catalog that is behind cannot say that a group was dropped: it only
  * says so of groups with a number that it has already passed.
  *
+ * <p>The state of a partition that was split stays until its children on this node have their own,
+ * see {@code KeptParents}.
+ *
  * <p>A damaged disk does not say which groups it had. Until the replica of the catalog has applied
  * everything that it had applied before, no group counts as new.
  */

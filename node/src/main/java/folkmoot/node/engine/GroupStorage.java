@@ -28,8 +28,13 @@ public final class GroupStorage {
     }
   }
 
-  /** Delete the groups of which this is true; no engine touches them. */
-  public record Delete(Predicate<String> isDeleted) implements Command {}
+  /**
+   * Delete the groups of which this is true; no engine touches them.
+   *
+   * @param keepsState true of those that only lose their log for now
+   */
+  public record Delete(Predicate<String> isDeleted, Predicate<String> keepsState)
+      implements Command {}
 
   /** The states on the disk. */
   public interface States {
@@ -57,7 +62,7 @@ public final class GroupStorage {
             Delete.class,
             delete -> {
               deleteLogs.accept(delete.isDeleted());
-              states.forget(delete.isDeleted());
+              states.forget(delete.isDeleted().and(delete.keepsState().negate()));
               return Behaviors.same();
             })
         .build();

@@ -267,6 +267,9 @@ public final class RaftReplica {
   /** This copy no longer keeps its node from being ready, see {@link StartCatchUp}. */
   public record UpToDate(String group) implements Notice {}
 
+  /** This child of a split can do without the state that its parent has left on this disk. */
+  public record ParentReleased(String group) implements Notice {}
+
   /** The state of the catalog survives a crash up to this index. */
   public record Flushed(String group, long index) implements Notice {}
 

@@ -211,7 +211,7 @@ final class SnapshotInstaller {
     if (!isIt) return;
     fetching = Optional.empty();
     failed = report.end().isEmpty();
-    report.end().ifPresent(this::decide);
+    report.end().ifPresentOrElse(this::decide, replica.split()::releaseParent);
   }
 
   private void decide(LogPosition snapshot) {

@@ -16,7 +16,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 
 /**
  * Lets the state machine of a parent fill its children, one page at a time, and tells how far it
- * is.
+ * is. In a child, it tells when the state of the parent may be deleted.
  */
 final class SplitHandler {
 
@@ -26,6 +26,7 @@ final class SplitHandler {
   private final SplitRule rule;
   private SplitProgress progress = SplitProgress.NONE;
   private boolean isFilling;
+  private boolean hasReleasedParent;
   private long pageNanos;
   private long pageIndex;
 
@@ -51,6 +52,16 @@ final class SplitHandler {
   /** Returns the term in which the group has had no leader yet. */
   long firstTerm() {
     return support.parentSeal().term();
+  }
+
+  /** Tells the node, once, that this child no longer needs the state of its parent. */
+  void releaseParent() {
+    if (hasReleasedParent
+        || support.parentSeal().index() == 0
+        || rule.needsParent(replica.rebuild().lacks(), replica.membership().room().isWaiting()))
+      return;
+    hasReleasedParent = true;
+    replica.notice(new RaftReplica.ParentReleased(replica.settings().group()));
   }
 
   /** Tells whether the catalog of this node has cancelled the split that the state is in. */

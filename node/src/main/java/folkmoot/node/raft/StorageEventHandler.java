@@ -142,6 +142,7 @@ final class StorageEventHandler {
     applier.resume(installed.lineage());
     replica.configurations().installed(installed.end().index(), installed.configuration());
     replica.rebuild().installed();
+    replica.split().releaseParent();
     replica.replicatedLog().configurationChanged();
     replica.catalogCatchUp().flushed(installed.end().index());
     replica.catalogCatchUp().look();

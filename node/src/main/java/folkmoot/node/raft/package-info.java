@@ -26,7 +26,8 @@
  * <tr><td>TransferLeadership → LeadershipTransferred</td><td>RaftGroups</td><td>RaftReplica</td>
  *     <td>give leadership to another replica</td><td>thesis §3.10</td></tr>
  * <tr><td>Close</td><td>RaftGroups</td><td>RaftReplica</td><td>flush and stop</td><td></td></tr>
- * <tr><td>RoleChanged, Leads, FormationApplied, Announced, CaughtUp, UpToDate, Flushed, Closed</td>
+ * <tr><td>RoleChanged, Leads, FormationApplied, Announced, CaughtUp, UpToDate, Flushed, ParentReleased,
+ *     Closed</td>
  *     <td>RaftReplica</td><td>node, through RaftGroups</td>
  *     <td>changes of the role; what the group {@code system} has applied</td><td></td></tr>
  * <tr><td>StateStopped</td><td>RaftReplica</td><td>RaftGroups, SnapshotSender</td>

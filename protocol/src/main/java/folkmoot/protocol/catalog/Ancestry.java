@@ -102,6 +102,15 @@ public record Ancestry(Keyspace keyspace) {
         keyspace.name(), split.number(), division(), split.partitions(), children, stage);
   }
 
+  /** Returns the command that divides an ancestor among its present descendants at once. */
+  public SplitCommand sealing(Ancestor ancestor) {
+    int partitions = keyspace.groups().size();
+    List<Integer> descendants =
+        IntStream.range(0, partitions).filter(each -> of(each).contains(ancestor)).boxed().toList();
+    return new SplitCommand(
+        keyspace.name(), keyspace.number(), division(), partitions, descendants, SplitStage.SEALED);
+  }
+
   private int parentOf(int child, Splits.Running split) {
     return division().ancestorOf(child, split.partitions(), keyspace.groups().size());
   }

@@ -13,9 +13,18 @@ import java.util.Optional;
  *
  * @param nodeId of the most complete damaged copy
  * @param olderCopy the node with the best sound copy, if there is one
+ * @param isChild a split has made the group, so the copy may never have had a state
  */
 @Internal
-public record DamagedSurvivor(String nodeId, Optional<String> olderCopy) {
+public record DamagedSurvivor(String nodeId, Optional<String> olderCopy, boolean isChild) {
+
+  public DamagedSurvivor(String nodeId, Optional<String> olderCopy) {
+    this(nodeId, olderCopy, false);
+  }
+
+  public DamagedSurvivor in(Keyspace.Group group) {
+    return new DamagedSurvivor(nodeId, olderCopy, group.parentSeal().index() > 0);
+  }
 
   /** Finds it among copies of which none can go on. A new copy is only empty, and not damaged. */
   public static Optional<DamagedSurvivor> among(List<LogStatus> copies) {
@@ -38,7 +47,8 @@ public record DamagedSurvivor(String nodeId, Optional<String> olderCopy) {
             + group
             + ", on "
             + nodeId
-            + ", is damaged. Unless that node rebuilds it, stop the node, and save what is intact"
+            + (isChild ? ", is damaged or has missed the switch of a split" : ", is damaged")
+            + ". Unless that node rebuilds it, stop the node, and save what is intact"
             + " with moot backup --data-dir. ";
     String restore =
         List.of(Keyspace.SYSTEM, Keyspace.DEFAULT, Keyspace.SERVICES)

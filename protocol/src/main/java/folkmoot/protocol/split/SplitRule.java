@@ -20,7 +20,8 @@ import java.util.Arrays;
  *       durable, with the term and index of the seal.
  *   <li><b>swapped:</b> It begins when all replicas have done so, or a majority of each parent
  *       after a second. The catalog drops the parent. Each founder of a child stores the start of
- *       its log before it votes. It then installs the staged state, or fetches it.
+ *       its log before it votes. It then installs the staged state, or fetches it. A node deletes
+ *       the state of the parent when its children have theirs.
  *   <li><b>reopened:</b> It begins when its leader's catalog has cancelled the split. The parent
  *       serves again, and deletes its children. No timer reopens it, since the swap may be
  *       committed.
@@ -188,6 +189,15 @@ public interface SplitRule {
    */
   default boolean beginsLogAfter(Seal seal, long lastIndex) {
     return lastIndex < seal.index();
+  }
+
+  /**
+   * Tells whether a node keeps the state of a parent for this child. If the other nodes are lost
+   * before the child has fetched its own, that is all that is left. A child that finds no room on
+   * the disk gets the room of its parent.
+   */
+  default boolean needsParent(boolean lacksState, boolean waitsForRoom) {
+    return lacksState && !waitsForRoom;
   }
 
   /** Tells whether a child takes over the times at which the entries came to its parent. */

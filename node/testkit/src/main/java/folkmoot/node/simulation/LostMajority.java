@@ -1,9 +1,13 @@
 package folkmoot.node.simulation;
 
+import static java.util.stream.Collectors.toSet;
+
+import folkmoot.node.simulation.machine.MachineDisk;
 import folkmoot.node.simulation.machine.SimulatedMachine;
 import folkmoot.node.simulation.machine.ViolationLog;
 import folkmoot.node.store.AppliedPoint;
 import folkmoot.node.store.StateStore;
+import folkmoot.protocol.catalog.Ancestry;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.CatalogReply;
 import folkmoot.protocol.client.CatalogRequest;
@@ -15,6 +19,7 @@ import folkmoot.protocol.raft.Voter;
 import folkmoot.protocol.saga.Saga;
 import folkmoot.protocol.saga.SagaCodec;
 import folkmoot.protocol.saga.SagaStore;
+import folkmoot.protocol.split.Ancestor;
 import folkmoot.protocol.split.Seal;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -202,7 +208,7 @@ final class LostMajority implements Workload {
       if (advice.stream().noneMatch(text -> text.contains(nodeId + ", is damaged"))) continue;
       run.faults.count("damaged_copy_named");
       run.log.check(
-          machine.disk().isDamaged() || hasOnlyMissedSwitches(machine, reply),
+          machine.disk().isDamaged() || hasOnlyKeptParents(machine, reply),
           "recovery: %s is not damaged: %s",
           machine,
           reply);
@@ -216,20 +222,24 @@ final class LostMajority implements Workload {
     return false;
   }
 
-  /** A copy that has missed the switch of a split has a log but no state: see docs/recovery.md. */
-  private boolean hasOnlyMissedSwitches(SimulatedMachine machine, CatalogReply reply) {
-    if (!(reply instanceof CatalogReply.Recovered recovered)) return false;
+  /**
+   * Tells whether each named copy is a child without a state, whose records can still be saved from
+   * its parent.
+   */
+  private boolean hasOnlyKeptParents(SimulatedMachine machine, CatalogReply reply) {
     String nodeId = machine.voter.nodeId();
-    return recovered.groups().stream()
-        .filter(each -> each.damage().filter(named -> named.nodeId().equals(nodeId)).isPresent())
-        .allMatch(
-            each ->
-                store(machine, each.group()).map(StateStore::appliedIndex).orElse(0L)
-                    < cluster
-                        .latestCatalog()
-                        .group(each.group())
-                        .map(group -> group.parentSeal().index())
-                        .orElse(0L));
+    return reply instanceof CatalogReply.Recovered recovered
+        && recovered.groups().stream()
+            .filter(each -> each.damage().filter(it -> it.nodeId().equals(nodeId)).isPresent())
+            .allMatch(child -> hasOnlyParent(machine.disk(), child.group()));
+  }
+
+  private boolean hasOnlyParent(MachineDisk disk, String child) {
+    Keyspace keyspace = cluster.latestCatalog().find(Keyspace.nameOf(child)).orElseThrow();
+    Set<String> ancestors =
+        new Ancestry(keyspace).of(child).stream().map(Ancestor::group).collect(toSet());
+    return disk.flushed(child) == 0
+        && disk.states().stream().map(Keyspace::groupOfStorage).anyMatch(ancestors::contains);
   }
 
   private void noteApplied(String group, StateStore copy) {

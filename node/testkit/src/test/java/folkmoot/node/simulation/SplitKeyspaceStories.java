@@ -168,8 +168,13 @@ final class SplitKeyspaceStories {
     assertThat(cluster.keyspace().splits().running()).isEmpty();
   }
 
-  /** Loses all other nodes. */
+  /** Loses all other nodes, and requires that each group goes on. */
   static void recover(SplitStoryCluster cluster, int survivor) {
+    assertThat(survivorsOfRecovery(cluster, survivor)).allMatch(each -> each.replica().isPresent());
+  }
+
+  /** Loses all other nodes, and returns what the recovery says of each group. */
+  static List<CatalogReply.Survivor> survivorsOfRecovery(SplitStoryCluster cluster, int survivor) {
     SortedSet<String> lost = new TreeSet<>();
     cluster
         .nodes()
@@ -187,14 +192,11 @@ final class SplitKeyspaceStories {
     CatalogReply reply = recover.get();
     if (reply instanceof CatalogReply.Unknown unknown
         && unknown.reason().endsWith("repeat the request")) reply = recover.get();
-    assertThat(reply)
-        .isInstanceOfSatisfying(
-            CatalogReply.Recovered.class,
-            recovered ->
-                assertThat(recovered.groups()).allMatch(each -> each.replica().isPresent()));
+    assertThat(reply).isInstanceOf(CatalogReply.Recovered.class);
+    return ((CatalogReply.Recovered) reply).groups();
   }
 
-  private static Map<String, String> startWithKeys(SplitStoryCluster cluster) {
+  static Map<String, String> startWithKeys(SplitStoryCluster cluster) {
     cluster.start(1);
     for (int child = 0; child < 10; child++)
       cluster.put(0, keyIn(child, 10, "key-"), "1", MAJORITY);

@@ -53,6 +53,24 @@ class SplitStoriesTest {
   static Stream<MutantHunt> hunts() {
     return Stream.of(
         hunt(
+            SplitStory.RECOVERY_AFTER_A_MISSED_SWITCH,
+            "a node deletes a parent before its children have their states",
+            new SplitRule() {
+              @Override
+              public boolean needsParent(boolean lacksState, boolean waitsForRoom) {
+                return false;
+              }
+            }),
+        hunt(
+            SplitStory.MISSED_SWITCH_WITHOUT_ROOM,
+            "a parent keeps the room that its children need",
+            new SplitRule() {
+              @Override
+              public boolean needsParent(boolean lacksState, boolean waitsForRoom) {
+                return lacksState;
+              }
+            }),
+        hunt(
             SplitStory.FULL_INBOX,
             "a relay waits for a full inbox during the switch",
             new SplitRule() {

@@ -39,7 +39,10 @@ enum SplitStory {
   RECOVERY_OF_ENTITIES(3, SplitKeyspaceStories::recoveryOfEntities),
   RECOVERY_IN_THE_SWAP(3, SplitKeyspaceStories::recoveryInTheSwap),
   RECOVERY_AFTER_THE_SWAP(3, SplitKeyspaceStories::recoveryAfterTheSwap),
-  RECOVERY_WITHOUT_THE_CHILDREN(3, SplitKeyspaceStories::recoveryWithoutTheChildren);
+  RECOVERY_WITHOUT_THE_CHILDREN(3, SplitKeyspaceStories::recoveryWithoutTheChildren),
+  MISSED_SWITCH(3, MissedSwitchStories::catchingUp),
+  MISSED_SWITCH_WITHOUT_ROOM(3, MissedSwitchStories::withoutRoom),
+  RECOVERY_AFTER_A_MISSED_SWITCH(3, MissedSwitchStories::onlySurvivor);
 
   private final int nodes;
 
