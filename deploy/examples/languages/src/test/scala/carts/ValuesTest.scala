@@ -20,9 +20,16 @@ final case class Sample(
     names: Map[String, String] = Map.empty,
     sorted: SortedSet[String] = TreeSet.empty[String],
     tags: mutable.Set[String] = mutable.Set.empty,
-    pair: (Int, Int) = (0, 0)
+    pair: (Int, Int) = (0, 0),
+    price: BigDecimal = 0
 ) {
   lazy val size: Int = names.size + 1
+  private var visits = 0
+
+  def visited(): Sample = {
+    visits += 1
+    this
+  }
 }
 
 /** Scala takes `Some(1L)` for equal to `Some(1)`, and its collections ignore their order. */
@@ -32,6 +39,7 @@ class ValuesTest {
       .of[Store, Sample, Sample]("sample", classOf[Store], classOf[Sample], classOf[Sample], Sample(),
         (_: EntityContext[Store], _: Sample, store: Store) => Effect.persist(samples(store.number), Sample()))
       .modules(DefaultScalaModule)
+      .strict()
     Using.resource(EntityCluster.of(1).types(sample).start()) { cluster =>
       val entity = cluster.entity(sample, "a")
       check { number =>
@@ -48,12 +56,16 @@ class ValuesTest {
       "sums" -> Sample(sums = Map("a" -> 1L)),
       "names" -> Sample(names = ListMap.from("zyxbaq".map(_.toString -> ""))),
       "names" -> Sample(names = Map("a" -> "b").withDefaultValue("c")),
-      "sorted" -> Sample(sorted = TreeSet("a")(Ordering[String].reverse))
+      "sorted" -> Sample(sorted = TreeSet("a")(Ordering[String].reverse)),
+      "sorted" -> Sample(sorted = TreeSet("a")(Ordering.comparatorToOrdering(String.CASE_INSENSITIVE_ORDER))),
+      "price" -> Sample(price = BigDecimal("1.5", new java.math.MathContext(3))),
+      "visits" -> Sample().visited()
     )
     withSamples(byField.map(_._2)) { store =>
       for (((field, _), number) <- byField.zipWithIndex) {
         val refusal = assertThrows(classOf[FolkmootException], () => { store(number); () }, field).getMessage
-        assertTrue(refusal.contains(s"Sample.$field") && !refusal.contains("transient"), refusal)
+        assertTrue(refusal.contains(s"Sample.$field"), refusal)
+        assertEquals(field == "visits", refusal.contains("transient"), refusal)
       }
     }
   }
@@ -62,7 +74,7 @@ class ValuesTest {
   def theRestComesBack(): Unit = {
     val shrunk = mutable.Set.from((1 to 500).map(_.toString)).filterInPlace(_.endsWith("77"))
     val samples = Seq(
-      Sample(declared = Some(1L), pair = (1, 2)),
+      Sample(declared = Some(1L), pair = (1, 2), price = BigDecimal("1.50") / 7),
       Sample(names = (1 to 50).map(_.toString -> "").toMap, sorted = TreeSet("b", "a"), tags = shrunk)
     )
     assertEquals(Seq(1, 51), samples.map(_.size))

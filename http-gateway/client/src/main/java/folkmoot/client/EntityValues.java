@@ -24,7 +24,10 @@ final class EntityValues {
     try {
       mappers
           .requireFaithful(
-              command, json.getBytes(StandardCharsets.UTF_8), SealedTypes.classOf(command))
+              command,
+              json.getBytes(StandardCharsets.UTF_8),
+              SealedTypes.classOf(command),
+              type.isStrict())
           .ifPresent(loss -> Log.warn("In a command of " + type + ", " + loss));
       return json;
     } catch (IOException unfit) {

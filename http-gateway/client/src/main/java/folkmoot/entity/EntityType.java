@@ -317,8 +317,8 @@ public final class EntityType<C, S, R> {
   /**
    * Returns this type so that it stops where it would otherwise go on and raise an alert. It parks
    * the messages, timers and answers that it rejects, and the answers to an entity that was deleted
-   * meanwhile. It refuses a state whose migration is missing, or loses a field. It parks nothing
-   * that may belong to an erased entity.
+   * meanwhile. It refuses a state whose migration is missing, or loses a field, and a value that
+   * would lose a part of itself in JSON. It parks nothing that may belong to an erased entity.
    */
   public EntityType<C, S, R> strict() {
     return with(new Care(true, care.expected(), care.leftOutSteps(), care.hasKeysFromCommands()));

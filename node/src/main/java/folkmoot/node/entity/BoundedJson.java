@@ -76,7 +76,7 @@ final class BoundedJson extends OutputStream {
 
     try {
       mappers
-          .requireFaithful(value, json, as)
+          .requireFaithful(value, json, as, type.isStrict())
           .ifPresent(loss -> LOG.warn("in the entity type {}, {}", type.name(), loss));
       return json;
     } catch (UnfaithfulValue unfit) {

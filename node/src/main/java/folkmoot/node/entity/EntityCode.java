@@ -10,7 +10,6 @@ import folkmoot.entity.EntityType;
 import folkmoot.entity.json.EntityJson;
 import folkmoot.entity.json.NewerJson;
 import folkmoot.entity.json.SealedTypes;
-import folkmoot.entity.json.SortedJson;
 import folkmoot.entity.json.TypeJson;
 import folkmoot.entity.json.UnfaithfulValue;
 import folkmoot.gateway.json.JsonWriter;
@@ -201,12 +200,14 @@ public final class EntityCode<C, S, R> {
 
   /** Returns the digest of a client's command with its maps and sets in order, if it has any. */
   Optional<Digest> sortedDigest(Asked asked) {
-    return digest(asked, SortedJson::of);
+    return digest(asked, TypeJson.of(type).sorted()::of);
   }
 
   /** Returns a digest that the same command of each version has, if its client has named one. */
   Optional<Digest> sharedDigest(Asked asked) {
-    return asked.caller().flatMap(named -> digest(asked, SortedJson::withoutDefaults));
+    return asked
+        .caller()
+        .flatMap(named -> digest(asked, TypeJson.of(type).sorted()::withoutDefaults));
   }
 
   private Optional<Digest> digest(
@@ -366,7 +367,7 @@ public final class EntityCode<C, S, R> {
     // A stored command may lack the fields that were added since.
     try {
       boolean isOfClient = message.version() == Message.FROM_CLIENT;
-      ObjectReader reader = isOfClient ? mappers.readerOfClients() : mappers.stored().reader();
+      ObjectReader reader = isOfClient ? mappers.readerOfCommands() : mappers.stored().reader();
       if (options.client() == ClientCode.OLDER)
         reader = reader.without(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES);
       boolean mayBeNewer =

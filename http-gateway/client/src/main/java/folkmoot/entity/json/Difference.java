@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.exc.InvalidDefinitionException;
 import com.fasterxml.jackson.databind.node.NullNode;
 import java.lang.reflect.Field;
 import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -26,6 +27,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.Spliterator;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Names the first place at which a value that was read from JSON is not the one that was written.
@@ -39,12 +41,19 @@ import java.util.function.UnaryOperator;
 record Difference(String path, String what, String withoutData) {
   private static final int SHOWN_CHARS = 40;
   private static final String NO_COMPARATOR = "comes back without its comparator";
+  private static final String NO_DEFAULT = "comes back without its default value";
+  private static final Set<String> KOTLIN_MAPS_WITH_DEFAULTS =
+      Set.of(
+          "kotlin.collections.MapWithDefaultImpl", "kotlin.collections.MutableMapWithDefaultImpl");
 
   static Optional<Difference> between(Object given, Object read) {
     return Optional.ofNullable(new Search(false).compare(given, read));
   }
 
-  /** Also finds what released programs may lose: a comparator, or the fields of a collection. */
+  /**
+   * Also finds what released programs may lose: a comparator, a default, the fields of a
+   * collection, or one that a generated {@code equals} ignores.
+   */
   static Optional<Difference> evenIfTolerated(Object given, Object read) {
     return Optional.ofNullable(new Search(true).compare(given, read));
   }
@@ -161,6 +170,7 @@ record Difference(String path, String what, String withoutData) {
       if (!(given instanceof Map || given instanceof Collection)) return null;
       if (!isNatural(comparatorOf(given)) && isNatural(comparatorOf(read)))
         return here(NO_COMPARATOR);
+      if (KOTLIN_MAPS_WITH_DEFAULTS.contains(given.getClass().getName())) return here(NO_DEFAULT);
       if (!Shape.extendsAContainerOfTheJdk(given.getClass())) return null;
       for (Field field : Shape.of(given.getClass()).fields())
         if (given.getClass() != read.getClass()
@@ -213,6 +223,11 @@ record Difference(String path, String what, String withoutData) {
         if (found == null) continue;
         // The equals of Scala ignores the class of a number, and the order of a collection.
         if (ScalaProducts.isElement(given, field)) return found.below("." + field.getName());
+        if (isStrict && field.getType() == MathContext.class)
+          return found.below("." + field.getName());
+        // The equals that Kotlin and Scala generate ignores the fields in the body of a class.
+        if (isStrict && SealedTypes.isLikeRecord(given.getClass()) && !isLazy(field))
+          return shape.isWritten(field) ? found.below("." + field.getName()) : notWritten(field);
         // A class may round a number that it writes, and its equals then says that this is the
         // same.
         if (found.path().isEmpty()
@@ -224,6 +239,18 @@ record Difference(String path, String what, String withoutData) {
         if (!given.equals(read)) return notWritten(field);
       }
       return null;
+    }
+
+    /**
+     * Tells whether a field holds a value that Kotlin or Scala computes again when it is needed.
+     */
+    private static boolean isLazy(Field field) {
+      String name = field.getName();
+      return field.getType().getName().equals("kotlin.Lazy")
+          || name.startsWith("bitmap$")
+          || name.contains("$lzy")
+          || Stream.of(field.getDeclaringClass().getDeclaredMethods())
+              .anyMatch(method -> method.getName().equals(name + "$lzycompute"));
     }
 
     private Difference collections(Collection<?> given, Collection<?> read) {
@@ -252,7 +279,7 @@ record Difference(String path, String what, String withoutData) {
     private Difference ofScala(Object given, Object read) {
       if (ScalaCollections.kind(given) != ScalaCollections.kind(read))
         return ofClasses(given, read);
-      if (ScalaCollections.hasDefault(given)) return here("comes back without its default value");
+      if (ScalaCollections.hasDefault(given)) return here(NO_DEFAULT);
       if (ScalaCollections.losesOrdering(given, read)) return here(NO_COMPARATOR);
       List<Object> items = ScalaCollections.elements(given);
       List<Object> others = ScalaCollections.elements(read);

@@ -57,6 +57,7 @@ public final class EntityJson {
         .addModule(new SimpleModule().addDeserializer(Class.class, new NoClasses()))
         .addModule(new SimpleModule().setDeserializerModifier(new NumbersAsText()))
         .addModule(new SimpleModule().setDeserializerModifier(new Ordinals()))
+        .addModule(new SimpleModule().setDeserializerModifier(new ScalaReaders()))
         .polymorphicTypeValidator(BasicPolymorphicTypeValidator.builder().build())
         .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
         .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)

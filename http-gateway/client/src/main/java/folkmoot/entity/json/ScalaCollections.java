@@ -2,6 +2,7 @@ package folkmoot.entity.json;
 
 import java.lang.reflect.Method;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,9 +12,8 @@ import java.util.stream.Stream;
 
 /** Reads the collections of Scala by reflection, since the client does not depend on Scala. */
 final class ScalaCollections {
-  /** Matches the orderings of basic types, and that of any class that is comparable. */
-  private static final Pattern NATURAL_ORDERING =
-      Pattern.compile("scala\\.math\\.(Ordering\\$\\w+\\$|LowPriorityOrderingImplicits.*)");
+  private static final Pattern BASIC_ORDERING =
+      Pattern.compile("scala\\.math\\.Ordering\\$\\w+\\$");
 
   private static final ClassValue<Map<String, Class<?>>> SUPERTYPES =
       new ClassValue<>() {
@@ -31,6 +31,11 @@ final class ScalaCollections {
   static boolean isOne(Object value) {
     return value.getClass().getName().startsWith("scala.collection.")
         && trait("Iterable", value) != null;
+  }
+
+  static boolean isSet(Class<?> type) {
+    return type.getName().startsWith("scala.")
+        && SUPERTYPES.get(type).containsKey("scala.collection.Set");
   }
 
   /** Returns the first of the traits that decide how a collection behaves. */
@@ -55,7 +60,15 @@ final class ScalaCollections {
   static boolean losesOrdering(Object given, Object read) {
     if (!kind(given).getSimpleName().startsWith("Sorted")) return false;
     Class<?> ordering = orderingOf(given);
-    return ordering != orderingOf(read) && !NATURAL_ORDERING.matcher(ordering.getName()).matches();
+    return ordering != orderingOf(read) && !isNatural(ordering);
+  }
+
+  /** Scala makes the ordering of a comparable class beside the one that wraps any comparator. */
+  private static boolean isNatural(Class<?> ordering) {
+    return BASIC_ORDERING.matcher(ordering.getName()).matches()
+        || (ordering.getName().startsWith("scala.math.LowPriorityOrderingImplicits")
+            && Stream.of(ordering.getDeclaredFields())
+                .noneMatch(field -> field.getType() == Comparator.class));
   }
 
   private static Class<?> orderingOf(Object sorted) {

@@ -21,8 +21,9 @@ import java.util.stream.Stream;
 
 /**
  * Reads a class that has only one instance as that instance, so that it stays equal to itself. Such
- * a class has no fields of its own, only private constructors, and a constant {@code INSTANCE}, as
- * an {@code object} of Kotlin has, or {@code MODULE$}, as one of Scala has.
+ * a class has no fields of its own. It has only private constructors and a constant {@code
+ * INSTANCE}, as an {@code object} of Kotlin has, or a constant {@code MODULE$}, as one of Scala
+ * has.
  */
 final class Singletons extends SimpleModule {
   private static final long serialVersionUID = 1;
@@ -38,8 +39,10 @@ final class Singletons extends SimpleModule {
       return Optional.empty();
     if (!Stream.of(type.getDeclaredFields())
         .allMatch(field -> Modifier.isStatic(field.getModifiers()))) return Optional.empty();
-    if (!Stream.of(type.getDeclaredConstructors())
-        .allMatch(made -> made.isSynthetic() || Modifier.isPrivate(made.getModifiers())))
+    // The constructor of a nested object of Scala is public.
+    if (Stream.of(type.getDeclaredFields()).noneMatch(field -> field.getName().equals("MODULE$"))
+        && !Stream.of(type.getDeclaredConstructors())
+            .allMatch(made -> made.isSynthetic() || Modifier.isPrivate(made.getModifiers())))
       return Optional.empty();
     return Stream.concat(
             Stream.of(type.getDeclaredFields())

@@ -33,7 +33,9 @@ import java.util.TreeMap;
 public final class SortedJson {
   private static final JavaType UNKNOWN = EntityJson.MAPPER.constructType(Object.class);
 
-  private static final ClassValue<Map<String, JavaType>> FIELDS =
+  static final SortedJson WITHOUT_MODULES = new SortedJson(EntityJson.MAPPER);
+
+  private final ClassValue<Map<String, JavaType>> fieldsByClass =
       new ClassValue<>() {
         @Override
         protected Map<String, JavaType> computeValue(Class<?> type) {
@@ -41,7 +43,7 @@ public final class SortedJson {
         }
       };
 
-  private static final ClassValue<Boolean> MAY_DIFFER =
+  private final ClassValue<Boolean> mayDiffer =
       new ClassValue<>() {
         @Override
         protected Boolean computeValue(Class<?> type) {
@@ -49,16 +51,18 @@ public final class SortedJson {
         }
       };
 
-  private boolean isUnordered;
-  private boolean dropsDefaults;
+  private final ObjectMapper mapper;
 
-  private SortedJson() {}
+  /** Takes the mapper that knows the fields of the classes, and the types of these. */
+  SortedJson(ObjectMapper mapper) {
+    this.mapper = mapper;
+  }
 
   /** Returns nothing if the command has no map or set with several elements, or is no JSON. */
-  public static Optional<String> of(Class<?> command, byte[] json) {
+  public Optional<String> of(Class<?> command, byte[] json) {
     try {
-      if (!MAY_DIFFER.get(command)) return Optional.empty();
-      SortedJson sorting = new SortedJson();
+      if (!mayDiffer.get(command)) return Optional.empty();
+      Sorting sorting = new Sorting();
       String text =
           sorting.text(EntityJson.MAPPER.readTree(json), EntityJson.MAPPER.constructType(command));
       return sorting.isUnordered ? Optional.of(text) : Optional.empty();
@@ -71,9 +75,9 @@ public final class SortedJson {
    * Sorts a command, and leaves out what a version without a field would not have sent: null, and 0
    * or false unless the field could be null instead. It returns nothing if the command is no JSON.
    */
-  public static Optional<String> withoutDefaults(Class<?> command, byte[] json) {
+  public Optional<String> withoutDefaults(Class<?> command, byte[] json) {
     try {
-      SortedJson sorting = new SortedJson();
+      Sorting sorting = new Sorting();
       sorting.dropsDefaults = true;
       return Optional.of(
           sorting.text(
@@ -93,7 +97,7 @@ public final class SortedJson {
   public static String always(Class<?> type, byte[] json) {
     if (json.length == 0) return "";
     try {
-      return new SortedJson()
+      return WITHOUT_MODULES.new Sorting()
           .text(
               EntityJson.MAPPER.readValue(json, JsonNode.class),
               EntityJson.MAPPER.constructType(type));
@@ -131,18 +135,29 @@ public final class SortedJson {
       if (tree.at(place) instanceof ArrayNode set) {
         List<JsonNode> elements = new ArrayList<>();
         set.forEach(elements::add);
-        elements.sort(Comparator.comparing(element -> new SortedJson().text(element, UNKNOWN)));
+        elements.sort(
+            Comparator.comparing(element -> WITHOUT_MODULES.new Sorting().text(element, UNKNOWN)));
         set.removeAll().addAll(elements);
       }
     return EntityJson.MAPPER.writeValueAsBytes(tree);
+  }
+
+  /** The stored digests and nonces of types without modules know only what the JVM calls sealed. */
+  private List<Class<?>> membersOf(Class<?> type) {
+    if (type.isSealed()) return List.of(type.getPermittedSubclasses());
+    return mapper.equals(EntityJson.MAPPER) ? List.of() : SealedTypes.subclasses(type);
+  }
+
+  private static boolean isSet(JavaType type) {
+    return type.isTypeOrSubTypeOf(Set.class) || ScalaCollections.isSet(type.getRawClass());
   }
 
   private static boolean isOpen(JavaType type) {
     return type.isJavaLangObject() || type.isTypeOrSubTypeOf(JsonNode.class);
   }
 
-  private static boolean mayBeUnordered(JavaType type, Set<JavaType> seen) {
-    if (type.isMapLikeType() || type.isTypeOrSubTypeOf(Set.class) || isOpen(type)) return true;
+  private boolean mayBeUnordered(JavaType type, Set<JavaType> seen) {
+    if (type.isMapLikeType() || isSet(type) || isOpen(type)) return true;
     if (type.hasContentType() && type.getContentType() != null)
       return mayBeUnordered(type.getContentType(), seen);
     // The fields of subclasses are not known.
@@ -165,71 +180,76 @@ public final class SortedJson {
             .map(accessor -> accessor.getType());
   }
 
-  private static Map<String, JavaType> fields(JavaType type) {
-    return type.hasGenericTypes() ? fieldsOf(type) : FIELDS.get(type.getRawClass());
+  private Map<String, JavaType> fields(JavaType type) {
+    return type.hasGenericTypes() ? fieldsOf(type) : fieldsByClass.get(type.getRawClass());
   }
 
   /**
    * A sealed type has the fields of all its members. One on which they disagree has no known type.
    */
-  private static Map<String, JavaType> fieldsOf(JavaType type) {
+  private Map<String, JavaType> fieldsOf(JavaType type) {
     Map<String, JavaType> fields = new HashMap<>();
     Class<?> raw = type.getRawClass();
     if (Shape.isOfTheJdk(raw) || raw.isEnum()) return fields;
     for (BeanPropertyDefinition property :
-        EntityJson.MAPPER.getDeserializationConfig().introspect(type).findProperties())
+        mapper.getDeserializationConfig().introspect(type).findProperties())
       fields.put(property.getName(), property.getPrimaryType());
-    if (raw.isSealed())
-      for (Class<?> member : raw.getPermittedSubclasses())
-        FIELDS
-            .get(member)
-            .forEach(
-                (name, field) ->
-                    fields.merge(name, field, (one, other) -> one.equals(other) ? one : UNKNOWN));
+    for (Class<?> member : membersOf(raw))
+      fieldsByClass
+          .get(member)
+          .forEach(
+              (name, field) ->
+                  fields.merge(name, field, (one, other) -> one.equals(other) ? one : UNKNOWN));
     return fields;
   }
 
-  private String text(JsonNode node, JavaType type) {
-    return write(node, type, new StringBuilder()).toString();
-  }
+  /** Writes one value. */
+  private final class Sorting {
+    private boolean isUnordered;
+    private boolean dropsDefaults;
 
-  /** Only the elements of a set need texts of their own, by which they are sorted. */
-  private StringBuilder write(JsonNode node, JavaType type, StringBuilder into) {
-    if (type.isReferenceType()) return write(node, type.getContentType(), into);
-    Optional<JavaType> container = wrapped(type).filter(JavaType::isContainerType);
-    if (container.isPresent()) return write(node, container.get(), into);
-    JavaType content = type.isContainerType() ? type.getContentType() : UNKNOWN;
-    if (node.isArray() && node.size() > 1 && type.isTypeOrSubTypeOf(Set.class)) {
-      isUnordered = true;
-      List<String> parts = new ArrayList<>();
-      node.forEach(element -> parts.add(text(element, content)));
-      return into.append(parts.stream().sorted().toList());
+    private String text(JsonNode node, JavaType type) {
+      return write(node, type, new StringBuilder()).toString();
     }
-    if (node.isArray()) {
-      into.append('[');
-      for (int index = 0; index < node.size(); index++)
-        write(node.get(index), content, into.append(index == 0 ? "" : ", "));
-      return into.append(']');
+
+    /** Only the elements of a set need texts of their own, by which they are sorted. */
+    private StringBuilder write(JsonNode node, JavaType type, StringBuilder into) {
+      if (type.isReferenceType()) return write(node, type.getContentType(), into);
+      Optional<JavaType> container = wrapped(type).filter(JavaType::isContainerType);
+      if (container.isPresent()) return write(node, container.get(), into);
+      JavaType content = type.isContainerType() ? type.getContentType() : UNKNOWN;
+      if (node.isArray() && node.size() > 1 && isSet(type)) {
+        isUnordered = true;
+        List<String> parts = new ArrayList<>();
+        node.forEach(element -> parts.add(text(element, content)));
+        return into.append(parts.stream().sorted().toList());
+      }
+      if (node.isArray()) {
+        into.append('[');
+        for (int index = 0; index < node.size(); index++)
+          write(node.get(index), content, into.append(index == 0 ? "" : ", "));
+        return into.append(']');
+      }
+      if (node.isTextual()) return quote(node.textValue(), into);
+      if (!node.isObject()) return into.append(node.isIntegralNumber() ? node.asText() : node);
+      boolean isMap = type.isMapLikeType() || isOpen(type);
+      isUnordered |= isMap && node.size() > 1;
+      Map<String, JavaType> fields = isMap ? Map.of() : fields(type);
+      Map<String, String> names = new TreeMap<>();
+      node.fieldNames()
+          .forEachRemaining(name -> names.put(quote(name, new StringBuilder()) + ":", name));
+      into.append('{');
+      String separator = "";
+      for (Map.Entry<String, String> name : names.entrySet()) {
+        if (dropsDefaults
+            && !isMap
+            && isDefault(node.get(name.getValue()), fields.get(name.getValue()))) continue;
+        into.append(separator).append(name.getKey());
+        write(node.get(name.getValue()), fields.getOrDefault(name.getValue(), content), into);
+        separator = ",";
+      }
+      return into.append('}');
     }
-    if (node.isTextual()) return quote(node.textValue(), into);
-    if (!node.isObject()) return into.append(node.isIntegralNumber() ? node.asText() : node);
-    boolean isMap = type.isMapLikeType() || isOpen(type);
-    isUnordered |= isMap && node.size() > 1;
-    Map<String, JavaType> fields = isMap ? Map.of() : fields(type);
-    Map<String, String> names = new TreeMap<>();
-    node.fieldNames()
-        .forEachRemaining(name -> names.put(quote(name, new StringBuilder()) + ":", name));
-    into.append('{');
-    String separator = "";
-    for (Map.Entry<String, String> name : names.entrySet()) {
-      if (dropsDefaults
-          && !isMap
-          && isDefault(node.get(name.getValue()), fields.get(name.getValue()))) continue;
-      into.append(separator).append(name.getKey());
-      write(node.get(name.getValue()), fields.getOrDefault(name.getValue(), content), into);
-      separator = ",";
-    }
-    return into.append('}');
   }
 
   /** Writes what {@code JsonNode.toString} does, which creates a generator for each value. */

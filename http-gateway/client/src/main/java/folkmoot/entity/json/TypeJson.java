@@ -29,6 +29,7 @@ public final class TypeJson {
   private final ObjectMapper growing;
   private final ObjectMapper allFields;
   private final Losses losses;
+  private final SortedJson sorted;
 
   private TypeJson(List<Module> modules, Map<String, Class<?>> aliases) {
     stored =
@@ -43,6 +44,7 @@ public final class TypeJson {
     growing = plain.copy().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
     allFields = LostFields.writerOfAllFields(stored);
     losses = new Losses(plain);
+    sorted = modules.isEmpty() ? SortedJson.WITHOUT_MODULES : new SortedJson(plain);
   }
 
   public static TypeJson of(EntityType<?, ?, ?> type) {
@@ -68,6 +70,16 @@ public final class TypeJson {
     return stored
         .reader(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
         .with(PlausibleTimes.OF_COMMANDS);
+  }
+
+  /** Returns a reader like {@link #readerOfClients} that needs the exact type of each field. */
+  public ObjectReader readerOfCommands() {
+    return readerOfClients().withAttribute(ScalaReaders.NEEDS_TYPES, true);
+  }
+
+  /** Returns the order in which the commands of this type are compared with their retries. */
+  public SortedJson sorted() {
+    return sorted;
   }
 
   /** Returns a reader of stored values that skips unknown fields. */
@@ -104,11 +116,17 @@ public final class TypeJson {
    */
   public Optional<String> requireFaithful(Object value, byte[] json, Class<?> type)
       throws IOException {
+    return requireFaithful(value, json, type, false);
+  }
+
+  /** Does the same, and for a strict type refuses what others only get a warning for. */
+  public Optional<String> requireFaithful(
+      Object value, byte[] json, Class<?> type, boolean isStrict) throws IOException {
     try {
       Object read = stored.readValue(json, type);
       Optional<Difference> any = Difference.evenIfTolerated(value, read);
       if (any.isEmpty()) return Optional.empty();
-      Optional<Difference> refused = Difference.between(value, read);
+      Optional<Difference> refused = isStrict ? any : Difference.between(value, read);
       if (refused.isPresent()) throw new UnfaithfulValue(type, refused.get());
       return losses.once(type, any.get());
     } catch (JsonMappingException unreadable) {

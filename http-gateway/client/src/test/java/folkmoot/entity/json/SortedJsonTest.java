@@ -16,7 +16,8 @@ class SortedJsonTest {
   @Test
   void theTextIsThatOfEarlierReleases() {
     String json = "{'set':[[2],[1,3],[]],'any':{'a':[2,1,{}],'a b':'x','a\\'':null,'':{'z':1}}}";
-    assertThat(SortedJson.of(Command.class, json.replace('\'', '"').getBytes(UTF_8)))
+    assertThat(
+            SortedJson.WITHOUT_MODULES.of(Command.class, json.replace('\'', '"').getBytes(UTF_8)))
         .contains(
             "{'any':{'':{'z':1},'a b':'x','a':[2, 1, {}],'a\\'':null},'set':[[1, 3], [2], []]}"
                 .replace('\'', '"'));
@@ -35,7 +36,7 @@ class SortedJsonTest {
     byte[] json = ("{\"any\":" + any + "}").getBytes(UTF_8);
     ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     long before = threads.getCurrentThreadAllocatedBytes();
-    assertThat(SortedJson.of(Command.class, json)).isPresent();
+    assertThat(SortedJson.WITHOUT_MODULES.of(Command.class, json)).isPresent();
     return threads.getCurrentThreadAllocatedBytes() - before;
   }
 }
