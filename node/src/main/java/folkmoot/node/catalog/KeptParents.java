@@ -42,6 +42,6 @@ final class KeptParents {
   }
 
   Set<String> groups() {
-    return Set.copyOf(needs.keySet());
+    return new HashSet<>(needs.keySet());
   }
 }
