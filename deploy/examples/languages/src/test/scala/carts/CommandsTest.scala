@@ -34,6 +34,14 @@ object Shelf {
   final case class Last(order: Order, number: Int)
   final case class Rows(names: Map[Int, String])
   final case class Limit(most: Option[Int])
+  final case class Nested(@JsonDeserialize(contentAs = classOf[Seq[_]]) rows: Option[Seq[Long]])
+  final case class Inner(@JsonDeserialize(contentAs = classOf[Map[_, _]]) rows: Map[String, Map[String, Long]])
+  final case class Outer(@JsonDeserialize(as = classOf[List[_]]) rows: Seq[Long])
+  final case class Pair(@JsonDeserialize(as = classOf[(_, _)]) rows: (String, Long))
+  final case class Keyed(
+      @JsonDeserialize(keyAs = classOf[Integer], contentAs = classOf[java.lang.Long]) rows: Map[Int, Long],
+      @JsonDeserialize(contentAs = classOf[java.lang.Long]) numbers: Seq[Long]
+  )
   final case class Paint(color: Color.Value)
   final case class Declared(@JsonScalaEnumeration(classOf[ColorType]) color: Color.Value)
 
@@ -76,6 +84,15 @@ class CommandsTest {
     assertTrue(refusal(classOf[Rows], """{"names":{"7":"x"}}""").contains("Rows.names"))
     assertTrue(refusal(classOf[Limit], """{"most":"abc"}""").contains("contentAs"))
     assertEquals(Stock(limit = Some(2)), read(classOf[Stock], """{"limit":2}"""))
+  }
+
+  @Test
+  def anAnnotationMustNameEachTypeThatIsNotKnown(): Unit = {
+    val commands = Map[Class[_], String](classOf[Nested] -> """["a"]""", classOf[Inner] -> """{"a":{"b":"c"}}""",
+      classOf[Outer] -> """["a"]""", classOf[Pair] -> """["a","b"]""")
+    for ((command, rows) <- commands)
+      assertTrue(refusal(command, s"""{"rows":$rows}""").contains(s"${command.getSimpleName}.rows"))
+    assertEquals(Keyed(Map(1 -> 2L), Seq(3L)), read(classOf[Keyed], """{"rows":{"1":2},"numbers":[3]}"""))
   }
 
   @Test

@@ -7,12 +7,13 @@ import com.fasterxml.jackson.databind.DeserializationConfig;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.KeyDeserializer;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import com.fasterxml.jackson.databind.deser.BeanDeserializerModifier;
 import com.fasterxml.jackson.databind.deser.std.DelegatingDeserializer;
 import com.fasterxml.jackson.databind.deser.std.StdDeserializer;
-import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
+import com.fasterxml.jackson.databind.util.Converter;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.util.HashSet;
@@ -42,21 +43,33 @@ final class ScalaReaders extends BeanDeserializerModifier {
 
   /** To the JVM, an {@code Option[Int]} is an {@code Option[Object]}. */
   private static boolean isErased(BeanPropertyDefinition property) {
-    AnnotatedMember member = property.getMutator();
-    JsonDeserialize declared = member.getAnnotation(JsonDeserialize.class);
+    JsonDeserialize declared = property.getMutator().getAnnotation(JsonDeserialize.class);
     JavaType type = property.getPrimaryType();
-    if (declared == null) return hasErasedPart(type);
-    return declared.using() == JsonDeserializer.None.class
-        && type.isMapLikeType()
-        && hasErasedPart(type)
-        && ((type.getKeyType().isJavaLangObject() && declared.keyAs() == Void.class)
-            || (type.getContentType().isJavaLangObject() && declared.contentAs() == Void.class));
+    if (declared == null || !isOfScala(type)) return hasErasedPart(type);
+    if (declared.using() != JsonDeserializer.None.class
+        || declared.converter() != Converter.None.class) return false;
+    if (type.getContentType() == null) return hasErasedPart(type);
+    boolean readsKeys = !type.isMapLikeType() || declared.keyUsing() != KeyDeserializer.None.class;
+    boolean readsContent =
+        declared.contentUsing() != JsonDeserializer.None.class
+            || declared.contentConverter() != Converter.None.class;
+    return (!readsKeys && staysErased(type.getKeyType(), declared.keyAs()))
+        || (!readsContent && staysErased(type.getContentType(), declared.contentAs()));
+  }
+
+  /** An annotation can name a class, but not the types of its parts. */
+  private static boolean staysErased(JavaType part, Class<?> named) {
+    return part.isJavaLangObject() ? named == Void.class : hasErasedPart(part);
   }
 
   private static boolean hasErasedPart(JavaType type) {
-    return type.getRawClass().getName().startsWith("scala.")
+    return isOfScala(type)
         && type.getBindings().getTypeParameters().stream()
             .anyMatch(part -> part.isJavaLangObject() || hasErasedPart(part));
+  }
+
+  private static boolean isOfScala(JavaType type) {
+    return type.getRawClass().getName().startsWith("scala.");
   }
 
   private static final class WithErasedField extends DelegatingDeserializer {
