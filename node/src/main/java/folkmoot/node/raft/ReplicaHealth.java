@@ -25,7 +25,7 @@ final class ReplicaHealth {
   private LocalHealth health = LocalHealth.GOOD;
   private long sweptNanos;
   private long takenNanos;
-  private Optional<Long> slowNanos = Optional.empty();
+  private Optional<Long> slowUntilNanos = Optional.empty();
   private FreeSpace freeSpace = FreeSpace.AMPLE;
 
   ReplicaHealth(
@@ -74,11 +74,14 @@ final class ReplicaHealth {
     return slowDisk.isSlow(log.waitedNanos(clock.nanos()), diskPatience.get());
   }
 
-  /** True if it does, or did so a short time ago. */
+  /**
+   * True if it does, or did so within the patience of that time. The present patience would grow
+   * with each election that fails because this replica does not stand.
+   */
   boolean diskIsSlow() {
     long now = clock.nanos();
-    if (diskHangs()) slowNanos = Optional.of(now);
-    return slowNanos.filter(last -> now - last <= diskPatience.get().toNanos()).isPresent();
+    if (diskHangs()) slowUntilNanos = Optional.of(now + diskPatience.get().toNanos());
+    return slowUntilNanos.filter(until -> now - until <= 0).isPresent();
   }
 
   /** How much room the disk has. */

@@ -11,7 +11,7 @@ import java.util.function.ToLongFunction;
  * <p>If the oldest write of a leader has waited for its disk for {@code slow-disk-timeout} (1.2 s)
  * plus three times what the majority needed, while a majority of other disks is ahead, it accepts
  * no more writes, transfers leadership, or steps down. A replica does not start elections while its
- * disk is slow, nor for {@code slow-disk-timeout} afterwards; it still votes.
+ * disk is slow, nor for the {@code slow-disk-timeout} of that time afterwards; it still votes.
  */
 public interface SlowDiskRule {
   /**

@@ -44,6 +44,22 @@ enum SickNodeStory {
     }
   },
 
+  /** The timeouts back off after the slow write, and {@code slow-disk-timeout} grows to 38 s. */
+  BACK_OFF_AFTER_A_SLOW_WRITE {
+    @Override
+    void play(SickNodeCluster cluster) {
+      cluster.begin(1);
+      int leader = cluster.leader();
+      for (int other = 1; other <= 2; other++)
+        cluster.machine(cluster.after(leader, other)).disk().hang(3000);
+      cluster.pass(1500);
+      cluster.machines().pause(cluster.machine(leader), 60_000);
+      cluster.pass(1500);
+      cluster.backOff = 32;
+      cluster.within(25_000, "another node leads", () -> cluster.leader() != leader);
+    }
+  },
+
   /** The groups of the follower are at rest, apart from one that another node leads. */
   SLOW_FOLLOWER {
     @Override
