@@ -79,7 +79,7 @@ final class BackgroundRequests {
   }
 
   /** Asks for the next change if this node has to make one now. */
-  void askForNext(Catalog catalog, CatalogPlanner planner) {
+  void askForNext(Catalog catalog, CatalogPlanner planner, boolean mayBeginMoves) {
     steps
         .values()
         .removeIf(
@@ -94,10 +94,10 @@ final class BackgroundRequests {
       ask(Task.RECORD_STEPS, to -> new CatalogRequest.Advance(done, PATIENCE, to));
     }
     if (leads || planner.membership().plugins().knowsMoreThanOthers(catalog))
-      askAsLeader(catalog, planner);
+      askAsLeader(catalog, planner, mayBeginMoves);
   }
 
-  private void askAsLeader(Catalog catalog, CatalogPlanner planner) {
+  private void askAsLeader(Catalog catalog, CatalogPlanner planner, boolean mayBeginMoves) {
     KnownNodes nodes = planner.membership().nodes();
     if (catalog.find(Keyspace.DEFAULT).isEmpty()) {
       KeyspaceSettings settings =
@@ -108,7 +108,7 @@ final class BackgroundRequests {
           to -> new CatalogRequest.Create(Keyspace.DEFAULT, settings, PATIENCE, to));
     } else if (planner.lacksKeys(catalog)) {
       ask(Task.RECORD_KEYS, to -> new CatalogRequest.RecordKeys(PATIENCE, to));
-    } else if (!isOpen(Task.BEGIN_MOVES)) {
+    } else if (mayBeginMoves && !isOpen(Task.BEGIN_MOVES)) {
       Optional<Inputs> inputs = Optional.of(new Inputs(catalog, nodes));
       if (inputs.equals(idle) || planner.membership().schedule(catalog).equals(catalog))
         idle = inputs;

@@ -485,7 +485,7 @@ public final class Keyspaces {
   }
 
   private Behavior<Command> askForNext() {
-    background.askForNext(catalog, planner());
+    background.askForNext(catalog, planner(), !repairs.holdsMovesBack());
     return Behaviors.same();
   }
 

@@ -112,6 +112,17 @@ final class Repairs {
     requests.repair(done.plan()::applyTo);
   }
 
+  /**
+   * Returns true if a repair has passed its check, and is not in the catalog yet. Each step of a
+   * move can outdate that check, so an unbroken series of moves would keep the repair waiting.
+   */
+  boolean holdsMovesBack() {
+    return requested
+        .map(each -> attempts.get(key(each)))
+        .filter(last -> last.obstacle().isEmpty())
+        .isPresent();
+  }
+
   /** Follows the repair that this node has asked for, until its moves have ended. */
   void onCatalog(Catalog catalog) {
     if (requested.filter(each -> catalog.disks().say(each.volunteer())).isPresent()) {

@@ -50,6 +50,7 @@ final class RepairStories extends SimulatedCluster {
     DYING_SPARE(3, 2, RepairStories::dyingSpare),
     REDIRECTED_MOVE(5, 0, RepairStories::redirectedMove),
     ORDINARY_MOVES(5, 0, RepairStories::ordinaryMoves),
+    MOVES_OF_ITS_GROUPS(4, 0, RepairStories::movesOfItsGroups),
     BUSY_CATALOG(3, 0, RepairStories::busyCatalog),
     REMOVED_MEANWHILE(7, 0, RepairStories::removedMeanwhile),
     SECOND_LOSS_OF_FIVE_COPIES(5, 0, RepairStories::secondLossOfFiveCopies),
@@ -297,6 +298,21 @@ final class RepairStories extends SimulatedCluster {
     require(
         pending.stream().allMatch(move -> move.group().startsWith("slow") && move.isStarted()),
         "the moves of the repair pass the ordinary ones");
+  }
+
+  /** The check of so many groups takes longer than a move of one of them. */
+  private void movesOfItsGroups() {
+    List<SimulatedMachine> nodes = followers();
+    SimulatedMachine lost = nodes.get(0);
+    create("many", "raft", 128, nodes);
+    world.network().weather(new SimulatedNetwork.Weather(0, 0, 0, 30));
+    move("many", List.of(lost, nodes.get(1), leader));
+    machines().wipe(lost);
+    run(4 * WAIT, () -> isMember(lost.voter));
+    require(isMember(lost.voter), "new moves let the repair go first");
+    long before = version;
+    pass(2000);
+    require(version > before, "the moves go on after the repair");
   }
 
   /** The catalog changes during the check, though not for the lost disk. */
