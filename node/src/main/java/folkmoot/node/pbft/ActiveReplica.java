@@ -231,12 +231,18 @@ final class ActiveReplica
 
   private void look() {
     views.look(catchUp.isCatchingUp() || !parts.hasBegun() || executor.isStopped());
-    catchUp.look(!parts.requests().isIdle() || promises.lastAccepted() > executor.sent());
+    catchUp.look(!parts.requests().isIdle() || lastKnown() > executor.sent());
     lookWhetherWhole();
     proposer.look();
     handover.look();
     if (dependencies.memory().batches().isTooLarge()) giveUpBatches();
     startLag.look(peers, executor.executed(), parts.clock().nanos());
+  }
+
+  /** The replica may have missed the batch with this number, or have had no room for it. */
+  private long lastKnown() {
+    return Math.max(
+        agreement.lastVoted(), Math.max(promises.lastAccepted(), promises.lastCommitted()));
   }
 
   private void onRevised(PbftReplica.Revised revised) {
@@ -264,9 +270,10 @@ final class ActiveReplica
     if (message instanceof Prepare prepare) {
       Signed<Prepare> vote = new Signed<>(signed.signer(), prepare, signed.signature());
       if (isEarly(prepare.view(), received)) return;
-      if (received.attachment().length == 0) agreement.voted(vote);
-      else if (hasRoomFor(prepare.sequence(), received.attachment()))
-        agreement.proposed(vote, received.attachment());
+      byte[] batch = received.attachment();
+      if (batch.length > 0 && hasRoomFor(prepare.sequence(), batch))
+        agreement.proposed(vote, batch);
+      else agreement.voted(vote);
     } else if (message instanceof Commit commit) {
       if (isEarly(commit.view(), received)) return;
       agreement.committing(new Signed<>(signed.signer(), commit, signed.signature()));

@@ -144,6 +144,11 @@ final class Agreement {
             });
   }
 
+  /** Returns the last number for which a member has voted in this view, or 0. */
+  long lastVoted() {
+    return instances.isEmpty() ? 0 : instances.lastKey();
+  }
+
   private ActorRef<ConsensusInstance.Command> instance(long sequence) {
     return instances.computeIfAbsent(
         sequence,

@@ -162,6 +162,11 @@ final class Promises {
     return accepted.isEmpty() ? stable() : accepted.lastKey();
   }
 
+  /** The last number for which the replica has the proof of a commit, or 0. */
+  long lastCommitted() {
+    return committed.isEmpty() ? 0 : committed.lastKey();
+  }
+
   /** The bytes of a batch; the null batch has none. */
   Optional<byte[]> batch(long sequence, Hash digest) {
     if (digest.equals(StopSign.DIGEST)) return Optional.of(StopSign.bytes());
@@ -213,8 +218,7 @@ final class Promises {
 
   /** Returns the highest such number, or 0. */
   long lastKept() {
-    return Math.max(
-        batches.isEmpty() ? 0 : batches.lastKey(), committed.isEmpty() ? 0 : committed.lastKey());
+    return Math.max(batches.isEmpty() ? 0 : batches.lastKey(), lastCommitted());
   }
 
   /** Records that say all of this again, in an order in which they can be applied. */

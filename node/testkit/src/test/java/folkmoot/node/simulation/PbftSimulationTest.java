@@ -55,6 +55,13 @@ class PbftSimulationTest {
       assertThat(PbftSimulation.run(seed, PbftSimulation.Plan.usual()).violations()).isEmpty();
   }
 
+  /** No client is waiting. In the second seed, the others need the vote of that member. */
+  @Test
+  void aMemberThatHadNoRoomForABatchSoonAsksForIt() {
+    for (long seed : new long[] {41_147, 41_662})
+      assertThat(PbftSimulation.run(seed, PbftSimulation.Plan.usual()).violations()).isEmpty();
+  }
+
   @Test
   void membersRestartAndChangeViewsWhileTheStartOfTheirLogMoves() {
     int viewChanges = 0;
