@@ -63,15 +63,14 @@ final class CompactForm {
     for (Dot dot : sorted)
       byReplica.computeIfAbsent(dot.replica(), id -> new ArrayList<>()).add(dot);
     into.number(byReplica.size());
-    byReplica.forEach(
-        (replica, dots) -> {
-          into.replica(replica).number(dots.size());
-          long count = 0;
-          for (Dot dot : dots) {
-            into.number(dot.count() - count);
-            count = dot.count();
-          }
-        });
+    byReplica.forEach((replica, dots) -> {
+      into.replica(replica).number(dots.size());
+      long count = 0;
+      for (Dot dot : dots) {
+        into.number(dot.count() - count);
+        count = dot.count();
+      }
+    });
   }
 
   private static List<Dot> readDots(ValueReader from) {

@@ -51,10 +51,9 @@ record DotStore<E>(SortedMap<Dot, E> standing, DotContext context, boolean isCom
 
   private TreeSet<Dot> dots(Predicate<E> chosen) {
     TreeSet<Dot> dots = new TreeSet<>();
-    standing.forEach(
-        (dot, element) -> {
-          if (chosen.test(element)) dots.add(dot);
-        });
+    standing.forEach((dot, element) -> {
+      if (chosen.test(element)) dots.add(dot);
+    });
     return dots;
   }
 
@@ -62,10 +61,9 @@ record DotStore<E>(SortedMap<Dot, E> standing, DotContext context, boolean isCom
   DotStore<E> merge(DotStore<E> other) {
     TreeMap<Dot, E> kept = new TreeMap<>(standing);
     kept.keySet().removeIf(dot -> other.context.has(dot) && !other.standing.containsKey(dot));
-    other.standing.forEach(
-        (dot, element) -> {
-          if (!context.has(dot)) kept.put(dot, element);
-        });
+    other.standing.forEach((dot, element) -> {
+      if (!context.has(dot)) kept.put(dot, element);
+    });
     return new DotStore<>(kept, context.with(other.context), isCompact || other.isCompact);
   }
 
@@ -84,11 +82,10 @@ record DotStore<E>(SortedMap<Dot, E> standing, DotContext context, boolean isCom
   void write(ValueWriter into, BiConsumer<E, ValueWriter> writeElement) {
     context.write(into);
     into.number(standing.size());
-    standing.forEach(
-        (dot, element) -> {
-          into.replica(dot.replica()).number(dot.count());
-          writeElement.accept(element, into);
-        });
+    standing.forEach((dot, element) -> {
+      into.replica(dot.replica()).number(dot.count());
+      writeElement.accept(element, into);
+    });
   }
 
   static <E> DotStore<E> read(ValueReader from, Function<ValueReader, E> readElement) {

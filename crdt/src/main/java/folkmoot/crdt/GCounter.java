@@ -40,12 +40,10 @@ public final class GCounter extends AbstractDeltaReplicatedData<GCounter, GCount
   static GCounter of(SortedMap<ReplicaId, BigInteger> counts) {
     var state =
         scala.collection.immutable.Map$.MODULE$.<UniqueAddress, scala.math.BigInt>newBuilder();
-    counts.forEach(
-        (replica, count) -> {
-          if (count.signum() != 0)
-            state.addOne(
-                new scala.Tuple2<>(replica.uniqueAddress(), scala.math.BigInt.apply(count)));
-        });
+    counts.forEach((replica, count) -> {
+      if (count.signum() != 0)
+        state.addOne(new scala.Tuple2<>(replica.uniqueAddress(), scala.math.BigInt.apply(count)));
+    });
     return new GCounter(
         new org.apache.pekko.cluster.ddata.GCounter(state.result(), scala.Option.empty()));
   }

@@ -134,11 +134,10 @@ class CompactFormTest {
             map.compacted(),
             "02 0101610102 00 01016101020101 406b31 0a 0f 2232 03 800174727565");
 
-    forms.forEach(
-        (value, hex) -> {
-          byte[] bytes = HexFormat.of().parseHex(hex.replace(" ", ""));
-          assertThat(OrMap.CODEC.encode(value)).isEqualTo(bytes);
-          assertThat(OrMap.CODEC.decode(bytes)).isEqualTo(value);
-        });
+    forms.forEach((value, hex) -> {
+      byte[] bytes = HexFormat.of().parseHex(hex.replace(" ", ""));
+      assertThat(OrMap.CODEC.encode(value)).isEqualTo(bytes);
+      assertThat(OrMap.CODEC.decode(bytes)).isEqualTo(value);
+    });
   }
 }

@@ -116,11 +116,10 @@ final class LawfulSets {
   private static List<Event<Call>> standing(String name, List<Event<Call>> seen) {
     return seen.stream()
         .filter(write -> write.operation().name().equals(name))
-        .filter(
-            write ->
-                seen.stream()
-                    .filter(other -> other.operation().on().equals(write.operation().on()))
-                    .noneMatch(other -> other.saw(write)))
+        .filter(write ->
+            seen.stream()
+                .filter(other -> other.operation().on().equals(write.operation().on()))
+                .noneMatch(other -> other.saw(write)))
         .toList();
   }
 

@@ -53,22 +53,20 @@ final class Mutants {
         type,
         "merge drops whom the left lacks",
         Altered.of(of.get())
-            .merging(
-                (l, r) -> {
-                  TreeMap<ReplicaId, BigInteger> counts = new TreeMap<>(l.mergeData(r).counts());
-                  counts.keySet().retainAll(l.counts().keySet());
-                  return GCounter.of(counts);
-                }));
+            .merging((l, r) -> {
+              TreeMap<ReplicaId, BigInteger> counts = new TreeMap<>(l.mergeData(r).counts());
+              counts.keySet().retainAll(l.counts().keySet());
+              return GCounter.of(counts);
+            }));
     add(
         type,
         "merge overshoots",
         Altered.of(of.get())
-            .merging(
-                (l, r) -> {
-                  GCounter merged = l.mergeData(r);
-                  boolean one = merged.equals(l) || merged.equals(r);
-                  return one ? merged : merged.increment(Replicas.name(0), 1);
-                }));
+            .merging((l, r) -> {
+              GCounter merged = l.mergeData(r);
+              boolean one = merged.equals(l) || merged.equals(r);
+              return one ? merged : merged.increment(Replicas.name(0), 1);
+            }));
     add(
         type,
         "replicas share a name",
@@ -105,20 +103,17 @@ final class Mutants {
         type,
         "merge forgets the right's decrements",
         Altered.of(of.get())
-            .merging(
-                (l, r) ->
-                    PnCounter.of(
-                        combined(l.increments(), r.increments(), BigInteger::max),
-                        l.decrements())));
+            .merging((l, r) ->
+                PnCounter.of(
+                    combined(l.increments(), r.increments(), BigInteger::max), l.decrements())));
     add(
         type,
         "merge takes fewer decrements",
         Altered.of(of.get())
-            .merging(
-                (l, r) ->
-                    PnCounter.of(
-                        combined(l.increments(), r.increments(), BigInteger::max),
-                        combined(l.decrements(), r.decrements(), BigInteger::min))));
+            .merging((l, r) ->
+                PnCounter.of(
+                    combined(l.increments(), r.increments(), BigInteger::max),
+                    combined(l.decrements(), r.decrements(), BigInteger::min))));
     add(
         type,
         "merge keeps the larger value",
@@ -138,20 +133,18 @@ final class Mutants {
         type,
         "merge takes fewer uses",
         Altered.of(of.get())
-            .merging(
-                (l, r) ->
-                    BoundedCounter.of(
-                        combined(l.grants(), r.grants(), BigInteger::max),
-                        combined(l.used(), r.used(), BigInteger::min))));
+            .merging((l, r) ->
+                BoundedCounter.of(
+                    combined(l.grants(), r.grants(), BigInteger::max),
+                    combined(l.used(), r.used(), BigInteger::min))));
     add(
         type,
         "merge adds rights",
         Altered.of(of.get())
-            .merging(
-                (l, r) ->
-                    BoundedCounter.of(
-                        combined(l.grants(), r.grants(), BigInteger::add),
-                        combined(l.used(), r.used(), BigInteger::max))));
+            .merging((l, r) ->
+                BoundedCounter.of(
+                    combined(l.grants(), r.grants(), BigInteger::add),
+                    combined(l.used(), r.used(), BigInteger::max))));
     add(
         type,
         "sells by the value, not by rights",
@@ -196,14 +189,13 @@ final class Mutants {
         type,
         "merge keeps what both have",
         Altered.of(of.get())
-            .merging(
-                (l, r) -> {
-                  TreeSet<String> both = new TreeSet<>(l.elements());
-                  both.retainAll(r.elements());
-                  GSet set = GSet.EMPTY;
-                  for (String element : both) set = set.add(element);
-                  return set.resetDelta();
-                }));
+            .merging((l, r) -> {
+              TreeSet<String> both = new TreeSet<>(l.elements());
+              both.retainAll(r.elements());
+              GSet set = GSet.EMPTY;
+              for (String element : both) set = set.add(element);
+              return set.resetDelta();
+            }));
     add(type, "a batch is its last delta", Altered.of(of.get()).batching((one, next) -> next));
   }
 
@@ -234,11 +226,10 @@ final class Mutants {
         type,
         "a clock behind writes before what it read",
         Altered.of(of.get())
-            .applying(
-                (register, by, call) -> {
-                  LwwRegister written = LwwRegister.EMPTY.set(by, call.on(), call.number());
-                  return written.time() == register.time() ? register : written;
-                }));
+            .applying((register, by, call) -> {
+              LwwRegister written = LwwRegister.EMPTY.set(by, call.on(), call.number());
+              return written.time() == register.time() ? register : written;
+            }));
   }
 
   private static LwwRegister larger(LwwRegister l, LwwRegister r) {
@@ -276,11 +267,10 @@ final class Mutants {
         "or_map",
         "a delta does not tell the form",
         Altered.of(new LawfulSets.OfCompactOrMap())
-            .telling(
-                delta ->
-                    delta.with(
-                        new DotStore<>(delta.state().standing(), delta.state().context()),
-                        Optional.empty())));
+            .telling(delta ->
+                delta.with(
+                    new DotStore<>(delta.state().standing(), delta.state().context()),
+                    Optional.empty())));
   }
 
   /** Not of the MV-Register, where a write does replace all that its replica knows of. */
@@ -317,10 +307,9 @@ final class Mutants {
   private static <E> DotStore<E> leftsWord(DotStore<E> l, DotStore<E> r) {
     TreeMap<Dot, E> standing = new TreeMap<>(l.standing());
     r.standing()
-        .forEach(
-            (dot, element) -> {
-              if (!l.context().has(dot)) standing.put(dot, element);
-            });
+        .forEach((dot, element) -> {
+          if (!l.context().has(dot)) standing.put(dot, element);
+        });
     return new DotStore<>(standing, l.context().with(r.context()));
   }
 
@@ -344,11 +333,10 @@ final class Mutants {
         "or_map",
         "shows the first write of a field, not the last",
         Altered.of(new LawfulSets.OfOrMap())
-            .showing(
-                map -> {
-                  TreeMap<String, String> fields = new TreeMap<>();
-                  map.state().elements().forEach(w -> fields.putIfAbsent(w.field(), w.value()));
-                  return fields;
-                }));
+            .showing(map -> {
+              TreeMap<String, String> fields = new TreeMap<>();
+              map.state().elements().forEach(w -> fields.putIfAbsent(w.field(), w.value()));
+              return fields;
+            }));
   }
 }

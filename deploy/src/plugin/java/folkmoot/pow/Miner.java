@@ -54,11 +54,10 @@ final class Miner {
 
   /** Creates a miner. Its first nonce is random, so that it repeats no work of another. */
   static Behavior<Command> create(Budget budget, Clock clock, Counter hashes, long firstNonce) {
-    return Behaviors.withTimers(
-        timers -> {
-          Miner miner = new Miner(timers, budget, clock, hashes, firstNonce);
-          return Behaviors.receiveMessage(miner::onCommand);
-        });
+    return Behaviors.withTimers(timers -> {
+      Miner miner = new Miner(timers, budget, clock, hashes, firstNonce);
+      return Behaviors.receiveMessage(miner::onCommand);
+    });
   }
 
   private Behavior<Command> onCommand(Command command) {

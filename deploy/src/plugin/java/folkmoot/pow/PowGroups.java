@@ -143,17 +143,14 @@ final class PowGroups {
   }
 
   private static Behavior<Void> deletion(EngineHost host, Predicate<String> isDeleted) {
-    return Behaviors.setup(
-        child -> {
-          try {
-            Table.drop(host.rows(), isDeleted);
-          } catch (StoreFailedException failed) {
-            child
-                .getLog()
-                .warn("a dropped chain stays until the next start: {}", failed.getMessage());
-          }
-          return Behaviors.stopped();
-        });
+    return Behaviors.setup(child -> {
+      try {
+        Table.drop(host.rows(), isDeleted);
+      } catch (StoreFailedException failed) {
+        child.getLog().warn("a dropped chain stays until the next start: {}", failed.getMessage());
+      }
+      return Behaviors.stopped();
+    });
   }
 
   private Behavior<Engine.Command> onReport(Engine.Report report) {

@@ -105,15 +105,12 @@ final class PowJudge {
         world.note(node + " undoes blocks " + (fork + 1) + " to " + tip().height());
       while (tip().height() > fork) pop();
       chain.blocksAfter(fork, Integer.MAX_VALUE).forEach(this::push);
-      values.forEach(
-          (key, stack) -> {
-            byte[] stored =
-                chain.ledger().read(key, Long.MAX_VALUE).map(Ledger.Version::value).orElse(null);
-            check(
-                Arrays.equals(stored, stack.peek()),
-                "state",
-                "has not what its chain wrote to " + key);
-          });
+      values.forEach((key, stack) -> {
+        byte[] stored =
+            chain.ledger().read(key, Long.MAX_VALUE).map(Ledger.Version::value).orElse(null);
+        check(
+            Arrays.equals(stored, stack.peek()), "state", "has not what its chain wrote to " + key);
+      });
     }
 
     @Override

@@ -92,10 +92,9 @@ final class Replica {
 
   static Behavior<Command> create(
       Member member, ActorRef<Miner.Command> miner, AtomicLong poolBytes) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> new Replica(context, timers, member, miner, poolBytes).start()));
+    return Behaviors.setup(context ->
+        Behaviors.withTimers(
+            timers -> new Replica(context, timers, member, miner, poolBytes).start()));
   }
 
   private Behavior<Command> start() {

@@ -211,10 +211,9 @@ final class ArchitectureRules {
             LogTerms.class,
             HardState.class,
             Damage.class)
-        .anyMatch(
-            shared ->
-                type.getName().equals(shared.getName())
-                    || type.getName().startsWith(shared.getName() + "$"));
+        .anyMatch(shared ->
+            type.getName().equals(shared.getName())
+                || type.getName().startsWith(shared.getName() + "$"));
   }
 
   private static ArchRule noRocksDbInTheStore() {

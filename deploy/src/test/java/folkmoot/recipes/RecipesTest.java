@@ -50,11 +50,10 @@ class RecipesTest {
   /** Returns a worker for a system that drops repeats by their idempotency key. */
   private static <I> ActivityWorker<I, Void> recording(
       Activity<I, Void> activity, Map<String, I> inputs) {
-    return activity.with(
-        (attempt, input) -> {
-          inputs.putIfAbsent(attempt.idempotencyKey(), input);
-          return null;
-        });
+    return activity.with((attempt, input) -> {
+      inputs.putIfAbsent(attempt.idempotencyKey(), input);
+      return null;
+    });
   }
 
   private <S> S state(EntityRef<?, S, ?> entity) {
@@ -78,15 +77,13 @@ class RecipesTest {
     Map<String, YearMonth> bills = new LinkedHashMap<>();
     Map<YearMonth, LocalDateTime> times = new LinkedHashMap<>();
     start(
-        Billing.BILL.with(
-            (attempt, month) -> {
-              bills.put(attempt.idempotencyKey(), month);
-              times.put(
-                  month,
-                  LocalDateTime.ofInstant(
-                      attempt.deadline().minus(Duration.ofDays(1)), Billing.ZONE));
-              return null;
-            }),
+        Billing.BILL.with((attempt, month) -> {
+          bills.put(attempt.idempotencyKey(), month);
+          times.put(
+              month,
+              LocalDateTime.ofInstant(attempt.deadline().minus(Duration.ofDays(1)), Billing.ZONE));
+          return null;
+        }),
         Billing.TYPE);
     var job = cluster.entity(Billing.TYPE, "ann");
     cluster.await(job.ask(new Billing.Start()));
@@ -101,11 +98,10 @@ class RecipesTest {
 
     assertThat(bills.values())
         .containsExactlyElementsOf(IntStream.range(0, 12).mapToObj(first::plusMonths).toList());
-    times.forEach(
-        (month, time) -> {
-          LocalDateTime end = month.atEndOfMonth().plusDays(1).atStartOfDay();
-          assertThat(time).isBetween(end, end.plusMinutes(1));
-        });
+    times.forEach((month, time) -> {
+      LocalDateTime end = month.atEndOfMonth().plusDays(1).atStartOfDay();
+      assertThat(time).isBetween(end, end.plusMinutes(1));
+    });
   }
 
   @Test
@@ -214,12 +210,11 @@ class RecipesTest {
   void aLateSummaryDoesNotReplaceANewerOne() {
     List<String> answered = new ArrayList<>();
     start(
-        Summaries.worker(
-            (attempt, text) -> {
-              if (text.equals("old") && attempt.number() < 5) throw new IOException("overloaded");
-              answered.add(text);
-              return "about " + text;
-            }),
+        Summaries.worker((attempt, text) -> {
+          if (text.equals("old") && attempt.number() < 5) throw new IOException("overloaded");
+          answered.add(text);
+          return "about " + text;
+        }),
         Summaries.TYPE);
     var summary = cluster.entity(Summaries.TYPE, "report");
 
@@ -237,11 +232,10 @@ class RecipesTest {
   void aSummaryThatIsTooLongOrMissingIsNotPaidForAgain() {
     List<String> calls = new ArrayList<>();
     start(
-        Summaries.worker(
-            (attempt, text) -> {
-              calls.add(text);
-              return text.isEmpty() ? null : text.repeat(10_000);
-            }),
+        Summaries.worker((attempt, text) -> {
+          calls.add(text);
+          return text.isEmpty() ? null : text.repeat(10_000);
+        }),
         Summaries.TYPE);
     var summary = cluster.entity(Summaries.TYPE, "report");
 

@@ -51,14 +51,13 @@ final class Summaries {
 
   static ActivityWorker<String, String> worker(Activity.Code<String, String> model) {
     return MODEL
-        .with(
-            (attempt, text) -> {
-              String summary = model.run(attempt, text);
-              if (summary == null) throw new ActivityRejected("empty", "The model gave no answer");
-              if (summary.length() > 5000)
-                throw new ActivityRejected("too_long", "Ask for fewer words");
-              return summary;
-            })
+        .with((attempt, text) -> {
+          String summary = model.run(attempt, text);
+          if (summary == null) throw new ActivityRejected("empty", "The model gave no answer");
+          if (summary.length() > 5000)
+            throw new ActivityRejected("too_long", "Ask for fewer words");
+          return summary;
+        })
         .concurrency(8); // on each node
   }
 }

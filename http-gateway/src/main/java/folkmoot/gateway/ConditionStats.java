@@ -77,9 +77,8 @@ final class ConditionStats {
     for (Interval interval : intervals)
       interval
           .counts()
-          .forEach(
-              (kind, counts) ->
-                  byKind.computeIfAbsent(kind, first -> new ArrayList<>()).add(counts));
+          .forEach((kind, counts) ->
+              byKind.computeIfAbsent(kind, first -> new ArrayList<>()).add(counts));
     List<ConflictReport> reports = new ArrayList<>();
     byKind.forEach((kind, counts) -> reports.add(sum(kind, counts)));
     return reports;

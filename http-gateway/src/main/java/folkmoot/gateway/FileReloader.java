@@ -29,12 +29,11 @@ public final class FileReloader {
         .scheduler()
         .scheduleWithFixedDelay(interval, interval, reload, system.dispatchers().lookup(blocking));
     Behavior<Now> onRequest =
-        Behaviors.receiveMessage(
-            now -> {
-              reload.run();
-              reload.run();
-              return Behaviors.same();
-            });
+        Behaviors.receiveMessage(now -> {
+          reload.run();
+          reload.run();
+          return Behaviors.same();
+        });
     ActorRef<Now> actor =
         system.systemActorOf(onRequest, "reloader-" + STARTED.incrementAndGet(), blocking);
     system.eventStream().tell(new EventStream.Subscribe<>(Now.class, actor));

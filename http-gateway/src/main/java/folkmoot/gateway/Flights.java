@@ -213,10 +213,9 @@ final class Flights {
 
   void onTick(long now) {
     List<Long> due = new ArrayList<>();
-    flights.forEach(
-        (number, pending) -> {
-          if (now - pending.journey().due() >= 0 && !isQueuedHere(pending, now)) due.add(number);
-        });
+    flights.forEach((number, pending) -> {
+      if (now - pending.journey().due() >= 0 && !isQueuedHere(pending, now)) due.add(number);
+    });
     for (long number : due) {
       if (awaitsOneCopy(flights.get(number), now)) repeat(number, now);
       else if (awaitsStrongReadHere(flights.get(number), now)) repeatHere(number, now);

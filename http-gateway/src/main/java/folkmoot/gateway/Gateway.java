@@ -146,12 +146,9 @@ public final class Gateway {
       LongSupplier nanoClock,
       LongSupplier numbers,
       Meters meters) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers ->
-                    new GatewayActor(
-                            context, timers, settings, dependencies, nanoClock, numbers, meters)
-                        .serving()));
+    return Behaviors.setup(context ->
+        Behaviors.withTimers(timers ->
+            new GatewayActor(context, timers, settings, dependencies, nanoClock, numbers, meters)
+                .serving()));
   }
 }

@@ -205,16 +205,15 @@ public record GatewaySettings(
     for (String origin : key(folkmoot, "write-origins").items())
       write.add(
           WebOrigin.parse(origin)
-              .orElseThrow(
-                  () ->
-                      new RefusedSetting(
-                          "folkmoot.gateway.write-origins",
-                          Urls.withoutSecret(origin),
-                          allowed
-                              + ", but "
-                              + (origin.endsWith("/")
-                                  ? "it ends with /"
-                                  : Urls.fault(origin, Set.of())))));
+              .orElseThrow(() ->
+                  new RefusedSetting(
+                      "folkmoot.gateway.write-origins",
+                      Urls.withoutSecret(origin),
+                      allowed
+                          + ", but "
+                          + (origin.endsWith("/")
+                              ? "it ends with /"
+                              : Urls.fault(origin, Set.of())))));
     return new Origins(hosts, write);
   }
 

@@ -116,18 +116,17 @@ final class OperationStats {
   GatewaySample take() {
     long now = nanoClock.getAsLong();
     List<Traffic.Series> operations = new ArrayList<>();
-    series.forEach(
-        (id, counts) ->
-            operations.add(
-                new Traffic.Series(
-                    id.keyspace(),
-                    id.write(),
-                    id.level(),
-                    counts.latencies.take(),
-                    counts.rejected,
-                    counts.unknown,
-                    counts.compared,
-                    counts.stale)));
+    series.forEach((id, counts) ->
+        operations.add(
+            new Traffic.Series(
+                id.keyspace(),
+                id.write(),
+                id.level(),
+                counts.latencies.take(),
+                counts.rejected,
+                counts.unknown,
+                counts.compared,
+                counts.stale)));
     List<Traffic.HotKey> hot = new ArrayList<>();
     for (Map.Entry<WrittenKey, Long> each : keys.top(KEYS_REPORTED))
       if (each.getValue() > 1)

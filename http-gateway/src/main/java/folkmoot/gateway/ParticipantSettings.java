@@ -121,22 +121,21 @@ public record ParticipantSettings(
   private static SortedMap<String, String> headers(Config root, String path) {
     SortedMap<String, String> headers = new TreeMap<>();
     block(root, path, NAMES)
-        .forEach(
-            (name, value) -> {
-              if (RESERVED_HEADERS.contains(name.toLowerCase(Locale.ROOT)))
-                throw refusal(
-                    path + "." + name, "any header but " + String.join(", ", RESERVED_HEADERS));
-              String text = text(value).strip();
-              Optional<String> fault = HEADER.fault(text);
-              if (fault.isPresent())
-                throw refusal(
-                    path + "." + name,
-                    "one line of 1 to 8192 ASCII characters, but it "
-                        + (value instanceof Collection || value instanceof ConfigObject
-                            ? "is no text"
-                            : fault.get()));
-              headers.put(name, text);
-            });
+        .forEach((name, value) -> {
+          if (RESERVED_HEADERS.contains(name.toLowerCase(Locale.ROOT)))
+            throw refusal(
+                path + "." + name, "any header but " + String.join(", ", RESERVED_HEADERS));
+          String text = text(value).strip();
+          Optional<String> fault = HEADER.fault(text);
+          if (fault.isPresent())
+            throw refusal(
+                path + "." + name,
+                "one line of 1 to 8192 ASCII characters, but it "
+                    + (value instanceof Collection || value instanceof ConfigObject
+                        ? "is no text"
+                        : fault.get()));
+          headers.put(name, text);
+        });
     return Collections.unmodifiableSortedMap(headers);
   }
 

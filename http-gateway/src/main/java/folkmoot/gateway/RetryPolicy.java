@@ -75,10 +75,9 @@ final class RetryPolicy {
         state.operation() instanceof Operation.Scan scan
             && ExportRequest.of(scan.range())
                 .map(ExportRequest::purpose)
-                .filter(
-                    purpose ->
-                        purpose == ExportRequest.Purpose.CHECK
-                            || purpose == ExportRequest.Purpose.DISCARD)
+                .filter(purpose ->
+                    purpose == ExportRequest.Purpose.CHECK
+                        || purpose == ExportRequest.Purpose.DISCARD)
                 .isPresent();
     if (nodeId.equals(self) || isSentOnce) return state.sent(state.deadline());
     long patience = roundTrips.forAttemptAt(nodeId, waits.readPatience()).toNanos();

@@ -71,15 +71,13 @@ public final class FakeCatalog {
    * @param sealed it has the key of session tokens, which is all zeros
    */
   public static Behavior<CatalogRequest> create(KeyspaceCache keyspaces, boolean sealed) {
-    return Behaviors.setup(
-        context -> {
-          FakeCatalog fake = new FakeCatalog(keyspaces, sealed);
-          return Behaviors.receiveMessage(
-              request -> {
-                request.replyTo().tell(fake.answer(request));
-                return Behaviors.same();
-              });
-        });
+    return Behaviors.setup(context -> {
+      FakeCatalog fake = new FakeCatalog(keyspaces, sealed);
+      return Behaviors.receiveMessage(request -> {
+        request.replyTo().tell(fake.answer(request));
+        return Behaviors.same();
+      });
+    });
   }
 
   private void become(Catalog next) {

@@ -84,15 +84,13 @@ public final class FakeEngine {
   }
 
   public static Behavior<ClientRequest> create(Served self, boolean ready) {
-    return Behaviors.setup(
-        context -> {
-          FakeEngine engine = new FakeEngine(self, ready);
-          return Behaviors.receiveMessage(
-              request -> {
-                engine.answer(request).ifPresent(reply -> send(context, request, reply));
-                return Behaviors.same();
-              });
-        });
+    return Behaviors.setup(context -> {
+      FakeEngine engine = new FakeEngine(self, ready);
+      return Behaviors.receiveMessage(request -> {
+        engine.answer(request).ifPresent(reply -> send(context, request, reply));
+        return Behaviors.same();
+      });
+    });
   }
 
   private static void send(
@@ -117,13 +115,10 @@ public final class FakeEngine {
       return trouble(id, scan.range().prefix()).orElseGet(() -> Optional.of(scan(id, scan)));
     if (request.operation() instanceof Operation.Put put)
       return trouble(id, put.key())
-          .orElseGet(
-              () ->
-                  Optional.of(
-                      write(
-                          id,
-                          new TreeMap<>(java.util.Map.of(put.key(), put.value())),
-                          put.concern())));
+          .orElseGet(() ->
+              Optional.of(
+                  write(
+                      id, new TreeMap<>(java.util.Map.of(put.key(), put.value())), put.concern())));
     if (request.operation() instanceof Operation.PutFor put)
       return Optional.of(
           new Written(
@@ -156,10 +151,8 @@ public final class FakeEngine {
               "A value of this keyspace must be a JSON object with at most 128 fields"));
     if (request.operation() instanceof Operation.EngineCall call)
       return trouble(id, call.key())
-          .orElseGet(
-              () ->
-                  Optional.of(
-                      new ClientReply.EngineAnswer(id, 200, new TreeMap<>(), COPIED, self)));
+          .orElseGet(() ->
+              Optional.of(new ClientReply.EngineAnswer(id, 200, new TreeMap<>(), COPIED, self)));
     if (request.operation() instanceof Operation.Holding holding
         && holding.command() instanceof HoldCommand.Freeze)
       return Optional.of(
@@ -245,10 +238,9 @@ public final class FakeEngine {
     List<ScanRange.Item> all =
         store.tailMap(scan.range().from()).entrySet().stream()
             .filter(each -> each.getKey().startsWith(scan.range().prefix()))
-            .map(
-                each ->
-                    new ScanRange.Item(
-                        each.getKey(), each.getValue().version(), each.getValue().value()))
+            .map(each ->
+                new ScanRange.Item(
+                    each.getKey(), each.getValue().version(), each.getValue().value()))
             .toList();
     int size = Math.min(all.size(), scan.range().limit());
     boolean more = all.size() > size;

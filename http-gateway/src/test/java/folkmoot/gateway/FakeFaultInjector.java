@@ -25,15 +25,13 @@ public final class FakeFaultInjector {
   private FakeFaultInjector() {}
 
   public static Behavior<FaultRequest> create() {
-    return Behaviors.setup(
-        context -> {
-          FakeFaultInjector lab = new FakeFaultInjector();
-          return Behaviors.receiveMessage(
-              request -> {
-                request.replyTo().tell(lab.answer(request));
-                return Behaviors.same();
-              });
-        });
+    return Behaviors.setup(context -> {
+      FakeFaultInjector lab = new FakeFaultInjector();
+      return Behaviors.receiveMessage(request -> {
+        request.replyTo().tell(lab.answer(request));
+        return Behaviors.same();
+      });
+    });
   }
 
   private FaultReply answer(FaultRequest request) {

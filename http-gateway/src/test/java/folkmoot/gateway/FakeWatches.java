@@ -42,24 +42,22 @@ public final class FakeWatches {
   private volatile boolean hasEndedAll;
 
   public Behavior<WatchRequest> create() {
-    return Behaviors.setup(
-        context ->
-            Behaviors.receiveMessage(
-                request -> {
-                  if (request instanceof WatchRequest.Open late && late.prefix().equals("!late")) {
-                    unanswered.complete(late);
-                  } else if (request instanceof WatchRequest.Open asked) {
-                    WatchReply refusal = refusal(asked.prefix());
-                    asked.replyTo().tell(refusal != null ? refusal : opened(context, asked));
-                  } else if (request instanceof WatchRequest.OpenMerging asked) {
-                    WatchReply refusal = refusal(asked.prefix());
-                    asked.replyTo().tell(refusal != null ? refusal : opened(context, asked));
-                  } else {
-                    hasEndedAll = true;
-                    waiting.forEach(client -> client.tell(ended(Reason.STOPPING)));
-                  }
-                  return Behaviors.same();
-                }));
+    return Behaviors.setup(context ->
+        Behaviors.receiveMessage(request -> {
+          if (request instanceof WatchRequest.Open late && late.prefix().equals("!late")) {
+            unanswered.complete(late);
+          } else if (request instanceof WatchRequest.Open asked) {
+            WatchReply refusal = refusal(asked.prefix());
+            asked.replyTo().tell(refusal != null ? refusal : opened(context, asked));
+          } else if (request instanceof WatchRequest.OpenMerging asked) {
+            WatchReply refusal = refusal(asked.prefix());
+            asked.replyTo().tell(refusal != null ? refusal : opened(context, asked));
+          } else {
+            hasEndedAll = true;
+            waiting.forEach(client -> client.tell(ended(Reason.STOPPING)));
+          }
+          return Behaviors.same();
+        }));
   }
 
   /** A client may ask for more only after all watches were ended. */
@@ -86,22 +84,21 @@ public final class FakeWatches {
   }
 
   private Behavior<WatchRequest.OfOne> watch(String prefix, WatchId seen, int told) {
-    return Behaviors.receive(
-        (context, request) -> {
-          if (request instanceof WatchRequest.Next next) {
-            if (told == 0) next.replyTo().tell(changes(prefix));
-            else if (told == 1) next.replyTo().tell(new WatchReply.Progress(id(1009, 0)));
-            else if (prefix.equals("!slow")) next.replyTo().tell(ended(Reason.SLOW));
-            else if (prefix.equals("!closed"))
-              next.replyTo().tell(new WatchReply.Ended(Reason.CLOSED, id(1020, 0), id(1020, 0)));
-            else if (prefix.equals("!lost")) next.replyTo().tell(ended(Reason.LET_GO));
-            else if (prefix.equals("!beat")) beat(context, next.replyTo());
-            else await(next.replyTo());
-            return watch(prefix, seen, told + 1);
-          }
-          closed.incrementAndGet();
-          return Behaviors.stopped();
-        });
+    return Behaviors.receive((context, request) -> {
+      if (request instanceof WatchRequest.Next next) {
+        if (told == 0) next.replyTo().tell(changes(prefix));
+        else if (told == 1) next.replyTo().tell(new WatchReply.Progress(id(1009, 0)));
+        else if (prefix.equals("!slow")) next.replyTo().tell(ended(Reason.SLOW));
+        else if (prefix.equals("!closed"))
+          next.replyTo().tell(new WatchReply.Ended(Reason.CLOSED, id(1020, 0), id(1020, 0)));
+        else if (prefix.equals("!lost")) next.replyTo().tell(ended(Reason.LET_GO));
+        else if (prefix.equals("!beat")) beat(context, next.replyTo());
+        else await(next.replyTo());
+        return watch(prefix, seen, told + 1);
+      }
+      closed.incrementAndGet();
+      return Behaviors.stopped();
+    });
   }
 
   private WatchReply opened(ActorContext<WatchRequest> context, WatchRequest.OpenMerging asked) {
@@ -111,19 +108,18 @@ public final class FakeWatches {
 
   /** Two keys that are there, a change of one of them, and nothing. */
   private Behavior<WatchRequest.OfOne> merging(String prefix, int told) {
-    return Behaviors.receive(
-        (context, request) -> {
-          if (request instanceof WatchRequest.Next next) {
-            if (told == 0) next.replyTo().tell(values(prefix, 1, true));
-            else if (told == 1) next.replyTo().tell(values(prefix, 2, false));
-            else if (told == 2) next.replyTo().tell(new WatchReply.Progress(WatchId.NOTHING));
-            else if (prefix.equals("!slow")) next.replyTo().tell(endedMerging(Reason.SLOW));
-            else await(next.replyTo());
-            return merging(prefix, told + 1);
-          }
-          closed.incrementAndGet();
-          return Behaviors.stopped();
-        });
+    return Behaviors.receive((context, request) -> {
+      if (request instanceof WatchRequest.Next next) {
+        if (told == 0) next.replyTo().tell(values(prefix, 1, true));
+        else if (told == 1) next.replyTo().tell(values(prefix, 2, false));
+        else if (told == 2) next.replyTo().tell(new WatchReply.Progress(WatchId.NOTHING));
+        else if (prefix.equals("!slow")) next.replyTo().tell(endedMerging(Reason.SLOW));
+        else await(next.replyTo());
+        return merging(prefix, told + 1);
+      }
+      closed.incrementAndGet();
+      return Behaviors.stopped();
+    });
   }
 
   private static WatchReply values(String prefix, long number, boolean present) {

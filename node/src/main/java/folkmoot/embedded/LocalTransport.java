@@ -64,11 +64,10 @@ final class LocalTransport implements Transport {
       try {
         request
             .get()
-            .whenComplete(
-                (value, failure) -> {
-                  if (failure == null) answer.complete(value);
-                  else answer.completeExceptionally(failure);
-                });
+            .whenComplete((value, failure) -> {
+              if (failure == null) answer.complete(value);
+              else answer.completeExceptionally(failure);
+            });
       } catch (RuntimeException failed) {
         answer.completeExceptionally(failed);
       }
@@ -99,12 +98,11 @@ final class LocalTransport implements Transport {
               ? CompletableFuture.completedFuture(strict)
               : response.entity().toStrict(30_000, MAX_BODY_BYTES, node.system());
       Map<String, String> headers = headersOf(response);
-      return content.thenApply(
-          body ->
-              new Response(
-                  response.status().intValue(),
-                  headers,
-                  body.getData().decodeString(StandardCharsets.UTF_8)));
+      return content.thenApply(body ->
+          new Response(
+              response.status().intValue(),
+              headers,
+              body.getData().decodeString(StandardCharsets.UTF_8)));
     }
 
     static Map<String, String> headersOf(HttpResponse response) {
@@ -178,11 +176,10 @@ final class LocalTransport implements Transport {
     Start now = start;
     CompletableFuture<Feed> feed = new CompletableFuture<>();
     now.ask(() -> now.answer(request).thenApply(now::feed))
-        .whenComplete(
-            (opened, failure) -> {
-              if (failure != null) feed.completeExceptionally(failure);
-              else if (!feed.complete(opened)) opened.close();
-            });
+        .whenComplete((opened, failure) -> {
+          if (failure != null) feed.completeExceptionally(failure);
+          else if (!feed.complete(opened)) opened.close();
+        });
     return feed;
   }
 

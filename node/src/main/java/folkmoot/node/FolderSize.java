@@ -19,15 +19,13 @@ final class FolderSize {
 
   /** Creates an actor that blocks on the disk. */
   static Behavior<Measure> create(Path dataDir, LongConsumer listener) {
-    return Behaviors.withTimers(
-        timers -> {
-          timers.startTimerWithFixedDelay(new Measure(), Duration.ZERO, INTERVAL);
-          return Behaviors.receiveMessage(
-              due -> {
-                listener.accept(of(dataDir));
-                return Behaviors.same();
-              });
-        });
+    return Behaviors.withTimers(timers -> {
+      timers.startTimerWithFixedDelay(new Measure(), Duration.ZERO, INTERVAL);
+      return Behaviors.receiveMessage(due -> {
+        listener.accept(of(dataDir));
+        return Behaviors.same();
+      });
+    });
   }
 
   /** Only the files with data count. One that is deleted meanwhile has the length 0. */

@@ -120,15 +120,13 @@ final class Node {
   }
 
   static Behavior<Command> create(ServerEnvironment environment, StartupHandles handles) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> {
-                  // Otherwise Pekko names the logger after a class of its own, and INFO is dropped.
-                  context.setLoggerName(Node.class);
-                  timers.startTimerWithFixedDelay(new Look(), PeerDirectory.LOOK);
-                  return start(context, environment, handles);
-                }));
+    return Behaviors.setup(context ->
+        Behaviors.withTimers(timers -> {
+          // Otherwise Pekko names the logger after a class of its own, and INFO is dropped.
+          context.setLoggerName(Node.class);
+          timers.startTimerWithFixedDelay(new Look(), PeerDirectory.LOOK);
+          return start(context, environment, handles);
+        }));
   }
 
   private static Behavior<Command> start(

@@ -179,11 +179,8 @@ public final class NodeActors {
             Journal.create(
                 environment.disk(),
                 archiving
-                    .map(
-                        setup ->
-                            settings
-                                .journal()
-                                .withArchive(setup.settings().maxLogBytes(), heapBytes))
+                    .map(setup ->
+                        settings.journal().withArchive(setup.settings().maxLogBytes(), heapBytes))
                     .orElse(settings.journal()),
                 environment.rules().journal(),
                 environment.meters()),
@@ -586,12 +583,11 @@ public final class NodeActors {
     peers.stands(hello.self().nodeId(), hello.region(), hello.datacenter());
     // The hosts of entities must know whether the node is a spare.
     speaks.ifPresent(told -> peers.speaks(hello.self().nodeId(), told));
-    entities.ifPresent(
-        hosts ->
-            hosts.onOffer(
-                hello.self().nodeId(),
-                speaks.flatMap(Speaks::entities).orElseGet(TreeMap::new),
-                speaks.flatMap(Speaks::entityDetails).orElseGet(TreeMap::new)));
+    entities.ifPresent(hosts ->
+        hosts.onOffer(
+            hello.self().nodeId(),
+            speaks.flatMap(Speaks::entities).orElseGet(TreeMap::new),
+            speaks.flatMap(Speaks::entityDetails).orElseGet(TreeMap::new)));
     onDiskSeen(hello, speaks);
   }
 

@@ -93,10 +93,9 @@ final class PeerListener {
 
   private Optional<Speaks> speaks(Hello hello) {
     return Optional.ofNullable(spoken.get(hello.address()))
-        .filter(
-            speaks ->
-                speaks.diskId().equals(hello.self().diskId())
-                    && speaks.incarnation() == hello.incarnation());
+        .filter(speaks ->
+            speaks.diskId().equals(hello.self().diskId())
+                && speaks.incarnation() == hello.incarnation());
   }
 
   /** A node has said Hello from another disk than the cluster has assigned to it. */

@@ -71,14 +71,13 @@ final class PeerTable {
     List<PeerEntry> members = new ArrayList<>();
     roster
         .members()
-        .forEach(
-            (member, address) ->
-                members.add(
-                    new PeerEntry(
-                        member.nodeId(),
-                        address,
-                        configuredUrl(address).orElse(""),
-                        Optional.empty())));
+        .forEach((member, address) ->
+            members.add(
+                new PeerEntry(
+                    member.nodeId(),
+                    address,
+                    configuredUrl(address).orElse(""),
+                    Optional.empty())));
     return members;
   }
 

@@ -45,20 +45,18 @@ final class QuotaWatch {
 
   /** Returns an actor that blocks on the disk. */
   Behavior<Look> behavior() {
-    return Behaviors.withTimers(
-        timers -> {
-          timers.startTimerWithFixedDelay(new Look(), INTERVAL);
-          return Behaviors.receiveMessage(
-              due -> {
-                try {
-                  look();
-                } catch (IOException failed) {
-                  // The journal meets the same, and ends the node with the reason.
-                  LOG.debug("cannot measure the room on the disk", failed);
-                }
-                return Behaviors.same();
-              });
-        });
+    return Behaviors.withTimers(timers -> {
+      timers.startTimerWithFixedDelay(new Look(), INTERVAL);
+      return Behaviors.receiveMessage(due -> {
+        try {
+          look();
+        } catch (IOException failed) {
+          // The journal meets the same, and ends the node with the reason.
+          LOG.debug("cannot measure the room on the disk", failed);
+        }
+        return Behaviors.same();
+      });
+    });
   }
 
   void look() throws IOException {

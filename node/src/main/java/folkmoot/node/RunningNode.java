@@ -260,10 +260,9 @@ public final class RunningNode {
   private static void endWith(ActorSystem<?> system, CompletableFuture<ExitReason> ending) {
     system
         .getWhenTerminated()
-        .whenComplete(
-            (done, failure) ->
-                ending.complete(
-                    new ExitReason.Failed("the actor system", Optional.ofNullable(failure))));
+        .whenComplete((done, failure) ->
+            ending.complete(
+                new ExitReason.Failed("the actor system", Optional.ofNullable(failure))));
   }
 
   private static Progress progress(String firstStep) {
@@ -369,10 +368,8 @@ public final class RunningNode {
         new Node.LastRound(
             LAST_ROUND,
             problem -> {
-              problem.ifPresent(
-                  cause ->
-                      LOG.warn(
-                          "{}, unless the other nodes go on: {}", Archive.NO_LAST_POINT, cause));
+              problem.ifPresent(cause ->
+                  LOG.warn("{}, unless the other nodes go on: {}", Archive.NO_LAST_POINT, cause));
               ended.complete(null);
             }));
     waitQuietly(

@@ -192,11 +192,10 @@ final class ServerActors implements NodeActors.Guardian {
     DataDirectory data = environment.data();
     ActorRef<Runnable> rosterWriter =
         spawn(
-            Behaviors.receiveMessage(
-                write -> {
-                  write.run();
-                  return Behaviors.same();
-                }),
+            Behaviors.receiveMessage(write -> {
+              write.run();
+              return Behaviors.same();
+            }),
             "roster-writer",
             DispatcherSelector.blocking());
     return spawn(
@@ -240,11 +239,10 @@ final class ServerActors implements NodeActors.Guardian {
     environment
         .data()
         .stores()
-        .onKeyDroppedEarly(
-            group -> {
-              String keyspace = Keyspace.nameOf(group);
-              node.incidents.add(AlertType.IDEMPOTENCY_SHORT, keyspace, keyspace);
-            });
+        .onKeyDroppedEarly(group -> {
+          String keyspace = Keyspace.nameOf(group);
+          node.incidents.add(AlertType.IDEMPOTENCY_SHORT, keyspace, keyspace);
+        });
     return spawn(
         Monitor.create(
             new Monitor.Dependencies(
@@ -389,15 +387,11 @@ final class ServerActors implements NodeActors.Guardian {
     tellDisks(catalog.disks());
     catalog
         .topology()
-        .ifPresent(
-            topology -> {
-              SortedMap<Voter, String> members = new TreeMap<>();
-              topology
-                  .nodes()
-                  .values()
-                  .forEach(member -> members.put(member.disk(), member.address()));
-              bootstrap.tell(new Bootstrap.Members(new NodeRoster(topology.revision(), members)));
-            });
+        .ifPresent(topology -> {
+          SortedMap<Voter, String> members = new TreeMap<>();
+          topology.nodes().values().forEach(member -> members.put(member.disk(), member.address()));
+          bootstrap.tell(new Bootstrap.Members(new NodeRoster(topology.revision(), members)));
+        });
   }
 
   /** The catalog and the CRDT engine call this on their own threads. */

@@ -386,15 +386,12 @@ abstract class ClientContract {
     Thread test = Thread.currentThread();
     List<CompletableFuture<Long>> blocked =
         IntStream.range(0, 20)
-            .mapToObj(
-                call ->
-                    keys.put("blocks", call)
-                        .thenApply(
-                            version -> {
-                              if (!Thread.currentThread().equals(test))
-                                free.acquireUninterruptibly();
-                              return keys.increment("woken", 1).join();
-                            }))
+            .mapToObj(call ->
+                keys.put("blocks", call)
+                    .thenApply(version -> {
+                      if (!Thread.currentThread().equals(test)) free.acquireUninterruptibly();
+                      return keys.increment("woken", 1).join();
+                    }))
             .toList();
     within(keys.put("goes on", 1));
     free.release(20);

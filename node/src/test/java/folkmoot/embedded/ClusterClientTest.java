@@ -103,10 +103,8 @@ class ClusterClientTest {
       within(nodes.get(0).client().keyspace("events").stream("a").version());
     }
     CompletableFuture<String> told =
-        CompletableFuture.supplyAsync(
-            () ->
-                Nodes.send(nodes.get(0), "GET", "/v1/keyspaces/events/streams/subscribe", "")
-                    .body());
+        CompletableFuture.supplyAsync(() ->
+            Nodes.send(nodes.get(0), "GET", "/v1/keyspaces/events/streams/subscribe", "").body());
     nodes.subList(1, 3).forEach(node -> node.system().terminate());
     assertThat(within(told)).endsWith("{\"reason\":\"unavailable\"}\n\n");
   }

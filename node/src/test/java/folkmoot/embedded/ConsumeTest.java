@@ -173,12 +173,11 @@ class ConsumeTest {
     log.setFilter(line -> !line.getMessage().contains(sums.name()) || logged.add(line.getThrown()));
     long began = System.nanoTime();
     for (int id = 0; id < 12; id++) add("e" + id, 2);
-    consume(
-        events -> {
-          if (!mayGoOn.isDone() && events.stream().anyMatch(event -> event.entityId().equals("e0")))
-            throw new AssertionError("failure " + failures.incrementAndGet());
-          seen.addAll(events);
-        });
+    consume(events -> {
+      if (!mayGoOn.isDone() && events.stream().anyMatch(event -> event.entityId().equals("e0")))
+        throw new AssertionError("failure " + failures.incrementAndGet());
+      seen.addAll(events);
+    });
     Poll.until("the other partition is read", () -> failures.get() > 2 && !seen.isEmpty());
     log.setFilter(null);
     assertThat(logged).hasSizeBetween(1, 2 + (int) ((System.nanoTime() - began) / 10_000_000_000L));
@@ -195,11 +194,10 @@ class ConsumeTest {
         "the second one waits",
         () -> within(remote.call("GET", lock(), "")).path("waiters").asInt() == 1);
     FutureTask<Void> closing =
-        new FutureTask<>(
-            () -> {
-              consumers.get(0).close();
-              return null;
-            });
+        new FutureTask<>(() -> {
+          consumers.get(0).close();
+          return null;
+        });
     Thread closer = new Thread(closing);
     closer.start();
     Poll.until("the close waits", () -> closer.getState() == Thread.State.WAITING);

@@ -50,9 +50,8 @@ final class DelayingProxy implements AutoCloseable {
   List<String> deliver() {
     List<String> answers =
         kept.stream()
-            .map(
-                request ->
-                    http.sendAsync(request, HttpResponse.BodyHandlers.ofString()).join().body())
+            .map(request ->
+                http.sendAsync(request, HttpResponse.BodyHandlers.ofString()).join().body())
             .toList();
     kept.clear();
     return answers;

@@ -70,11 +70,10 @@ class DroppedWorkTest {
         Nodes.builder(folder, settings)
             .entities(type)
             .activities(
-                CHARGE.with(
-                    (attempt, amount) -> {
-                      provider.acquire();
-                      return null;
-                    }))
+                CHARGE.with((attempt, amount) -> {
+                  provider.acquire();
+                  return null;
+                }))
             .start();
     within(node.ready());
     within(node.client().createKeyspace("shop", Map.of("content", "entities")));

@@ -73,24 +73,20 @@ class EmbeddedArchiveTest {
             .contains(Redaction.HIDDEN)
             .doesNotContain("private-place");
       }
-      Poll.untilAsserted(
-          () ->
-              assertThat(lines.list)
-                  .filteredOn(line -> line.getFormattedMessage().contains(cause))
-                  .hasSize(1));
+      Poll.untilAsserted(() ->
+          assertThat(lines.list)
+              .filteredOn(line -> line.getFormattedMessage().contains(cause))
+              .hasSize(1));
       assertThat(
               Nodes.send(node, "GET", ARCHIVE + "?odd=1", "", "Authorization", "Bearer *")
                   .statusCode())
           .isEqualTo(400);
 
       Files.createDirectory(target);
-      Poll.untilAsserted(
-          () ->
-              assertThat(get(node, "default", ARCHIVE))
-                  .contains(
-                      "\"archiver\":\"node-1\"",
-                      "Z\",\"problem\":null",
-                      "\"leftOut\":[\"carts\"]"));
+      Poll.untilAsserted(() ->
+          assertThat(get(node, "default", ARCHIVE))
+              .contains(
+                  "\"archiver\":\"node-1\"", "Z\",\"problem\":null", "\"leftOut\":[\"carts\"]"));
       String metrics = get(node, "default", "/metrics");
       assertThat(metrics).containsPattern("folkmoot_archive_written_bytes_total [1-9]");
       assertThat(metricsIn(metrics))

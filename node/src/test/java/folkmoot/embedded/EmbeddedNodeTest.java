@@ -58,11 +58,10 @@ class EmbeddedNodeTest {
           left.addAll(Thread.getAllStackTraces().keySet());
           left.removeAll(before);
           // These belong to the JDK, and to the HTTP clients of other tests.
-          left.removeIf(
-              thread ->
-                  thread
-                      .getName()
-                      .matches("CompletableFutureDelay.*|ForkJoinPool.commonPool.*|HttpClient.*"));
+          left.removeIf(thread ->
+              thread
+                  .getName()
+                  .matches("CompletableFutureDelay.*|ForkJoinPool.commonPool.*|HttpClient.*"));
           return left.isEmpty();
         });
   }
@@ -74,20 +73,17 @@ class EmbeddedNodeTest {
       assertThatThrownBy(() -> EmbeddedNode.builder(folder.resolve("first")).start())
           .isInstanceOf(UncheckedIOException.class)
           .hasMessageContaining("in use");
-      assertThatThrownBy(
-              () ->
-                  EmbeddedNode.builder(folder.resolve("second"))
-                      .ports(first.httpPort(), taken.getLocalPort())
-                      .start())
+      assertThatThrownBy(() ->
+              EmbeddedNode.builder(folder.resolve("second"))
+                  .ports(first.httpPort(), taken.getLocalPort())
+                  .start())
           .isInstanceOf(UncheckedIOException.class)
           .hasMessageContaining("cannot listen on 127.0.0.1:" + first.httpPort());
       assertThatThrownBy(() -> EmbeddedNode.builder(folder.resolve("second")).nodeId("a b").start())
           .hasMessageContaining("allowed are letters");
-      assertThatThrownBy(
-              () ->
-                  Nodes.builder(
-                          folder.resolve("second"), "folkmoot.gateway.interface = \"0.0.0.0\"")
-                      .start())
+      assertThatThrownBy(() ->
+              Nodes.builder(folder.resolve("second"), "folkmoot.gateway.interface = \"0.0.0.0\"")
+                  .start())
           .hasMessageContaining("INSECURE");
       assertThat(folder.resolve("second")).doesNotExist();
       within(first.client().keyspace("default").put("a", 1));
@@ -183,19 +179,17 @@ class EmbeddedNodeTest {
         var unused =
             node.system()
                 .systemActorOf(
-                    Behaviors.setup(
-                        context -> {
-                          throw new LinkageError("fatal");
-                        }),
+                    Behaviors.setup(context -> {
+                      throw new LinkageError("fatal");
+                    }),
                     "fatal",
                     org.apache.pekko.actor.typed.Props.empty());
         within(
             node.ended()
-                .exceptionally(
-                    failure -> {
-                      System.out.println("the node has ended: " + failure);
-                      return null;
-                    }));
+                .exceptionally(failure -> {
+                  System.out.println("the node has ended: " + failure);
+                  return null;
+                }));
       } catch (IllegalStateException refused) {
         System.out.println(refused.getMessage());
       }

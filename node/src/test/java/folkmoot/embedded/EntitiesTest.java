@@ -186,10 +186,9 @@ class EntitiesTest {
         "the transfers",
         () ->
             IntStream.range(0, 8)
-                .allMatch(
-                    other ->
-                        within(bank.entity(Accounts.TYPE, "bob" + other).state())
-                            .equals(Optional.of(new Accounts.Account(1)))));
+                .allMatch(other ->
+                    within(bank.entity(Accounts.TYPE, "bob" + other).state())
+                        .equals(Optional.of(new Accounts.Account(1)))));
     assertThat(within(ann.state(Consistency.EVENTUAL))).contains(new Accounts.Account(7));
     assertThat(send("GET ~/entities/account/bob0?consistency=session", ""))
         .startsWith("200 {'state':{'balance':1},'stateVersion':1,'version':");
@@ -230,33 +229,33 @@ class EntitiesTest {
       quoteCharacter = '"',
       textBlock =
           """
-      POST ~/entities/nobody/x/Deposit | {} | 404 | entity_type_not_found
-      POST ~/entities/java.lang.String/x/Deposit | {} | 404 | entity_type_not_found
-      POST ~/entities/account/x/java.lang.String | {} | 400 | its commands are Deposit, Transfer
-      POST ~/entities/account/x/Deposit | {} | 400 | invalid_command
-      POST ~/entities/account/x/Deposit | null | 400 | invalid_command
-      POST ~/entities/account/x/Deposit | {'amount':'5'} | 400 | invalid_command
-      POST ~/entities/account/x/Deposit | {'amount':5.5} | 400 | invalid_command
-      POST ~/entities/account/x/Deposit | {'amount':5,'amount':6} | 400 | invalid_command
-      POST ~/entities/account/x/Deposit | {'amount':5,'more':1} | 400 | invalid_command
-      POST ~/entities/account/x/Deposit | {'amount': | 400 | invalid_json
-      POST ~/entities/typed/x/Typed | {'type':'java.lang.Runtime'} | 400 | a class cannot be named
-      POST ~/entities/account//Deposit | {'amount':5} | 400 | invalid_id
-      POST ~/entities/account/x%01/Deposit | {'amount':5} | 400 | invalid_id
-      POST ~/entities/account/x/Deposit?remember=1 | {'amount':5} | 400 | 60000 to 86400000
-      POST ~/entities/account/x/Deposit?w=1 | {'amount':5} | 400 | unknown_parameter
-      PATCH ~/entities/account/x | {} | 405 | method_not_allowed
-      GET ~/entities/account/x/Deposit | | 405 | method_not_allowed
-      GET ~/entities/account/x | | 404 | entity_not_found
-      GET ~/parked?cursor=9-0 | | 400 | invalid_cursor
-      DELETE ~/parked/0-77 | | 404 | parked_not_found
-      POST ~/parked/x/retry | | 404 | parked_not_found
-      PUT ~/keys/paused | true | 400 | internal_keyspace
-      POST ~/import?partition=0 | {'key':'n/a','value':1} | 400 | invalid_record
-      PATCH ~ | {'w':1} | 400 | is majority
-      GET /v1/keyspaces/default/entity-types | | 400 | holds keys
-      POST /v1/keyspaces | {'name':'x','content':'entities','strategy':'primary_replica'} | 400 | is majority
-      """)
+          POST ~/entities/nobody/x/Deposit | {} | 404 | entity_type_not_found
+          POST ~/entities/java.lang.String/x/Deposit | {} | 404 | entity_type_not_found
+          POST ~/entities/account/x/java.lang.String | {} | 400 | its commands are Deposit, Transfer
+          POST ~/entities/account/x/Deposit | {} | 400 | invalid_command
+          POST ~/entities/account/x/Deposit | null | 400 | invalid_command
+          POST ~/entities/account/x/Deposit | {'amount':'5'} | 400 | invalid_command
+          POST ~/entities/account/x/Deposit | {'amount':5.5} | 400 | invalid_command
+          POST ~/entities/account/x/Deposit | {'amount':5,'amount':6} | 400 | invalid_command
+          POST ~/entities/account/x/Deposit | {'amount':5,'more':1} | 400 | invalid_command
+          POST ~/entities/account/x/Deposit | {'amount': | 400 | invalid_json
+          POST ~/entities/typed/x/Typed | {'type':'java.lang.Runtime'} | 400 | a class cannot be named
+          POST ~/entities/account//Deposit | {'amount':5} | 400 | invalid_id
+          POST ~/entities/account/x%01/Deposit | {'amount':5} | 400 | invalid_id
+          POST ~/entities/account/x/Deposit?remember=1 | {'amount':5} | 400 | 60000 to 86400000
+          POST ~/entities/account/x/Deposit?w=1 | {'amount':5} | 400 | unknown_parameter
+          PATCH ~/entities/account/x | {} | 405 | method_not_allowed
+          GET ~/entities/account/x/Deposit | | 405 | method_not_allowed
+          GET ~/entities/account/x | | 404 | entity_not_found
+          GET ~/parked?cursor=9-0 | | 400 | invalid_cursor
+          DELETE ~/parked/0-77 | | 404 | parked_not_found
+          POST ~/parked/x/retry | | 404 | parked_not_found
+          PUT ~/keys/paused | true | 400 | internal_keyspace
+          POST ~/import?partition=0 | {'key':'n/a','value':1} | 400 | invalid_record
+          PATCH ~ | {'w':1} | 400 | is majority
+          GET /v1/keyspaces/default/entity-types | | 400 | holds keys
+          POST /v1/keyspaces | {'name':'x','content':'entities','strategy':'primary_replica'} | 400 | is majority
+          """)
   void badInputIsRefusedAndChangesNothing(String request, String body, int status, String text) {
     assertThat(send(request, body)).startsWith(status + " ").contains(text);
     assertThat(within(bank.entity(Accounts.TYPE, "x").state())).isEmpty();
@@ -308,13 +307,12 @@ class EntitiesTest {
       }
       List<CompletableFuture<JsonNode>> burst =
           IntStream.range(0, 3 * THREADS)
-              .mapToObj(
-                  each ->
-                      node.client()
-                          .call(
-                              "POST",
-                              "/v1/keyspaces/bank/entities/loops/" + each + "/Act",
-                              "{\"what\":\"spin\"}"))
+              .mapToObj(each ->
+                  node.client()
+                      .call(
+                          "POST",
+                          "/v1/keyspaces/bank/entities/loops/" + each + "/Act",
+                          "{\"what\":\"spin\"}"))
               .toList();
       Poll.until(
           "the end of the burst",
@@ -369,9 +367,8 @@ class EntitiesTest {
     // Commands with keys of their own travel in no bundle, so none gives its place back early.
     List<CompletableFuture<String>> asked =
         IntStream.range(0, 400)
-            .mapToObj(
-                each ->
-                    bank.entity(TRICKS, "crowd" + each % 200).ask(new Act("wait"), "key" + each))
+            .mapToObj(each ->
+                bank.entity(TRICKS, "crowd" + each % 200).ask(new Act("wait"), "key" + each))
             .toList();
     try {
       Poll.until(
@@ -410,40 +407,27 @@ class EntitiesTest {
   void aTypeThatCannotWorkIsRefusedAtOnce(@TempDir Path folder) {
     record Odd(Object count) {}
 
-    assertThatThrownBy(
-            () ->
-                EmbeddedNode.builder(folder)
-                    .entities(
-                        EntityType.of(
-                            "odd",
-                            Act.class,
-                            Odd.class,
-                            Odd.class,
-                            new Odd(0L),
-                            (context, state, act) -> Effect.reply(state))))
+    assertThatThrownBy(() ->
+            EmbeddedNode.builder(folder)
+                .entities(
+                    EntityType.of(
+                        "odd",
+                        Act.class,
+                        Odd.class,
+                        Odd.class,
+                        new Odd(0L),
+                        (context, state, act) -> Effect.reply(state))))
         .hasMessageContaining("does not survive JSON: Odd.count");
     assertThatThrownBy(() -> EmbeddedNode.builder(folder).entities(TRICKS, TRICKS.version(2)))
         .hasMessageContaining("two entity types");
     assertThatThrownBy(() -> tricks("Tricks")).hasMessageContaining("a-z");
-    assertThatThrownBy(
-            () ->
-                EntityType.of(
-                    "a",
-                    Object.class,
-                    String.class,
-                    String.class,
-                    "",
-                    (context, state, any) -> null))
+    assertThatThrownBy(() ->
+            EntityType.of(
+                "a", Object.class, String.class, String.class, "", (context, state, any) -> null))
         .hasMessageContaining("use a record or another class of yours");
-    assertThatThrownBy(
-            () ->
-                EntityType.of(
-                    "a",
-                    Twice.class,
-                    String.class,
-                    String.class,
-                    "",
-                    (context, state, any) -> null))
+    assertThatThrownBy(() ->
+            EntityType.of(
+                "a", Twice.class, String.class, String.class, "", (context, state, any) -> null))
         .hasMessageContaining("one simple name");
   }
 

@@ -273,10 +273,9 @@ class EntityControlRoutesTest {
     api.act("cart/paused", "timer");
 
     assertThat(api.send("GET /entity-pause")).isEqualTo("200 {'paused':true,'partitions':[0]}");
-    Poll.untilAsserted(
-        () ->
-            assertThat(Nodes.send(api.node, "GET", "/v1/alerts", "").body())
-                .contains("paused in: " + keyspace));
+    Poll.untilAsserted(() ->
+        assertThat(Nodes.send(api.node, "GET", "/v1/alerts", "").body())
+            .contains("paused in: " + keyspace));
     assertThat(api.send("GET /entities/cart/paused")).contains("'timer'");
 
     api.ok("DELETE /entity-pause");
@@ -464,17 +463,16 @@ class EntityControlRoutesTest {
         api.act(ann, "address");
         api.ok("DELETE /entities/" + ann + "?erase=true", ANY);
         api.put(EventKeys.historyStart("cart"), api.version(ann));
-        Poll.untilAsserted(
-            () -> {
-              api.act(entityIn(1, "cart", "bob"), UUID.randomUUID().toString());
-              String id =
-                  Stream.generate(lines::next)
-                      .filter(line -> line.startsWith("id: "))
-                      .findFirst()
-                      .orElseThrow();
-              assertThat(api.watch("entityType=cart&from=" + id.substring(4), "progress"))
-                  .doesNotContain("compacted");
-            });
+        Poll.untilAsserted(() -> {
+          api.act(entityIn(1, "cart", "bob"), UUID.randomUUID().toString());
+          String id =
+              Stream.generate(lines::next)
+                  .filter(line -> line.startsWith("id: "))
+                  .findFirst()
+                  .orElseThrow();
+          assertThat(api.watch("entityType=cart&from=" + id.substring(4), "progress"))
+              .doesNotContain("compacted");
+        });
       }
     }
   }

@@ -140,17 +140,17 @@ class EntityQueriesTest {
       delimiter = '|',
       textBlock =
           """
-      entities/ticket?index=owner&value=a         | 400 | offered: status
-      entities/plain?index=status&value=a         | 400 | unknown_index
-      entities/ticket?index=status                | 400 | needs the parameter value
-      entities/ticket?index=status&value=&prefix= | 400 | unknown_parameter
-      entities/ticket?value=a                     | 400 | unknown_parameter
-      entities/ticket?cursor=x                    | 400 | invalid_cursor
-      entities/ticket?prefix=%01                  | 400 | invalid_id
-      entities/Ticket                             | 404 | entity_type_not_found
-      watch                                       | 400 | internal_keyspace
-      watch?entityType=a%7Cb                      | 404 | entity_type_not_found
-      """)
+          entities/ticket?index=owner&value=a         | 400 | offered: status
+          entities/plain?index=status&value=a         | 400 | unknown_index
+          entities/ticket?index=status                | 400 | needs the parameter value
+          entities/ticket?index=status&value=&prefix= | 400 | unknown_parameter
+          entities/ticket?value=a                     | 400 | unknown_parameter
+          entities/ticket?cursor=x                    | 400 | invalid_cursor
+          entities/ticket?prefix=%01                  | 400 | invalid_id
+          entities/Ticket                             | 404 | entity_type_not_found
+          watch                                       | 400 | internal_keyspace
+          watch?entityType=a%7Cb                      | 404 | entity_type_not_found
+          """)
   void aBadQueryIsRefused(String target, int status, String text) {
     HttpResponse<String> answer = Nodes.send(node, "GET", "/v1/keyspaces/desk/" + target, "");
     assertThat(answer.statusCode() + answer.body()).startsWith("" + status).contains(text);
@@ -178,10 +178,9 @@ class EntityQueriesTest {
   void tenThousandWaitsShareAWatch() {
     List<CompletableFuture<Ticket>> waits =
         IntStream.range(0, 10_000)
-            .mapToObj(
-                wait ->
-                    desk.entity(PLAIN, "awaited " + wait % 100)
-                        .await(ticket -> ticket.status().equals("done"), Poll.PATIENCE))
+            .mapToObj(wait ->
+                desk.entity(PLAIN, "awaited " + wait % 100)
+                    .await(ticket -> ticket.status().equals("done"), Poll.PATIENCE))
             .toList();
     for (int id = 0; id < 100; id++) act(PLAIN, "awaited " + id, "done");
     waits.forEach(wait -> assertThat(within(wait)).isEqualTo(new Ticket("done")));
@@ -226,11 +225,10 @@ class EntityQueriesTest {
       act(PLAIN, id, id);
     }
     IS_BROKEN.set(false);
-    parked.forEach(
-        (id, path) ->
-            assertThat(call(node, "POST", path + "/retry").has("dropped"))
-                .as(id)
-                .isEqualTo(!id.equals("kept")));
+    parked.forEach((id, path) ->
+        assertThat(call(node, "POST", path + "/retry").has("dropped"))
+            .as(id)
+            .isEqualTo(!id.equals("kept")));
     within(
         desk.entity(PLAIN, "kept")
             .await(ticket -> ticket.status().equals("fragile"), Poll.PATIENCE));

@@ -476,13 +476,12 @@ class EntityRepairsTest {
             "never null",
             "{'status':'" + "x".repeat(129) + "','ends':1}",
             "The index status")
-        .forEach(
-            (state, name) ->
-                assertRefused(
-                    send(keyspace, "PUT " + path, state, "If-Match", before.etag()),
-                    400,
-                    "invalid_state",
-                    name));
+        .forEach((state, name) ->
+            assertRefused(
+                send(keyspace, "PUT " + path, state, "If-Match", before.etag()),
+                400,
+                "invalid_state",
+                name));
     assertThat(get(keyspace, path)).isEqualTo(before);
 
     String[] once = {"If-Match", before.etag(), "Idempotency-Key", "once"};
@@ -510,11 +509,10 @@ class EntityRepairsTest {
     assertThat(get(keyspace, "entities/job/marked").toString()).contains("'paid'");
     assertThat(AUDIT)
         .filteredOn(line -> line.startsWith("event=admin token=admin "))
-        .anyMatch(
-            line ->
-                line.endsWith(
-                    "status=200 path=/v1/keyspaces/%s/entities/job/marked/Mark internal=true"
-                        .formatted(keyspace)));
+        .anyMatch(line ->
+            line.endsWith(
+                "status=200 path=/v1/keyspaces/%s/entities/job/marked/Mark internal=true"
+                    .formatted(keyspace)));
   }
 
   @ParameterizedTest
@@ -554,12 +552,11 @@ class EntityRepairsTest {
     assertRefused(send("", "POST /v1/multi", line), 200, "'status':" + status);
     assertThat(AUDIT)
         .hasSize(2)
-        .allSatisfy(
-            audited ->
-                assertThat(audited)
-                    .startsWith("event=admin token=admin ")
-                    .contains("method=" + method)
-                    .endsWith("path=" + path.replace('?', ' ')));
+        .allSatisfy(audited ->
+            assertThat(audited)
+                .startsWith("event=admin token=admin ")
+                .contains("method=" + method)
+                .endsWith("path=" + path.replace('?', ' ')));
   }
 
   @Test
@@ -583,25 +580,25 @@ class EntityRepairsTest {
       delimiter = '|',
       textBlock =
           """
-      GET calls?cursor=x | | 400 | invalid_cursor
-      GET calls?limit=0 | | 400 | limit
-      GET calls?odd=1 | | 400 | unknown_parameter
-      GET calls?entity= | | 400 | invalid_id
-      GET calls?type=A | | 404 | entity_type_not_found
-      GET /v1/keyspaces/default/calls | | 400 | holds keys
-      DELETE calls/9-1-job-entity-00000000000000000000000000000000 | | 404 | call_not_found
-      DELETE calls/0-0-job-entity-00000000000000000000000000000000 | | 404 | call_not_found
-      GET entities/job/x?details=yes | | 400 | invalid_parameter
-      GET entities/job/x?details=true&consistency=eventual | | 400 | unknown_parameter
-      GET entities/job/x?details=false&consistency=eventual | | 404 | entity_not_found
-      POST entities/job/x/Mark?internal=1 | {} | 400 | invalid_parameter
-      POST entities/job/x/%01send%2FMark | {} | 400 | invalid_command
-      POST entities/job/x/%01set?internal=true | {} | 400 | invalid_command
-      POST entities/job/x/Ended?internal=true | {} | 422 | is no answer
-      PUT entities/job/x | { | 400 | invalid_json
-      PUT entities/job/x | | 400 | invalid_json
-      PUT entities/nobody/x | {} | 404 | entity_type_not_found
-      """)
+          GET calls?cursor=x | | 400 | invalid_cursor
+          GET calls?limit=0 | | 400 | limit
+          GET calls?odd=1 | | 400 | unknown_parameter
+          GET calls?entity= | | 400 | invalid_id
+          GET calls?type=A | | 404 | entity_type_not_found
+          GET /v1/keyspaces/default/calls | | 400 | holds keys
+          DELETE calls/9-1-job-entity-00000000000000000000000000000000 | | 404 | call_not_found
+          DELETE calls/0-0-job-entity-00000000000000000000000000000000 | | 404 | call_not_found
+          GET entities/job/x?details=yes | | 400 | invalid_parameter
+          GET entities/job/x?details=true&consistency=eventual | | 400 | unknown_parameter
+          GET entities/job/x?details=false&consistency=eventual | | 404 | entity_not_found
+          POST entities/job/x/Mark?internal=1 | {} | 400 | invalid_parameter
+          POST entities/job/x/%01send%2FMark | {} | 400 | invalid_command
+          POST entities/job/x/%01set?internal=true | {} | 400 | invalid_command
+          POST entities/job/x/Ended?internal=true | {} | 422 | is no answer
+          PUT entities/job/x | { | 400 | invalid_json
+          PUT entities/job/x | | 400 | invalid_json
+          PUT entities/nobody/x | {} | 404 | entity_type_not_found
+          """)
   void badInputIsRefusedAndChangesNothing(String request, String body, int status, String text) {
     String[] headers =
         request.startsWith("PUT") ? new String[] {"If-None-Match", "*"} : new String[0];
@@ -668,11 +665,10 @@ class EntityRepairsTest {
     awaitDetails("raft", "renamed", "/calls/0/waitsFor", "its participant: it is missing");
     awaitDetails("pbft", "no-worker", "/calls/0/waitsFor", "its activity: the host has no worker");
     // The slow call is as old as the others, and their host has taken them all at the same time.
-    Poll.untilAsserted(
-        () ->
-            assertThat(waitingAlert())
-                .contains("the participant pay: it is missing", "the activity work: the host has")
-                .doesNotContain("slow"));
+    Poll.untilAsserted(() ->
+        assertThat(waitingAlert())
+            .contains("the participant pay: it is missing", "the activity work: the host has")
+            .doesNotContain("slow"));
     assertThat(attemptsOf("patient")).isNotEmpty();
   }
 

@@ -200,13 +200,11 @@ class FailingConsumersTest {
               throw new IllegalStateException("refused");
             seen.addAll(events);
           });
-      Poll.untilAsserted(
-          () ->
-              assertThat(lines)
-                  .anyMatch(
-                      line ->
-                          line.matches(
-                              ".*in the partition \\d at the event \\w+ .Booked, number 13 of the entity a.*")));
+      Poll.untilAsserted(() ->
+          assertThat(lines)
+              .anyMatch(line ->
+                  line.matches(
+                      ".*in the partition \\d at the event \\w+ .Booked, number 13 of the entity a.*")));
     } finally {
       log.setFilter(null);
     }

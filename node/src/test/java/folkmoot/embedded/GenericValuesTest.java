@@ -132,12 +132,11 @@ class GenericValuesTest {
             List.of(
                 failure(keys.get(key, USERS)),
                 failure(new Collector<>(keys.scan(key, USERS)).ended())))
-        .allSatisfy(
-            failed ->
-                assertThat(failed)
-                    .hasMessageContaining("java.util.List<" + User.class.getName() + ">")
-                    .hasMessageContaining("town")
-                    .returns("invalid_value", FolkmootException::code));
+        .allSatisfy(failed ->
+            assertThat(failed)
+                .hasMessageContaining("java.util.List<" + User.class.getName() + ">")
+                .hasMessageContaining("town")
+                .returns("invalid_value", FolkmootException::code));
     assertThat(failure(keys.get(key, new TypeReference<User>() {})))
         .hasMessage(failure(keys.get(key, User.class)).getMessage());
   }

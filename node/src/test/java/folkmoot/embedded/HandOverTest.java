@@ -52,18 +52,16 @@ class HandOverTest {
   private final Semaphore mayEnd = new Semaphore(0);
   private final int port = FreePorts.row(2);
   private final ActivityWorker<String, String> slow =
-      WORK.with(
-          (attempt, input) -> {
-            keys.add(attempt.idempotencyKey());
-            mayEnd.acquire();
-            return "first";
-          });
+      WORK.with((attempt, input) -> {
+        keys.add(attempt.idempotencyKey());
+        mayEnd.acquire();
+        return "first";
+      });
   private final ActivityWorker<String, String> quick =
-      WORK.with(
-          (attempt, input) -> {
-            keys.add(attempt.idempotencyKey());
-            return "second";
-          });
+      WORK.with((attempt, input) -> {
+        keys.add(attempt.idempotencyKey());
+        return "second";
+      });
 
   @TempDir private Path folder;
 
@@ -133,11 +131,10 @@ class HandOverTest {
       EmbeddedNode closing = founder(0).entities(preferred()).activities(patient).start();
       try {
         begin(closing, second, "closed");
-        assertDrains(
-            () -> {
-              closing.close();
-              return true;
-            });
+        assertDrains(() -> {
+          closing.close();
+          return true;
+        });
       } finally {
         closing.close();
       }

@@ -178,15 +178,12 @@ class JointTurnsTest {
     assertThat(sendUncut(id, items)).containsOnly(200);
     assertThat(
             IntStream.range(0, 8)
-                .mapToObj(
-                    each ->
-                        within(
-                                remote.call(
-                                    "GET",
-                                    "/v1/keyspaces/joint/entities/tally/" + id + "-" + each,
-                                    ""))
-                            .get("version")
-                            .asLong())
+                .mapToObj(each ->
+                    within(
+                            remote.call(
+                                "GET", "/v1/keyspaces/joint/entities/tally/" + id + "-" + each, ""))
+                        .get("version")
+                        .asLong())
                 .distinct())
         .hasSize(1);
 

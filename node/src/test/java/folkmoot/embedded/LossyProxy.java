@@ -24,17 +24,16 @@ final class LossyProxy implements AutoCloseable {
   private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
 
   LossyProxy(int nodePort) throws IOException {
-    start(
-        () -> {
-          while (true) {
-            Socket client = listener.accept();
-            Socket node = new Socket(InetAddress.getLoopbackAddress(), nodePort);
-            sockets.add(client);
-            sockets.add(node);
-            start(() -> pass(client, node, () -> requests.get()));
-            start(() -> pass(node, client, () -> answers.get()));
-          }
-        });
+    start(() -> {
+      while (true) {
+        Socket client = listener.accept();
+        Socket node = new Socket(InetAddress.getLoopbackAddress(), nodePort);
+        sockets.add(client);
+        sockets.add(node);
+        start(() -> pass(client, node, () -> requests.get()));
+        start(() -> pass(node, client, () -> answers.get()));
+      }
+    });
   }
 
   String url() {

@@ -81,12 +81,11 @@ class LostAnswersTest {
     loseNextAnswer(() -> {});
     assertThat(within(client.keyspace("few").increment("count", 1))).isOne();
 
-    loseNextAnswer(
-        () ->
-            IntStream.range(0, 100)
-                .mapToObj(key -> local.put("other", key))
-                .toList()
-                .forEach(Nodes::within));
+    loseNextAnswer(() ->
+        IntStream.range(0, 100)
+            .mapToObj(key -> local.put("other", key))
+            .toList()
+            .forEach(Nodes::within));
     assertThat(failure(client.keyspace("few").increment("count", 1)))
         .returns("idempotency_key_forgotten", FolkmootException::code)
         .returns(FolkmootException.Outcome.UNKNOWN, FolkmootException::outcome);

@@ -131,20 +131,20 @@ class MultiRouteTest {
       quoteCharacter = '`',
       textBlock =
           """
-      [1]                                                                   | a JSON object
-      {'id':1,'method':'GET'                                                | no valid JSON
-      {'id':1,'method':'GET'}                                               | path is missing
-      {'id':0,'method':'GET','path':'/key/a'}                               | comes twice
-      {'id':1.5,'method':'GET','path':'/key/a'}                             | whole number
-      {'id':1,'id':2,'method':'GET','path':'/key/a'}                        | twice
-      {'id':1,'method':'HEAD','path':'/key/a'}                              | method is
-      {'id':1,'method':'GET','path':'key'}                                  | begins with /
-      {'id':1,'method':'GET','path':'/key/ä b'}                             | visible ASCII
-      {'id':1,'method':'GET','path':'/key/a','headers':{'Authorization':''}} | allowed are the headers
-      {'id':1,'method':'GET','path':'/key/a','headers':{'If-Match':'a\\nb'}} | visible ASCII
-      {'id':1,'method':'PUT','path':'/key/a','body':{}}                     | is a string
-      {'id':1,'method':'PUT','path':'/key/a','body':'\\ud800'}              | surrogate
-      """)
+          [1]                                                                   | a JSON object
+          {'id':1,'method':'GET'                                                | no valid JSON
+          {'id':1,'method':'GET'}                                               | path is missing
+          {'id':0,'method':'GET','path':'/key/a'}                               | comes twice
+          {'id':1.5,'method':'GET','path':'/key/a'}                             | whole number
+          {'id':1,'id':2,'method':'GET','path':'/key/a'}                        | twice
+          {'id':1,'method':'HEAD','path':'/key/a'}                              | method is
+          {'id':1,'method':'GET','path':'key'}                                  | begins with /
+          {'id':1,'method':'GET','path':'/key/ä b'}                             | visible ASCII
+          {'id':1,'method':'GET','path':'/key/a','headers':{'Authorization':''}} | allowed are the headers
+          {'id':1,'method':'GET','path':'/key/a','headers':{'If-Match':'a\\nb'}} | visible ASCII
+          {'id':1,'method':'PUT','path':'/key/a','body':{}}                     | is a string
+          {'id':1,'method':'PUT','path':'/key/a','body':'\\ud800'}              | surrogate
+          """)
   void aMalformedLineRunsNothing(String line, String cause) {
     HttpResponse<String> refusal = multi("writer", WRITE + line);
     assertThat(refusal.statusCode()).isEqualTo(400);

@@ -114,24 +114,22 @@ class OffersTest {
     List<String> events = new CopyOnWriteArrayList<>();
     CompletableFuture<Void> mayEnd = new CompletableFuture<>();
     ActivityWorker<String, Void> stubborn =
-        WORK.with(
-            (attempt, input) -> {
-              events.add("first begins");
-              try {
-                new CountDownLatch(1).await();
-              } catch (InterruptedException withdrawn) {
-                mayEnd.join();
-                events.add("first ends");
-                throw withdrawn;
-              }
-              return null;
-            });
+        WORK.with((attempt, input) -> {
+          events.add("first begins");
+          try {
+            new CountDownLatch(1).await();
+          } catch (InterruptedException withdrawn) {
+            mayEnd.join();
+            events.add("first ends");
+            throw withdrawn;
+          }
+          return null;
+        });
     ActivityWorker<String, Void> quick =
-        WORK.with(
-            (attempt, input) -> {
-              events.add("second");
-              return null;
-            });
+        WORK.with((attempt, input) -> {
+          events.add("second");
+          return null;
+        });
     int port = FreePorts.row(2);
     try (EmbeddedNode one = founder(port, 0);
         EmbeddedNode two = founder(port, 1)) {

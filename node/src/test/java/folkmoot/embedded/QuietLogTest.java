@@ -93,10 +93,8 @@ class QuietLogTest {
             .peers("127.0.0.1:" + http + "/" + FreePorts.next())
             .start()) {
       assertThat(lines)
-          .anyMatch(
-              line ->
-                  line.contains(
-                      "wait for itself: write 127.0.0.1:" + node.httpPort() + "/" + remote));
+          .anyMatch(line ->
+              line.contains("wait for itself: write 127.0.0.1:" + node.httpPort() + "/" + remote));
     }
   }
 }

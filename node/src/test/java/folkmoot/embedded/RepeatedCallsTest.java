@@ -123,11 +123,10 @@ class RepeatedCallsTest {
           Nodes.builder(folder.resolve(cluster), "")
               .entities(type)
               .activities(
-                  CHARGE.with(
-                      (attempt, item) -> {
-                        charged.add(attempt.idempotencyKey());
-                        return null;
-                      }))
+                  CHARGE.with((attempt, item) -> {
+                    charged.add(attempt.idempotencyKey());
+                    return null;
+                  }))
               .start()) {
         within(node.ready());
         within(node.client().createKeyspace("shop", Map.of("content", "entities")));

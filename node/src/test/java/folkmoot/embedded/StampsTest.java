@@ -122,13 +122,13 @@ class StampsTest {
       quoteCharacter = '`',
       textBlock =
           """
-      wide/import?partition=0&versions=new | POST /v1/keyspaces/wide/batch | {'updates':{'a':1,'b':1,'c':1,'d':1,'e':1}} | key
-      bank/import?versions=new | POST /v1/keyspaces/bank/entities/account/b/Deposit | {'amount':1} | key
-      events/import?versions=new | POST /v1/keyspaces/events/streams/t/events | {'expectedVersion':0,'events':[{'type':'t','data':1}]} |
-      events/import?versions=new | DELETE /v1/keyspaces/events/streams/erased | `` |
-      _services/import?stamps=new | PUT /v1/locks/restored | {'owner':'ann','ttlMs':1000} | key
-      _services/import?stamps=new | POST /v1/sagas | {'name':'s','steps':[{'name':'a','action':{'txn':{'keyspace':'default','then':[{'put':{'key':'s','value':1}}]}}}]} | key
-      """)
+          wide/import?partition=0&versions=new | POST /v1/keyspaces/wide/batch | {'updates':{'a':1,'b':1,'c':1,'d':1,'e':1}} | key
+          bank/import?versions=new | POST /v1/keyspaces/bank/entities/account/b/Deposit | {'amount':1} | key
+          events/import?versions=new | POST /v1/keyspaces/events/streams/t/events | {'expectedVersion':0,'events':[{'type':'t','data':1}]} |
+          events/import?versions=new | DELETE /v1/keyspaces/events/streams/erased | `` |
+          _services/import?stamps=new | PUT /v1/locks/restored | {'owner':'ann','ttlMs':1000} | key
+          _services/import?stamps=new | POST /v1/sagas | {'name':'s','steps':[{'name':'a','action':{'txn':{'keyspace':'default','then':[{'put':{'key':'s','value':1}}]}}}]} | key
+          """)
   void aRestoreRefusesEarlierStamps(String renewal, String request, String body, String key) {
     String name = UUID.randomUUID().toString();
     Function<String, String> attempt =
@@ -252,13 +252,13 @@ class StampsTest {
       quoteCharacter = '`',
       textBlock =
           """
-      PUT /key/a | 1 | key
-      POST /v1/keyspaces/bank/entities/account/a/Deposit | {'amount':1} | key
-      POST /v1/keyspaces/events/streams/s/events | {'expectedVersion':0,'events':[{'type':'t','data':1}]} |
-      DELETE /v1/keyspaces/events/streams/gone | `` |
-      PUT /v1/locks/stamped | {'owner':'ann','ttlMs':1000} | key
-      POST /v1/sagas | {'name':'s','steps':[{'name':'a','action':{'txn':{'keyspace':'default','then':[{'put':{'key':'s','value':1}}]}}}]} | key
-      """)
+          PUT /key/a | 1 | key
+          POST /v1/keyspaces/bank/entities/account/a/Deposit | {'amount':1} | key
+          POST /v1/keyspaces/events/streams/s/events | {'expectedVersion':0,'events':[{'type':'t','data':1}]} |
+          DELETE /v1/keyspaces/events/streams/gone | `` |
+          PUT /v1/locks/stamped | {'owner':'ann','ttlMs':1000} | key
+          POST /v1/sagas | {'name':'s','steps':[{'name':'a','action':{'txn':{'keyspace':'default','then':[{'put':{'key':'s','value':1}}]}}}]} | key
+          """)
   void aWrongStampIsRefusedWithTheTimeOfThePartition(String request, String body, String key) {
     fillTable(node.client().keyspace("default"));
     Function<String, String> attempt =

@@ -67,48 +67,48 @@ class StreamKeyspaceTest {
       quoteCharacter = '"',
       textBlock =
           """
-      POST /v1/keyspaces | {'name':'x','content':'files'} | 400 | is keys, streams or entities
-      POST /v1/keyspaces | {'name':'x','content':'streams','partitions':3} | 400 | power of two
-      POST /v1/keyspaces | {'name':'x','content':'streams','w':1} | 400 | is majority
-      POST /v1/keyspaces | {'name':'x','content':'streams','partitionBy':'tag'} | 400 | partitionBy
-      POST /v1/keyspaces | {'name':'x','content':'streams','strategy':'crdt'} | 400 | not a setting
-      PATCH ~ | {'content':'keys'} | 400 | cannot change
-      PATCH ~ | {'w':1} | 400 | is majority
-      PUT ~/keys/position | 1 | 400 | internal_keyspace
-      GET ~/keys | | 400 | internal_keyspace
-      GET ~/watch | | 400 | internal_keyspace
-      POST ~/txn | {} | 400 | internal_keyspace
-      POST /v1/sagas | {'name':'s','steps':[{'name':'a','action':{'txn':{'keyspace':'shop','then':[{'put':{'key':'a','value':1}}]}}}]} | 400 | internal_keyspace
-      GET /v1/keyspaces/default/streams/a/events | | 400 | holds keys
-      GET /v1/keyspaces/none/streams/a/events | | 404 | keyspace_not_found
-      GET ~/streams/a%01/keys/b | | 400 | invalid_name
-      PUT ~/streams/a/keys/b?w=1 | 1 | 400 | invalid_w
-      PATCH ~/streams/a/keys/b | 1 | 405 | method_not_allowed
-      GET ~/streams/a/keys/b/c | | 404 | not_found
-      GET ~/streams/subscribe | | 400 | cross_group
-      GET ~/streams/subscribe?partition=4 | | 400 | from 0 to 3
-      GET ~/streams/subscribe?slices=255-256 | | 400 | cross_group
-      GET ~/streams/subscribe?slices=9-1 | | 400 | MIN-MAX
-      GET ~/streams/subscribe?slices=0-1&partition=1 | | 400 | partition 0
-      GET ~/streams/a/subscribe?consumer=c | | 400 | unknown_parameter
-      GET /v1/streams/subscribe?follow=false | | 400 | unknown_parameter
-      POST ~/streams/a/events | {'firstVersion':0,'events':[{'type':'t'}]} | 400 | firstVersion must be a whole number from 1
-      POST ~/streams/a/events | {'firstVersion':5,'expectedVersion':4,'events':[{'type':'t'}]} | 400 | never had an event
-      PUT ~/streams/a/keys/b?change=%7B | 1 | 400 | change must be JSON
-      GET ~/streams/a/keys/b?change=1 | | 400 | unknown_parameter
-      GET ~/streams/subscribe?partition=0&changes=1 | | 400 | true or false
-      GET ~/streams?cursor=AXg | | 400 | invalid_cursor
-      GET ~/streams?after=%01 | | 400 | no control characters
-      POST ~/streams | {} | 405 | method_not_allowed
-      GET ~/streams/a | | 405 | method_not_allowed
-      DELETE ~/streams/ | | 400 | invalid_name
-      DELETE ~/streams/a%02 | | 400 | invalid_name
-      DELETE /v1/keyspaces/default/streams/a | | 400 | holds keys
-      POST ~/import?partition=0 | {'key':'other','value':1} | 400 | belongs to no stream
-      POST ~/import?partition=1 | {'key':'s/a','value':1} | 400 | another partition
-      POST ~/import?partition=0 | {'key':'e/a\\u0001x','value':1} | 400 | names no event
-      POST ~/import?partition=0 | {'key':'e/a\\u00010000000000000000001','value':1} | 400 | invalid_record
-      """)
+          POST /v1/keyspaces | {'name':'x','content':'files'} | 400 | is keys, streams or entities
+          POST /v1/keyspaces | {'name':'x','content':'streams','partitions':3} | 400 | power of two
+          POST /v1/keyspaces | {'name':'x','content':'streams','w':1} | 400 | is majority
+          POST /v1/keyspaces | {'name':'x','content':'streams','partitionBy':'tag'} | 400 | partitionBy
+          POST /v1/keyspaces | {'name':'x','content':'streams','strategy':'crdt'} | 400 | not a setting
+          PATCH ~ | {'content':'keys'} | 400 | cannot change
+          PATCH ~ | {'w':1} | 400 | is majority
+          PUT ~/keys/position | 1 | 400 | internal_keyspace
+          GET ~/keys | | 400 | internal_keyspace
+          GET ~/watch | | 400 | internal_keyspace
+          POST ~/txn | {} | 400 | internal_keyspace
+          POST /v1/sagas | {'name':'s','steps':[{'name':'a','action':{'txn':{'keyspace':'shop','then':[{'put':{'key':'a','value':1}}]}}}]} | 400 | internal_keyspace
+          GET /v1/keyspaces/default/streams/a/events | | 400 | holds keys
+          GET /v1/keyspaces/none/streams/a/events | | 404 | keyspace_not_found
+          GET ~/streams/a%01/keys/b | | 400 | invalid_name
+          PUT ~/streams/a/keys/b?w=1 | 1 | 400 | invalid_w
+          PATCH ~/streams/a/keys/b | 1 | 405 | method_not_allowed
+          GET ~/streams/a/keys/b/c | | 404 | not_found
+          GET ~/streams/subscribe | | 400 | cross_group
+          GET ~/streams/subscribe?partition=4 | | 400 | from 0 to 3
+          GET ~/streams/subscribe?slices=255-256 | | 400 | cross_group
+          GET ~/streams/subscribe?slices=9-1 | | 400 | MIN-MAX
+          GET ~/streams/subscribe?slices=0-1&partition=1 | | 400 | partition 0
+          GET ~/streams/a/subscribe?consumer=c | | 400 | unknown_parameter
+          GET /v1/streams/subscribe?follow=false | | 400 | unknown_parameter
+          POST ~/streams/a/events | {'firstVersion':0,'events':[{'type':'t'}]} | 400 | firstVersion must be a whole number from 1
+          POST ~/streams/a/events | {'firstVersion':5,'expectedVersion':4,'events':[{'type':'t'}]} | 400 | never had an event
+          PUT ~/streams/a/keys/b?change=%7B | 1 | 400 | change must be JSON
+          GET ~/streams/a/keys/b?change=1 | | 400 | unknown_parameter
+          GET ~/streams/subscribe?partition=0&changes=1 | | 400 | true or false
+          GET ~/streams?cursor=AXg | | 400 | invalid_cursor
+          GET ~/streams?after=%01 | | 400 | no control characters
+          POST ~/streams | {} | 405 | method_not_allowed
+          GET ~/streams/a | | 405 | method_not_allowed
+          DELETE ~/streams/ | | 400 | invalid_name
+          DELETE ~/streams/a%02 | | 400 | invalid_name
+          DELETE /v1/keyspaces/default/streams/a | | 400 | holds keys
+          POST ~/import?partition=0 | {'key':'other','value':1} | 400 | belongs to no stream
+          POST ~/import?partition=1 | {'key':'s/a','value':1} | 400 | another partition
+          POST ~/import?partition=0 | {'key':'e/a\\u0001x','value':1} | 400 | names no event
+          POST ~/import?partition=0 | {'key':'e/a\\u00010000000000000000001','value':1} | 400 | invalid_record
+          """)
   void badInputIsRefusedWithItsCause(String request, String body, int status, String cause) {
     HttpResponse<String> answer = send(request, body);
     assertThat(answer.body()).contains(cause);
@@ -144,14 +144,14 @@ class StreamKeyspaceTest {
       delimiter = '|',
       textBlock =
           """
-      If-Match      | *         | 200
-      If-Match      | "1", NOW  | 200
-      If-Match      | "1", "2"  | 412
-      If-Match      | W/NOW     | 412
-      If-None-Match | *         | 412
-      If-None-Match | "1", NOW  | 412
-      If-None-Match | "1"       | 200
-      """)
+          If-Match      | *         | 200
+          If-Match      | "1", NOW  | 200
+          If-Match      | "1", "2"  | 412
+          If-Match      | W/NOW     | 412
+          If-None-Match | *         | 412
+          If-None-Match | "1", NOW  | 412
+          If-None-Match | "1"       | 200
+          """)
   void aPutAtAStreamHasTheConditionsOfAnyKey(String header, String tags, int status) {
     long now = within(shop.stream("conditions").put("k", 1, WriteOptions.NONE));
     HttpResponse<String> answer =
@@ -316,10 +316,9 @@ class StreamKeyspaceTest {
                       EventFilter.ALL.slices(first, first + 99).prefix("cart-1").current(), 0)))
           .isEqualTo(
               events.stream()
-                  .filter(
-                      event ->
-                          event.stream().startsWith("cart-1")
-                              && Math.abs(event.stream().hashCode() % 1024) < first + 100)
+                  .filter(event ->
+                      event.stream().startsWith("cart-1")
+                          && Math.abs(event.stream().hashCode() % 1024) < first + 100)
                   .toList());
     }
     assertThat(send("GET ~/streams/cart-7/subscribe?follow=false", "").body())

@@ -114,23 +114,19 @@ record Exposition(SortedMap<String, Family> families) {
     SortedMap<String, TreeMap<Double, Double>> bySeries = new TreeMap<>();
     family
         .samples()
-        .forEach(
-            (series, value) -> {
-              Matcher bound = Pattern.compile("(\\{|, )le=([^,}]+)").matcher(series);
-              if (!series.startsWith(name + "_bucket")) return;
-              assertThat(bound.find()).as(series).isTrue();
-              String rest = (series.substring(0, bound.start()) + series.substring(bound.end()));
-              bySeries
-                  .computeIfAbsent(rest, key -> new TreeMap<>())
-                  .put(value(bound.group(2)), value);
-            });
-    List<Double> totals = new ArrayList<>();
-    bySeries.forEach(
-        (series, buckets) -> {
-          assertThat(buckets.lastKey()).as(series).isEqualTo(Double.POSITIVE_INFINITY);
-          assertThat(List.copyOf(buckets.values())).as(series).isSorted();
-          totals.add(buckets.lastEntry().getValue());
+        .forEach((series, value) -> {
+          Matcher bound = Pattern.compile("(\\{|, )le=([^,}]+)").matcher(series);
+          if (!series.startsWith(name + "_bucket")) return;
+          assertThat(bound.find()).as(series).isTrue();
+          String rest = (series.substring(0, bound.start()) + series.substring(bound.end()));
+          bySeries.computeIfAbsent(rest, key -> new TreeMap<>()).put(value(bound.group(2)), value);
         });
+    List<Double> totals = new ArrayList<>();
+    bySeries.forEach((series, buckets) -> {
+      assertThat(buckets.lastKey()).as(series).isEqualTo(Double.POSITIVE_INFINITY);
+      assertThat(List.copyOf(buckets.values())).as(series).isSorted();
+      totals.add(buckets.lastEntry().getValue());
+    });
     List<Double> counts = new ArrayList<>();
     family.samples().forEach((series, value) -> addIfCount(name, series, value, counts));
     assertThat(totals).as(name).containsExactlyInAnyOrderElementsOf(counts);
@@ -144,13 +140,12 @@ record Exposition(SortedMap<String, Family> families) {
   Exposition ofGroup(String group) {
     families
         .values()
-        .forEach(
-            family ->
-                family
-                    .samples()
-                    .keySet()
-                    .removeIf(
-                        series -> series.contains("group=") && !series.contains("group=" + group)));
+        .forEach(family ->
+            family
+                .samples()
+                .keySet()
+                .removeIf(
+                    series -> series.contains("group=") && !series.contains("group=" + group)));
     return this;
   }
 

@@ -251,15 +251,14 @@ class KeyspaceRoutesTest {
             "altered-" + strategy, "'strategy':'" + strategy + "','replicas':1,'partitions':2");
     AtomicBoolean isOver = new AtomicBoolean();
     CompletableFuture<Integer> writer =
-        CompletableFuture.supplyAsync(
-            () -> {
-              int count = 0;
-              for (; !isOver.get(); count++) {
-                http.at(count % 5).send(200, "PUT " + path + "/keys/k" + count, "1");
-                http.at((count + 1) % 5).get(path + "/keys/k" + count);
-              }
-              return count;
-            });
+        CompletableFuture.supplyAsync(() -> {
+          int count = 0;
+          for (; !isOver.get(); count++) {
+            http.at(count % 5).send(200, "PUT " + path + "/keys/k" + count, "1");
+            http.at((count + 1) % 5).get(path + "/keys/k" + count);
+          }
+          return count;
+        });
     try {
       for (int replicas : List.of(3, 5, 3)) {
         http.send(202, "PATCH " + path, "{'replicas':" + replicas + "}");
@@ -318,12 +317,11 @@ class KeyspaceRoutesTest {
           .contains("are moving");
       http.send(202, "PATCH " + path, "{'partitions':4}");
       http.send(202, "PATCH " + path, "{'partitions':4}");
-      Poll.untilAsserted(
-          () ->
-              assertThat(http.get(path).get("split"))
-                  .isEqualTo(
-                      JsonCalls.json(
-                          "{'partitions':4,'phase':'filling','percent':0,'waitsFor':['node-5']}")));
+      Poll.untilAsserted(() ->
+          assertThat(http.get(path).get("split"))
+              .isEqualTo(
+                  JsonCalls.json(
+                      "{'partitions':4,'phase':'filling','percent':0,'waitsFor':['node-5']}")));
       assertThat(http.get("/v1/cluster").get("splits"))
           .isEqualTo(JsonCalls.json("[{'keyspace':'split','partitions':4,'phase':'filling'}]"));
       assertThat(http.exchange("GET /metrics", "").body())
@@ -367,9 +365,8 @@ class KeyspaceRoutesTest {
       List<String> events =
           Stream.generate(JsonCalls.events(socket)::next)
               .takeWhile(event -> System.nanoTime() - deadline < 0)
-              .flatMap(
-                  event ->
-                      Pattern.compile("The keyspace " + name + " ([^']*)").matcher(event).results())
+              .flatMap(event ->
+                  Pattern.compile("The keyspace " + name + " ([^']*)").matcher(event).results())
               .map(found -> found.group(1))
               .limit(count)
               .toList();

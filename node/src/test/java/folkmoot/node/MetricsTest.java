@@ -92,13 +92,12 @@ class MetricsTest {
     promised.removeIf(each -> each.startsWith("folkmoot_entities_") && !each.contains("parked"));
     // Nor do they have activities; EntityRepairsTest has one.
     promised.removeIf(each -> each.startsWith("folkmoot_activity_"));
-    Poll.untilAsserted(
-        () -> {
-          SortedSet<String> there =
-              new TreeSet<>(nodes.metrics(nodes.withRole(true)).families().keySet());
-          there.removeIf(each -> !each.startsWith("folkmoot_"));
-          assertThat(there).isEqualTo(promised);
-        });
+    Poll.untilAsserted(() -> {
+      SortedSet<String> there =
+          new TreeSet<>(nodes.metrics(nodes.withRole(true)).families().keySet());
+      there.removeIf(each -> !each.startsWith("folkmoot_"));
+      assertThat(there).isEqualTo(promised);
+    });
     assertThat(nodes.metrics(0).families().keySet())
         .contains(
             "jvm_memory_used_bytes",

@@ -51,10 +51,9 @@ class ScrubTest {
         .send("GET", node, "/metrics", "")
         .body()
         .lines()
-        .anyMatch(
-            line ->
-                line.startsWith(series + " ")
-                    && Double.parseDouble(line.substring(series.length())) >= least);
+        .anyMatch(line ->
+            line.startsWith(series + " ")
+                && Double.parseDouble(line.substring(series.length())) >= least);
   }
 
   private static String alerts(LocalNodes nodes, int node) {

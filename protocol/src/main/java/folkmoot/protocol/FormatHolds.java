@@ -45,15 +45,14 @@ public record FormatHolds(SortedMap<String, Integer> byNode) {
   public Optional<String> objection(int needed) {
     return heldAt()
         .filter(format -> format < needed)
-        .map(
-            format ->
-                String.format(
-                    Locale.ROOT,
-                    "This needs format %d, but the format is held at %d: to release it, restart %s"
-                        + " without MAX_FORMAT (folkmoot.max-format)",
-                    needed,
-                    format,
-                    String.join(", ", below(needed))));
+        .map(format ->
+            String.format(
+                Locale.ROOT,
+                "This needs format %d, but the format is held at %d: to release it, restart %s"
+                    + " without MAX_FORMAT (folkmoot.max-format)",
+                needed,
+                format,
+                String.join(", ", below(needed))));
   }
 
   private SortedSet<String> below(int format) {

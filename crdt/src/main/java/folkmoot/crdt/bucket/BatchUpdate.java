@@ -111,14 +111,13 @@ public final class BatchUpdate<T extends AbstractDeltaReplicatedData<T, T> & Rep
   public Bucket after() {
     TreeMap<String, byte[]> now = new TreeMap<>();
     TreeMap<String, byte[]> told = new TreeMap<>();
-    edited.forEach(
-        (key, one) -> {
-          boolean isSeeded = one.lacks() && rules.seeding() == Seeding.ALL_THAT_IS_KNOWN;
-          byte[] change = isSeeded ? one.bytes() : encode(key, delta(one));
-          now.put(key, one.lacks() && !isSeeded ? withAlone(key, one) : one.bytes());
-          // The change of a register is its whole value, and others keep it for a while.
-          told.put(key, Arrays.equals(change, one.bytes()) ? one.bytes() : change);
-        });
+    edited.forEach((key, one) -> {
+      boolean isSeeded = one.lacks() && rules.seeding() == Seeding.ALL_THAT_IS_KNOWN;
+      byte[] change = isSeeded ? one.bytes() : encode(key, delta(one));
+      now.put(key, one.lacks() && !isSeeded ? withAlone(key, one) : one.bytes());
+      // The change of a register is its whole value, and others keep it for a while.
+      told.put(key, Arrays.equals(change, one.bytes()) ? one.bytes() : change);
+    });
     Bucket after = told.isEmpty() ? before : before.grown(now, told);
     return splits ? after.splitting() : after;
   }

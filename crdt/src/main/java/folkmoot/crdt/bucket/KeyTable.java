@@ -71,12 +71,11 @@ final class KeyTable {
   KeyTable with(SortedMap<String, byte[]> changes) {
     byte[][] changed = values.clone();
     TreeMap<String, byte[]> added = new TreeMap<>();
-    changes.forEach(
-        (key, value) -> {
-          int at = Arrays.binarySearch(keys, key);
-          if (at < 0) added.put(key, value);
-          else changed[at] = value;
-        });
+    changes.forEach((key, value) -> {
+      int at = Arrays.binarySearch(keys, key);
+      if (at < 0) added.put(key, value);
+      else changed[at] = value;
+    });
     KeyTable replaced = new KeyTable(keys, changed, hasGenerations || hasGenerations(changes));
     return added.isEmpty() ? replaced : replaced.withNew(of(added));
   }

@@ -15,11 +15,10 @@ final class Chains {
     List<Chain> sorted = new ArrayList<>(some);
     sorted.addAll(others);
     // Of two that begin together the longer first, which then has all of the shorter.
-    sorted.sort(
-        (one, other) ->
-            one.first() != other.first()
-                ? Integer.compare(one.first(), other.first())
-                : Integer.compare(other.end(), one.end()));
+    sorted.sort((one, other) ->
+        one.first() != other.first()
+            ? Integer.compare(one.first(), other.first())
+            : Integer.compare(other.end(), one.end()));
     List<Chain> union = new ArrayList<>();
     for (Chain chain : sorted) {
       int last = union.size() - 1;

@@ -166,10 +166,9 @@ public final class TextDocument extends AbstractDeltaReplicatedData<TextDocument
 
   private static SortedMap<ReplicaId, Chain> beginnings(SortedMap<ReplicaId, List<Chain>> of) {
     TreeMap<ReplicaId, Chain> beginnings = new TreeMap<>();
-    of.forEach(
-        (replica, chains) -> {
-          if (chains.get(0).first() == 0) beginnings.put(replica, chains.get(0));
-        });
+    of.forEach((replica, chains) -> {
+      if (chains.get(0).first() == 0) beginnings.put(replica, chains.get(0));
+    });
     return beginnings;
   }
 
@@ -199,12 +198,11 @@ public final class TextDocument extends AbstractDeltaReplicatedData<TextDocument
    */
   public TextDocument changedFrom(TextDocument older) {
     TreeMap<ReplicaId, List<Chain>> more = new TreeMap<>();
-    chains.forEach(
-        (replica, of) -> {
-          List<Chain> known = older.chains.getOrDefault(replica, List.of());
-          List<Chain> unknown = Chains.without(of, known);
-          if (!unknown.isEmpty()) more.put(replica, unknown);
-        });
+    chains.forEach((replica, of) -> {
+      List<Chain> known = older.chains.getOrDefault(replica, List.of());
+      List<Chain> unknown = Chains.without(of, known);
+      if (!unknown.isEmpty()) more.put(replica, unknown);
+    });
     Optional<TextDocument> since =
         more.isEmpty()
             ? Optional.empty()

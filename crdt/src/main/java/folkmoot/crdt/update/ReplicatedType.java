@@ -213,10 +213,8 @@ public final class ReplicatedType<T extends AbstractDeltaReplicatedData<T, T> & 
   /** Makes an update. */
   public Outcome<T> update(T value, Update update, UpdateContext at) {
     return step.make(value, update, at)
-        .orElseGet(
-            () ->
-                new Outcome.Refused<>(
-                    new Refusal.NoSuchOperation(name, update.name(), operations)));
+        .orElseGet(() ->
+            new Outcome.Refused<>(new Refusal.NoSuchOperation(name, update.name(), operations)));
   }
 
   @Override

@@ -55,12 +55,11 @@ class LawfulBucket extends LawfulValue<Bucket, Bucket> {
     if (lesser.isEmpty()) return true;
     return greater.isPresent()
         && lesser.get().counts().entrySet().stream()
-            .allMatch(
-                of ->
-                    of.getValue()
-                            .compareTo(
-                                greater.get().counts().getOrDefault(of.getKey(), BigInteger.ZERO))
-                        <= 0);
+            .allMatch(of ->
+                of.getValue()
+                        .compareTo(
+                            greater.get().counts().getOrDefault(of.getKey(), BigInteger.ZERO))
+                    <= 0);
   }
 
   @Override

@@ -129,10 +129,9 @@ class LawfulBuckets implements Lawful<Tree, Tree, Call> {
   public boolean isAtMost(Tree lesser, Tree greater) {
     LawfulBucket of = new LawfulBucket();
     return lesser.buckets().entrySet().stream()
-        .allMatch(
-            one ->
-                greater.buckets().containsKey(one.getKey())
-                    && of.isAtMost(one.getValue(), greater.bucket(one.getKey())));
+        .allMatch(one ->
+            greater.buckets().containsKey(one.getKey())
+                && of.isAtMost(one.getValue(), greater.bucket(one.getKey())));
   }
 
   @Override
@@ -157,11 +156,10 @@ class LawfulBuckets implements Lawful<Tree, Tree, Call> {
   public byte[] encode(Tree tree) {
     ValueWriter into = new ValueWriter().number(tree.buckets().size());
     tree.buckets()
-        .forEach(
-            (name, bucket) ->
-                into.number(name.depth())
-                    .amount(BigInteger.valueOf(name.prefix()))
-                    .block(Bucket.CODEC.encode(bucket)));
+        .forEach((name, bucket) ->
+            into.number(name.depth())
+                .amount(BigInteger.valueOf(name.prefix()))
+                .block(Bucket.CODEC.encode(bucket)));
     return into.bytes();
   }
 

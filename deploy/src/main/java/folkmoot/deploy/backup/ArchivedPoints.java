@@ -115,13 +115,10 @@ public final class ArchivedPoints {
             ? reader.lastBefore(damaged)
             : Optional.empty();
     Failure failure = OpenArchive.failure(failed);
-    return good.map(
-            point ->
-                Failure.of(
-                    failure.exitCode(),
-                    failure.getMessage()
-                        + "; the last point before this file is --at "
-                        + point.time()))
+    return good.map(point ->
+            Failure.of(
+                failure.exitCode(),
+                failure.getMessage() + "; the last point before this file is --at " + point.time()))
         .orElse(failure);
   }
 

@@ -75,11 +75,10 @@ public final class ClusterAccess implements Closeable {
   }
 
   static void repeat(Runnable work) {
-    repeating(
-        () -> {
-          work.run();
-          return true;
-        });
+    repeating(() -> {
+      work.run();
+      return true;
+    });
   }
 
   RetryingClient newClient() {
@@ -217,13 +216,12 @@ public final class ClusterAccess implements Closeable {
    */
   boolean mayStartSagas() {
     HttpAnswer answer =
-        repeating(
-            () -> {
-              RetryingClient.Delivery asked = reads.once("POST", "/v1/sagas", new byte[0]);
-              if (asked.code() == ExitCode.UNAVAILABLE || asked.code() == ExitCode.UNKNOWN_OUTCOME)
-                throw new Interrupted("the rights of the token: " + asked.reason().orElseThrow());
-              return asked.last().orElseThrow().answer();
-            });
+        repeating(() -> {
+          RetryingClient.Delivery asked = reads.once("POST", "/v1/sagas", new byte[0]);
+          if (asked.code() == ExitCode.UNAVAILABLE || asked.code() == ExitCode.UNKNOWN_OUTCOME)
+            throw new Interrupted("the rights of the token: " + asked.reason().orElseThrow());
+          return asked.last().orElseThrow().answer();
+        });
     return !isError(answer, "forbidden");
   }
 

@@ -137,11 +137,10 @@ final class CrdtUpdates {
     Map<String, byte[]> all = JsonParts.fields(wanted);
     Map<String, byte[]> others = present.map(JsonParts::fields).orElseGet(HashMap::new);
     (all.isEmpty() ? Map.of(FILLER, FILLER_JSON) : all)
-        .forEach(
-            (field, value) -> {
-              if (Arrays.equals(others.get(field), value)) others.remove(field);
-              else add("put").field("field", field).raw("value", value);
-            });
+        .forEach((field, value) -> {
+          if (Arrays.equals(others.get(field), value)) others.remove(field);
+          else add("put").field("field", field).raw("value", value);
+        });
     if (all.isEmpty()) add("remove").field("field", FILLER);
     return others.isEmpty();
   }

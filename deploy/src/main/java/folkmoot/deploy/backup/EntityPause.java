@@ -26,17 +26,14 @@ record EntityPause(ClusterAccess cluster, String keyspace, int partitions, Strin
    */
   boolean isReleasing() {
     return IntStream.range(0, partitions)
-        .anyMatch(
-            partition ->
-                ClusterAccess.repeating(
-                    () ->
-                        Export.forComparison(cluster, keyspace, partition, ExportKind.SNAPSHOT)
-                                .filter(
-                                    record ->
-                                        record.key().equals(EntityKeys.PAUSED)
-                                            && Arrays.equals(record.value(), marker()))
-                                .next()
-                            != null));
+        .anyMatch(partition ->
+            ClusterAccess.repeating(() ->
+                Export.forComparison(cluster, keyspace, partition, ExportKind.SNAPSHOT)
+                        .filter(record ->
+                            record.key().equals(EntityKeys.PAUSED)
+                                && Arrays.equals(record.value(), marker()))
+                        .next()
+                    != null));
   }
 
   void pause() {
@@ -76,9 +73,8 @@ record EntityPause(ClusterAccess cluster, String keyspace, int partitions, Strin
     try (RetryingClient client = cluster.newClient()) {
       ClusterAccess.requireOk(
           keyspace,
-          ClusterAccess.repeating(
-              () ->
-                  ClusterAccess.written(keyspace, client.deliver("DELETE", route(), new byte[0]))));
+          ClusterAccess.repeating(() ->
+              ClusterAccess.written(keyspace, client.deliver("DELETE", route(), new byte[0]))));
     }
   }
 

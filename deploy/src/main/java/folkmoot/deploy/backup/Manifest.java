@@ -120,17 +120,15 @@ public record Manifest(
    */
   public List<String> warnings(Map<String, Entry> restored) {
     List<String> warnings = new ArrayList<>(gaps);
-    leftOut.forEach(
-        name ->
-            warnings.add(
-                name
-                    + " is left out: this kind of backup does not cover its strategy, or it was not archived yet"));
+    leftOut.forEach(name ->
+        warnings.add(
+            name
+                + " is left out: this kind of backup does not cover its strategy, or it was not archived yet"));
     doubts(true).stream().filter(doubt -> !gaps.contains(doubt)).forEach(warnings::add);
-    restored.forEach(
-        (name, original) -> {
-          for (Pin pin : pins)
-            if (original.name().equals(pin.keyspace())) warnings.add(pin.warning(name));
-        });
+    restored.forEach((name, original) -> {
+      for (Pin pin : pins)
+        if (original.name().equals(pin.keyspace())) warnings.add(pin.warning(name));
+    });
     return warnings;
   }
 

@@ -30,18 +30,17 @@ final class ParallelWrites implements AutoCloseable {
     requireNoFailure();
     int weight = (int) Math.min(MOST_BYTES, Math.max(bytes, MOST_BYTES / CONNECTIONS));
     room.acquireUninterruptibly(weight);
-    threads.execute(
-        () -> {
-          RetryingClient client = Objects.requireNonNullElseGet(idle.poll(), cluster::newClient);
-          try {
-            if (failure.get() == null) write.accept(client);
-          } catch (RuntimeException failed) {
-            failure.compareAndSet(null, failed);
-          } finally {
-            idle.push(client);
-            room.release(weight);
-          }
-        });
+    threads.execute(() -> {
+      RetryingClient client = Objects.requireNonNullElseGet(idle.poll(), cluster::newClient);
+      try {
+        if (failure.get() == null) write.accept(client);
+      } catch (RuntimeException failed) {
+        failure.compareAndSet(null, failed);
+      } finally {
+        idle.push(client);
+        room.release(weight);
+      }
+    });
   }
 
   /** Waits for all writes, and throws the first failure. */

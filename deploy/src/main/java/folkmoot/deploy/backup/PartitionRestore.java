@@ -39,17 +39,16 @@ record PartitionRestore(
 
   /** Refuses a partition that has anything but a part of the backup. */
   void requireNothingElse() {
-    ClusterAccess.repeat(
-        () ->
-            compare(
-                false,
-                key -> {
-                  if (MissingWrites.of(kind, key).isEmpty())
-                    throw Failure.of(
-                        ExitCode.PRECONDITION,
-                        about(key)
-                            + " is not as in the backup. Restore into a new cluster, or choose keyspaces and new names with --keyspace");
-                }));
+    ClusterAccess.repeat(() ->
+        compare(
+            false,
+            key -> {
+              if (MissingWrites.of(kind, key).isEmpty())
+                throw Failure.of(
+                    ExitCode.PRECONDITION,
+                    about(key)
+                        + " is not as in the backup. Restore into a new cluster, or choose keyspaces and new names with --keyspace");
+            }));
   }
 
   /**
@@ -59,15 +58,14 @@ record PartitionRestore(
   Set<String> load(Terminal terminal) {
     Set<String> tooLarge = ClusterAccess.repeating(() -> write(terminal));
     terminal.progress("restoring " + keyspace, "partition " + partition + ": comparing");
-    ClusterAccess.repeat(
-        () ->
-            compare(
-                true,
-                key -> {
-                  long soon = System.currentTimeMillis() + CLOCK_DIFFERENCE.toMillis();
-                  if (!missing(key).stream().allMatch(record -> record.isExpiredAt(soon))
-                      && !tooLarge.contains(key.key())) throw changed(key);
-                }));
+    ClusterAccess.repeat(() ->
+        compare(
+            true,
+            key -> {
+              long soon = System.currentTimeMillis() + CLOCK_DIFFERENCE.toMillis();
+              if (!missing(key).stream().allMatch(record -> record.isExpiredAt(soon))
+                  && !tooLarge.contains(key.key())) throw changed(key);
+            }));
     return tooLarge;
   }
 

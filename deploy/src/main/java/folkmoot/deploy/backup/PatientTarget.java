@@ -38,11 +38,10 @@ record PatientTarget(ArchiveTarget target, Duration patience) implements Archive
   }
 
   private void repeat(OpenArchive.Work work) throws IOException {
-    repeating(
-        () -> {
-          work.run();
-          return true;
-        });
+    repeating(() -> {
+      work.run();
+      return true;
+    });
   }
 
   @Override
@@ -91,18 +90,17 @@ record PatientTarget(ArchiveTarget target, Duration patience) implements Archive
 
     @Override
     public int read(byte[] into, int from, int length) throws IOException {
-      return repeating(
-          () -> {
-            if (isBroken) {
-              close();
-              content = target.open(name, offset);
-            }
-            isBroken = true;
-            int count = content.read(into, from, length);
-            isBroken = false;
-            offset += Math.max(0, count);
-            return count;
-          });
+      return repeating(() -> {
+        if (isBroken) {
+          close();
+          content = target.open(name, offset);
+        }
+        isBroken = true;
+        int count = content.read(into, from, length);
+        isBroken = false;
+        offset += Math.max(0, count);
+        return count;
+      });
     }
 
     @Override
@@ -128,13 +126,11 @@ record PatientTarget(ArchiveTarget target, Duration patience) implements Archive
   /** A repeated list visits only the files that the broken one has not reached. */
   private void listOnce(Listing listing, Visitor visitor) throws IOException {
     Set<String> visited = new HashSet<>();
-    repeat(
-        () ->
-            listing.list(
-                file -> {
-                  if (!visited.contains(file.name())) visitor.visit(file);
-                  visited.add(file.name());
-                }));
+    repeat(() ->
+        listing.list(file -> {
+          if (!visited.contains(file.name())) visitor.visit(file);
+          visited.add(file.name());
+        }));
   }
 
   @Override

@@ -91,12 +91,11 @@ public final class Restore implements AutoCloseable {
     this.services =
         Optional.ofNullable(keyspaces.remove(Keyspace.SERVICES))
             .map(entry -> new ServicesRestore(cluster, file, entry, choice(chosen)));
-    keyspaces.forEach(
-        (name, entry) -> {
-          if (entry.content() == KeyspaceContent.ENTITIES)
-            pauses.put(
-                name, new EntityPause(cluster, name, entry.partitions().size(), file.checksum()));
-        });
+    keyspaces.forEach((name, entry) -> {
+      if (entry.content() == KeyspaceContent.ENTITIES)
+        pauses.put(
+            name, new EntityPause(cluster, name, entry.partitions().size(), file.checksum()));
+    });
     if (!areOnlySagasLeft()) plan();
     pauses.keySet().forEach(this::planPause);
     pauses.keySet().forEach(this::warnOfEffects);
@@ -174,11 +173,10 @@ public final class Restore implements AutoCloseable {
     StringBuilder choice = new StringBuilder();
     for (Manifest.Entry entry : file.manifest().keyspaces())
       if (!chosen.containsKey(entry.name())) choice.append(" -").append(entry.name());
-    chosen.forEach(
-        (name, entry) -> {
-          if (!name.equals(entry.name()))
-            choice.append(' ').append(entry.name()).append('=').append(name);
-        });
+    chosen.forEach((name, entry) -> {
+      if (!name.equals(entry.name()))
+        choice.append(' ').append(entry.name()).append('=').append(name);
+    });
     return choice.toString();
   }
 
@@ -189,30 +187,27 @@ public final class Restore implements AutoCloseable {
   private void plan() {
     SortedMap<String, JsonNode> existing = cluster.keyspaces();
     List<String> nodes = cluster.members();
-    keyspaces.forEach(
-        (name, entry) -> {
-          if (existing.containsKey(name)) {
-            FittedSettings.requireCompatible(name, entry.settings(), existing.get(name));
-            FittedSettings.nameDifferences(
-                name, entry.settings(), existing.get(name), warnings::add);
-            repartition(name, entry, existing.get(name));
-            if (pauses.containsKey(name) && pauses.get(name).isReleasing()) loaded.add(name);
-            else partitions(name).forEach(PartitionRestore::requireNothingElse);
-          } else {
-            toCreate.put(name, FittedSettings.of(name, entry.settings(), nodes, warnings::add));
-          }
-          if (entry.kind() == ExportKind.CRDT) warnOfConflicts(name, entry);
-          if (pauses.containsKey(name) && !loaded.contains(name)) requireRightToCall(name, entry);
-        });
-    services.ifPresent(
-        all -> {
-          all.idleRecords(groups(), this::fitsFormat).requireNothingElse();
-          if (all.unfinishedSagas() > 0)
-            warnings.add(
-                "unfinished sagas: "
-                    + all.unfinishedSagas()
-                    + "; those that are not stuck are compensated, which calls their participants");
-        });
+    keyspaces.forEach((name, entry) -> {
+      if (existing.containsKey(name)) {
+        FittedSettings.requireCompatible(name, entry.settings(), existing.get(name));
+        FittedSettings.nameDifferences(name, entry.settings(), existing.get(name), warnings::add);
+        repartition(name, entry, existing.get(name));
+        if (pauses.containsKey(name) && pauses.get(name).isReleasing()) loaded.add(name);
+        else partitions(name).forEach(PartitionRestore::requireNothingElse);
+      } else {
+        toCreate.put(name, FittedSettings.of(name, entry.settings(), nodes, warnings::add));
+      }
+      if (entry.kind() == ExportKind.CRDT) warnOfConflicts(name, entry);
+      if (pauses.containsKey(name) && !loaded.contains(name)) requireRightToCall(name, entry);
+    });
+    services.ifPresent(all -> {
+      all.idleRecords(groups(), this::fitsFormat).requireNothingElse();
+      if (all.unfinishedSagas() > 0)
+        warnings.add(
+            "unfinished sagas: "
+                + all.unfinishedSagas()
+                + "; those that are not stuck are compensated, which calls their participants");
+    });
   }
 
   /** Otherwise the import of a call would be refused when a part of the backup is written. */
@@ -320,15 +315,14 @@ public final class Restore implements AutoCloseable {
   private void requireSamePartitions() {
     cluster
         .keyspaces()
-        .forEach(
-            (name, found) -> {
-              if (keyspaces.containsKey(name)
-                  && found.path("partitions").asInt() > partitions(name).size())
-                throw Failure.of(
-                    ExitCode.VIOLATION,
-                    name
-                        + " was split during the restore: drop it, repeat the command, and split it afterwards");
-            });
+        .forEach((name, found) -> {
+          if (keyspaces.containsKey(name)
+              && found.path("partitions").asInt() > partitions(name).size())
+            throw Failure.of(
+                ExitCode.VIOLATION,
+                name
+                    + " was split during the restore: drop it, repeat the command, and split it afterwards");
+        });
   }
 
   private void load(List<String> tooLarge, boolean keepsPositions) {
@@ -390,19 +384,18 @@ public final class Restore implements AutoCloseable {
             ? this::fitsFormat
             : record -> !pauses.containsKey(name) || isOfEntities(record);
     return IntStream.range(0, sorted == null ? entry.partitions().size() : sorted.partitions())
-        .mapToObj(
-            partition ->
-                new PartitionRestore(
-                    cluster,
-                    name,
-                    partition,
-                    entry.kind(),
-                    () ->
-                        sorted == null
-                            ? file.records(entry, partition).filter(isContent)
-                            : sorted.records(partition),
-                    isContent,
-                    record -> pauses.containsKey(name) && isOfStartedApplication(record)))
+        .mapToObj(partition ->
+            new PartitionRestore(
+                cluster,
+                name,
+                partition,
+                entry.kind(),
+                () ->
+                    sorted == null
+                        ? file.records(entry, partition).filter(isContent)
+                        : sorted.records(partition),
+                isContent,
+                record -> pauses.containsKey(name) && isOfStartedApplication(record)))
         .toList();
   }
 
@@ -412,14 +405,13 @@ public final class Restore implements AutoCloseable {
    */
   private Map<String, String> groups() {
     Map<String, String> groups = new HashMap<>();
-    keyspaces.forEach(
-        (name, entry) -> {
-          if (toCreate.containsKey(name)
-              || repartitioned.containsKey(name)
-              || entry.kind() != ExportKind.SNAPSHOT) return;
-          Iterator<String> ids = cluster.groups(name).iterator();
-          entry.partitions().forEach(part -> groups.put(part.group(), ids.next()));
-        });
+    keyspaces.forEach((name, entry) -> {
+      if (toCreate.containsKey(name)
+          || repartitioned.containsKey(name)
+          || entry.kind() != ExportKind.SNAPSHOT) return;
+      Iterator<String> ids = cluster.groups(name).iterator();
+      entry.partitions().forEach(part -> groups.put(part.group(), ids.next()));
+    });
     return groups;
   }
 }

@@ -102,14 +102,12 @@ final class ServicesRestore {
             saga -> steps.add(SagaStore.STEPS + saga.key().substring(SagaStore.SAGAS.length())));
     return backup
             .get()
-            .filter(
-                record ->
-                    steps.contains(record.key())
-                        && SagaCodec.steps(record.value()).stream()
-                            .anyMatch(
-                                step ->
-                                    step.action() instanceof SagaStep.Txn txn
-                                        && Keyspace.nameOf(txn.group()).equals(keyspace)))
+            .filter(record ->
+                steps.contains(record.key())
+                    && SagaCodec.steps(record.value()).stream()
+                        .anyMatch(step ->
+                            step.action() instanceof SagaStep.Txn txn
+                                && Keyspace.nameOf(txn.group()).equals(keyspace)))
             .next()
         != null;
   }
@@ -132,12 +130,11 @@ final class ServicesRestore {
         () ->
             backup
                 .get()
-                .filter(
-                    record ->
-                        isContent(record)
-                            && fitsFormat.test(record)
-                            && !isUnfinished(record)
-                            && !record.key().startsWith(SagaStore.UNFINISHED))
+                .filter(record ->
+                    isContent(record)
+                        && fitsFormat.test(record)
+                        && !isUnfinished(record)
+                        && !record.key().startsWith(SagaStore.UNFINISHED))
                 .map(record -> redirection.redirected(record, groups));
     return new PartitionRestore(
         cluster,

@@ -71,15 +71,13 @@ final class StepRedirection {
       return groups;
     List<String> owners =
         file.manifest().keyspaces().stream()
-            .filter(
-                entry ->
-                    entry.name().equals(Keyspace.nameOf(action.group()))
-                        && entry.partitions().size() > 1)
-            .filter(
-                entry ->
-                    undoing.isEmpty()
-                        || groups.containsKey(action.plainGroup())
-                        || wasSplit(entry, action, undoing.get()))
+            .filter(entry ->
+                entry.name().equals(Keyspace.nameOf(action.group()))
+                    && entry.partitions().size() > 1)
+            .filter(entry ->
+                undoing.isEmpty()
+                    || groups.containsKey(action.plainGroup())
+                    || wasSplit(entry, action, undoing.get()))
             .flatMap(entry -> step.keys().stream().map(entry::groupOf))
             .distinct()
             .toList();

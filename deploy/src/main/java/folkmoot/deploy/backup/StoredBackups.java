@@ -102,13 +102,11 @@ public final class StoredBackups {
     String gaps = manifest.gaps().isEmpty() && !manifest.lacksCopies() ? "" : "-gaps";
     String name = String.format(Locale.ROOT, "%s%09d-%s%s.zip", prefix, number, time, gaps);
     long bytes = Files.size(file);
-    OpenArchive.asking(
-        () ->
-            target.put(
-                name,
-                file,
-                done ->
-                    terminal.progress("storing " + name, ((bytes - done) >> 20) + " MiB to go")));
+    OpenArchive.asking(() ->
+        target.put(
+            name,
+            file,
+            done -> terminal.progress("storing " + name, ((bytes - done) >> 20) + " MiB to go")));
     try {
       copy(name, bytes, OutputStream.nullOutputStream());
     } catch (Failure failure) {
@@ -134,9 +132,8 @@ public final class StoredBackups {
   /** Returns the last whole backup up to a time, if that is much newer than a point. */
   public Optional<Stored> newerThan(Instant point, Optional<Instant> upTo) {
     return list().stream()
-        .filter(
-            one ->
-                !one.hasGaps() && !one.isMissing() && !one.time().isAfter(upTo.orElse(Instant.MAX)))
+        .filter(one ->
+            !one.hasGaps() && !one.isMissing() && !one.time().isAfter(upTo.orElse(Instant.MAX)))
         .findFirst()
         .filter(one -> one.time().isAfter(point.plus(LONGEST_LAG)));
   }

@@ -60,21 +60,19 @@ public record CheckReport(History history, List<Verdict> verdicts, int overlappe
     List<Checker> checkers = new ArrayList<>();
     if (VERSIONED.stream().anyMatch(level -> isAsked(history, level))) {
       checkers.add(new MajorityReads());
-      lastWords.ifPresent(
-          last -> {
-            checkers.add(new NothingLost(last.from()));
-            checkers.add(convergence(last, Convergence::ofAnswers));
-          });
+      lastWords.ifPresent(last -> {
+        checkers.add(new NothingLost(last.from()));
+        checkers.add(convergence(last, Convergence::ofAnswers));
+      });
       return of(history, checkers.stream().map(each -> verdict(each, history, patience)).toList());
     }
     // A check ends with reads at the strictest level that the keyspace offers.
     boolean isStrong =
         lastWords.isEmpty()
             || history.operations().stream()
-                .anyMatch(
-                    each ->
-                        !each.action().mayWrite()
-                            && each.served().level().orElse("strong").equals("strong"));
+                .anyMatch(each ->
+                    !each.action().mayWrite()
+                        && each.served().level().orElse("strong").equals("strong"));
     if (isStrong) checkers.add(Linearizability.of(Model.store()));
     if (isAsked(history, "bounded_staleness"))
       checkers.add(BoundedStaleness.byTime(maxStaleness, Model.store()));
@@ -218,15 +216,14 @@ public record CheckReport(History history, List<Verdict> verdicts, int overlappe
   public List<String> lines() {
     List<String> lines = new ArrayList<>();
     readsByLevel()
-        .forEach(
-            (level, reads) ->
-                lines.add(
-                    String.format(
-                        Locale.ROOT,
-                        "reads     %s: %d asked, %d answered",
-                        level,
-                        reads.asked(),
-                        reads.answered())));
+        .forEach((level, reads) ->
+            lines.add(
+                String.format(
+                    Locale.ROOT,
+                    "reads     %s: %d asked, %d answered",
+                    level,
+                    reads.asked(),
+                    reads.answered())));
     for (Verdict verdict : verdicts) {
       lines.add(
           String.format(

@@ -85,17 +85,16 @@ final class Counters implements JudgedClients {
     List<String> different = new ArrayList<>();
     List<String> wrong = new ArrayList<>();
     long deadline = System.nanoTime() + CONVERGENCE.toNanos();
-    updates.forEach(
-        (key, asked) -> {
-          List<Optional<Shown>> shown = readAtAllNodes(key);
-          while (shown.size() > 1 && System.nanoTime() - deadline < 0) {
-            NodeProcess.rest(Duration.ofMillis(200));
-            shown = readAtAllNodes(key);
-          }
-          if (shown.size() > 1) different.add(key);
-          AllowedValues.judge(TYPE, List.copyOf(asked), shown.get(0))
-              .ifPresent(why -> wrong.add(key + ": " + why));
-        });
+    updates.forEach((key, asked) -> {
+      List<Optional<Shown>> shown = readAtAllNodes(key);
+      while (shown.size() > 1 && System.nanoTime() - deadline < 0) {
+        NodeProcess.rest(Duration.ofMillis(200));
+        shown = readAtAllNodes(key);
+      }
+      if (shown.size() > 1) different.add(key);
+      AllowedValues.judge(TYPE, List.copyOf(asked), shown.get(0))
+          .ifPresent(why -> wrong.add(key + ": " + why));
+    });
     findings.add(Finding.of("all nodes come to the same values", different));
     findings.add(Finding.of("each increment counts once", wrong));
   }

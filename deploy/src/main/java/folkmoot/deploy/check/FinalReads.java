@@ -130,11 +130,10 @@ final class FinalReads {
   /** Tells whether each member has answered from its own copy, and all have said the same. */
   private static boolean agree(List<Reading> ofKey) {
     return ofKey.stream()
-        .allMatch(
-            each ->
-                each.told().outcome().isOk()
-                    && each.told().served().node().equals(each.asked().node())
-                    && each.told().outcome().equals(ofKey.get(0).told().outcome()));
+        .allMatch(each ->
+            each.told().outcome().isOk()
+                && each.told().served().node().equals(each.asked().node())
+                && each.told().outcome().equals(ofKey.get(0).told().outcome()));
   }
 
   /** A read that is done and may be written down. */

@@ -96,13 +96,12 @@ public record ClusterSnapshot(List<Finding> findings) {
     return findings.stream().filter(Finding::leads).count() == 1
         && findings.stream()
             .filter(finding -> finding.status().path("keepsDefault").asBoolean(true))
-            .allMatch(
-                finding ->
-                    finding
-                        .status()
-                        .path("leaderId")
-                        .asText("")
-                        .equals(leader().orElseThrow().node().id()));
+            .allMatch(finding ->
+                finding
+                    .status()
+                    .path("leaderId")
+                    .asText("")
+                    .equals(leader().orElseThrow().node().id()));
   }
 
   /**

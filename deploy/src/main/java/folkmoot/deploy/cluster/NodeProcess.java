@@ -48,13 +48,12 @@ public final class NodeProcess {
 
   public State state() {
     return identity()
-        .map(
-            process ->
-                switch (process.state()) {
-                  case RUNNING -> State.RUNNING;
-                  case PAUSED -> State.PAUSED;
-                  case DEAD -> State.DEAD;
-                })
+        .map(process ->
+            switch (process.state()) {
+              case RUNNING -> State.RUNNING;
+              case PAUSED -> State.PAUSED;
+              case DEAD -> State.DEAD;
+            })
         .orElse(State.STOPPED);
   }
 

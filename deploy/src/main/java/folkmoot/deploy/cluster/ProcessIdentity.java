@@ -146,11 +146,10 @@ public record ProcessIdentity(long pid, String started) {
     private static Optional<Facts> elsewhere(long pid) {
       return ProcessHandle.of(pid)
           .filter(ProcessHandle::isAlive)
-          .map(
-              handle ->
-                  new Facts(
-                      handle.info().startInstant().map(Instant::toString).orElse("unknown"),
-                      state(processStatus(pid))));
+          .map(handle ->
+              new Facts(
+                  handle.info().startInstant().map(Instant::toString).orElse("unknown"),
+                  state(processStatus(pid))));
     }
 
     private static String processStatus(long pid) {

@@ -57,13 +57,12 @@ final class AdviseCommand extends AskingCommand {
   ExitCode run(Terminal terminal) {
     DataType type =
         DataType.named(data)
-            .orElseThrow(
-                () ->
-                    Failure.usage(
-                        "no kind of data '"
-                            + data
-                            + "': there are "
-                            + String.join(", ", DataType.labels())));
+            .orElseThrow(() ->
+                Failure.usage(
+                    "no kind of data '"
+                        + data
+                        + "': there are "
+                        + String.join(", ", DataType.labels())));
     boolean hasCluster =
         surroundings
             .home()

@@ -243,16 +243,15 @@ final class BackupCommand extends BackupFileCommand {
               .write(upTo, options, into, warnings);
       backups
           .newerThan(Instant.parse(point.createdAt()), upTo)
-          .ifPresent(
-              newer ->
-                  warnings.add(
-                      "the point is of "
-                          + point.createdAt()
-                          + ", but the backup "
-                          + newer.file().name()
-                          + " is of "
-                          + newer.time()
-                          + ": --stored fetches that"));
+          .ifPresent(newer ->
+              warnings.add(
+                  "the point is of "
+                      + point.createdAt()
+                      + ", but the backup "
+                      + newer.file().name()
+                      + " is of "
+                      + newer.time()
+                      + ": --stored fetches that"));
       return point;
     }
   }

@@ -97,16 +97,15 @@ abstract class BackupFileCommand extends MootCommand {
     ObjectNode result = object().put("createdAt", manifest.createdAt());
     ObjectNode records = result.putObject("records");
     ArrayNode listed = result.putArray("keyspaces");
-    keyspaces.forEach(
-        (name, entry) -> {
-          records.put(name, entry.records());
-          listed.addObject().put("name", name).put("consistent", entry.consistent());
-          terminal.say(
-              Terminal.plain(name)
-                  + ": "
-                  + entry.records()
-                  + (entry.records() == 1 ? " record" : " records"));
-        });
+    keyspaces.forEach((name, entry) -> {
+      records.put(name, entry.records());
+      listed.addObject().put("name", name).put("consistent", entry.consistent());
+      terminal.say(
+          Terminal.plain(name)
+              + ": "
+              + entry.records()
+              + (entry.records() == 1 ? " record" : " records"));
+    });
     manifest.leftOut().forEach(result.putArray("leftOut")::add);
     manifest.gaps().forEach(result.putArray("gaps")::add);
     warnings.forEach(result.putArray("warnings")::add);

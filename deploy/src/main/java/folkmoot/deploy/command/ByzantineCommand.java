@@ -81,10 +81,9 @@ final class ByzantineCommand extends FaultCommand {
     List<String> faults = new ArrayList<>();
     Warnings.of(ClusterSnapshot.of(cluster))
         .faults()
-        .forEach(
-            (id, fault) -> {
-              if (makesByzantine(fault, named)) faults.add(HealCommand.ALL + "/" + id);
-            });
+        .forEach((id, fault) -> {
+          if (makesByzantine(fault, named)) faults.add(HealCommand.ALL + "/" + id);
+        });
     if (!faults.isEmpty()) return new HealCommand(surroundings).heal(faults, terminal);
     terminal.say("nothing was wrong");
     terminal.result(object().set("healed", object().arrayNode()));

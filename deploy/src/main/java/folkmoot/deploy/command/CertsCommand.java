@@ -50,19 +50,18 @@ final class CertsCommand extends MootCommand {
     ObjectNode result = object().put("ca", folder.resolve("ca.crt").toString());
     Table table = new Table("TLS_DIR", "HOSTS", "EXPIRES");
     plan()
-        .forEach(
-            (dir, hosts) -> {
-              Instant end = ClusterSecrets.issue(folder, dir, hosts, days);
-              table.row(dir, String.join(",", hosts), end);
-              hosts.forEach(
-                  result
-                          .withArray("nodes")
-                          .addObject()
-                          .put("folder", dir.toString())
-                          .put("expires", end.toString())
-                          .putArray("hosts")
-                      ::add);
-            });
+        .forEach((dir, hosts) -> {
+          Instant end = ClusterSecrets.issue(folder, dir, hosts, days);
+          table.row(dir, String.join(",", hosts), end);
+          hosts.forEach(
+              result
+                      .withArray("nodes")
+                      .addObject()
+                      .put("folder", dir.toString())
+                      .put("expires", end.toString())
+                      .putArray("hosts")
+                  ::add);
+        });
     table.lines().forEach(terminal::say);
     terminal.say("clients need " + folder.resolve("ca.crt"));
     terminal.result(result);

@@ -284,22 +284,17 @@ final class CheckCommand extends MootCommand {
     ObjectNode levels = json.putObject("levels");
     checkReport
         .readsByLevel()
-        .forEach(
-            (level, reads) ->
-                levels
-                    .putObject(level)
-                    .put("asked", reads.asked())
-                    .put("answered", reads.answered()));
+        .forEach((level, reads) ->
+            levels.putObject(level).put("asked", reads.asked()).put("answered", reads.answered()));
     ArrayNode verdicts = json.putArray("verdicts");
     checkReport
         .verdicts()
-        .forEach(
-            verdict ->
-                verdicts
-                    .addObject()
-                    .put("promise", verdict.promise())
-                    .put("verdict", CheckReport.word(verdict))
-                    .put("text", CheckReport.text(verdict)));
+        .forEach(verdict ->
+            verdicts
+                .addObject()
+                .put("promise", verdict.promise())
+                .put("verdict", CheckReport.word(verdict))
+                .put("text", CheckReport.text(verdict)));
     json.put("folder", folder.toString());
     ExitCode code = code(checkReport);
     if (code != ExitCode.OK) json.put("exitCode", code.number());

@@ -138,12 +138,11 @@ public final class Commands {
     line.setOut(new PrintWriter(dependencies.out(), true, StandardCharsets.UTF_8));
     line.setErr(new PrintWriter(dependencies.err(), true, StandardCharsets.UTF_8));
     line.setExpandAtFiles(false); // a value may begin with @
-    line.setExecutionStrategy(
-        parsed -> {
-          requireNamesInLists(parsed);
-          UnusedOptions.of(parsed).forEach(terminal::complain);
-          return new CommandLine.RunLast().execute(parsed);
-        });
+    line.setExecutionStrategy(parsed -> {
+      requireNamesInLists(parsed);
+      UnusedOptions.of(parsed).forEach(terminal::complain);
+      return new CommandLine.RunLast().execute(parsed);
+    });
     line.setParameterExceptionHandler(
         (wrong, words) -> MootCommand.report(Failure.usage(sentence(wrong)), terminal).number());
     line.setExecutionExceptionHandler(
@@ -168,12 +167,11 @@ public final class Commands {
 
   /** Hides the old names: picocli would show the shortest name first, and that is the old one. */
   private static void addOldOptions(CommandSpec command) {
-    OLD_OPTIONS.forEach(
-        (name, old) -> {
-          OptionSpec option = command.findOption(name);
-          if (option != null)
-            command.addOption(OptionSpec.builder(option).names(old).hidden(true).build());
-        });
+    OLD_OPTIONS.forEach((name, old) -> {
+      OptionSpec option = command.findOption(name);
+      if (option != null)
+        command.addOption(OptionSpec.builder(option).names(old).hidden(true).build());
+    });
   }
 
   /** What a person can put right is one line; only a bug has a stack trace. */

@@ -97,13 +97,12 @@ final class EntityConsumersCommand extends EntitySubcommand {
             .findFirst()
             .flatMap(feed::next)
             .filter(this::isMeant)
-            .orElseThrow(
-                () ->
-                    Failure.of(
-                        ExitCode.NOT_FOUND,
-                        eventId == null
-                            ? "the consumer has no unread event"
-                            : "that is not the next event of the consumer, so nothing is skipped"));
+            .orElseThrow(() ->
+                Failure.of(
+                    ExitCode.NOT_FOUND,
+                    eventId == null
+                        ? "the consumer has no unread event"
+                        : "that is not the next event of the consumer, so nothing is skipped"));
     byte[] event = JsonParts.items(JsonParts.fields(page.answer().body()).get("events")).get(0);
     // It comes first, since the outcome of the write may stay unknown.
     terminal.say(Terminal.plain(KeyRange.oneLine(event)));

@@ -60,10 +60,9 @@ final class EntityMigrateCommand extends EntitySubcommand {
             new ConcurrentLinkedQueue<>(
                 JsonParts.items(JsonParts.fields(page.body()).get("entities")));
         CompletableFuture.allOf(
-                Stream.generate(
-                        () ->
-                            CompletableFuture.runAsync(
-                                () -> migrateAll(entities, version, terminal), lanes))
+                Stream.generate(() ->
+                        CompletableFuture.runAsync(
+                            () -> migrateAll(entities, version, terminal), lanes))
                     .limit(LANES)
                     .toArray(CompletableFuture<?>[]::new))
             .join();

@@ -49,12 +49,11 @@ final class KeyRange {
     terminal.print(
         Stream.of(fields)
             .filter(values::containsKey)
-            .map(
-                field ->
-                    Terminal.plain(
-                        field.equals("value")
-                            ? oneLine(values.get(field))
-                            : JsonParts.string(values.get(field))))
+            .map(field ->
+                Terminal.plain(
+                    field.equals("value")
+                        ? oneLine(values.get(field))
+                        : JsonParts.string(values.get(field))))
             .collect(Collectors.joining("\t")));
   }
 

@@ -117,11 +117,10 @@ final class KsCreateCommand extends KeyspaceCommand {
       ArrayNode ids = order.putArray("members");
       members.forEach(member -> ids.add(isLocal() ? cluster().node(member).id() : member));
     }
-    options.forEach(
-        (option, value) -> {
-          if (order.has(option)) throw Failure.usage("--set " + option + ": it is given twice");
-          order.put(option, value);
-        });
+    options.forEach((option, value) -> {
+      if (order.has(option)) throw Failure.usage("--set " + option + ": it is given twice");
+      order.put(option, value);
+    });
     byte[] body = order.toString().getBytes(StandardCharsets.UTF_8);
     return tell(create(body), true, made -> terminal.say("created " + summary(made)), terminal);
   }

@@ -55,13 +55,12 @@ final class KsDescribeCommand extends KeyspaceCommand {
     copies
         .path("behind")
         .properties()
-        .forEach(
-            member ->
-                behind.add(
-                    member.getKey()
-                        + (member.getValue().isNull()
-                            ? " has not reported"
-                            : " lacks " + member.getValue().asText())));
+        .forEach(member ->
+            behind.add(
+                member.getKey()
+                    + (member.getValue().isNull()
+                        ? " has not reported"
+                        : " lacks " + member.getValue().asText())));
     terminal.say(
         String.format(
             Locale.ROOT,

@@ -160,11 +160,10 @@ final class LoadCommand extends MootCommand {
     if (!target.isLocal(surroundings)) return running;
     ClusterSnapshot.of(Target.local(surroundings))
         .leader()
-        .ifPresent(
-            leader -> {
-              running.remove(leader.node());
-              running.add(0, leader.node());
-            });
+        .ifPresent(leader -> {
+          running.remove(leader.node());
+          running.add(0, leader.node());
+        });
     return running;
   }
 

@@ -73,12 +73,11 @@ record LocalMembers(Optional<Home> home) {
 
   /** Stops a node that is no member, and takes it off the list. Its folder stays. */
   void forget(String id, Terminal terminal) {
-    update(
-        cluster -> {
-          if (cluster.find(id).isEmpty() || cluster.nodes().size() == 1) return cluster;
-          Shutdown.gracefully(List.of(new NodeProcess(cluster.node(id))), GRACE, terminal);
-          return cluster.withStage(id, Optional.of(Stage.REMOVED)).without(id).joining();
-        });
+    update(cluster -> {
+      if (cluster.find(id).isEmpty() || cluster.nodes().size() == 1) return cluster;
+      Shutdown.gracefully(List.of(new NodeProcess(cluster.node(id))), GRACE, terminal);
+      return cluster.withStage(id, Optional.of(Stage.REMOVED)).without(id).joining();
+    });
   }
 
   /** Names the nodes that do not run although a move may need them, to follow a sentence. */
@@ -100,15 +99,14 @@ record LocalMembers(Optional<Home> home) {
     for (ClusterNode node : nodes()) {
       String id = node.id();
       stageOf(id)
-          .ifPresent(
-              stage ->
-                  lines.add(
-                      switch (stage) {
-                        case ADDING -> id + " is being added: `moot node add` finishes that";
-                        case LOST -> id + " is given up: repeat `moot recover` to finish that";
-                        case REMOVING, REMOVED ->
-                            id + " is being removed: `moot node remove " + id + "` finishes that";
-                      }));
+          .ifPresent(stage ->
+              lines.add(
+                  switch (stage) {
+                    case ADDING -> id + " is being added: `moot node add` finishes that";
+                    case LOST -> id + " is given up: repeat `moot recover` to finish that";
+                    case REMOVING, REMOVED ->
+                        id + " is being removed: `moot node remove " + id + "` finishes that";
+                  }));
     }
     return lines;
   }

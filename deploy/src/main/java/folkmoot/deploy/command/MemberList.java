@@ -108,11 +108,10 @@ record MemberList(JsonNode body) {
   private static Object[] cells(JsonNode object, String... fields) {
     return Stream.of(fields)
         .map(object::path)
-        .map(
-            cell ->
-                cell.isArray()
-                    ? String.join(",", all(cell).map(JsonNode::asText).toList())
-                    : cell.asText(""))
+        .map(cell ->
+            cell.isArray()
+                ? String.join(",", all(cell).map(JsonNode::asText).toList())
+                : cell.asText(""))
         .toArray();
   }
 

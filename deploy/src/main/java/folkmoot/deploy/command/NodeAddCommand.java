@@ -59,20 +59,18 @@ final class NodeAddCommand extends MovingCommand {
 
   private ClusterNode start(Terminal terminal) {
     local()
-        .update(
-            cluster ->
-                cluster.changes().in(Stage.ADDING).isEmpty()
-                    ? cluster.adding(nextNode(cluster))
-                    : cluster);
+        .update(cluster ->
+            cluster.changes().in(Stage.ADDING).isEmpty()
+                ? cluster.adding(nextNode(cluster))
+                : cluster);
     Cluster cluster = cluster();
     ClusterNode added = cluster.node(cluster.changes().in(Stage.ADDING).get(0));
     Startup startup = new Startup(cluster, surroundings.installation(), terminal, Optional.empty());
     surroundings
         .home()
-        .exclusively(
-            () -> {
-              if (!new NodeProcess(added).state().lives()) startup.begin(added);
-            });
+        .exclusively(() -> {
+          if (!new NodeProcess(added).state().lives()) startup.begin(added);
+        });
     startup.awaitAnswer(added);
     return added;
   }
@@ -120,11 +118,10 @@ final class NodeAddCommand extends MovingCommand {
   /** The node was never a member, and the cluster stays that of its founders. */
   private void undo(ClusterNode added) {
     local()
-        .update(
-            cluster -> {
-              Shutdown.now(List.of(new NodeProcess(added)));
-              return cluster.withStage(added.id(), Optional.of(Stage.REMOVED)).without(added.id());
-            });
+        .update(cluster -> {
+          Shutdown.now(List.of(new NodeProcess(added)));
+          return cluster.withStage(added.id(), Optional.of(Stage.REMOVED)).without(added.id());
+        });
   }
 
   private ExitCode finish(String id, Reply accepted, Terminal terminal) {

@@ -41,11 +41,10 @@ final class RestartCommand extends NodesCommand {
     Startup startup = new Startup(cluster, surroundings.installation(), terminal, patience);
     surroundings
         .home()
-        .exclusively(
-            () -> {
-              Shutdown.gracefully(List.of(process), GRACE, terminal);
-              startup.begin(process.node());
-            });
+        .exclusively(() -> {
+          Shutdown.gracefully(List.of(process), GRACE, terminal);
+          startup.begin(process.node());
+        });
     startup.awaitAnswer(process.node());
     return "answers, pid " + process.pid().map(String::valueOf).orElse("-");
   }

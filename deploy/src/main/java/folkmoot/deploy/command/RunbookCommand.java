@@ -51,13 +51,9 @@ final class RunbookCommand extends AskingCommand {
     if (name == null) return list(terminal);
     Runbook runbook =
         Runbook.named(name)
-            .orElseThrow(
-                () ->
-                    Failure.usage(
-                        "no runbook '"
-                            + name
-                            + "': there are "
-                            + String.join(", ", Runbook.labels())));
+            .orElseThrow(() ->
+                Failure.usage(
+                    "no runbook '" + name + "': there are " + String.join(", ", Runbook.labels())));
     List<String> query = new ArrayList<>();
     if (deep) query.add("deep=true");
     if (keyspace != null) query.add("keyspace=" + KeyPath.segmentOf(keyspace));

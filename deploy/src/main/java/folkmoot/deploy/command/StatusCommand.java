@@ -103,13 +103,12 @@ final class StatusCommand extends MootCommand {
             .orElse(enabled.get(0))
             .deepCopy();
     shown.putNull("problem");
-    byNode.forEach(
-        (node, its) -> {
-          String problem =
-              enabled.contains(its) ? its.path("problem").textValue() : "it has no ARCHIVE";
-          if (problem != null && !shown.hasNonNull("problem"))
-            shown.put("problem", node + ": " + problem);
-        });
+    byNode.forEach((node, its) -> {
+      String problem =
+          enabled.contains(its) ? its.path("problem").textValue() : "it has no ARCHIVE";
+      if (problem != null && !shown.hasNonNull("problem"))
+        shown.put("problem", node + ": " + problem);
+    });
     List<String> leftOut = new ArrayList<>();
     shown.path("leftOut").forEach(name -> leftOut.add(name.asText()));
     String line =

@@ -142,9 +142,8 @@ final class StatusReport {
       lines.add("these nodes are not one cluster:");
       warnings
           .clusters()
-          .forEach(
-              (id, nodes) ->
-                  lines.add(Terminal.plain("  " + String.join(", ", nodes) + " in cluster " + id)));
+          .forEach((id, nodes) ->
+              lines.add(Terminal.plain("  " + String.join(", ", nodes) + " in cluster " + id)));
     }
     return lines;
   }

@@ -74,15 +74,14 @@ final class Target {
     for (String each : urls.split(",", -1)) {
       Endpoint endpoint =
           Endpoint.parse(each.strip(), credentials)
-              .orElseThrow(
-                  () ->
-                      Failure.usage(
-                          source()
-                              + " "
-                              + Terminal.plain(Urls.withoutSecret(urls))
-                              + ": http://HOST:PORT or https://HOST:PORT is allowed, or several with commas, but "
-                              + (urls.contains(",") ? "in URL " + (nodes.size() + 1) + ", " : "")
-                              + Urls.fault(each.strip(), Set.of())));
+              .orElseThrow(() ->
+                  Failure.usage(
+                      source()
+                          + " "
+                          + Terminal.plain(Urls.withoutSecret(urls))
+                          + ": http://HOST:PORT or https://HOST:PORT is allowed, or several with commas, but "
+                          + (urls.contains(",") ? "in URL " + (nodes.size() + 1) + ", " : "")
+                          + Urls.fault(each.strip(), Set.of())));
       CredentialFiles.check(endpoint);
       nodes.add(ClusterNode.remote(each.strip(), endpoint));
     }

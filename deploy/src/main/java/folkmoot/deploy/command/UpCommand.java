@@ -143,12 +143,11 @@ final class UpCommand extends MootCommand {
     Optional<Duration> patience = Optional.ofNullable(timeoutSeconds).map(Duration::ofSeconds);
     Startup startup = new Startup(cluster, surroundings.installation(), terminal, patience);
     if (quickStart) startup.startQuickly();
-    startup.begin(
-        () -> {
-          if (secure) ClusterSecrets.prepare(cluster.secureFolder());
-          CredentialFiles.check(cluster.nodes().get(0).endpoint());
-          surroundings.home().keep(cluster);
-        });
+    startup.begin(() -> {
+      if (secure) ClusterSecrets.prepare(cluster.secureFolder());
+      CredentialFiles.check(cluster.nodes().get(0).endpoint());
+      surroundings.home().keep(cluster);
+    });
     return startup;
   }
 

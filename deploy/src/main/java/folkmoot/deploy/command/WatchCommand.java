@@ -130,10 +130,9 @@ final class WatchCommand extends AskingCommand {
   private void print(String type, Map<String, byte[]> data, Terminal terminal) {
     if (!data.containsKey("key") || !range.contains(JsonParts.string(data.get("key")))) return;
     JsonWriter change = new JsonWriter(200).field("event", type).field("id", after);
-    data.forEach(
-        (field, value) -> {
-          if (!keysOnly || !field.equals("value")) change.raw(field, value);
-        });
+    data.forEach((field, value) -> {
+      if (!keysOnly || !field.equals("value")) change.raw(field, value);
+    });
     KeyRange.print(change.toBytes(), terminal, "event", "key", "value");
     count++;
   }

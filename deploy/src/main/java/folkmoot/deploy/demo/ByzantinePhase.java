@@ -69,10 +69,9 @@ final class ByzantinePhase implements Phase {
     Moot.Said said = scene.moot().run(words);
     String path = DemoClient.path(scene.keyspace(), "first", "");
     boolean serves =
-        scene.await(
-            () ->
-                scene.nodes().stream()
-                    .allMatch(node -> DemoClient.isOk(DemoClient.put(node, path, "1"))));
+        scene.await(() ->
+            scene.nodes().stream()
+                .allMatch(node -> DemoClient.isOk(DemoClient.put(node, path, "1"))));
     if (!serves)
       throw Failure.unavailable(
           String.format(

@@ -52,11 +52,10 @@ final class ConflictScene {
     scene.narrator().found("healed, every node shows both values", kept, siblings(here).toString());
     Optional<HttpAnswer> resolved = put(there, "", RESOLVED, context(get(there)));
     boolean agreed =
-        scene.await(
-            () ->
-                scene.nodes().stream()
-                    .allMatch(
-                        node -> DemoClient.value(get(node)).filter(RESOLVED::equals).isPresent()));
+        scene.await(() ->
+            scene.nodes().stream()
+                .allMatch(
+                    node -> DemoClient.value(get(node)).filter(RESOLVED::equals).isPresent()));
     scene
         .narrator()
         .found(

@@ -63,12 +63,10 @@ final class CrdtScene {
     String list = "[" + String.join(",", items) + "]";
     long begun = System.nanoTime();
     boolean merged =
-        scene.await(
-            () ->
-                scene.nodes().stream()
-                    .allMatch(
-                        node ->
-                            shown(node, VISITS).equals(visits) && shown(node, LIST).equals(list)));
+        scene.await(() ->
+            scene.nodes().stream()
+                .allMatch(
+                    node -> shown(node, VISITS).equals(visits) && shown(node, LIST).equals(list)));
     long millis = (System.nanoTime() - begun) / 1_000_000;
     ClusterNode any = scene.nodes().get(0);
     scene

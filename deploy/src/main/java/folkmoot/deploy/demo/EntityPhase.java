@@ -81,16 +81,15 @@ final class EntityPhase implements Phase {
 
   private static String balances(Scene scene) {
     return Stream.of("ann", "bob")
-        .map(
-            id ->
-                id
-                    + " "
-                    + scene
-                        .moot()
-                        .run("entity", "get", Scene.BANK, TYPE, id)
-                        .result()
-                        .at("/state/balance")
-                        .asText("unknown"))
+        .map(id ->
+            id
+                + " "
+                + scene
+                    .moot()
+                    .run("entity", "get", Scene.BANK, TYPE, id)
+                    .result()
+                    .at("/state/balance")
+                    .asText("unknown"))
         .collect(Collectors.joining(", "));
   }
 }

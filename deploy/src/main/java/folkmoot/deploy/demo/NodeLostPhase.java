@@ -53,11 +53,10 @@ final class NodeLostPhase implements Phase {
     long begun = System.nanoTime();
     List<ClusterNode> next = new ArrayList<>();
     boolean elected =
-        scene.await(
-            () -> {
-              scene.leader(others).filter(others::contains).ifPresent(next::add);
-              return !next.isEmpty();
-            });
+        scene.await(() -> {
+          scene.leader(others).filter(others::contains).ifPresent(next::add);
+          return !next.isEmpty();
+        });
     long millis = (System.nanoTime() - begun) / 1_000_000;
     scene
         .narrator()
@@ -88,16 +87,15 @@ final class NodeLostPhase implements Phase {
     List<String> lost = new ArrayList<>();
     traffic
         .acknowledged()
-        .forEach(
-            (key, value) -> {
-              ClusterNode any = scene.awaitLeader(scene.nodes());
-              Optional<String> found = scene.strong(any, key);
-              if (found.isEmpty() || Long.parseLong(found.get()) < value) {
-                lost.add(
-                    String.format(
-                        Locale.ROOT, "%s: %s instead of %d", key, found.orElse("nothing"), value));
-              }
-            });
+        .forEach((key, value) -> {
+          ClusterNode any = scene.awaitLeader(scene.nodes());
+          Optional<String> found = scene.strong(any, key);
+          if (found.isEmpty() || Long.parseLong(found.get()) < value) {
+            lost.add(
+                String.format(
+                    Locale.ROOT, "%s: %s instead of %d", key, found.orElse("nothing"), value));
+          }
+        });
     scene
         .narrator()
         .found(

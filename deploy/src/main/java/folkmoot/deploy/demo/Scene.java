@@ -123,11 +123,10 @@ record Scene(
   ClusterNode awaitLeader(List<ClusterNode> asked) {
     List<ClusterNode> found = new ArrayList<>();
     boolean there =
-        await(
-            () -> {
-              leader(asked).filter(asked::contains).ifPresent(found::add);
-              return !found.isEmpty();
-            });
+        await(() -> {
+          leader(asked).filter(asked::contains).ifPresent(found::add);
+          return !found.isEmpty();
+        });
     if (!there) throw Failure.unavailable("the demo cannot go on: nobody leads " + keyspace);
     return found.get(0);
   }

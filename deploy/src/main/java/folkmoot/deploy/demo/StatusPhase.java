@@ -57,14 +57,13 @@ final class StatusPhase implements Phase {
   private static void leads(Scene scene) {
     SortedSet<String> named = new TreeSet<>();
     boolean one =
-        scene.await(
-            () -> {
-              named.clear();
-              for (ClusterNode node : scene.nodes()) {
-                named.add(scene.leader(List.of(node)).map(ClusterNode::id).orElse("nobody"));
-              }
-              return named.size() == 1 && !named.contains("nobody");
-            });
+        scene.await(() -> {
+          named.clear();
+          for (ClusterNode node : scene.nodes()) {
+            named.add(scene.leader(List.of(node)).map(ClusterNode::id).orElse("nobody"));
+          }
+          return named.size() == 1 && !named.contains("nobody");
+        });
     scene
         .narrator()
         .found(

@@ -52,28 +52,26 @@ final class Training {
   /** Lists the classes of a leader, of a follower, and of what lies between them. */
   static void node(Installation installation, Path classList)
       throws IOException, InterruptedException, TrainingFailed {
-    withCluster(
-        cluster -> {
-          run(
-              installation,
-              cluster,
-              node -> List.of("-XX:DumpLoadedClassList=" + classList(node)),
-              any -> {});
-          ClassLists.merge(cluster.nodes().stream().map(Training::classList).toList(), classList);
-        });
+    withCluster(cluster -> {
+      run(
+          installation,
+          cluster,
+          node -> List.of("-XX:DumpLoadedClassList=" + classList(node)),
+          any -> {});
+      ClassLists.merge(cluster.nodes().stream().map(Training::classList).toList(), classList);
+    });
   }
 
   /** Records the classes and the method profiles of a node under load, as JEP 515 describes. */
   static void nodeUnderLoad(Installation installation, Path configuration)
       throws IOException, InterruptedException, TrainingFailed {
     List<String> recording = List.of("-XX:AOTMode=record", "-XX:AOTConfiguration=" + configuration);
-    withCluster(
-        cluster ->
-            run(
-                installation,
-                cluster,
-                node -> node.equals(cluster.nodes().get(0)) ? recording : List.of(),
-                running -> TrainingLoad.run(running.nodes())));
+    withCluster(cluster ->
+        run(
+            installation,
+            cluster,
+            node -> node.equals(cluster.nodes().get(0)) ? recording : List.of(),
+            running -> TrainingLoad.run(running.nodes())));
   }
 
   private interface Step {

@@ -103,18 +103,17 @@ final class Load {
 
   private void send(Batch batch, ExecutorService threads) throws InterruptedException {
     order.begin(batch);
-    threads.execute(
-        () -> {
-          try {
-            if (failure.get() == null) deliver(batch);
-          } catch (Failure e) {
-            stop(e);
-          } catch (RuntimeException | Error e) {
-            stop(Failure.of(ExitCode.INTERNAL, "lines up to " + batch.end().line() + ": " + e));
-          } finally {
-            order.end(batch);
-          }
-        });
+    threads.execute(() -> {
+      try {
+        if (failure.get() == null) deliver(batch);
+      } catch (Failure e) {
+        stop(e);
+      } catch (RuntimeException | Error e) {
+        stop(Failure.of(ExitCode.INTERNAL, "lines up to " + batch.end().line() + ": " + e));
+      } finally {
+        order.end(batch);
+      }
+    });
   }
 
   private void deliver(Batch batch) {

@@ -74,10 +74,9 @@ public final class LockClient {
           body().put("owner", owner).put("waitMs", Math.min(left, WAIT_MILLIS)).toString();
       HttpAnswer answer =
           send("PUT", path, body, key, ACQUIRE_TIMEOUT, ACQUIRE_PATIENCE.plusMillis(left))
-              .orElseThrow(
-                  () ->
-                      Failure.unavailable(
-                          "no node can give the lock now: " + Terminal.plain(longestProblem)))
+              .orElseThrow(() ->
+                  Failure.unavailable(
+                      "no node can give the lock now: " + Terminal.plain(longestProblem)))
               .answer();
       if (answer.ok()) return confirm(answer.json().path("fencingToken").asLong());
       if (!List.of("lock_held", "lock_lost").contains(answer.code()))
@@ -97,10 +96,9 @@ public final class LockClient {
     return renew(token)
         .filter(renewed -> renewed.answer().ok())
         .map(renewed -> new Lease(this, token, ttl, renewed.sentNanos(), System::nanoTime))
-        .orElseThrow(
-            () ->
-                Failure.unavailable(
-                    "the lock ended before the command could start: try a longer --ttl"));
+        .orElseThrow(() ->
+            Failure.unavailable(
+                "the lock ended before the command could start: try a longer --ttl"));
   }
 
   /** A renewal has no idempotency key: a remembered answer would not have extended the lock now. */

@@ -58,11 +58,10 @@ class BoundedCounterRestoreTest {
 
   @Test
   void theFirstNodeGetsTheRightsWhoeverLedTheKeyspaceBefore() {
-    first.play(
-        asked ->
-            asked.path().endsWith("/shop")
-                ? new Answer(200, "{\"groups\":[{\"leader\":\"n2\"}]}")
-                : OK);
+    first.play(asked ->
+        asked.path().endsWith("/shop")
+            ? new Answer(200, "{\"groups\":[{\"leader\":\"n2\"}]}")
+            : OK);
     cluster.turnTo("shop", 0);
     cluster.turnTo("carts", 0);
 

@@ -27,15 +27,14 @@ class HttpConnectionTest {
   private static HttpAnswer answered(String target, String wire) throws IOException {
     try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       CompletableFuture<Void> served =
-          CompletableFuture.runAsync(
-              () -> {
-                try (Socket socket = server.accept()) {
-                  socket.getInputStream().read(new byte[4096]);
-                  socket.getOutputStream().write(wire.getBytes(StandardCharsets.UTF_8));
-                } catch (IOException e) {
-                  throw new java.io.UncheckedIOException(e);
-                }
-              });
+          CompletableFuture.runAsync(() -> {
+            try (Socket socket = server.accept()) {
+              socket.getInputStream().read(new byte[4096]);
+              socket.getOutputStream().write(wire.getBytes(StandardCharsets.UTF_8));
+            } catch (IOException e) {
+              throw new java.io.UncheckedIOException(e);
+            }
+          });
       try (HttpConnection connection = HttpConnection.open(server.getLocalPort(), PATIENCE)) {
         return connection.exchange("GET", target, new byte[0], PATIENCE);
       } finally {
@@ -95,11 +94,10 @@ class HttpConnectionTest {
 
   @Test
   void anExportThatMayBeCutOffIsAnError() {
-    assertThatThrownBy(
-            () ->
-                answered(
-                    "/v1/keyspaces/a/export?partition=0",
-                    "HTTP/1.0 200 OK\r\nX-Served-By: n\r\n\r\n{}\n"))
+    assertThatThrownBy(() ->
+            answered(
+                "/v1/keyspaces/a/export?partition=0",
+                "HTTP/1.0 200 OK\r\nX-Served-By: n\r\n\r\n{}\n"))
         .isInstanceOf(IOException.class);
   }
 }

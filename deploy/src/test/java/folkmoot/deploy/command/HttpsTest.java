@@ -175,12 +175,11 @@ class HttpsTest {
       // Netty by itself gives up after 3 s.
       socket.setSoTimeout(2500);
       Throwable end =
-          catchThrowable(
-              () -> {
-                socket.startHandshake();
-                socket.getOutputStream().write((LIVE + "\r\n").getBytes(UTF_8));
-                new DataInputStream(socket.getInputStream()).readByte();
-              });
+          catchThrowable(() -> {
+            socket.startHandshake();
+            socket.getOutputStream().write((LIVE + "\r\n").getBytes(UTF_8));
+            new DataInputStream(socket.getInputStream()).readByte();
+          });
       assertThat(end).isInstanceOf(IOException.class);
       return !(end instanceof SocketTimeoutException);
     }

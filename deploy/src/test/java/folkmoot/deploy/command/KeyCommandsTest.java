@@ -53,10 +53,9 @@ class KeyCommandsTest {
 
   @Test
   void getPrintsTheValueAsItWasSent() {
-    first.play(
-        asked ->
-            new Answer(
-                200, "{\"key\":\"a b/ü\",\"value\":{\"n\":1.10,\n \"big\":1e400},\"version\":3}"));
+    first.play(asked ->
+        new Answer(
+            200, "{\"key\":\"a b/ü\",\"value\":{\"n\":1.10,\n \"big\":1e400},\"version\":3}"));
     assertThat(shell.run("get", "a b/ü", "--consistency", "strong")).isZero();
     assertThat(shell.out()).isEqualTo("{\"n\":1.10,  \"big\":1e400}\n");
     assertThat(first.asked())

@@ -42,11 +42,10 @@ class KeyspaceCommandsTest extends TwoStubs {
 
   @Test
   void manyPartitionsGetALongDeadlineIfTheNodeAllowsIt() {
-    first.play(
-        asked ->
-            asked.path().contains("timeout")
-                ? new Answer(400, "{\"error\":\"too long\",\"code\":\"invalid_timeout\"}")
-                : new Answer(201, "{" + ORDERS + "}"));
+    first.play(asked ->
+        asked.path().contains("timeout")
+            ? new Answer(400, "{\"error\":\"too long\",\"code\":\"invalid_timeout\"}")
+            : new Answer(201, "{" + ORDERS + "}"));
     assertThat(shell.run("ks", "create", "orders", "--partitions", "256")).as(shell.err()).isZero();
     assertThat(first.asked())
         .extracting(Asked::path)

@@ -49,15 +49,13 @@ class LocalClusterTest {
     shell
         .home()
         .cluster()
-        .ifPresent(
-            cluster ->
-                cluster.nodes().stream()
-                    .map(NodeProcess::new)
-                    .forEach(
-                        node -> {
-                          node.signal("KILL");
-                          node.awaitDeath(PATIENCE);
-                        }));
+        .ifPresent(cluster ->
+            cluster.nodes().stream()
+                .map(NodeProcess::new)
+                .forEach(node -> {
+                  node.signal("KILL");
+                  node.awaitDeath(PATIENCE);
+                }));
   }
 
   private int up(String... more) {

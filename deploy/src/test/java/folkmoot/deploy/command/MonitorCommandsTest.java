@@ -17,7 +17,8 @@ class MonitorCommandsTest extends TwoStubs {
   private static final String FOUND =
       """
       {"runbook":"consistency","observer":"node-1","state":"found","steps":[{"step":"copies","state":"found",
-       "text":"The key \\u001b[2J differs.","remedy":{"text":"Rebuild it.","command":null}}]}""";
+       "text":"The key \\u001b[2J differs.","remedy":{"text":"Rebuild it.","command":null}}]}\
+      """;
 
   MonitorCommandsTest() {
     super(new Answer(200, FOUND));

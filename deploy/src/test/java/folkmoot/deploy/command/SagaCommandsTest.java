@@ -45,14 +45,13 @@ class SagaCommandsTest extends TwoStubs {
 
   @Test
   void aBulkResolutionReadsAllPagesAndSkipsWhatIsNoLongerStuck() {
-    first.play(
-        asked ->
-            switch (asked.path().replace("/v1/sagas?state=stuck&name=order", "")) {
-              case "" -> json(200, "{'sagas':[],'cursor':'x'}");
-              case "&cursor=x" -> json(200, "{'sagas':[{'id':'a'},{'id':'b'}],'cursor':null}");
-              case "/v1/sagas/a/resolve" -> json(409, "{'code':'saga_state'}");
-              default -> saga("compensating");
-            });
+    first.play(asked ->
+        switch (asked.path().replace("/v1/sagas?state=stuck&name=order", "")) {
+          case "" -> json(200, "{'sagas':[],'cursor':'x'}");
+          case "&cursor=x" -> json(200, "{'sagas':[{'id':'a'},{'id':'b'}],'cursor':null}");
+          case "/v1/sagas/a/resolve" -> json(409, "{'code':'saga_state'}");
+          default -> saga("compensating");
+        });
     assertThat(shell.run("saga", "resolve", "--name", "order", "--as", "retry", "--json")).isZero();
     assertThat(shell.json().path("resolved")).hasToString("[\"b\"]");
     assertThat(shell.run("saga", "list", "--name", "order", "--state", "stuck", "--limit", "1"))

@@ -76,11 +76,10 @@ class StatusCommandTest {
 
   @Test
   void withoutALabThereIsNothingInForce() {
-    first.play(
-        asked ->
-            asked.path().equals("/v1/faults")
-                ? new Answer(403, "{}")
-                : answer(asked, "leader", 200, ""));
+    first.play(asked ->
+        asked.path().equals("/v1/faults")
+            ? new Answer(403, "{}")
+            : answer(asked, "leader", 200, ""));
     second.play(asked -> new Answer(0, ""));
     assertThat(shell.run("status")).isZero();
     assertThat(shell.out()).doesNotContain("fault").contains("offline");
@@ -136,9 +135,8 @@ class StatusCommandTest {
     String metrics =
         "folkmoot_build_info{commit=\"16ad9c83ffff\",level=\"12\",version=\"0.1\"} 1.0\n";
     first.play(asked -> new Answer(200, "{\"release\":\"0.1\",\"commit\":\"0123456789ab\"}"));
-    second.play(
-        asked ->
-            new Answer(200, asked.path().equals("/metrics") ? metrics : "{\"release\":\"0.1\"}"));
+    second.play(asked ->
+        new Answer(200, asked.path().equals("/metrics") ? metrics : "{\"release\":\"0.1\"}"));
     assertThat(shell.run("status")).isZero();
     assertThat(shell.out()).contains(" 0.1+01234567 ", " 0.1+16ad9c83 ");
     assertThat(shell.run("status", "--json")).isZero();
@@ -149,11 +147,10 @@ class StatusCommandTest {
   }
 
   private void playArchive(StubNode node, int status, String body) {
-    node.play(
-        asked ->
-            asked.path().equals("/v1/cluster/archive")
-                ? new Answer(status, body.replace('\'', '"'))
-                : answer(asked, "follower", 200, "1"));
+    node.play(asked ->
+        asked.path().equals("/v1/cluster/archive")
+            ? new Answer(status, body.replace('\'', '"'))
+            : answer(asked, "follower", 200, "1"));
   }
 
   @ParameterizedTest

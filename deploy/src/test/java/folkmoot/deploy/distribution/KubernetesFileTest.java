@@ -190,10 +190,9 @@ class KubernetesFileTest {
         .map(EnvVar::getValue)
         .filteredOn(value -> value.startsWith("/"))
         .hasSize(3)
-        .allMatch(
-            path ->
-                node.getVolumeMounts().stream()
-                    .anyMatch(mount -> path.startsWith(mount.getMountPath())));
+        .allMatch(path ->
+            node.getVolumeMounts().stream()
+                .anyMatch(mount -> path.startsWith(mount.getMountPath())));
     assertThat(List.of(node.getStartupProbe(), node.getLivenessProbe(), node.getReadinessProbe()))
         .allMatch(probe -> probe.getHttpGet().getScheme().equals("HTTPS"));
   }

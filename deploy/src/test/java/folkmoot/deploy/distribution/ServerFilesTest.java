@@ -48,21 +48,20 @@ class ServerFilesTest {
 
     assertThat(filters.results().map(filter -> Pattern.compile(filter.group(1)).asMatchPredicate()))
         .hasSize(2)
-        .allSatisfy(
-            counts ->
-                assertThat(counts)
-                    .accepts(
-                        "/key/{key}",
-                        "/v1/keyspaces/{keyspace}/keys/{key}/ops",
-                        "/v1/keyspaces/{keyspace}/bundles/writes",
-                        "/v1/keyspaces/{keyspace}/streams/{id}/events",
-                        "/v1/keyspaces/{keyspace}/entities/{type}/{id}/{command}",
-                        "/v1/streams/{id}/events")
-                    .rejects(
-                        "/v1/keyspaces",
-                        "/v1/keyspaces/{keyspace}",
-                        "/v1/keyspaces/{keyspace}/export",
-                        "/v1/keyspaces/{keyspace}/streams/{id}/subscribe"));
+        .allSatisfy(counts ->
+            assertThat(counts)
+                .accepts(
+                    "/key/{key}",
+                    "/v1/keyspaces/{keyspace}/keys/{key}/ops",
+                    "/v1/keyspaces/{keyspace}/bundles/writes",
+                    "/v1/keyspaces/{keyspace}/streams/{id}/events",
+                    "/v1/keyspaces/{keyspace}/entities/{type}/{id}/{command}",
+                    "/v1/streams/{id}/events")
+                .rejects(
+                    "/v1/keyspaces",
+                    "/v1/keyspaces/{keyspace}",
+                    "/v1/keyspaces/{keyspace}/export",
+                    "/v1/keyspaces/{keyspace}/streams/{id}/subscribe"));
   }
 
   @Test

@@ -84,14 +84,13 @@ class AbsentIT extends CrdtNodes {
 
   /** Once it is no member any more; while it still is, both others wait for it in vain. */
   private void removeMeanwhile(String name) {
-    Poll.untilAsserted(
-        () -> {
-          for (int node = 0; node < ABSENT; node++) {
-            HttpAnswer all = ops(node, "warm?w=all&timeout=500", "flag", "enable", "");
-            assertThat(all.status()).as(all.text()).isEqualTo(503);
-            assertThat(all.error()).contains("this one knows 2");
-          }
-        });
+    Poll.untilAsserted(() -> {
+      for (int node = 0; node < ABSENT; node++) {
+        HttpAnswer all = ops(node, "warm?w=all&timeout=500", "flag", "enable", "");
+        assertThat(all.status()).as(all.text()).isEqualTo(503);
+        assertThat(all.error()).contains("this one knows 2");
+      }
+    });
     done(0, name + "-songs", "or_set", "add", ",'value':'later'");
     done(1, name + "-songs", "or_set", "remove", ",'value':'removed'");
     done(0, name + "-shopping", "or_map", "remove", ",'field':'milk'");

@@ -81,10 +81,9 @@ class AccessIT {
   private static final String ORDERS = "{'name':'orders'}";
   private static final List<String> VALID =
       Stream.of("read", "write", "admin")
-          .flatMap(
-              role ->
-                  Stream.of("-", "orders", "default", "_services", "*")
-                      .map(keyspace -> role + ":" + keyspace))
+          .flatMap(role ->
+              Stream.of("-", "orders", "default", "_services", "*")
+                  .map(keyspace -> role + ":" + keyspace))
           .toList();
 
   private static List<InProcessNode> nodes;
@@ -382,11 +381,10 @@ class AccessIT {
   }
 
   private static void contend() {
-    assertDoesNotThrow(
-        () -> {
-          expect(200, ROOT, "PUT", "/key/secret", "1");
-          expect(412, ROOT, "PUT", "/key/secret", "2", "If-None-Match", "*");
-        });
+    assertDoesNotThrow(() -> {
+      expect(200, ROOT, "PUT", "/key/secret", "1");
+      expect(412, ROOT, "PUT", "/key/secret", "2", "If-None-Match", "*");
+    });
   }
 
   @ParameterizedTest

@@ -131,18 +131,17 @@ class ArchiveIT {
         Teller teller = new Teller(urls, Poll.PATIENCE);
         ProjectedJournal journal = new ProjectedJournal(client);
         Rounds load =
-            new Rounds(
-                () -> {
-                  teller.run();
-                  String transfer = "{\"to\":\"payee-" + done.get() % PAYEES + "\",\"amount\":1}";
-                  client
-                      .call(
-                          "POST",
-                          "/v1/keyspaces/accounts/entities/bank-account/payer/Transfer",
-                          transfer)
-                      .join();
-                  done.set(journal.append());
-                })) {
+            new Rounds(() -> {
+              teller.run();
+              String transfer = "{\"to\":\"payee-" + done.get() % PAYEES + "\",\"amount\":1}";
+              client
+                  .call(
+                      "POST",
+                      "/v1/keyspaces/accounts/entities/bank-account/payer/Transfer",
+                      transfer)
+                  .join();
+              done.set(journal.append());
+            })) {
       load.awaitMore();
       Poll.until("the projection", () -> GROUND.moot("get", "offset").code() == 0);
       long confirmed = done.get();
@@ -193,15 +192,13 @@ class ArchiveIT {
       assertThat(balance.applyAsLong("payee-" + number))
           .isGreaterThanOrEqualTo(rounds)
           .isEqualTo(-balance.applyAsLong("payer-" + number));
-    Poll.untilAsserted(
-        () -> {
-          JsonNode all =
-              client.call("GET", "/v1/keyspaces/accounts/entities/bank-account", "").join();
-          var balances =
-              all.findValues("balance").stream().mapToLong(JsonNode::asLong).summaryStatistics();
-          assertThat(balances.getSum()).as("%s", all).isEqualTo(FUNDS);
-          assertThat(balances.getMax()).isLessThanOrEqualTo(FUNDS - rounds);
-        });
+    Poll.untilAsserted(() -> {
+      JsonNode all = client.call("GET", "/v1/keyspaces/accounts/entities/bank-account", "").join();
+      var balances =
+          all.findValues("balance").stream().mapToLong(JsonNode::asLong).summaryStatistics();
+      assertThat(balances.getSum()).as("%s", all).isEqualTo(FUNDS);
+      assertThat(balances.getMax()).isLessThanOrEqualTo(FUNDS - rounds);
+    });
   }
 
   private void assertEachFaultIsNamed() throws IOException {
@@ -254,15 +251,14 @@ class ArchiveIT {
 
   private Instant awaitPointAfter(Instant time) {
     AtomicReference<Instant> latest = new AtomicReference<>();
-    Poll.untilAsserted(
-        () -> {
-          // An idle cluster stores only one point a minute.
-          moot("increment ticks");
-          latest.set(
-              Instant.parse(
-                  moot("archive --json --max-age 1d " + target).json().get("latest").asText()));
-          assertThat(latest.get()).isAfter(time);
-        });
+    Poll.untilAsserted(() -> {
+      // An idle cluster stores only one point a minute.
+      moot("increment ticks");
+      latest.set(
+          Instant.parse(
+              moot("archive --json --max-age 1d " + target).json().get("latest").asText()));
+      assertThat(latest.get()).isAfter(time);
+    });
     return latest.get();
   }
 

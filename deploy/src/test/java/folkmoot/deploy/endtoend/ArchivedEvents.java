@@ -55,13 +55,12 @@ record ArchivedEvents(LocalClusterExtension ground, Path target, PinnedEvents ev
 
   private Instant awaitPointAfter(Instant time) {
     AtomicReference<Instant> latest = new AtomicReference<>();
-    Poll.untilAsserted(
-        () -> {
-          HttpAnswer answer = status();
-          String text = answer.json().path("latest").textValue();
-          latest.set(text == null ? null : Instant.parse(text));
-          assertThat(latest.get()).as(answer.text()).isAfter(time);
-        });
+    Poll.untilAsserted(() -> {
+      HttpAnswer answer = status();
+      String text = answer.json().path("latest").textValue();
+      latest.set(text == null ? null : Instant.parse(text));
+      assertThat(latest.get()).as(answer.text()).isAfter(time);
+    });
     return latest.get();
   }
 

@@ -113,11 +113,10 @@ class BackupIT {
     assertThat(said.code()).as(said.toString()).isZero();
     // The command turns to another node when one is busy.
     assertThat(nodes)
-        .anyMatch(
-            node ->
-                Http.get(node.port(), "/metrics")
-                    .text()
-                    .contains("folkmoot_export_finished_seconds{group=\"default."));
+        .anyMatch(node ->
+            Http.get(node.port(), "/metrics")
+                .text()
+                .contains("folkmoot_export_finished_seconds{group=\"default."));
     assertHigherToken();
   }
 

@@ -150,9 +150,10 @@ final class BackupSample {
                     "POST",
                     "/v1/sagas",
                     """
-        {'name':'order','deadlineMs':3600000,'steps':[{'name':'first',%s},
-         {'name':'pay','retries':100,'action':{'call':{'participant':'bank','path':'/charges'}}},
-         {'name':'last',%s}]}"""
+                    {'name':'order','deadlineMs':3600000,'steps':[{'name':'first',%s},
+                     {'name':'pay','retries':100,'action':{'call':{'participant':'bank','path':'/charges'}}},
+                     {'name':'last',%s}]}\
+                    """
                         .formatted(take, take))
                 .json()
                 .get("id")
@@ -179,10 +180,8 @@ final class BackupSample {
   }
 
   void assertRestoredAt(int other) {
-    Poll.untilAsserted(
-        () ->
-            assertThat(Http.get(other, saga).json().path("state").asText())
-                .isEqualTo("compensated"));
+    Poll.untilAsserted(() ->
+        assertThat(Http.get(other, saga).json().path("state").asText()).isEqualTo("compensated"));
     shown.forEach((path, fields) -> assertThat(read(other, path)).as(path).isEqualTo(fields));
     assertThat(Http.get(other, KEYSPACES + "profiles/keys/ann").json().get("siblings"))
         .extracting(JsonNode::asInt)

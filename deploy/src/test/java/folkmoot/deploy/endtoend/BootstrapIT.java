@@ -80,10 +80,9 @@ class BootstrapIT {
     waits(reason(one, missing), reason(two, missing));
     nodes.get(2).start();
     Poll.until(nodes::toString, () -> nodes.stream().allMatch(InProcessNode::isReady));
-    Poll.untilAsserted(
-        () ->
-            assertThat(nodes.stream().map(InProcessNode::role))
-                .containsExactlyInAnyOrder("leader", "follower", "follower"));
+    Poll.untilAsserted(() ->
+        assertThat(nodes.stream().map(InProcessNode::role))
+            .containsExactlyInAnyOrder("leader", "follower", "follower"));
     assertThat(Http.put(one.port(), "/key/kept", "\"since the founding\"").status()).isEqualTo(200);
     // Only with every vote there is one to spare.
     Poll.until(nodes::toString, () -> canLoseMore(leader()) == 1);
@@ -108,10 +107,9 @@ class BootstrapIT {
   }
 
   private static void servesWithoutAVote(InProcessNode wiped) {
-    Poll.untilAsserted(
-        () ->
-            assertThat(Http.get(wiped.port(), "/key/kept").json().path("servedBy").asText())
-                .isEqualTo(wiped.id()));
+    Poll.untilAsserted(() ->
+        assertThat(Http.get(wiped.port(), "/key/kept").json().path("servedBy").asText())
+            .isEqualTo(wiped.id()));
     List<InProcessNode> voters = nodes.stream().filter(node -> node != wiped).toList();
     long term = number(voters.get(0), "term");
     HttpAnswer put = Http.put(wiped.port(), "/key/by-observer", "1");

@@ -86,15 +86,14 @@ abstract class ByzantineScenarios {
   }
 
   private static void sameDataAt(List<Integer> ports) {
-    Poll.untilAsserted(
-        () -> {
-          List<JsonNode> all =
-              ports.stream()
-                  .map(port -> Http.get(port, KEYS + "?consistency=eventual").json().get("items"))
-                  .toList();
-          assertThat(all.get(0)).isNotEmpty();
-          assertThat(all).containsOnly(all.get(0));
-        });
+    Poll.untilAsserted(() -> {
+      List<JsonNode> all =
+          ports.stream()
+              .map(port -> Http.get(port, KEYS + "?consistency=eventual").json().get("items"))
+              .toList();
+      assertThat(all.get(0)).isNotEmpty();
+      assertThat(all).containsOnly(all.get(0));
+    });
   }
 
   /** Every answer so far fits into one order, also that of a last read. */

@@ -66,13 +66,12 @@ final class CheckRuns {
     result
         .get("levels")
         .properties()
-        .forEach(
-            level -> {
-              levels.add(level.getKey());
-              assertThat(level.getValue().get("answered").asInt())
-                  .as("%s", level)
-                  .isLessThanOrEqualTo(level.getValue().get("asked").asInt());
-            });
+        .forEach(level -> {
+          levels.add(level.getKey());
+          assertThat(level.getValue().get("answered").asInt())
+              .as("%s", level)
+              .isLessThanOrEqualTo(level.getValue().get("asked").asInt());
+        });
     assertThat(levels)
         .containsExactly(
             "bounded_staleness",

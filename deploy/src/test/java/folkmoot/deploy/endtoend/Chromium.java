@@ -77,10 +77,9 @@ final class Chromium implements AutoCloseable {
                 .setIgnoreHTTPSErrors(true));
     window.setDefaultTimeout((double) PATIENCE.toMillis());
     window.onWebError(error -> problems.add(error.error()));
-    window.onConsoleMessage(
-        message -> {
-          if (message.text().contains("Content Security Policy")) problems.add(message.text());
-        });
+    window.onConsoleMessage(message -> {
+      if (message.text().contains("Content Security Policy")) problems.add(message.text());
+    });
     return window;
   }
 

@@ -163,11 +163,10 @@ class ClientRulesIT {
   private String attempts() {
     return nodes.requests.stream()
         .map(Request::headers)
-        .map(
-            sent ->
-                sent.containsKey("X-Attempt-Age")
-                    ? "a"
-                    : sent.containsKey("Idempotency-Key") ? "k" : "-")
+        .map(sent ->
+            sent.containsKey("X-Attempt-Age")
+                ? "a"
+                : sent.containsKey("Idempotency-Key") ? "k" : "-")
         .collect(Collectors.joining());
   }
 
@@ -247,11 +246,10 @@ class ClientRulesIT {
   @ParameterizedTest
   @EnumSource
   void theWarningOfANodeIsLogged(Language language) {
-    nodes.play(
-        exchange -> {
-          exchange.getResponseHeaders().add("Warning", "110 cache \"Stale\", 299 - \"Take care\"");
-          DONE.handle(exchange);
-        });
+    nodes.play(exchange -> {
+      exchange.getResponseHeaders().add("Warning", "110 cache \"Stale\", 299 - \"Take care\"");
+      DONE.handle(exchange);
+    });
     ClientProcess client = client(language).send("increment", "a");
     assertThat(List.of(client.next(), client.next()))
         .containsExactlyInAnyOrder("1", "warning: Take care");

@@ -74,9 +74,8 @@ abstract class ClientsScenarios {
       if (i == 20) assertThat(new NodeProcess(leader).signal("KILL")).isTrue();
     }
     moot("restart", leader.id());
-    writers.forEach(
-        (key, writer) ->
-            writer.send("get", key).send("delete", key).expect("" + INCREMENTS, "deleted"));
+    writers.forEach((key, writer) ->
+        writer.send("get", key).send("delete", key).expect("" + INCREMENTS, "deleted"));
     watchers.values().forEach(watcher -> watcher.expect("ended"));
   }
 
@@ -165,11 +164,10 @@ abstract class ClientsScenarios {
               .replace("KEYS", "/v1/keyspaces/default/keys")
               .replace("CYRILLIC", "ж".repeat(200_000))
               .split(" +=> ", -1);
-      assertThatCode(
-              () ->
-                  client
-                      .send(sides[0].split("\\|", -1))
-                      .expect(sides[1].replace("<2028><0085>", "\u2028\u0085")))
+      assertThatCode(() ->
+              client
+                  .send(sides[0].split("\\|", -1))
+                  .expect(sides[1].replace("<2028><0085>", "\u2028\u0085")))
           .as(row)
           .doesNotThrowAnyException();
     }
@@ -183,11 +181,10 @@ abstract class ClientsScenarios {
         .collect(Collectors.toMap(language -> language + "-broken", this::client))
         .entrySet()
         .stream()
-        .map(
-            each ->
-                CompletableFuture.runAsync(
-                    () -> breakConnections(each.getValue(), each.getKey(), others),
-                    task -> new Thread(task).start()))
+        .map(each ->
+            CompletableFuture.runAsync(
+                () -> breakConnections(each.getValue(), each.getKey(), others),
+                task -> new Thread(task).start()))
         .toList()
         .forEach(CompletableFuture::join);
   }

@@ -186,10 +186,9 @@ abstract class ClusterUnderLoad {
   }
 
   void awaitFormat(String part) {
-    Poll.untilAsserted(
-        () ->
-            assertThat(ground.moot("status", "--json").json().path("format").toString())
-                .contains(part));
+    Poll.untilAsserted(() ->
+        assertThat(ground.moot("status", "--json").json().path("format").toString())
+            .contains(part));
   }
 
   static String heldAt(int format, String nodes) {

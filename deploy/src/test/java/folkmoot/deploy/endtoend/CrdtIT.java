@@ -187,17 +187,15 @@ class CrdtIT extends CrdtNodes {
     assertThat(alone.status()).as("what nobody else has: %s", alone.text()).isIn(503, 504);
     done(2, "together?w=majority", "g_counter", "increment", "");
 
-    Poll.untilAsserted(
-        () -> {
-          JsonNode apart = send(1, "GET", path("letter") + "/replicas?timeout=500", "").json();
-          assertThat(apart.at("/replicas/0/reachable").asBoolean(true)).isFalse();
-          assertThat(apart.at("/replicas/2/value").asText()).isEqualTo("Shopping: eggs,");
-        });
+    Poll.untilAsserted(() -> {
+      JsonNode apart = send(1, "GET", path("letter") + "/replicas?timeout=500", "").json();
+      assertThat(apart.at("/replicas/0/reachable").asBoolean(true)).isFalse();
+      assertThat(apart.at("/replicas/2/value").asText()).isEqualTo("Shopping: eggs,");
+    });
     heal();
-    Poll.untilAsserted(
-        () ->
-            assertThat(value(0, "letter"))
-                .isIn("\"Shopping: milk, eggs,\"", "\"Shopping: eggs,milk, \""));
+    Poll.untilAsserted(() ->
+        assertThat(value(0, "letter"))
+            .isIn("\"Shopping: milk, eggs,\"", "\"Shopping: eggs,milk, \""));
     allShow("letter", value(0, "letter"));
     Poll.untilAsserted(() -> assertThat(hashes("letter")).hasSize(1));
     allShow("both", "[1,2]");

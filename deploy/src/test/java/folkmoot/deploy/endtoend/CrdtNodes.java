@@ -48,13 +48,12 @@ abstract class CrdtNodes {
 
   /** With two of three, an update would wait for the third in vain. */
   void awaitEachOther() {
-    Poll.untilAsserted(
-        () -> {
-          for (int node = 0; node < 3; node++) {
-            HttpAnswer all = ops(node, "warm?w=all&timeout=2000", "flag", "enable", "");
-            assertThat(all.status()).as(all.text()).isEqualTo(200);
-          }
-        });
+    Poll.untilAsserted(() -> {
+      for (int node = 0; node < 3; node++) {
+        HttpAnswer all = ops(node, "warm?w=all&timeout=2000", "flag", "enable", "");
+        assertThat(all.status()).as(all.text()).isEqualTo(200);
+      }
+    });
   }
 
   /**

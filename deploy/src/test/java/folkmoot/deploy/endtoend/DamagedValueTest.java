@@ -165,10 +165,9 @@ class DamagedValueTest {
             Http.get(firstPort, "/metrics")
                 .text()
                 .lines()
-                .anyMatch(
-                    line ->
-                        line.startsWith("folkmoot_raft_compactions_total{group=\"" + group)
-                            && !line.endsWith(" 0.0")));
+                .anyMatch(line ->
+                    line.startsWith("folkmoot_raft_compactions_total{group=\"" + group)
+                        && !line.endsWith(" 0.0")));
   }
 
   /** Flips a bit of a text in the files of the first node. */

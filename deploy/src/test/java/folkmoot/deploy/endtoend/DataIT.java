@@ -50,11 +50,10 @@ class DataIT {
       Set<String> made = new ConcurrentSkipListSet<>();
       for (InProcessNode node : nodes) {
         askers.add(
-            new Thread(
-                () -> {
-                  if (put(node, path, "\"" + node.id() + "\"", "If-None-Match", "*") == 200)
-                    made.add(node.id());
-                }));
+            new Thread(() -> {
+              if (put(node, path, "\"" + node.id() + "\"", "If-None-Match", "*") == 200)
+                made.add(node.id());
+            }));
       }
       askers.forEach(Thread::start);
       for (Thread asker : askers) asker.join();
@@ -173,17 +172,16 @@ class DataIT {
   @Test
   void allReplicasComeToHaveTheSame() {
     Http.put(nodes.get(0).port(), "/key/everywhere", "{\"a\": 1}");
-    Poll.untilAsserted(
-        () -> {
-          JsonNode told = Http.get(nodes.get(2).port(), KEYS + "/everywhere/replicas").json();
-          assertThat(told.path("replicas")).as("%s", told).hasSize(3);
-          Set<String> hashes = new ConcurrentSkipListSet<>();
-          for (JsonNode replica : told.path("replicas")) {
-            assertThat(replica.path("found").asBoolean()).as("%s", told).isTrue();
-            hashes.add(replica.path("hash").asText());
-          }
-          assertThat(hashes).as("%s", told).hasSize(1);
-        });
+    Poll.untilAsserted(() -> {
+      JsonNode told = Http.get(nodes.get(2).port(), KEYS + "/everywhere/replicas").json();
+      assertThat(told.path("replicas")).as("%s", told).hasSize(3);
+      Set<String> hashes = new ConcurrentSkipListSet<>();
+      for (JsonNode replica : told.path("replicas")) {
+        assertThat(replica.path("found").asBoolean()).as("%s", told).isTrue();
+        hashes.add(replica.path("hash").asText());
+      }
+      assertThat(hashes).as("%s", told).hasSize(1);
+    });
   }
 
   /** Nobody writes anything else: the leader brings the time. */

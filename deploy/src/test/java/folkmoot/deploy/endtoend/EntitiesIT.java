@@ -70,10 +70,9 @@ class EntitiesIT {
   }
 
   private static void awaitBalance(String keyspace, String id, int balance) {
-    Poll.untilAsserted(
-        () ->
-            assertThat(moot("entity get " + keyspace + " bank-account " + id).out())
-                .contains("\"balance\":" + balance + ","));
+    Poll.untilAsserted(() ->
+        assertThat(moot("entity get " + keyspace + " bank-account " + id).out())
+            .contains("\"balance\":" + balance + ","));
   }
 
   @Test
@@ -134,29 +133,27 @@ class EntitiesIT {
         () -> {
           IntStream.range(0, 64)
               .parallel()
-              .forEach(
-                  turn ->
-                      Http.send(
-                          ground.port(2),
-                          "POST",
-                          "/v1/keyspaces/busy/entities/bank-account/a" + turn % 8 + "/Transfer",
-                          "{\"to\":\"a" + turn / 8 + "\",\"amount\":" + (turn + 1) + "}"));
+              .forEach(turn ->
+                  Http.send(
+                      ground.port(2),
+                      "POST",
+                      "/v1/keyspaces/busy/entities/bank-account/a" + turn % 8 + "/Transfer",
+                      "{\"to\":\"a" + turn / 8 + "\",\"amount\":" + (turn + 1) + "}"));
           return !backup.process().isAlive();
         });
     assertThat(LocalClusterExtension.await(backup).json().at("/keyspaces/0/consistent").asBoolean())
         .isTrue();
 
     moot("restore " + file + " --keyspace busy=calm --resume");
-    Poll.untilAsserted(
-        () ->
-            assertThat(
-                    Http.get(ground.port(2), "/v1/keyspaces/calm/entities/bank-account")
-                        .json()
-                        .findValues("balance")
-                        .stream()
-                        .mapToLong(JsonNode::asLong)
-                        .sum())
-                .isEqualTo(8_000_000));
+    Poll.untilAsserted(() ->
+        assertThat(
+                Http.get(ground.port(2), "/v1/keyspaces/calm/entities/bank-account")
+                    .json()
+                    .findValues("balance")
+                    .stream()
+                    .mapToLong(JsonNode::asLong)
+                    .sum())
+            .isEqualTo(8_000_000));
     assertThat(moot("backup " + file + " --keyspace busy --no-cut").err())
         .contains("not of one instant");
     moot("keyspace drop busy");

@@ -56,12 +56,11 @@ class EntityIncidentsIT {
     moot(0, "entity ask older plan exact Subscribe {'price':0.123456789012345678901234567890}");
     moot(0, "entity ask older plan broken Subscribe {'price':-1}");
     IntStream.range(0, 120)
-        .mapToObj(
-            id ->
-                node.client()
-                    .keyspace("older")
-                    .entity(Subscriptions.EUROS, "/ä" + id)
-                    .ask(new Subscriptions.Subscribe(BigDecimal.ONE)))
+        .mapToObj(id ->
+            node.client()
+                .keyspace("older")
+                .entity(Subscriptions.EUROS, "/ä" + id)
+                .ask(new Subscriptions.Subscribe(BigDecimal.ONE)))
         .toList()
         .forEach(CompletableFuture::join);
     node.close();
@@ -142,16 +141,15 @@ class EntityIncidentsIT {
     AtomicInteger writes = new AtomicInteger();
     List<Integer> pausedAtWrites = new CopyOnWriteArrayList<>();
     try (StubNode proxy =
-        new StubNode(
-            asked -> {
-              if (asked.body().contains("\"paused\"")) {
-                if (writes.incrementAndGet() == lostWrite)
-                  return new StubNode.Answer(403, "{\"error\":\"The token has expired\"}");
-                if (!first.isEmpty() || writes.get() > lostWrite)
-                  pausedAtWrites.add(pausedPartitions("torn").size());
-              }
-              return forward(asked);
-            })) {
+        new StubNode(asked -> {
+          if (asked.body().contains("\"paused\"")) {
+            if (writes.incrementAndGet() == lostWrite)
+              return new StubNode.Answer(403, "{\"error\":\"The token has expired\"}");
+            if (!first.isEmpty() || writes.get() > lostWrite)
+              pausedAtWrites.add(pausedPartitions("torn").size());
+          }
+          return forward(asked);
+        })) {
       moot(proxy.port(), 4, restore + first);
       assertThat(moot(proxy.port(), 0, restore + second)).contains("torn is paused");
     }
@@ -172,12 +170,11 @@ class EntityIncidentsIT {
     moot(0, "entity ask books plan a Note {'text':'unread'}");
     moot(4, "entity erase books plan b --if-version 1");
     moot(0, "entity erase books plan b" + ifUnchanged("books", "b"));
-    Poll.untilAsserted(
-        () ->
-            assertThat(records("books", "z/"))
-                .singleElement()
-                .asString()
-                .doesNotContain("0".repeat(19)));
+    Poll.untilAsserted(() ->
+        assertThat(records("books", "z/"))
+            .singleElement()
+            .asString()
+            .doesNotContain("0".repeat(19)));
     call("POST", "books/import?partition=0", "{'key':'h/plan','value':1}");
     moot(0, "entity pin books plan 3");
     String restore = backUp("books");

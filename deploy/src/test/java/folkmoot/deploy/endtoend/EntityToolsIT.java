@@ -103,10 +103,9 @@ class EntityToolsIT {
             .timeout(PATIENCE)
             .entities(TYPE, SHOW)
             .activities(
-                CHARGE.with(
-                    (attempt, card) -> {
-                      throw new IllegalStateException("The bank says " + TEXT);
-                    }))
+                CHARGE.with((attempt, card) -> {
+                  throw new IllegalStateException("The bank says " + TEXT);
+                }))
             .start();
     node.ready().join();
     shell =
@@ -123,9 +122,8 @@ class EntityToolsIT {
     node.client().createKeyspace(keyspace, Map.of("content", "entities")).join();
     var order = node.client().keyspace(keyspace).entity(TYPE, ID);
     order.ask(new Place()).join();
-    Poll.untilAsserted(
-        () ->
-            assertThat(moot(0, "show", keyspace, "order", ID)).contains("The bank says", "Break"));
+    Poll.untilAsserted(() ->
+        assertThat(moot(0, "show", keyspace, "order", ID)).contains("The bank says", "Break"));
     return order;
   }
 

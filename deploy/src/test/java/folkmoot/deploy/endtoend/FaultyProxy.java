@@ -37,10 +37,9 @@ final class FaultyProxy implements AutoCloseable {
 
   FaultyProxy(int nodePort) throws IOException {
     acceptor =
-        start(
-            () -> {
-              while (true) accept(nodePort);
-            });
+        start(() -> {
+          while (true) accept(nodePort);
+        });
   }
 
   int port() {
@@ -105,14 +104,13 @@ final class FaultyProxy implements AutoCloseable {
 
   private static Thread start(Loop loop) {
     Thread thread =
-        new Thread(
-            () -> {
-              try {
-                loop.run();
-              } catch (IOException closed) {
-                // Each loop ends with its socket.
-              }
-            });
+        new Thread(() -> {
+          try {
+            loop.run();
+          } catch (IOException closed) {
+            // Each loop ends with its socket.
+          }
+        });
     thread.start();
     return thread;
   }

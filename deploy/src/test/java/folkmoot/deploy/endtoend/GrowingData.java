@@ -94,11 +94,10 @@ interface GrowingData {
           "{\"expectedVersion\":%d,\"events\":[{\"type\":\"added\",\"data\":%d}]}"
               .formatted(count, count + 1);
       count++;
-      Poll.untilAsserted(
-          () -> {
-            Http.send(port, "POST", path, append);
-            assertCompleteAt(port);
-          });
+      Poll.untilAsserted(() -> {
+        Http.send(port, "POST", path, append);
+        assertCompleteAt(port);
+      });
     }
 
     @Override

@@ -116,10 +116,9 @@ final class InheritedReplicaIds {
   }
 
   private void shows(int node, String key, String value) {
-    Poll.untilAsserted(
-        () -> {
-          HttpAnswer found = Http.get(ground.port(node), KeyPath.ofKeyspace("stock", key));
-          assertThat(found.json().path("value").toString()).as(found.text()).isEqualTo(value);
-        });
+    Poll.untilAsserted(() -> {
+      HttpAnswer found = Http.get(ground.port(node), KeyPath.ofKeyspace("stock", key));
+      assertThat(found.json().path("value").toString()).as(found.text()).isEqualTo(value);
+    });
   }
 }

@@ -60,10 +60,9 @@ final class JoinedCalls {
         for (int round = 0; round < 3; round++)
           rounds.add(atOnce(key -> keys.increment(prefix + key, 1)));
         rounds.add(
-            atOnce(
-                key ->
-                    keys.get(prefix + key, Long.class)
-                        .thenApply(found -> found.orElseThrow().value())));
+            atOnce(key ->
+                keys.get(prefix + key, Long.class)
+                    .thenApply(found -> found.orElseThrow().value())));
         return rounds;
       }
     }

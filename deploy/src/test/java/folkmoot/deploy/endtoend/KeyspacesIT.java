@@ -80,33 +80,30 @@ class KeyspacesIT {
     write("orders", 60);
     readEverywhere("orders", 60);
 
-    Poll.untilAsserted(
-        () -> {
-          JsonNode described = get(2, KEYSPACES + "/orders").json();
-          assertThat(described.path("groups")).hasSize(4);
-          Set<String> leaders = new TreeSet<>();
-          long keys = 0;
-          for (JsonNode group : described.path("groups")) {
-            assertThat(group.path("members")).as("%s", group).hasSize(2);
-            leaders.add(group.path("leader").asText());
-            assertThat(group.path("members").toString())
-                .contains(group.path("leader").asText("none"));
-            keys += group.path("totalKeys").asLong();
-          }
-          assertThat(keys).as("%s", described).isEqualTo(60);
-          assertThat(leaders).isSubsetOf("node-1", "node-2", "node-3");
-        });
+    Poll.untilAsserted(() -> {
+      JsonNode described = get(2, KEYSPACES + "/orders").json();
+      assertThat(described.path("groups")).hasSize(4);
+      Set<String> leaders = new TreeSet<>();
+      long keys = 0;
+      for (JsonNode group : described.path("groups")) {
+        assertThat(group.path("members")).as("%s", group).hasSize(2);
+        leaders.add(group.path("leader").asText());
+        assertThat(group.path("members").toString()).contains(group.path("leader").asText("none"));
+        keys += group.path("totalKeys").asLong();
+      }
+      assertThat(keys).as("%s", described).isEqualTo(60);
+      assertThat(leaders).isSubsetOf("node-1", "node-2", "node-3");
+    });
 
     for (int node = 0; node < 3; node++) {
       List<String> scanned = scan(node, "orders", 7);
       assertThat(scanned).hasSize(60).isSorted().doesNotHaveDuplicates();
     }
-    Poll.untilAsserted(
-        () -> {
-          JsonNode replicas = get(0, keys("orders") + "/k007/replicas").json().path("replicas");
-          assertThat(replicas).as("%s", replicas).hasSize(2);
-          replicas.forEach(each -> assertThat(each.path("reachable").asBoolean()).isTrue());
-        });
+    Poll.untilAsserted(() -> {
+      JsonNode replicas = get(0, keys("orders") + "/k007/replicas").json().path("replicas");
+      assertThat(replicas).as("%s", replicas).hasSize(2);
+      replicas.forEach(each -> assertThat(each.path("reachable").asBoolean()).isTrue());
+    });
 
     String sum = keys("orders") + "/sum/increment";
     for (int node = 0; node < 9; node++)

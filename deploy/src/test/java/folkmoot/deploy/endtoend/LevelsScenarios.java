@@ -119,12 +119,11 @@ abstract class LevelsScenarios {
             .orElseThrow();
     send("PUT", leader.port(), "/key/past", "1", Optional.empty());
     // It is there, and knows how fresh it is. A node that lags passes the read on to the leader.
-    Poll.untilAsserted(
-        () -> {
-          HttpResponse<String> read = get(behind.port(), "past", "strong", Optional.empty());
-          assertThat(json(read).path("value").asInt()).as(read.body()).isEqualTo(1);
-          assertThat(header(read, "X-Served-By")).contains(behind.id());
-        });
+    Poll.untilAsserted(() -> {
+      HttpResponse<String> read = get(behind.port(), "past", "strong", Optional.empty());
+      assertThat(json(read).path("value").asInt()).as(read.body()).isEqualTo(1);
+      assertThat(header(read, "X-Served-By")).contains(behind.id());
+    });
     cut(behind);
     HttpResponse<String> put = send("PUT", leader.port(), "/key/past", "2", Optional.empty());
     assertThat(put.statusCode()).as(put.body()).isEqualTo(200);

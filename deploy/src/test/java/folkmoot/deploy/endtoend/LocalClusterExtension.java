@@ -267,17 +267,16 @@ final class LocalClusterExtension implements BeforeAllCallback, AfterAllCallback
 
   /** Drops the keyspaces that tests have created, because even idle ones cost processor time. */
   void dropKeyspaces() {
-    Poll.untilAsserted(
-        () -> {
-          Said listed = moot("keyspace", "list", "--json");
-          assertThat(listed.code()).as("%s", listed).isZero();
-          for (JsonNode keyspace : listed.json().get("keyspaces")) {
-            String name = keyspace.get("name").asText();
-            if (name.equals("default") || name.startsWith("_")) continue;
-            Said dropped = moot("keyspace", "drop", name);
-            assertThat(dropped.code()).as("%s", dropped).isZero();
-          }
-        });
+    Poll.untilAsserted(() -> {
+      Said listed = moot("keyspace", "list", "--json");
+      assertThat(listed.code()).as("%s", listed).isZero();
+      for (JsonNode keyspace : listed.json().get("keyspaces")) {
+        String name = keyspace.get("name").asText();
+        if (name.equals("default") || name.startsWith("_")) continue;
+        Said dropped = moot("keyspace", "drop", name);
+        assertThat(dropped.code()).as("%s", dropped).isZero();
+      }
+    });
   }
 
   /** Runs a command of {@code moot} to its end; in this process if it can, which saves a JVM. */

@@ -83,11 +83,10 @@ class LostDiskIT extends CrdtNodes {
     node.wipe();
     node.start();
     Poll.until(node::toString, () -> node.reason().contains("it was said that node-3"));
-    Poll.untilAsserted(
-        () -> {
-          HttpAnswer said = send(1, "PUT", DISK, "");
-          assertThat(said.status()).as(said.text()).isEqualTo(200);
-        });
+    Poll.untilAsserted(() -> {
+      HttpAnswer said = send(1, "PUT", DISK, "");
+      assertThat(said.status()).as(said.text()).isEqualTo(200);
+    });
 
     awaitEachOther();
     done(LOST, "views", "g_counter", "increment", ",'by':1");

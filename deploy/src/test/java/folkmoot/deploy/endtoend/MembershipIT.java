@@ -84,10 +84,9 @@ class MembershipIT {
     kill("n2");
     Folders.remove(ground.cluster().node("n2").data());
     moot("restart n2");
-    Poll.untilAsserted(
-        () ->
-            assertThat(moot("node replace n2 --json").json().path("diskId").asText())
-                .isNotEqualTo(lost));
+    Poll.untilAsserted(() ->
+        assertThat(moot("node replace n2 --json").json().path("diskId").asText())
+            .isNotEqualTo(lost));
     Poll.until(
         "node-2 votes",
         () ->

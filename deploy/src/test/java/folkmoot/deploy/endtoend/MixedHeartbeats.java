@@ -60,14 +60,13 @@ record MixedHeartbeats(LocalClusterExtension ground) {
   /** Returns the groups, once each has a leader. */
   private JsonNode awaitLeaders(Predicate<List<String>> areRight) {
     AtomicReference<JsonNode> groups = new AtomicReference<>();
-    Poll.untilAsserted(
-        () -> {
-          groups.set(Http.get(ground.port(1), KEYSPACE).json().path("groups"));
-          List<String> leaders =
-              groups.get().valueStream().map(group -> group.path("leader").textValue()).toList();
-          assertThat(leaders).hasSize(PARTITIONS).doesNotContainNull();
-          assertThat(areRight).accepts(leaders);
-        });
+    Poll.untilAsserted(() -> {
+      groups.set(Http.get(ground.port(1), KEYSPACE).json().path("groups"));
+      List<String> leaders =
+          groups.get().valueStream().map(group -> group.path("leader").textValue()).toList();
+      assertThat(leaders).hasSize(PARTITIONS).doesNotContainNull();
+      assertThat(areRight).accepts(leaders);
+    });
     return groups.get();
   }
 

@@ -104,12 +104,11 @@ abstract class MonitoringScenarios {
   void eachPanelShowsANumber() throws IOException, InterruptedException {
     ObjectNode file = JSON.createObjectNode();
     ObjectNode test = file.putArray("tests").addObject().put("interval", "1m");
-    SCRAPED.forEach(
-        (series, value) ->
-            test.withArray("input_series")
-                .addObject()
-                .put("series", series)
-                .put("values", "0+" + Math.abs(value.longValue()) + "x5"));
+    SCRAPED.forEach((series, value) ->
+        test.withArray("input_series")
+            .addObject()
+            .put("series", series)
+            .put("values", "0+" + Math.abs(value.longValue()) + "x5"));
     List<String> queries = JSON.readTree(DASHBOARD.toFile()).findValuesAsText("expr");
     assertThat(queries).isNotEmpty();
     for (String query : queries) {

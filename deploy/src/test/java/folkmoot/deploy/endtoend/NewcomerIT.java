@@ -158,16 +158,15 @@ class NewcomerIT {
       assertThat(node.path("state").asText()).isEqualTo("running");
     }
     // The nodes do not answer at the same instant, and the leader may change in between.
-    Poll.untilAsserted(
-        () -> {
-          JsonNode settled = ground.moot("status", "--json").json();
-          assertThat(settled.path("answering").asInt()).isEqualTo(NODES);
-          assertThat(settled.path("leader").isTextual()).as("%s", settled).isTrue();
-          for (JsonNode node : settled.path("nodes"))
-            assertThat(node.path("leaderId")).isEqualTo(settled.path("leader"));
-          assertThat(settled.path("canLoseMoreNodes").asInt()).isEqualTo(1);
-          assertThat(ground.moot("status").lines()).hasSize(2 + NODES);
-        });
+    Poll.untilAsserted(() -> {
+      JsonNode settled = ground.moot("status", "--json").json();
+      assertThat(settled.path("answering").asInt()).isEqualTo(NODES);
+      assertThat(settled.path("leader").isTextual()).as("%s", settled).isTrue();
+      for (JsonNode node : settled.path("nodes"))
+        assertThat(node.path("leaderId")).isEqualTo(settled.path("leader"));
+      assertThat(settled.path("canLoseMoreNodes").asInt()).isEqualTo(1);
+      assertThat(ground.moot("status").lines()).hasSize(2 + NODES);
+    });
   }
 
   @Test
@@ -177,18 +176,16 @@ class NewcomerIT {
     LocalClusterExtension.Said killed = ground.launch("kill", "node-3", "--json");
     assertThat(killed.code()).isZero();
     assertThat(process(3).state()).isEqualTo(NodeProcess.State.DEAD);
-    Poll.untilAsserted(
-        () -> {
-          JsonNode status = ground.moot("status", "--json").json();
-          assertThat(status.path("canLoseMoreNodes").asInt(-1)).isZero();
-          assertThat(status.path("nodes").get(2).path("state").asText()).isEqualTo("dead");
-          assertThat(status.path("nodes").get(2).path("role").asText()).isEqualTo("offline");
-        });
+    Poll.untilAsserted(() -> {
+      JsonNode status = ground.moot("status", "--json").json();
+      assertThat(status.path("canLoseMoreNodes").asInt(-1)).isZero();
+      assertThat(status.path("nodes").get(2).path("state").asText()).isEqualTo("dead");
+      assertThat(status.path("nodes").get(2).path("role").asText()).isEqualTo("offline");
+    });
     assertThat(ground.moot("put", "while-one-is-gone", "true").code()).isZero();
     everyoneBack("restart", "n3");
-    Poll.untilAsserted(
-        () ->
-            assertThat(Http.get(ground.port(3), "/key/while-one-is-gone").status()).isEqualTo(200));
+    Poll.untilAsserted(() ->
+        assertThat(Http.get(ground.port(3), "/key/while-one-is-gone").status()).isEqualTo(200));
   }
 
   @Test

@@ -140,10 +140,8 @@ abstract class NothingLostScenarios {
     }
     for (ClusterNode node : ground.cluster().nodes())
       for (String keyspace : List.of(PBFT, QUORUM, CRDT))
-        Poll.untilAsserted(
-            () ->
-                assertThat(Http.get(node, keyspace + "/keys/none").text())
-                    .contains("key_not_found"));
+        Poll.untilAsserted(() ->
+            assertThat(Http.get(node, keyspace + "/keys/none").text()).contains("key_not_found"));
   }
 
   /** Returns the nodes that still run. */
@@ -158,10 +156,9 @@ abstract class NothingLostScenarios {
     survivors.removeIf(node -> node.id().equals(primary.id()));
     for (ClusterNode node : survivors) sums.add(incrementAt(node));
     assertThat(sums).containsExactly(1L, 2L, 3L, 4L, 5L);
-    Poll.untilAsserted(
-        () ->
-            assertThat(pbftGroupAt(survivors.get(0)).path("view").asLong())
-                .isGreaterThan(before.path("view").asLong()));
+    Poll.untilAsserted(() ->
+        assertThat(pbftGroupAt(survivors.get(0)).path("view").asLong())
+            .isGreaterThan(before.path("view").asLong()));
     return survivors;
   }
 

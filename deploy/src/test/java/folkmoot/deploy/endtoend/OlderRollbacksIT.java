@@ -163,10 +163,9 @@ class OlderRollbacksIT extends ChangingReleases {
             "set bank ticket mended \"open\" --if-version 0",
             "delete bank ticket mended --if-version 0",
             "ask bank ticket mended Absorbed --internal"))
-      Poll.untilAsserted(
-          () ->
-              assertThat(ground.moot(("entity " + repair + url).split(" ", -1)).out())
-                  .contains("\"code\":\"not_all_updated\"", "The host of this entity"));
+      Poll.untilAsserted(() ->
+          assertThat(ground.moot(("entity " + repair + url).split(" ", -1)).out())
+              .contains("\"code\":\"not_all_updated\"", "The host of this entity"));
     assertThat(Http.get(port, "/v1/keyspaces/bank/entities/ticket/mended?details=true").status())
         .isEqualTo(404);
   }

@@ -40,13 +40,12 @@ record OpenActivities(String prefix, String finisher) {
   }
 
   private void awaitStates(int port, String state) {
-    Poll.untilAsserted(
-        () -> {
-          HttpAnswer found = Http.get(port, "/v1/keyspaces/bank/entities/errand?prefix=" + prefix);
-          assertThat(found.json().findValuesAsText("state"))
-              .as(found.text())
-              .hasSize(COUNT)
-              .containsOnly(state);
-        });
+    Poll.untilAsserted(() -> {
+      HttpAnswer found = Http.get(port, "/v1/keyspaces/bank/entities/errand?prefix=" + prefix);
+      assertThat(found.json().findValuesAsText("state"))
+          .as(found.text())
+          .hasSize(COUNT)
+          .containsOnly(state);
+    });
   }
 }

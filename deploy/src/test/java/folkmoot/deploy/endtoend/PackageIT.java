@@ -125,12 +125,11 @@ class PackageIT {
     try (Stream<Path> files = Files.walk(installed)) {
       assertThat(files.filter(file -> file.getFileName().toString().matches("folkmoot-.*\\.jar")))
           .isNotEmpty()
-          .allSatisfy(
-              jar -> {
-                try (ZipFile zip = new ZipFile(jar.toFile())) {
-                  assertThat(zip.getEntry("META-INF/LICENSE")).isNotNull();
-                }
-              });
+          .allSatisfy(jar -> {
+            try (ZipFile zip = new ZipFile(jar.toFile())) {
+              assertThat(zip.getEntry("META-INF/LICENSE")).isNotNull();
+            }
+          });
     }
   }
 

@@ -189,11 +189,10 @@ abstract class PartitionScenarios {
               ground.cluster().nodes().stream()
                   .filter(node -> said.size() == 1 && node.id().equals(said.first()))
                   .filter(node -> asked.contains(node.port()))
-                  .filter(
-                      node ->
-                          Http.status(node.port())
-                              .map(status -> status.path("role").asText().equals("leader"))
-                              .orElse(false))
+                  .filter(node ->
+                      Http.status(node.port())
+                          .map(status -> status.path("role").asText().equals("leader"))
+                          .orElse(false))
                   .findFirst();
           leader.ifPresent(found::add);
           return leader.isPresent();

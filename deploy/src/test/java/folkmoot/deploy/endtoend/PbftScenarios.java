@@ -67,10 +67,8 @@ abstract class PbftScenarios {
     String primary = group.path("primary").asText();
     List<ClusterNode> asked =
         nodes.stream()
-            .filter(
-                node ->
-                    node.id().equals(primary)
-                        || !group.path("members").toString().contains(node.id()))
+            .filter(node ->
+                node.id().equals(primary) || !group.path("members").toString().contains(node.id()))
             .toList();
     assertThat(asked).as("the primary, and the node that is no member").hasSize(2);
     for (ClusterNode node : asked) {

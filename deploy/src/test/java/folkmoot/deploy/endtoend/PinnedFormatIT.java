@@ -125,10 +125,8 @@ class PinnedFormatIT extends ClusterUnderLoad {
     nodes.add(startNode(NODES, format));
     Poll.until("all nodes are ready", () -> ports.stream().allMatch(Http::ready));
     for (int port : ports)
-      Poll.untilAsserted(
-          () ->
-              assertThat(Http.get(port, "/status").json().at("/format/heldAt"))
-                  .hasToString(format));
+      Poll.untilAsserted(() ->
+          assertThat(Http.get(port, "/status").json().at("/format/heldAt")).hasToString(format));
   }
 
   /** It is an embedded node, because an {@code InProcessNode} runs no entities. */

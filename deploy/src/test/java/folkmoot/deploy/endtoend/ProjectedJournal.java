@@ -91,10 +91,9 @@ final class ProjectedJournal implements AutoCloseable {
   }
 
   void awaitEachEventOnce(long last) {
-    Poll.untilAsserted(
-        () ->
-            assertThat(view.get("sum", Long.class).join().map(Versioned::value))
-                .contains(last * (last + 1) / 2));
+    Poll.untilAsserted(() ->
+        assertThat(view.get("sum", Long.class).join().map(Versioned::value))
+            .contains(last * (last + 1) / 2));
   }
 
   @Override

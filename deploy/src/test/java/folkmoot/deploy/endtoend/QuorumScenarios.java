@@ -51,11 +51,10 @@ abstract class QuorumScenarios {
 
   private static void everyNodeShows(String key, String value) {
     for (ClusterNode node : nodes)
-      Poll.untilAsserted(
-          () -> {
-            HttpAnswer read = Http.get(node.port(), KEYS + key + "?consistency=one");
-            assertThat(read.rawField("value")).as(node + ": " + read.text()).contains(value);
-          });
+      Poll.untilAsserted(() -> {
+        HttpAnswer read = Http.get(node.port(), KEYS + key + "?consistency=one");
+        assertThat(read.rawField("value")).as(node + ": " + read.text()).contains(value);
+      });
   }
 
   @AfterAll
@@ -106,13 +105,12 @@ abstract class QuorumScenarios {
     everyNodeShows("a", "2");
     assertThat(put(2, "a?w=all", "4").status()).isEqualTo(200);
     everyNodeShows("a", "4");
-    Poll.untilAsserted(
-        () -> {
-          JsonNode copies =
-              Http.get(nodes.get(2).port(), "/v1/keyspaces/stock").json().at("/groups/0/copies");
-          assertThat(copies.get("isComplete").asBoolean()).as("%s", copies).isTrue();
-          assertThat(copies.get("behind")).allMatch(behind -> behind.asLong(-1) == 0);
-        });
+    Poll.untilAsserted(() -> {
+      JsonNode copies =
+          Http.get(nodes.get(2).port(), "/v1/keyspaces/stock").json().at("/groups/0/copies");
+      assertThat(copies.get("isComplete").asBoolean()).as("%s", copies).isTrue();
+      assertThat(copies.get("behind")).allMatch(behind -> behind.asLong(-1) == 0);
+    });
   }
 
   @Test

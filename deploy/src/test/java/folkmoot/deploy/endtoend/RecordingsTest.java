@@ -189,10 +189,8 @@ class RecordingsTest {
 
   private static <T> void atOnce(List<T> items, ThrowingConsumer<T> action) {
     items.stream()
-        .map(
-            item ->
-                CompletableFuture.runAsync(
-                    () -> action.accept(item), task -> new Thread(task).start()))
+        .map(item ->
+            CompletableFuture.runAsync(() -> action.accept(item), task -> new Thread(task).start()))
         .toList()
         .forEach(CompletableFuture::join);
   }
@@ -234,11 +232,10 @@ class RecordingsTest {
     return value
         .propertyStream()
         .filter(field -> !field.getKey().equals(Codecs.TYPE) && !Codecs.isEmpty(field.getValue()))
-        .flatMap(
-            field ->
-                known.contains(type + "." + field.getKey())
-                    ? unknownIn(field.getValue(), known)
-                    : Stream.of(type + "." + field.getKey()));
+        .flatMap(field ->
+            known.contains(type + "." + field.getKey())
+                ? unknownIn(field.getValue(), known)
+                : Stream.of(type + "." + field.getKey()));
   }
 
   @ParameterizedTest

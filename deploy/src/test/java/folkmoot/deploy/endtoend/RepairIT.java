@@ -85,11 +85,10 @@ class RepairIT {
             Http.get(ports.get(1), "/metrics")
                 .text()
                 .contains("folkmoot_alert{name=\"repair_blocked\"} 1"));
-    Poll.untilAsserted(
-        () ->
-            assertThat(moot("status"))
-                .contains(
-                    "The repair of node-1 with its new disk waits, because these PBFT keyspaces need a spare: pbft."));
+    Poll.untilAsserted(() ->
+        assertThat(moot("status"))
+            .contains(
+                "The repair of node-1 with its new disk waits, because these PBFT keyspaces need a spare: pbft."));
 
     // The fifth node is in another region at first, so it stays a spare.
     InProcessNode spare =

@@ -58,10 +58,9 @@ class RestoreEffectsTest {
             .timeout(PATIENCE)
             .entities(type)
             .activities(
-                CHARGE.with(
-                    (attempt, amount) -> {
-                      throw new IOException("the bank is down");
-                    }))
+                CHARGE.with((attempt, amount) -> {
+                  throw new IOException("the bank is down");
+                }))
             .start();
     node.ready().join();
     node.client().ensureKeyspace("shop", Map.of("content", "entities")).join();

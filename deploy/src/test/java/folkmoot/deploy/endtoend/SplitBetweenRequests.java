@@ -155,18 +155,16 @@ abstract class SplitBetweenRequests {
       throws IOException {
     AtomicBoolean hasMet = new AtomicBoolean();
     try (StubNode proxy =
-        new StubNode(
-            asked -> {
-              synchronized (hasMet) {
-                if (asked.path().contains(text) && !hasMet.getAndSet(true))
-                  ground.moot(
-                      at(node.httpPort(), "keyspace alter " + keyspace + " --partitions 4"));
-              }
-              HttpAnswer answer =
-                  Http.send(node.httpPort(), asked.method(), asked.path(), asked.body());
-              if (!answer.ok()) refusals.add(answer.text());
-              return new StubNode.Answer(answer.status(), new String(answer.body(), UTF_8));
-            })) {
+        new StubNode(asked -> {
+          synchronized (hasMet) {
+            if (asked.path().contains(text) && !hasMet.getAndSet(true))
+              ground.moot(at(node.httpPort(), "keyspace alter " + keyspace + " --partitions 4"));
+          }
+          HttpAnswer answer =
+              Http.send(node.httpPort(), asked.method(), asked.path(), asked.body());
+          if (!answer.ok()) refusals.add(answer.text());
+          return new StubNode.Answer(answer.status(), new String(answer.body(), UTF_8));
+        })) {
       Said said = moot.apply(at(proxy.port(), line));
       assertThat(hasMet).as("%s", said).isTrue();
       return said;

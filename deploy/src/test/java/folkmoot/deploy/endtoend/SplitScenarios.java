@@ -49,25 +49,23 @@ abstract class SplitScenarios {
       }
       String count = Integer.toString(laps.end() * Runners.COMMANDS_PER_LAP);
       for (String query : List.of("", "?index=count&value=" + count))
-        Poll.untilAsserted(
-            () -> {
-              HttpAnswer found =
-                  Http.get(ground.port(1), "/v1/keyspaces/track/entities/runner" + query);
-              assertThat(found.json().findValuesAsText("state"))
-                  .as(found.text())
-                  .hasSize(RUNNERS)
-                  .containsOnly(count);
-            });
+        Poll.untilAsserted(() -> {
+          HttpAnswer found =
+              Http.get(ground.port(1), "/v1/keyspaces/track/entities/runner" + query);
+          assertThat(found.json().findValuesAsText("state"))
+              .as(found.text())
+              .hasSize(RUNNERS)
+              .containsOnly(count);
+        });
     }
     moot("verify track");
     JsonNode alerts = Http.get(ground.port(1), "/v1/cluster").json().get("alerts");
     assertThat(alerts)
-        .filteredOn(
-            alert ->
-                alert
-                    .get("name")
-                    .asText()
-                    .matches("order_violation|copy_differs|entity_(parked|index_failed)"))
+        .filteredOn(alert ->
+            alert
+                .get("name")
+                .asText()
+                .matches("order_violation|copy_differs|entity_(parked|index_failed)"))
         .hasSize(4)
         .noneMatch(alert -> alert.get("state").asText().equals("firing"));
   }
@@ -85,12 +83,9 @@ abstract class SplitScenarios {
   void aCheckOfSeveralPartitionsPassesThroughASplit() {
     moot("keyspace create orders --partitions 4");
     CompletableFuture<JsonNode> check =
-        CompletableFuture.supplyAsync(
-            () ->
-                CheckRuns.passedWithMoreThan(
-                    100,
-                    3,
-                    seconds -> moot("check --keyspace orders --json --seconds " + seconds)));
+        CompletableFuture.supplyAsync(() ->
+            CheckRuns.passedWithMoreThan(
+                100, 3, seconds -> moot("check --keyspace orders --json --seconds " + seconds)));
     Poll.until(
         "the check has written a key",
         () ->

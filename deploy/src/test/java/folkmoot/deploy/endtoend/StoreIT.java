@@ -201,31 +201,26 @@ class StoreIT {
     changeLastDigit(cluster.cluster().node("n2").data().resolve("state"), "balance");
     moot("restart n2 --timeout 120");
     String local = "/key/balance?consistency=eventual";
-    Poll.untilAsserted(
-        () ->
-            assertThat(Http.get(cluster.port(2), local).json().path("value").asInt())
-                .isEqualTo(109));
+    Poll.untilAsserted(() ->
+        assertThat(Http.get(cluster.port(2), local).json().path("value").asInt()).isEqualTo(109));
 
     assertThat(moot("verify default").out())
         .contains("the copy of node-2 differs, and is being rebuilt");
 
-    Poll.untilAsserted(
-        () ->
-            assertThat(cluster.moot("verify").out())
-                .contains("default: all copies are equal", "ledger: all copies are equal"));
+    Poll.untilAsserted(() ->
+        assertThat(cluster.moot("verify").out())
+            .contains("default: all copies are equal", "ledger: all copies are equal"));
     assertThat(Http.get(cluster.port(2), local).json().path("value").asInt()).isEqualTo(100);
 
     Path replaced = cluster.cluster().node("n2").data().resolve("state.replaced");
     assertThat(replaced).isDirectoryContaining("glob:**.sst");
-    Poll.untilAsserted(
-        () ->
-            assertThat(Http.get(cluster.port(4), "/v1/alerts").text())
-                .containsAnyOf("state.replaced", "node-2 rebuilds its own"));
+    Poll.untilAsserted(() ->
+        assertThat(Http.get(cluster.port(4), "/v1/alerts").text())
+            .containsAnyOf("state.replaced", "node-2 rebuilds its own"));
     Folders.remove(replaced);
-    Poll.untilAsserted(
-        () ->
-            assertThat(Http.get(cluster.port(4), "/v1/alerts").text())
-                .contains("No copy is known to differ"));
+    Poll.untilAsserted(() ->
+        assertThat(Http.get(cluster.port(4), "/v1/alerts").text())
+            .contains("No copy is known to differ"));
   }
 
   private static void changeLastDigit(Path state, String key) throws RocksDBException {

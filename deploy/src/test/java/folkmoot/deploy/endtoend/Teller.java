@@ -20,11 +20,9 @@ public final class Teller implements Runnable, AutoCloseable {
   @Override
   public void run() {
     IntStream.range(0, ACCOUNTS)
-        .mapToObj(
-            number ->
-                Txn.when()
-                    .then(
-                        Txn.increment("payer-" + number, -1), Txn.increment("payee-" + number, 1)))
+        .mapToObj(number ->
+            Txn.when()
+                .then(Txn.increment("payer-" + number, -1), Txn.increment("payee-" + number, 1)))
         .map(client.keyspace("bank")::transact)
         .toList()
         .forEach(CompletableFuture::join);

@@ -123,11 +123,10 @@ abstract class TlsScenarios {
         .containsExactly("1");
     ClusterNode first = ground.cluster().node("n1");
     assertThat(ClusterClient.ask(first, "/status", PATIENCE).text()).contains("tls_and_tokens");
-    Poll.untilAsserted(
-        () ->
-            assertThat(new ClusterClient(List.of(first)).read("/v1/cluster").answer().text())
-                .contains("https://127.0.0.1:" + ground.port(3))
-                .doesNotContain("http://"));
+    Poll.untilAsserted(() ->
+        assertThat(new ClusterClient(List.of(first)).read("/v1/cluster").answer().text())
+            .contains("https://127.0.0.1:" + ground.port(3))
+            .doesNotContain("http://"));
   }
 
   @Test

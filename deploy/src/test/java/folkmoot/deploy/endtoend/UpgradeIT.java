@@ -155,11 +155,10 @@ class UpgradeIT {
     Poll.until("more writes", () -> writeLedger.acknowledgedCount() >= before + WORK);
     for (int port : ports) visit(port);
     for (int port : ports) {
-      Poll.untilAsserted(
-          () -> {
-            HttpAnswer found = Http.get(port, KeyPath.ofKeyspace("stock", "visits"));
-            assertThat(found.json().path("value").asInt()).as(found.text()).isEqualTo(visits);
-          });
+      Poll.untilAsserted(() -> {
+        HttpAnswer found = Http.get(port, KeyPath.ofKeyspace("stock", "visits"));
+        assertThat(found.json().path("value").asInt()).as(found.text()).isEqualTo(visits);
+      });
     }
   }
 

@@ -101,12 +101,11 @@ final class WriteLedger {
 
   /** Everything that cannot be; to be asked when nothing is under way any more. */
   List<String> violations() {
-    byVersion.forEach(
-        (version, attempt) -> {
-          if (fates.get(attempt.value()) == Fate.NOT_APPLIED) {
-            violations.add("%s was said not to be applied, and has %d".formatted(attempt, version));
-          }
-        });
+    byVersion.forEach((version, attempt) -> {
+      if (fates.get(attempt.value()) == Fate.NOT_APPLIED) {
+        violations.add("%s was said not to be applied, and has %d".formatted(attempt, version));
+      }
+    });
     return List.copyOf(violations);
   }
 

@@ -192,15 +192,14 @@ class LoadTest {
     Files.writeString(file, text);
     Map<Integer, Integer> yields = new TreeMap<>();
     for (int i = 0; i < 2000; i++) yields.put(i, random.nextInt(2000));
-    node.play(
-        asked -> {
-          int turn = count.getAndIncrement();
-          for (int i = 0; i < yields.get(turn); i++) Thread.yield();
-          // Every fifth is not applied, every seventh is, and its answer gets lost.
-          if (turn % 5 == 0) return NOT_APPLIED;
-          Answer answer = apply(asked);
-          return turn % 7 == 0 ? UNKNOWN : answer;
-        });
+    node.play(asked -> {
+      int turn = count.getAndIncrement();
+      for (int i = 0; i < yields.get(turn); i++) Thread.yield();
+      // Every fifth is not applied, every seventh is, and its answer gets lost.
+      if (turn % 5 == 0) return NOT_APPLIED;
+      Answer answer = apply(asked);
+      return turn % 7 == 0 ? UNKNOWN : answer;
+    });
     FileLoad.Result result = load();
     assertThat(result.failure()).isEmpty();
     assertThat(result.loaded()).isEqualTo(600);
@@ -316,11 +315,10 @@ class LoadTest {
   @Test
   void ofABatchThatIsRefusedTheCulpritIsFound() throws IOException {
     lines(line("a", 1), line("b", 2), line("c", 3));
-    node.play(
-        asked ->
-            asked.body().contains("2")
-                ? new Answer(413, "{\"error\":\"Value too large\"}")
-                : apply(asked));
+    node.play(asked ->
+        asked.body().contains("2")
+            ? new Answer(413, "{\"error\":\"Value too large\"}")
+            : apply(asked));
     assertThat(load().failure().orElseThrow()).hasMessage("line 2: Value too large");
 
     skipBad = true;

@@ -87,10 +87,9 @@ class ArchiveSecretsTest {
         for (String path : List.of("/v1/cluster/archive", "/v1/cluster"))
           Poll.untilAsserted(() -> assertThat(get(node, path)).contains(CAUSE));
         for (String path : List.of("/status", "/metrics", "/v1/runbooks/archive")) get(node, path);
-        Poll.untilAsserted(
-            () ->
-                assertThat(said.toString())
-                    .contains("path=/v1/runbooks/archive", "cannot use the target"));
+        Poll.untilAsserted(() ->
+            assertThat(said.toString())
+                .contains("path=/v1/runbooks/archive", "cannot use the target"));
       }
     } finally {
       root.detachAppender(appender);

@@ -117,10 +117,9 @@ class S3ConnectionsTest {
   void aStalledUploadIsClosedAndRepeated() throws IOException {
     byte[] content = new byte[32 << 20];
     CompletableFuture<HttpExchange> stalled = new CompletableFuture<>();
-    serveTls(
-        exchange -> {
-          if (!stalled.complete(exchange)) accept(exchange);
-        });
+    serveTls(exchange -> {
+      if (!stalled.complete(exchange)) accept(exchange);
+    });
     try (ArchiveTarget target = open(Map.of(S3Variables.CA_BUNDLE, bundle.toString()))) {
       target.put("a/1", content);
     }

@@ -158,13 +158,12 @@ class S3TargetTest {
 
   @Test
   void aBrokenDownloadIsNoShortFile() throws IOException {
-    answerWith(
-        exchange -> {
-          exchange.sendResponseHeaders(200, 2);
-          exchange.getResponseBody().write(1);
-          exchange.getResponseBody().flush();
-          throw new IOException("this ends the connection");
-        });
+    answerWith(exchange -> {
+      exchange.sendResponseHeaders(200, 2);
+      exchange.getResponseBody().write(1);
+      exchange.getResponseBody().flush();
+      throw new IOException("this ends the connection");
+    });
     try (InputStream in = target.open("a/1")) {
       assertThatThrownBy(in::readAllBytes).hasMessageContaining("the connection has failed");
     }
@@ -173,25 +172,24 @@ class S3TargetTest {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void anUploadThatTheStoreNoLongerKnowsCountsIfItsFileIsThere(boolean isThere) throws IOException {
-    answerWith(
-        exchange -> {
-          exchange.getRequestBody().transferTo(OutputStream.nullOutputStream());
-          String query = String.valueOf(exchange.getRequestURI().getQuery());
-          if (exchange.getRequestMethod().equals("HEAD")) {
-            exchange.getResponseHeaders().set("Content-Length", Long.toString(Files.size(large)));
-            exchange.sendResponseHeaders(isThere ? 200 : 404, -1);
-          } else {
-            boolean completes =
-                exchange.getRequestMethod().equals("POST") && query.contains("uploadId");
-            String body =
-                completes
-                    ? "<Error><Code>NoSuchUpload</Code></Error>"
-                    : "<R><UploadId>1</UploadId></R>";
-            exchange.sendResponseHeaders(completes ? 404 : 200, body.length());
-            exchange.getResponseBody().write(body.getBytes(UTF_8));
-          }
-          exchange.close();
-        });
+    answerWith(exchange -> {
+      exchange.getRequestBody().transferTo(OutputStream.nullOutputStream());
+      String query = String.valueOf(exchange.getRequestURI().getQuery());
+      if (exchange.getRequestMethod().equals("HEAD")) {
+        exchange.getResponseHeaders().set("Content-Length", Long.toString(Files.size(large)));
+        exchange.sendResponseHeaders(isThere ? 200 : 404, -1);
+      } else {
+        boolean completes =
+            exchange.getRequestMethod().equals("POST") && query.contains("uploadId");
+        String body =
+            completes
+                ? "<Error><Code>NoSuchUpload</Code></Error>"
+                : "<R><UploadId>1</UploadId></R>";
+        exchange.sendResponseHeaders(completes ? 404 : 200, body.length());
+        exchange.getResponseBody().write(body.getBytes(UTF_8));
+      }
+      exchange.close();
+    });
     if (isThere) target.put("a/1", large, done -> {});
     else
       assertThatThrownBy(() -> target.put("a/1", large, done -> {}))
@@ -201,19 +199,16 @@ class S3TargetTest {
   @Test
   void aFailedUploadIsAborted() throws IOException {
     List<String> methods = new CopyOnWriteArrayList<>();
-    answerWith(
-        exchange -> {
-          methods.add(exchange.getRequestMethod());
-          exchange.getRequestBody().transferTo(OutputStream.nullOutputStream());
-          boolean isPart = exchange.getRequestMethod().equals("PUT");
-          String body =
-              isPart
-                  ? "<Error><Code>QuotaExceeded</Code></Error>"
-                  : "<R><UploadId>1</UploadId></R>";
-          exchange.sendResponseHeaders(isPart ? 400 : 200, body.length());
-          exchange.getResponseBody().write(body.getBytes(UTF_8));
-          exchange.close();
-        });
+    answerWith(exchange -> {
+      methods.add(exchange.getRequestMethod());
+      exchange.getRequestBody().transferTo(OutputStream.nullOutputStream());
+      boolean isPart = exchange.getRequestMethod().equals("PUT");
+      String body =
+          isPart ? "<Error><Code>QuotaExceeded</Code></Error>" : "<R><UploadId>1</UploadId></R>";
+      exchange.sendResponseHeaders(isPart ? 400 : 200, body.length());
+      exchange.getResponseBody().write(body.getBytes(UTF_8));
+      exchange.close();
+    });
     assertThatThrownBy(() -> target.put("a/1", large, done -> {}))
         .hasMessageEndingWith("400 QuotaExceeded");
     assertThat(methods).containsExactly("POST", "PUT", "DELETE");

@@ -109,18 +109,17 @@ final class Attempts implements Cluster.Open {
     Duration share = Duration.ofNanos(limit.toNanos() / 5 * 2);
     Duration patience = state.repeat() == Repeat.NEVER || left.compareTo(share) < 0 ? left : share;
     send(patience)
-        .whenComplete(
-            (response, failure) -> {
-              try {
-                if (failure == null) onResponse(response);
-                else onFailure(Calls.cause(failure));
-              } catch (RuntimeException broken) {
-                note(AttemptResult.WRONG_ANSWER);
-                fail(
-                    FolkmootException.refused(
-                        "invalid_answer", "The answer is not what a node gives", broken));
-              }
-            });
+        .whenComplete((response, failure) -> {
+          try {
+            if (failure == null) onResponse(response);
+            else onFailure(Calls.cause(failure));
+          } catch (RuntimeException broken) {
+            note(AttemptResult.WRONG_ANSWER);
+            fail(
+                FolkmootException.refused(
+                    "invalid_answer", "The answer is not what a node gives", broken));
+          }
+        });
   }
 
   /** An agent that traces the HTTP client of the JDK replaces the traceparent by the thread's. */

@@ -115,17 +115,15 @@ final class Batcher {
 
   private void sendAlone(MultiRequest.Line line) {
     CompletableFuture<Response> sent = plain.send(node, line.requestNow().withoutEcho());
-    sent.whenComplete(
-        (response, failure) -> {
-          if (failure == null) line.answer().complete(response);
-          else line.answer().completeExceptionally(failure);
-          onEnd();
-        });
+    sent.whenComplete((response, failure) -> {
+      if (failure == null) line.answer().complete(response);
+      else line.answer().completeExceptionally(failure);
+      onEnd();
+    });
     line.answer()
-        .whenComplete(
-            (response, failure) -> {
-              if (failure != null) sent.completeExceptionally(failure);
-            });
+        .whenComplete((response, failure) -> {
+          if (failure != null) sent.completeExceptionally(failure);
+        });
   }
 
   private void onEnd() {

@@ -306,11 +306,10 @@ final class BundleAttempts implements Cluster.Open {
     boolean isBusy = refusal.response().status() == 429;
     if (!isBusy) keyspace.bundles(bundle.kind()).onRefusal(refusal.response().status());
     lastRefusal = Optional.of(refusal.response());
-    forEachOpen(
-        at -> {
-          lastFailures[at] = refusal.error();
-          decide(at, refusal.result().ofBundle());
-        });
+    forEachOpen(at -> {
+      lastFailures[at] = refusal.error();
+      decide(at, refusal.result().ofBundle());
+    });
   }
 
   private void fail(int at) {
@@ -334,13 +333,12 @@ final class BundleAttempts implements Cluster.Open {
 
   @Override
   public void onClose() {
-    locked(
-        () -> {
-          unanswered.stream().forEach(at -> note(at, AttemptResult.NO_ANSWER));
-          unanswered.clear();
-          Arrays.fill(lastFailures, FolkmootException.closed());
-          forEachOpen(this::fail);
-          end();
-        });
+    locked(() -> {
+      unanswered.stream().forEach(at -> note(at, AttemptResult.NO_ANSWER));
+      unanswered.clear();
+      Arrays.fill(lastFailures, FolkmootException.closed());
+      forEachOpen(this::fail);
+      end();
+    });
   }
 }

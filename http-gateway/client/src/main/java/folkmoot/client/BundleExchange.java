@@ -31,16 +31,14 @@ final class BundleExchange {
 
   CompletableFuture<Response> send(Transport transport, int node, Bundle.Attempt attempt) {
     CompletableFuture<Transport.Feed> opened = transport.open(node, request(attempt));
-    result.whenComplete(
-        (response, failure) -> {
-          if (failure != null && !opened.cancel(false)) opened.thenAccept(Transport.Feed::close);
-        });
-    opened.whenComplete(
-        (feed, failure) -> {
-          if (failure != null) result.completeExceptionally(failure);
-          else if (feed.status() == 200 && AnswerCheck.isOfNode(feed.headers())) read(feed);
-          else LineBuffer.whole(feed).whenComplete(this::end);
-        });
+    result.whenComplete((response, failure) -> {
+      if (failure != null && !opened.cancel(false)) opened.thenAccept(Transport.Feed::close);
+    });
+    opened.whenComplete((feed, failure) -> {
+      if (failure != null) result.completeExceptionally(failure);
+      else if (feed.status() == 200 && AnswerCheck.isOfNode(feed.headers())) read(feed);
+      else LineBuffer.whole(feed).whenComplete(this::end);
+    });
     return result;
   }
 
@@ -74,11 +72,10 @@ final class BundleExchange {
       CompletableFuture<?> taken =
           feed.next()
               .thenAccept(part -> take(feed, part))
-              .exceptionally(
-                  failure -> {
-                    result.completeExceptionally(failure);
-                    return null;
-                  });
+              .exceptionally(failure -> {
+                result.completeExceptionally(failure);
+                return null;
+              });
       if (!taken.isDone()) {
         taken.thenRun(() -> read(feed));
         return;

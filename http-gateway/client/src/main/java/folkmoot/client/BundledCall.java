@@ -118,13 +118,12 @@ record BundledCall<T>(
     CompletableFuture<T> sent = result.madeIn().make(() -> form.alone().apply(plain, item));
     Calls.cancelling(sent, result);
     if (sent instanceof UserFuture<T> inner) inner.standFor(result);
-    sent.whenComplete(
-        (value, failure) -> {
-          cluster.room().release(bytes(item));
-          // The user may block in a callback of the result.
-          onEnd.run();
-          if (failure == null) result.complete(value);
-          else result.completeExceptionally(Calls.cause(failure));
-        });
+    sent.whenComplete((value, failure) -> {
+      cluster.room().release(bytes(item));
+      // The user may block in a callback of the result.
+      onEnd.run();
+      if (failure == null) result.complete(value);
+      else result.completeExceptionally(Calls.cause(failure));
+    });
   }
 }

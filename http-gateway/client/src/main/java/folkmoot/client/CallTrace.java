@@ -73,15 +73,13 @@ record CallTrace(Executor caller, Tracing.Span span) {
     boolean needsAll = span.isSampled() || CONTINUED.contains(operation(call));
     CompletableFuture<Response> running = runner.apply(call.in(span, needsAll));
     CompletableFuture<Response> result = new CompletableFuture<>();
-    running.whenComplete(
-        (response, failure) -> {
-          end(failure);
-          caller.execute(
-              () -> {
-                if (failure == null) result.complete(response);
-                else result.completeExceptionally(failure);
-              });
-        });
+    running.whenComplete((response, failure) -> {
+      end(failure);
+      caller.execute(() -> {
+        if (failure == null) result.complete(response);
+        else result.completeExceptionally(failure);
+      });
+    });
     return Calls.cancelling(running, result);
   }
 

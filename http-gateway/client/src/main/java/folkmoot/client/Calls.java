@@ -130,30 +130,27 @@ record Calls(
           }
         };
     Executor caller = begun.map(CallTrace::caller).orElseGet(cluster.tracing()::presentContext);
-    inner.whenComplete(
-        (value, failure) ->
-            cluster.callBack(
-                result,
-                value instanceof Response answer ? answer.body().length() : 0,
-                () ->
-                    caller.execute(
-                        () -> {
-                          try {
-                            if (failure == null) result.complete(parse.apply(value));
-                            else result.completeExceptionally(cause(failure));
-                          } catch (RuntimeException | Error failed) {
-                            result.completeExceptionally(failed);
-                          }
-                        })));
+    inner.whenComplete((value, failure) ->
+        cluster.callBack(
+            result,
+            value instanceof Response answer ? answer.body().length() : 0,
+            () ->
+                caller.execute(() -> {
+                  try {
+                    if (failure == null) result.complete(parse.apply(value));
+                    else result.completeExceptionally(cause(failure));
+                  } catch (RuntimeException | Error failed) {
+                    result.completeExceptionally(failed);
+                  }
+                })));
     return result;
   }
 
   /** Returns a future that depends on another one, and makes its cancellation reach that one. */
   static <T> CompletableFuture<T> cancelling(Future<?> source, CompletableFuture<T> dependent) {
-    dependent.whenComplete(
-        (value, failure) -> {
-          if (dependent.isCancelled()) source.cancel(false);
-        });
+    dependent.whenComplete((value, failure) -> {
+      if (dependent.isCancelled()) source.cancel(false);
+    });
     return dependent;
   }
 
@@ -201,13 +198,12 @@ record Calls(
       public CompletableFuture<Optional<List<Fields>>> next() {
         if (call.isEmpty()) return CompletableFuture.completedFuture(Optional.empty());
         running = run(call.get());
-        return running.thenApply(
-            response -> {
-              bytes = response.body().length();
-              Fields page = Fields.of(response.body());
-              call = next.apply(page).map(following -> () -> following);
-              return Optional.of(page.objects(field));
-            });
+        return running.thenApply(response -> {
+          bytes = response.body().length();
+          Fields page = Fields.of(response.body());
+          call = next.apply(page).map(following -> () -> following);
+          return Optional.of(page.objects(field));
+        });
       }
     };
   }
@@ -227,20 +223,17 @@ record Calls(
     cancelling(running, total);
     running
         .thenApply(response -> Fields.of(response.body()))
-        .whenComplete(
-            (answer, failure) -> {
-              if (failure != null) {
-                boolean isPartial = before > 0 && cause(failure) instanceof FolkmootException;
-                total.completeExceptionally(
-                    isPartial
-                        ? ((FolkmootException) cause(failure)).withUnknownOutcome()
-                        : failure);
-              } else if (answer.flag("more")) {
-                deleteMore(call, before + answer.number("deleted"), total);
-              } else {
-                total.complete(before + answer.number("deleted"));
-              }
-            });
+        .whenComplete((answer, failure) -> {
+          if (failure != null) {
+            boolean isPartial = before > 0 && cause(failure) instanceof FolkmootException;
+            total.completeExceptionally(
+                isPartial ? ((FolkmootException) cause(failure)).withUnknownOutcome() : failure);
+          } else if (answer.flag("more")) {
+            deleteMore(call, before + answer.number("deleted"), total);
+          } else {
+            total.complete(before + answer.number("deleted"));
+          }
+        });
   }
 
   static Throwable cause(Throwable failure) {

@@ -41,9 +41,8 @@ final class ConsumerVersions {
     attempt
         .thenCompose(
             held -> held.map(HeldLock::lost).orElse(CompletableFuture.completedFuture(null)))
-        .whenComplete(
-            (lost, failure) ->
-                calls.cluster().threads().after(Duration.ofSeconds(1), this::announce));
+        .whenComplete((lost, failure) ->
+            calls.cluster().threads().after(Duration.ofSeconds(1), this::announce));
   }
 
   /** Frees that lock. The future completes when the nodes know it. */
@@ -58,12 +57,10 @@ final class ConsumerVersions {
   CompletableFuture<Boolean> isNewerRunning() {
     return calls
         .run(() -> Call.of("GET", "/v1/locks?prefix=" + Text.escaped(prefix), "", Call.SERVICES))
-        .thenApply(
-            list ->
-                Fields.of(list.body()).objects("locks").stream()
-                    .map(lock -> lock.text("name").substring(prefix.length()))
-                    .anyMatch(
-                        version ->
-                            version.matches("[0-9]{1,10}") && Long.parseLong(version) > own));
+        .thenApply(list ->
+            Fields.of(list.body()).objects("locks").stream()
+                .map(lock -> lock.text("name").substring(prefix.length()))
+                .anyMatch(
+                    version -> version.matches("[0-9]{1,10}") && Long.parseLong(version) > own));
   }
 }

@@ -89,12 +89,11 @@ final class DefaultClient implements FolkmootClient {
     Cluster cluster = calls.cluster();
     cluster
         .send(0, new Request("GET", "/health/ready", Map.of(), "", false), cluster.timeout())
-        .whenComplete(
-            (response, failure) -> {
-              if (failure == null && response.isOk())
-                cluster.threads().callBack(() -> ready.complete(null));
-              else cluster.threads().after(READY_POLL, () -> awaitReady(ready));
-            });
+        .whenComplete((response, failure) -> {
+          if (failure == null && response.isOk())
+            cluster.threads().callBack(() -> ready.complete(null));
+          else cluster.threads().after(READY_POLL, () -> awaitReady(ready));
+        });
   }
 
   @Override

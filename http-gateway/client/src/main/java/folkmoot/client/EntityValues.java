@@ -39,10 +39,8 @@ final class EntityValues {
     String name = answer.text("replyType");
     Class<? extends R> as =
         SealedTypes.named(type.replyClass(), name, type.aliases())
-            .orElseThrow(
-                () ->
-                    invalid(
-                        "The reply is a " + name + ", and " + type + " has no such class, or two"));
+            .orElseThrow(() ->
+                invalid("The reply is a " + name + ", and " + type + " has no such class, or two"));
     long version = answer.number("typeVersion");
     TypeJson mappers = TypeJson.of(type);
     String json = answer.json("reply");

@@ -125,32 +125,29 @@ final class EventFeed implements Pages<EventFeed.Event>, Cluster.Open {
 
   CompletableFuture<Event> first() {
     return next()
-        .thenCompose(
-            events ->
-                events.orElseThrow().isEmpty()
-                    ? first()
-                    : CompletableFuture.completedFuture(events.get().get(0)));
+        .thenCompose(events ->
+            events.orElseThrow().isEmpty()
+                ? first()
+                : CompletableFuture.completedFuture(events.get().get(0)));
   }
 
   private void connect() {
     if (failure != null) return;
     open()
-        .whenComplete(
-            (opened, failed) -> {
-              if (failed != null) {
-                onSilence(failed);
-                return;
-              }
-              feed = opened;
-              lines = new LineBuffer();
-              id = lastId;
-              type = "";
-              data = "";
-              if (failure != null) opened.close();
-              else if (opened.status() == 200 && AnswerCheck.isOfNode(opened.headers()))
-                onAccepted();
-              else readRefusal(opened);
-            });
+        .whenComplete((opened, failed) -> {
+          if (failed != null) {
+            onSilence(failed);
+            return;
+          }
+          feed = opened;
+          lines = new LineBuffer();
+          id = lastId;
+          type = "";
+          data = "";
+          if (failure != null) opened.close();
+          else if (opened.status() == 200 && AnswerCheck.isOfNode(opened.headers())) onAccepted();
+          else readRefusal(opened);
+        });
   }
 
   private CompletableFuture<Transport.Feed> open() {
@@ -177,11 +174,10 @@ final class EventFeed implements Pages<EventFeed.Event>, Cluster.Open {
   private void readRefusal(Transport.Feed refused) {
     cluster
         .within(cluster.attemptTimeout(), LineBuffer.whole(refused))
-        .whenComplete(
-            (response, failed) -> {
-              if (failed != null) onSilence(failed);
-              else onRefusal(response);
-            });
+        .whenComplete((response, failed) -> {
+          if (failed != null) onSilence(failed);
+          else onRefusal(response);
+        });
   }
 
   private void onRefusal(Response response) {
@@ -200,13 +196,12 @@ final class EventFeed implements Pages<EventFeed.Event>, Cluster.Open {
   private void read() {
     cluster
         .within(hasBegun ? SILENCE : cluster.attemptTimeout(), lines.next(feed))
-        .whenComplete(
-            (arrived, failed) -> {
-              if (failed != null) onSilence(failed);
-              else if (arrived.isEmpty())
-                resume(FolkmootException.noAnswer(new IOException("the stream has ended")));
-              else onLines(arrived);
-            });
+        .whenComplete((arrived, failed) -> {
+          if (failed != null) onSilence(failed);
+          else if (arrived.isEmpty())
+            resume(FolkmootException.noAnswer(new IOException("the stream has ended")));
+          else onLines(arrived);
+        });
   }
 
   private void onLines(List<String> arrived) {

@@ -153,13 +153,12 @@ public final class EventStream {
                 alone.ask(() -> call.get().repeated(Repeat.FREELY), EventStream::versionIn));
     return Calls.cancelling(
         appended,
-        appended.exceptionallyCompose(
-            failure ->
-                Calls.cause(failure) instanceof FolkmootException refusal
-                        && MAY_BE_STORED.contains(refusal.code())
-                        && refusal.outcome() == FolkmootException.Outcome.UNKNOWN
-                    ? find(after, events, refusal)
-                    : CompletableFuture.failedFuture(failure)));
+        appended.exceptionallyCompose(failure ->
+            Calls.cause(failure) instanceof FolkmootException refusal
+                    && MAY_BE_STORED.contains(refusal.code())
+                    && refusal.outcome() == FolkmootException.Outcome.UNKNOWN
+                ? find(after, events, refusal)
+                : CompletableFuture.failedFuture(failure)));
   }
 
   /** Returns the version of the last event, if the stream has these events after a version. */
@@ -173,15 +172,13 @@ public final class EventStream {
                     .withParameter("from", after + 1)
                     .withParameter("limit", Math.min(events.size(), PAGE_EVENTS)),
             response -> Fields.of(response.body()).objects("events"))
-        .handle(
-            (stored, failure) -> {
-              if (failure != null
-                  || stored.isEmpty()
-                  || stored.get(0).number("version") != after + 1) throw unknown;
-              for (int at = 0; at < stored.size(); at++)
-                if (!isSame(stored.get(at), events.get(at))) throw unknown;
-              return stored.size();
-            })
+        .handle((stored, failure) -> {
+          if (failure != null || stored.isEmpty() || stored.get(0).number("version") != after + 1)
+            throw unknown;
+          for (int at = 0; at < stored.size(); at++)
+            if (!isSame(stored.get(at), events.get(at))) throw unknown;
+          return stored.size();
+        })
         .thenCompose(found -> find(after + found, events.subList(found, events.size()), unknown));
   }
 
@@ -274,9 +271,8 @@ public final class EventStream {
    */
   public CompletableFuture<Void> erase() {
     CompletableFuture<Long> deletion =
-        calls.deleteAll(
-            () ->
-                Call.of("DELETE", pathInKeyspace("An erasure"), "", place).repeated(Repeat.FREELY));
+        calls.deleteAll(() ->
+            Call.of("DELETE", pathInKeyspace("An erasure"), "", place).repeated(Repeat.FREELY));
     return Calls.cancelling(deletion, deletion.thenApply(deleted -> null));
   }
 

@@ -105,10 +105,9 @@ final class HandshakeFirst implements Transport {
     <T> CompletableFuture<T> send(Supplier<CompletableFuture<T>> request) {
       if (works) {
         CompletableFuture<T> sent = request.get();
-        sent.whenComplete(
-            (answer, failure) -> {
-              if (failure != null && ofTls(failure).isPresent()) works = false;
-            });
+        sent.whenComplete((answer, failure) -> {
+          if (failure != null && ofTls(failure).isPresent()) works = false;
+        });
         return sent;
       }
       Held<T> waiting = new Held<>(request);
@@ -165,15 +164,13 @@ final class HandshakeFirst implements Transport {
       void release() {
         if (isDone() || !leave()) return;
         CompletableFuture<T> sent = request.get();
-        sent.whenComplete(
-            (answer, failure) -> {
-              if (failure != null) completeExceptionally(failure);
-              else if (!complete(answer) && answer instanceof Feed unread) unread.close();
-            });
-        whenComplete(
-            (answer, failure) -> {
-              if (failure != null) sent.completeExceptionally(failure);
-            });
+        sent.whenComplete((answer, failure) -> {
+          if (failure != null) completeExceptionally(failure);
+          else if (!complete(answer) && answer instanceof Feed unread) unread.close();
+        });
+        whenComplete((answer, failure) -> {
+          if (failure != null) sent.completeExceptionally(failure);
+        });
       }
 
       @Override

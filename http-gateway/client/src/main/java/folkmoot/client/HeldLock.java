@@ -75,10 +75,9 @@ public final class HeldLock {
     Cluster cluster = calls.cluster();
     return new Calls(
             cluster, call -> cluster.run(call, cluster.timeout(), response -> {}), calls.values())
-        .run(
-            () ->
-                Call.of("DELETE", path + "?fencingToken=" + token, "", Call.SERVICES)
-                    .repeated(Repeat.FREELY));
+        .run(() ->
+            Call.of("DELETE", path + "?fencingToken=" + token, "", Call.SERVICES)
+                .repeated(Repeat.FREELY));
   }
 
   /** Begins to renew. A grant that has taken long is renewed first. */
@@ -87,11 +86,10 @@ public final class HeldLock {
         untilRenewal().isNegative()
             ? renew(calls.cluster().timeout())
             : CompletableFuture.completedFuture(null);
-    return fresh.thenApply(
-        renewed -> {
-          if (calls.cluster().begin(open)) renewLater();
-          return this;
-        });
+    return fresh.thenApply(renewed -> {
+      if (calls.cluster().begin(open)) renewLater();
+      return this;
+    });
   }
 
   private long nanoTime() {
@@ -115,17 +113,16 @@ public final class HeldLock {
     if (!isHeld()) return;
     Duration left = left();
     renew(left.compareTo(calls.cluster().timeout()) < 0 ? left : calls.cluster().timeout())
-        .whenComplete(
-            (renewed, failure) -> {
-              if (failure == null) renewLater();
-              else if (Calls.cause(failure) instanceof FolkmootException refusal
-                  && refusal.code().equals("lock_lost")) lose();
-              else
-                calls
-                    .cluster()
-                    .threads()
-                    .after(Duration.ofMillis(Math.min(100, left().toMillis() + 1)), this::keep);
-            });
+        .whenComplete((renewed, failure) -> {
+          if (failure == null) renewLater();
+          else if (Calls.cause(failure) instanceof FolkmootException refusal
+              && refusal.code().equals("lock_lost")) lose();
+          else
+            calls
+                .cluster()
+                .threads()
+                .after(Duration.ofMillis(Math.min(100, left().toMillis() + 1)), this::keep);
+        });
   }
 
   private CompletableFuture<Void> renew(Duration limit) {
@@ -137,13 +134,12 @@ public final class HeldLock {
             Call.of("POST", path + "/renew", body, Call.SERVICES).repeated(Repeat.FREELY),
             limit,
             response -> {})
-        .thenAccept(
-            response -> {
-              if (Fields.of(response.body()).requiredNumber("fencingToken") != token)
-                throw FolkmootException.invalidAnswer(
-                    response.status(), "The answer renews another grant");
-              sentNanos = now;
-            });
+        .thenAccept(response -> {
+          if (Fields.of(response.body()).requiredNumber("fencingToken") != token)
+            throw FolkmootException.invalidAnswer(
+                response.status(), "The answer renews another grant");
+          sentNanos = now;
+        });
   }
 
   private synchronized boolean end() {

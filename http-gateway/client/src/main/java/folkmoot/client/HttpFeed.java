@@ -80,11 +80,10 @@ final class HttpFeed implements Transport.Feed, HttpResponse.BodySubscriber<Void
   @SuppressWarnings("FutureReturnValueIgnored")
   private void tellEnd() {
     CompletableFuture<Optional<byte[]>> last = part;
-    ended.whenComplete(
-        (done, failure) -> {
-          if (failure == null) last.complete(Optional.empty());
-          else last.completeExceptionally(failure);
-        });
+    ended.whenComplete((done, failure) -> {
+      if (failure == null) last.complete(Optional.empty());
+      else last.completeExceptionally(failure);
+    });
   }
 
   @Override

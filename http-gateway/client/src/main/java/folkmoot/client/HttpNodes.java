@@ -121,15 +121,13 @@ final class HttpNodes implements Transport {
       int node, Request request, HttpResponse.BodyHandler<T> body, CompletableFuture<?> result) {
     CompletableFuture<HttpResponse<T>> exchange = start(node, request, body);
     open.add(exchange);
-    exchange.whenComplete(
-        (response, failure) -> {
-          open.remove(exchange);
-          if (failure != null) result.completeExceptionally(classified(node, Calls.cause(failure)));
-        });
-    result.whenComplete(
-        (value, failure) -> {
-          if (failure != null) exchange.cancel(true);
-        });
+    exchange.whenComplete((response, failure) -> {
+      open.remove(exchange);
+      if (failure != null) result.completeExceptionally(classified(node, Calls.cause(failure)));
+    });
+    result.whenComplete((value, failure) -> {
+      if (failure != null) exchange.cancel(true);
+    });
   }
 
   private <T> CompletableFuture<HttpResponse<T>> start(

@@ -26,15 +26,13 @@ final class LineBuffer {
   private static CompletableFuture<Response> whole(
       Transport.Feed feed, ByteArrayOutputStream body) {
     return feed.next()
-        .thenCompose(
-            part -> {
-              part.ifPresent(body::writeBytes);
-              if (part.isPresent() && body.size() < 1 << 16) return whole(feed, body);
-              feed.close();
-              return CompletableFuture.completedFuture(
-                  new Response(
-                      feed.status(), feed.headers(), body.toString(StandardCharsets.UTF_8)));
-            });
+        .thenCompose(part -> {
+          part.ifPresent(body::writeBytes);
+          if (part.isPresent() && body.size() < 1 << 16) return whole(feed, body);
+          feed.close();
+          return CompletableFuture.completedFuture(
+              new Response(feed.status(), feed.headers(), body.toString(StandardCharsets.UTF_8)));
+        });
   }
 
   /** Returns at least one line, or none at the end of the body. */
@@ -49,9 +47,8 @@ final class LineBuffer {
     while (!lines.isDone()) {
       CompletableFuture<?> taken =
           feed.next()
-              .handle(
-                  (part, failure) ->
-                      failure == null ? take(part, lines) : lines.completeExceptionally(failure));
+              .handle((part, failure) ->
+                  failure == null ? take(part, lines) : lines.completeExceptionally(failure));
       if (!taken.isDone()) {
         taken.thenRun(() -> read(feed, lines));
         return;

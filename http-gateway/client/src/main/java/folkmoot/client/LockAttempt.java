@@ -48,12 +48,11 @@ final class LockAttempt {
     attempt.round();
     CompletableFuture<Optional<HeldLock>> told = calls.toUser(attempt.result, lock -> lock);
     // A caller that has cancelled its future, or let it time out, would never release the lock.
-    told.whenComplete(
-        (lock, failure) -> {
-          if (failure == null) return;
-          attempt.result.cancel(false);
-          attempt.result.thenAccept(late -> late.ifPresent(HeldLock::release));
-        });
+    told.whenComplete((lock, failure) -> {
+      if (failure == null) return;
+      attempt.result.cancel(false);
+      attempt.result.thenAccept(late -> late.ifPresent(HeldLock::release));
+    });
     return told;
   }
 
@@ -79,25 +78,21 @@ final class LockAttempt {
             calls.begun());
     // The lock remembers the key while it is held. Afterwards the stamp keeps attempts out.
     return untilCancelled
-        .run(
-            () ->
-                Call.of("PUT", path(), body, Call.SERVICES)
-                    .withHeader(RetryRule.KEY_HEADER, key)
-                    .repeated(Repeat.FREELY))
-        .thenApply(
-            grant -> {
-              // An earlier attempt has got the lock, and its time has run since.
-              long sinceNanos =
-                  grant.header("Idempotent-Replay").isEmpty()
-                      ? sentNanos
-                      : sentNanos - ttl.toNanos();
-              return new HeldLock(
-                  calls,
-                  path(),
-                  Fields.of(grant.body()).requiredNumber("fencingToken"),
-                  ttl,
-                  sinceNanos);
-            });
+        .run(() ->
+            Call.of("PUT", path(), body, Call.SERVICES)
+                .withHeader(RetryRule.KEY_HEADER, key)
+                .repeated(Repeat.FREELY))
+        .thenApply(grant -> {
+          // An earlier attempt has got the lock, and its time has run since.
+          long sinceNanos =
+              grant.header("Idempotent-Replay").isEmpty() ? sentNanos : sentNanos - ttl.toNanos();
+          return new HeldLock(
+              calls,
+              path(),
+              Fields.of(grant.body()).requiredNumber("fencingToken"),
+              ttl,
+              sinceNanos);
+        });
   }
 
   private void round() {
@@ -108,14 +103,12 @@ final class LockAttempt {
             : Math.min(
                 MAX_ROUND_MILLIS, (left().compareTo(longest) < 0 ? left() : longest).toMillis());
     acquire(waitMillis, result::isCancelled)
-        .thenCompose(
-            lock ->
-                lock.begin().whenComplete((renewed, failure) -> mayBeGranted |= failure != null))
-        .whenComplete(
-            (lock, failure) -> {
-              if (failure != null) onFailure(Calls.cause(failure));
-              else if (!result.complete(Optional.of(lock))) lock.release();
-            });
+        .thenCompose(lock ->
+            lock.begin().whenComplete((renewed, failure) -> mayBeGranted |= failure != null))
+        .whenComplete((lock, failure) -> {
+          if (failure != null) onFailure(Calls.cause(failure));
+          else if (!result.complete(Optional.of(lock))) lock.release();
+        });
   }
 
   private void onFailure(Throwable failure) {

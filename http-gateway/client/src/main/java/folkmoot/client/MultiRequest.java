@@ -105,12 +105,11 @@ final class MultiRequest {
   void send(Transport transport, int node, Threads threads) {
     CompletableFuture<Transport.Feed> opened =
         transport.open(node, new Request("POST", "/v1/multi", outerHeaders(), body(), false));
-    opened.whenComplete(
-        (feed, failure) -> {
-          if (failure != null) end(failure);
-          else if (feed.status() == 200) read(feed, new LineBuffer());
-          else LineBuffer.whole(feed).whenComplete(this::onRefusal);
-        });
+    opened.whenComplete((feed, failure) -> {
+      if (failure != null) end(failure);
+      else if (feed.status() == 200) read(feed, new LineBuffer());
+      else LineBuffer.whole(feed).whenComplete(this::onRefusal);
+    });
     for (int id = 0; id < lines.length(); id++) watch(id, opened, threads);
   }
 
@@ -118,23 +117,22 @@ final class MultiRequest {
     lines
         .get(id)
         .answer()
-        .whenComplete(
-            (response, failure) -> {
-              lines.set(id, null);
-              if (failure != null) isGivenUp = true;
-              if (unanswered.decrementAndGet() > 0) return;
-              end();
-              Runnable close =
-                  () -> {
-                    if (!opened.cancel(false)) opened.thenAccept(Transport.Feed::close);
-                  };
-              // The connection can serve again when the end of the answer has come.
-              if (isGivenUp) close.run();
-              else if (!isRead.isDone()) {
-                Future<?> timer = threads.timer(LAST_BYTES, close);
-                isRead.thenRun(() -> timer.cancel(false));
-              }
-            });
+        .whenComplete((response, failure) -> {
+          lines.set(id, null);
+          if (failure != null) isGivenUp = true;
+          if (unanswered.decrementAndGet() > 0) return;
+          end();
+          Runnable close =
+              () -> {
+                if (!opened.cancel(false)) opened.thenAccept(Transport.Feed::close);
+              };
+          // The connection can serve again when the end of the answer has come.
+          if (isGivenUp) close.run();
+          else if (!isRead.isDone()) {
+            Future<?> timer = threads.timer(LAST_BYTES, close);
+            isRead.thenRun(() -> timer.cancel(false));
+          }
+        });
   }
 
   private List<Line> openLines() {
@@ -158,23 +156,22 @@ final class MultiRequest {
   private void read(Transport.Feed feed, LineBuffer buffer) {
     buffer
         .next(feed)
-        .whenComplete(
-            (answers, failure) -> {
-              try {
-                if (failure != null || answers.isEmpty()) {
-                  if (failure == null && unanswered.get() == lines.length())
-                    openLines().forEach(line -> line.answer().complete(NO_LINE));
-                  end(failure);
-                  return;
-                }
-                for (String answer : answers) onAnswer(answer);
-                read(feed, buffer);
-              } catch (IOException | RuntimeException malformed) {
+        .whenComplete((answers, failure) -> {
+          try {
+            if (failure != null || answers.isEmpty()) {
+              if (failure == null && unanswered.get() == lines.length())
                 openLines().forEach(line -> line.answer().complete(NO_LINE));
-                feed.close();
-                end(malformed);
-              }
-            });
+              end(failure);
+              return;
+            }
+            for (String answer : answers) onAnswer(answer);
+            read(feed, buffer);
+          } catch (IOException | RuntimeException malformed) {
+            openLines().forEach(line -> line.answer().complete(NO_LINE));
+            feed.close();
+            end(malformed);
+          }
+        });
   }
 
   private void end(Throwable failure) {

@@ -156,16 +156,13 @@ final class NodeChoice {
     long began = nanoClock.getAsLong();
     if (!nodes.get(node).beginProbe(began, pauseNanos)) return;
     send.apply(node, PROBE)
-        .thenAccept(
-            live -> {
-              if (!live.isOk() || AnswerCheck.problem("GET", PROBE.path(), live).isPresent())
-                return;
-              learnId(node, live.header("X-Served-By"));
-              send.apply(node, READINESS)
-                  .thenAccept(
-                      ready ->
-                          nodes.get(node).onProbed(stateIn(ready), began, nanoClock.getAsLong()));
-            });
+        .thenAccept(live -> {
+          if (!live.isOk() || AnswerCheck.problem("GET", PROBE.path(), live).isPresent()) return;
+          learnId(node, live.header("X-Served-By"));
+          send.apply(node, READINESS)
+              .thenAccept(
+                  ready -> nodes.get(node).onProbed(stateIn(ready), began, nanoClock.getAsLong()));
+        });
   }
 
   private void learnId(int node, String id) {

@@ -36,25 +36,22 @@ record PageRead(
 
   private void goOn(List<Fields> found, String cursor, CompletableFuture<Found> result) {
     CompletableFuture<Response> running =
-        calls.run(
-            () -> {
-              Call call = first.get().withParameter("limit", limit - found.size());
-              return cursor.isEmpty() ? call : call.withParameter("cursor", Text.escaped(cursor));
-            });
+        calls.run(() -> {
+          Call call = first.get().withParameter("limit", limit - found.size());
+          return cursor.isEmpty() ? call : call.withParameter("cursor", Text.escaped(cursor));
+        });
     Calls.cancelling(running, result);
     running
-        .thenAccept(
-            response -> {
-              if (!response.isOk()) throw FolkmootException.of(response);
-              Fields page = Fields.of(response.body());
-              found.addAll(items.apply(page));
-              String next = page.text("cursor");
-              if (next.isEmpty() || found.size() >= limit) result.complete(new Found(found, next));
-              else if (!result.isDone()) goOn(found, next, result);
-            })
-        .whenComplete(
-            (done, failure) -> {
-              if (failure != null) result.completeExceptionally(failure);
-            });
+        .thenAccept(response -> {
+          if (!response.isOk()) throw FolkmootException.of(response);
+          Fields page = Fields.of(response.body());
+          found.addAll(items.apply(page));
+          String next = page.text("cursor");
+          if (next.isEmpty() || found.size() >= limit) result.complete(new Found(found, next));
+          else if (!result.isDone()) goOn(found, next, result);
+        })
+        .whenComplete((done, failure) -> {
+          if (failure != null) result.completeExceptionally(failure);
+        });
   }
 }

@@ -119,14 +119,13 @@ final class PageSubscription<R, T> implements Flow.Subscription {
     if (pages == null) pages = source.get();
     pages
         .next()
-        .whenComplete(
-            (page, failed) -> {
-              arrived = page;
-              if (failed == null) hasArrived = true;
-              else failure = Calls.cause(failed);
-              if (wakeUps.getAndIncrement() == 0)
-                cluster.callBack(madeIn, pages.pageBytes(), this::run);
-            });
+        .whenComplete((page, failed) -> {
+          arrived = page;
+          if (failed == null) hasArrived = true;
+          else failure = Calls.cause(failed);
+          if (wakeUps.getAndIncrement() == 0)
+            cluster.callBack(madeIn, pages.pageBytes(), this::run);
+        });
   }
 
   private Flow.Subscriber<? super T> end() {

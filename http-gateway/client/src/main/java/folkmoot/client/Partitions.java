@@ -109,11 +109,10 @@ final class Partitions {
       if (count == 1) return 0;
       return place
           .flatMap(Call.Place::key)
-          .map(
-              key ->
-                  layout.hasStreams()
-                      ? Math.abs(key.hashCode() % SLICES) * count / SLICES
-                      : partitionOf(key, layout.isByTag(), count))
+          .map(key ->
+              layout.hasStreams()
+                  ? Math.abs(key.hashCode() % SLICES) * count / SLICES
+                  : partitionOf(key, layout.isByTag(), count))
           .orElse(-1);
     }
   }
@@ -152,19 +151,18 @@ final class Partitions {
   private void describe(String name, Keyspace keyspace) {
     cluster
         .run(Call.any("GET", "/v1/keyspaces/" + Text.escaped(name), ""))
-        .thenAccept(
-            response -> {
-              Fields found = Fields.of(response.body());
-              String[] leaders =
-                  found.objects("groups").stream()
-                      .map(group -> group.text("leader"))
-                      .toArray(String[]::new);
-              keyspace.layout =
-                  new Layout(
-                      found.text("partitionBy").equals("tag"),
-                      found.text("content").equals("streams"),
-                      new AtomicReferenceArray<>(leaders));
-            });
+        .thenAccept(response -> {
+          Fields found = Fields.of(response.body());
+          String[] leaders =
+              found.objects("groups").stream()
+                  .map(group -> group.text("leader"))
+                  .toArray(String[]::new);
+          keyspace.layout =
+              new Layout(
+                  found.text("partitionBy").equals("tag"),
+                  found.text("content").equals("streams"),
+                  new AtomicReferenceArray<>(leaders));
+        });
   }
 
   /** Does what nodes do: FNV-1a of the key or its tag, and the finalizer of SplitMix64. */

@@ -113,9 +113,8 @@ record ReceivedEvent(
     for (int index = 0; other.isArray() && index < other.size(); index++)
       if (!hasFieldsOf(one.path(index), other.get(index))) return false;
     return other.properties().stream()
-        .allMatch(
-            field ->
-                one.has(field.getKey()) && hasFieldsOf(one.get(field.getKey()), field.getValue()));
+        .allMatch(field ->
+            one.has(field.getKey()) && hasFieldsOf(one.get(field.getKey()), field.getValue()));
   }
 
   private IllegalArgumentException unfit(Class<?> wanted, String why) {

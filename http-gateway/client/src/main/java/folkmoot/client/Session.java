@@ -46,11 +46,10 @@ final class Session {
           new Attempts(
                   cluster, call, cluster.timeout(), this::onAnswer, waiting.result()::isCancelled)
               .start()
-              .handle(
-                  (response, failure) ->
-                      failure == null
-                          ? waiting.result().complete(response)
-                          : waiting.result().completeExceptionally(failure));
+              .handle((response, failure) ->
+                  failure == null
+                      ? waiting.result().complete(response)
+                      : waiting.result().completeExceptionally(failure));
       if (!ended.isDone()) {
         ended.thenRun(() -> runFrom(end()));
         return;

@@ -83,15 +83,13 @@ final class SharedWatch {
 
   private void follow(EventFeed open) {
     open.next()
-        .whenComplete(
-            (page, failure) ->
-                cluster
-                    .threads()
-                    .callBack(
-                        () -> {
-                          if (failure != null || page.isEmpty()) onEnd(open);
-                          else onEvents(open, page.get());
-                        }));
+        .whenComplete((page, failure) ->
+            cluster
+                .threads()
+                .callBack(() -> {
+                  if (failure != null || page.isEmpty()) onEnd(open);
+                  else onEvents(open, page.get());
+                }));
   }
 
   private void onEvents(EventFeed open, List<EventFeed.Event> events) {

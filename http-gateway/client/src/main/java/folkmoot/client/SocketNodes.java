@@ -89,14 +89,13 @@ final class SocketNodes implements Transport {
   public CompletableFuture<Response> send(int node, Request request) {
     CompletableFuture<Response> answer = new CompletableFuture<>();
     new Exchange(node, request, answer)
-        .start(
-            (connection, head, atEnd) -> {
-              byte[] body = connection.readBody();
-              atEnd.run();
-              answer.complete(
-                  new Response(
-                      head.status(), head.headers(), new String(body, StandardCharsets.UTF_8)));
-            });
+        .start((connection, head, atEnd) -> {
+          byte[] body = connection.readBody();
+          atEnd.run();
+          answer.complete(
+              new Response(
+                  head.status(), head.headers(), new String(body, StandardCharsets.UTF_8)));
+        });
     return answer;
   }
 
@@ -104,10 +103,9 @@ final class SocketNodes implements Transport {
   public CompletableFuture<Feed> open(int node, Request request) {
     CompletableFuture<Feed> opened = new CompletableFuture<>();
     Exchange exchange = new Exchange(node, request, opened);
-    exchange.start(
-        (connection, head, atEnd) -> {
-          if (opened.complete(exchange.new Parts(head))) exchange.serveParts(connection, atEnd);
-        });
+    exchange.start((connection, head, atEnd) -> {
+      if (opened.complete(exchange.new Parts(head))) exchange.serveParts(connection, atEnd);
+    });
     return opened;
   }
 
@@ -161,10 +159,9 @@ final class SocketNodes implements Transport {
 
     void start(BodyReader body) {
       open.add(this);
-      result.whenComplete(
-          (value, givenUp) -> {
-            if (givenUp != null) fail(givenUp);
-          });
+      result.whenComplete((value, givenUp) -> {
+        if (givenUp != null) fail(givenUp);
+      });
       try {
         if (isClosed) throw new RejectedExecutionException("the client is closed");
         threads.runRequest(() -> run(body));

@@ -71,11 +71,10 @@ final class StateWait<S> implements Cluster.Open {
             .timer(
                 timeout.compareTo(longest) > 0 ? longest : timeout, () -> fail(timedOut(timeout)));
     cluster.begin(this);
-    result.whenComplete(
-        (state, failure) -> {
-          timer.cancel(false);
-          cluster.end(this);
-        });
+    result.whenComplete((state, failure) -> {
+      timer.cancel(false);
+      cluster.end(this);
+    });
     return result;
   }
 
@@ -97,15 +96,14 @@ final class StateWait<S> implements Cluster.Open {
   private void read(CompletableFuture<Void> ended) {
     calls
         .toUser(calls.run(read), this::onRead)
-        .whenComplete(
-            (nothing, failure) -> {
-              if (failure instanceof FolkmootException refusal && mayPass(refusal))
-                calls.cluster().threads().after(PAUSE, () -> endRead(ended, true));
-              else {
-                if (failure != null) fail(failure);
-                endRead(ended, false);
-              }
-            });
+        .whenComplete((nothing, failure) -> {
+          if (failure instanceof FolkmootException refusal && mayPass(refusal))
+            calls.cluster().threads().after(PAUSE, () -> endRead(ended, true));
+          else {
+            if (failure != null) fail(failure);
+            endRead(ended, false);
+          }
+        });
   }
 
   private void endRead(CompletableFuture<Void> ended, boolean hasFailed) {

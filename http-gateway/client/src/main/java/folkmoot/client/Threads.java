@@ -117,14 +117,13 @@ class Threads {
     if (!permits.requests().tryAcquire())
       throw new RejectedExecutionException("this process has " + MAX_REQUESTS + " open requests");
     try {
-      pool.execute(
-          () -> {
-            try {
-              request.run();
-            } finally {
-              permits.requests().release();
-            }
-          });
+      pool.execute(() -> {
+        try {
+          request.run();
+        } finally {
+          permits.requests().release();
+        }
+      });
     } catch (RejectedExecutionException closed) {
       permits.requests().release();
       throw new RejectedExecutionException("the client is closed", closed);

@@ -32,17 +32,15 @@ final class WantedKeyspace {
       FolkmootClient client, String name, Map<String, ?> settings) {
     Map<String, ?> wanted = new LinkedHashMap<>(settings);
     return compare(client, name, wanted)
-        .exceptionallyCompose(
-            missing -> {
-              require(missing, "keyspace_not_found");
-              return client
-                  .createKeyspace(name, wanted)
-                  .exceptionallyCompose(
-                      createdMeanwhile -> {
-                        require(createdMeanwhile, EXISTS);
-                        return compare(client, name, wanted);
-                      });
-            });
+        .exceptionallyCompose(missing -> {
+          require(missing, "keyspace_not_found");
+          return client
+              .createKeyspace(name, wanted)
+              .exceptionallyCompose(createdMeanwhile -> {
+                require(createdMeanwhile, EXISTS);
+                return compare(client, name, wanted);
+              });
+        });
   }
 
   private static void require(Throwable failure, String code) {
@@ -55,17 +53,14 @@ final class WantedKeyspace {
       FolkmootClient client, String name, Map<String, ?> wanted) {
     return client
         .call("GET", "/v1/keyspaces/" + Text.escaped(name), null)
-        .thenAccept(
-            found ->
-                wanted.forEach(
-                    (setting, value) -> {
-                      String given = text(ValueJson.MAPPER.valueToTree(value));
-                      String present = text(found.path(setting));
-                      if (!given.equals(present)
-                          && !areSynonyms(setting, given, present)
-                          && !isFormer(setting, given, found))
-                        throw differs(name, setting, present, given);
-                    }));
+        .thenAccept(found ->
+            wanted.forEach((setting, value) -> {
+              String given = text(ValueJson.MAPPER.valueToTree(value));
+              String present = text(found.path(setting));
+              if (!given.equals(present)
+                  && !areSynonyms(setting, given, present)
+                  && !isFormer(setting, given, found)) throw differs(name, setting, present, given);
+            }));
   }
 
   private static boolean isFormer(String setting, String given, JsonNode keyspace) {

@@ -130,11 +130,10 @@ class AttemptsTest {
           client
               .keyspace("default")
               .increment("a", 1)
-              .handle(
-                  (sum, failure) ->
-                      failure instanceof FolkmootException failed
-                          ? failed.code() + " " + failed.outcome()
-                          : "ok")
+              .handle((sum, failure) ->
+                  failure instanceof FolkmootException failed
+                      ? failed.code() + " " + failed.outcome()
+                      : "ok")
               .join();
       assertThat(told).isEqualTo(result);
     }
@@ -143,11 +142,10 @@ class AttemptsTest {
                 "",
                 sent.stream()
                     .map(Request::headers)
-                    .map(
-                        each ->
-                            each.containsKey(RetryRule.AGE_HEADER)
-                                ? "a"
-                                : each.containsKey(RetryRule.KEY_HEADER) ? "k" : "-")
+                    .map(each ->
+                        each.containsKey(RetryRule.AGE_HEADER)
+                            ? "a"
+                            : each.containsKey(RetryRule.KEY_HEADER) ? "k" : "-")
                     .toList()))
         .isEqualTo(headers);
     for (int attempt = 1; attempt < headers.length(); attempt++)
@@ -215,12 +213,11 @@ class AttemptsTest {
     try (FolkmootClient client =
         DefaultClient.of(joining, threads, Duration.ofMinutes(1), new ObjectMapper())) {
       CompletableFuture<List<CompletableFuture<Long>>> calls = new CompletableFuture<>();
-      threads.callBack(
-          () ->
-              calls.complete(
-                  IntStream.range(0, 100)
-                      .mapToObj(key -> client.keyspace("default").increment("k" + key, 1))
-                      .toList()));
+      threads.callBack(() ->
+          calls.complete(
+              IntStream.range(0, 100)
+                  .mapToObj(key -> client.keyspace("default").increment("k" + key, 1))
+                  .toList()));
       List<CompletableFuture<Long>> sums = calls.join();
       later.complete(OK);
       assertThat(sums.stream().map(CompletableFuture::join)).containsOnly(1L);

@@ -162,15 +162,13 @@ class BundleAttemptsTest {
 
   private static String told(List<BundledCall<Long>> calls) {
     return calls.stream()
-        .map(
-            call ->
-                call.result()
-                    .handle(
-                        (sum, failure) ->
-                            failure instanceof FolkmootException refusal
-                                ? refusal.code() + ":" + refusal.outcome()
-                                : "" + sum)
-                    .join())
+        .map(call ->
+            call.result()
+                .handle((sum, failure) ->
+                    failure instanceof FolkmootException refusal
+                        ? refusal.code() + ":" + refusal.outcome()
+                        : "" + sum)
+                .join())
         .collect(Collectors.joining(" "));
   }
 

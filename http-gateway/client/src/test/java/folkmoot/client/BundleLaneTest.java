@@ -85,11 +85,10 @@ class BundleLaneTest {
               .mapToObj(at -> new Bundle.Result(at, 200, 1, Bundle.Item.NO_VALUE))
               .toList();
       open.get(node)
-          .add(
-              () -> {
-                onResults.accept(new Bundle.Results("", results));
-                end.complete(new Response(200, Map.of(), ""));
-              });
+          .add(() -> {
+            onResults.accept(new Bundle.Results("", results));
+            end.complete(new Response(200, Map.of(), ""));
+          });
       return end;
     }
 

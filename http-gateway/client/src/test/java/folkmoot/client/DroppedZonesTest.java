@@ -16,10 +16,9 @@ class DroppedZonesTest {
 
   private static List<String> warningsOf(String field, String time) {
     String json = "{\"" + field + "\":" + time.replace('\'', '"') + "}";
-    return Warnings.of(
-        () ->
-            assertThat(new Values(TypeJson.DEFAULT.stored()).read(json, Visit.class).toString())
-                .contains("2026-03-01T10:00"));
+    return Warnings.of(() ->
+        assertThat(new Values(TypeJson.DEFAULT.stored()).read(json, Visit.class).toString())
+            .contains("2026-03-01T10:00"));
   }
 
   @Test

@@ -36,11 +36,10 @@ class DeclarationsTest {
             "below version 2, since its own is 1",
             TYPE.version(3).retiredBelow(2).compatibleWith(1),
             "whose states it has retired")
-        .forEach(
-            (type, cause) ->
-                assertThatThrownBy(type::requireConsistent)
-                    .hasMessageStartingWith("the entity type bill cannot")
-                    .hasMessageEndingWith(cause));
+        .forEach((type, cause) ->
+            assertThatThrownBy(type::requireConsistent)
+                .hasMessageStartingWith("the entity type bill cannot")
+                .hasMessageEndingWith(cause));
   }
 
   @Test

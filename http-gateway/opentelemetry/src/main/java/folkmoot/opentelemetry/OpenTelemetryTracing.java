@@ -133,11 +133,10 @@ public final class OpenTelemetryTracing implements Tracing {
 
   private static SpanBuilder builder(Kind kind, String name, Map<String, Object> attributes) {
     SpanBuilder builder = tracer().spanBuilder(name);
-    attributes.forEach(
-        (attribute, value) -> {
-          if (value instanceof Number number) builder.setAttribute(attribute, number.longValue());
-          else builder.setAttribute(attribute, value.toString());
-        });
+    attributes.forEach((attribute, value) -> {
+      if (value instanceof Number number) builder.setAttribute(attribute, number.longValue());
+      else builder.setAttribute(attribute, value.toString());
+    });
     return builder.setSpanKind(
         switch (kind) {
           case CLIENT -> SpanKind.CLIENT;

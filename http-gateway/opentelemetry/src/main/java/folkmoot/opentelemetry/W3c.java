@@ -45,11 +45,10 @@ final class W3c {
     Map<String, String> headers = new HashMap<>();
     PROPAGATOR.inject(context, headers, Map::put);
     return Optional.ofNullable(headers.get(TraceContext.PARENT_HEADER))
-        .map(
-            parent ->
-                new TraceContext(
-                    parent,
-                    headers.getOrDefault(TraceContext.STATE_HEADER, ""),
-                    headers.getOrDefault(TraceContext.BAGGAGE_HEADER, "")));
+        .map(parent ->
+            new TraceContext(
+                parent,
+                headers.getOrDefault(TraceContext.STATE_HEADER, ""),
+                headers.getOrDefault(TraceContext.BAGGAGE_HEADER, "")));
   }
 }

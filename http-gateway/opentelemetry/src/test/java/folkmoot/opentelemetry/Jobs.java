@@ -63,24 +63,22 @@ final class Jobs {
       Activity.of("work", String.class, String.class);
 
   static final ActivityWorker<String, String> WORKER =
-      WORK.with(
-          (attempt, input) -> {
-            if (attempt.number() == 1) throw new IllegalStateException(input);
-            return currentSpan();
-          });
+      WORK.with((attempt, input) -> {
+        if (attempt.number() == 1) throw new IllegalStateException(input);
+        return currentSpan();
+      });
 
   private static final Activity<Boolean, String> SEE =
       Activity.of("see", Boolean.class, String.class);
 
   /** It returns its trace and a member of its baggage, or rejects. */
   static final ActivityWorker<Boolean, String> SEER =
-      SEE.with(
-          (attempt, rejects) -> {
-            if (rejects) throw new ActivityRejected("declined", SECRET);
-            return Span.current().getSpanContext().getTraceId()
-                + " "
-                + Baggage.current().getEntryValue("tenant");
-          });
+      SEE.with((attempt, rejects) -> {
+        if (rejects) throw new ActivityRejected("declined", SECRET);
+        return Span.current().getSpanContext().getTraceId()
+            + " "
+            + Baggage.current().getEntryValue("tenant");
+      });
 
   private Jobs() {}
 

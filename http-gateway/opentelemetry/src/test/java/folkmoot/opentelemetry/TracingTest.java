@@ -415,11 +415,10 @@ class TracingTest {
 
   private static SpanData linkedTo(SpanData cause) throws InterruptedException {
     SpanData span =
-        SPANS.await(
-            any ->
-                any.getLinks().stream()
-                    .map(LinkData::getSpanContext)
-                    .anyMatch(link -> link.getSpanId().equals(cause.getSpanId())));
+        SPANS.await(any ->
+            any.getLinks().stream()
+                .map(LinkData::getSpanContext)
+                .anyMatch(link -> link.getSpanId().equals(cause.getSpanId())));
     assertThat(span.getTraceId()).isNotEqualTo(cause.getTraceId());
     return span;
   }
@@ -702,11 +701,10 @@ class TracingTest {
                 SPANS.await(refused, "job Refuse"),
                 SPANS.await(refused, "folkmoot PUT locks"),
                 SPANS.await(declined, "activity see")))
-        .allSatisfy(
-            span -> {
-              assertThat(span.getStatus().getStatusCode()).isEqualTo(StatusCode.UNSET);
-              assertThat(attribute(span, "folkmoot.rejected")).isEqualTo("true");
-            });
+        .allSatisfy(span -> {
+          assertThat(span.getStatus().getStatusCode()).isEqualTo(StatusCode.UNSET);
+          assertThat(attribute(span, "folkmoot.rejected")).isEqualTo("true");
+        });
     SPANS.await(declined, "DELETE /v1/locks/{name}");
     SpanData call = SPANS.await(ask(remote, "no", new Jobs.Call("/declined")), "POST shop");
     assertThat(call.getStatus().getStatusCode()).isEqualTo(StatusCode.ERROR);

@@ -26,17 +26,12 @@ final class Admission {
   private static <T> CompletableFuture<T> attempt(
       Supplier<CompletableFuture<T>> call, long endNanos, long pauseMillis) {
     return call.get()
-        .exceptionallyCompose(
-            failure ->
-                hasFoundNoRoom(failure) && System.nanoTime() - endNanos < 0
-                    ? CompletableFuture.runAsync(() -> {}, after(pauseMillis))
-                        .thenCompose(
-                            paused ->
-                                attempt(
-                                    call,
-                                    endNanos,
-                                    Math.min(LONGEST_PAUSE_MILLIS, 2 * pauseMillis)))
-                    : CompletableFuture.failedFuture(failure));
+        .exceptionallyCompose(failure ->
+            hasFoundNoRoom(failure) && System.nanoTime() - endNanos < 0
+                ? CompletableFuture.runAsync(() -> {}, after(pauseMillis))
+                    .thenCompose(paused ->
+                        attempt(call, endNanos, Math.min(LONGEST_PAUSE_MILLIS, 2 * pauseMillis)))
+                : CompletableFuture.failedFuture(failure));
   }
 
   private static boolean hasFoundNoRoom(Throwable failure) {

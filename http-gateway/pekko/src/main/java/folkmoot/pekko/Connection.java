@@ -61,11 +61,10 @@ final class Connection {
     if (opened == null || opened.isCompletedExceptionally())
       opened =
           describe()
-              .exceptionallyCompose(
-                  failure ->
-                      hasCode(failure, "keyspace_not_found")
-                          ? create().thenCompose(created -> describe())
-                          : CompletableFuture.failedFuture(failure))
+              .exceptionallyCompose(failure ->
+                  hasCode(failure, "keyspace_not_found")
+                      ? create().thenCompose(created -> describe())
+                      : CompletableFuture.failedFuture(failure))
               .thenApply(this::opened);
     return opened;
   }
@@ -76,12 +75,10 @@ final class Connection {
 
   /** Emits the names that the keyspace publishes. */
   Source<String, NotUsed> names(Function<KeyspaceClient, Flow.Publisher<String>> list) {
-    return Stages.later(
-        () ->
-            open()
-                .thenApply(
-                    keyspace ->
-                        JavaFlowSupport.Source.fromPublisher(list.apply(keyspace.client()))));
+    return Stages.later(() ->
+        open()
+            .thenApply(
+                keyspace -> JavaFlowSupport.Source.fromPublisher(list.apply(keyspace.client()))));
   }
 
   /** Fails if the keyspace is missing. */
@@ -105,11 +102,10 @@ final class Connection {
     settings.put("content", "streams");
     return client
         .createKeyspace(name, settings)
-        .exceptionallyCompose(
-            failure ->
-                hasCode(failure, "keyspace_exists")
-                    ? CompletableFuture.completedFuture(null)
-                    : CompletableFuture.failedFuture(failure));
+        .exceptionallyCompose(failure ->
+            hasCode(failure, "keyspace_exists")
+                ? CompletableFuture.completedFuture(null)
+                : CompletableFuture.failedFuture(failure));
   }
 
   static boolean hasCode(Throwable failure, String code) {

@@ -69,12 +69,10 @@ record CopiedStreams(
     for (PersistentRepr event : events)
       batch
           .add(AtomicWrite.apply(event))
-          .ifPresent(
-              cause -> {
-                throw new IllegalStateException(
-                    "the event " + event.sequenceNr() + " does not fit: " + cause.getMessage(),
-                    cause);
-              });
+          .ifPresent(cause -> {
+            throw new IllegalStateException(
+                "the event " + event.sequenceNr() + " does not fit: " + cause.getMessage(), cause);
+          });
     return batch;
   }
 

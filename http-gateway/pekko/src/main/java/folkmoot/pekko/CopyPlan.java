@@ -109,13 +109,9 @@ final class CopyPlan {
   }
 
   private static <T> T given(Optional<T> value, String method, String plugin) {
-    return value.orElseThrow(
-        () ->
-            new IllegalArgumentException(
-                "The plug-in "
-                    + plugin
-                    + " cannot tell this itself: call JournalCopier."
-                    + method));
+    return value.orElseThrow(() ->
+        new IllegalArgumentException(
+            "The plug-in " + plugin + " cannot tell this itself: call JournalCopier." + method));
   }
 
   private Source<String, ?> journalIds() {
@@ -142,13 +138,12 @@ final class CopyPlan {
   private Optional<CopiedJournal> streams(
       String id, Optional<BiFunction<String, Object, Set<String>>> expectedTags) {
     return ours(id)
-        .map(
-            settings ->
-                new CopiedStreams(
-                    Connections.of(system).keyspace(settings),
-                    new EventCodec(serialization),
-                    settings.getBytes("max-write-size"),
-                    expectedTags));
+        .map(settings ->
+            new CopiedStreams(
+                Connections.of(system).keyspace(settings),
+                new EventCodec(serialization),
+                settings.getBytes("max-write-size"),
+                expectedTags));
   }
 
   private CopiedJournal plugin(String id, BiFunction<String, Object, Set<String>> tagsOfEvent) {
@@ -169,10 +164,8 @@ final class CopyPlan {
     // An entity may have a snapshot and no event, so the journal does not know all of these ids.
     Source<String, ?> withSnapshots =
         given(
-            ids.or(
-                () ->
-                    listed(
-                        from.snapshots(), keyspace -> keyspace.streamsWith(SnapshotIndex.KEY, ""))),
+            ids.or(() ->
+                listed(from.snapshots(), keyspace -> keyspace.streamsWith(SnapshotIndex.KEY, ""))),
             "ids",
             from.snapshots());
     Job present = job(Kind.SNAPSHOTS, from.snapshots(), withSnapshots, copy);

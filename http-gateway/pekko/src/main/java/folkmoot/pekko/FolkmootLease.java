@@ -48,11 +48,10 @@ public final class FolkmootLease extends Lease {
     this.system = system;
     this.config = PluginSettings.announced(system, settings.leaseConfig(), "lease");
     // The client of a FolkmootSetup outlives the actor system.
-    system.registerOnTermination(
-        () -> {
-          hasEnded = true;
-          abandon();
-        });
+    system.registerOnTermination(() -> {
+      hasEnded = true;
+      abandon();
+    });
   }
 
   @Override
@@ -79,12 +78,11 @@ public final class FolkmootLease extends Lease {
             "",
             () -> checkLease() ? CompletableFuture.completedFuture(Optional.of(grant)) : take());
     CompletableFuture<Boolean> result = new CompletableFuture<>();
-    acquired.whenComplete(
-        (held, failure) -> {
-          if (failure != null) result.completeExceptionally(failed("acquired", failure));
-          else if (result.complete(held.isPresent()))
-            held.ifPresent(granted -> watch(granted, callback));
-        });
+    acquired.whenComplete((held, failure) -> {
+      if (failure != null) result.completeExceptionally(failed("acquired", failure));
+      else if (result.complete(held.isPresent()))
+        held.ifPresent(granted -> watch(granted, callback));
+    });
     return result;
   }
 
@@ -98,10 +96,9 @@ public final class FolkmootLease extends Lease {
                     settings.ownerName(),
                     settings.timeoutSettings().getHeartbeatTimeout()))
         .thenApply(held -> held.map(lock -> grant = new Grant(lock)))
-        .whenComplete(
-            (held, failure) -> {
-              if (hasEnded) abandon();
-            });
+        .whenComplete((held, failure) -> {
+          if (hasEnded) abandon();
+        });
   }
 
   private void abandon() {
@@ -114,14 +111,11 @@ public final class FolkmootLease extends Lease {
     if (held.isWatched.getAndSet(true)) return;
     held.lock
         .lost()
-        .thenRun(
-            () ->
-                held.onLoss.accept(
-                    Optional.of(
-                        new LeaseException(
-                            "The lease "
-                                + settings.leaseName()
-                                + " could not be renewed in time"))));
+        .thenRun(() ->
+            held.onLoss.accept(
+                Optional.of(
+                    new LeaseException(
+                        "The lease " + settings.leaseName() + " could not be renewed in time"))));
   }
 
   /**
@@ -138,23 +132,21 @@ public final class FolkmootLease extends Lease {
 
   private CompletableFuture<Boolean> releaseGrant() {
     return inTime(grant.lock.release())
-        .thenApply(
-            released -> {
-              grant = null;
-              return true;
-            });
+        .thenApply(released -> {
+          grant = null;
+          return true;
+        });
   }
 
   private CompletableFuture<Boolean> isFree() {
     String name = URLEncoder.encode(settings.leaseName(), UTF_8).replace("+", "%20");
     return inTime(Connections.of(system).client(config).call("GET", "/v1/locks/" + name, null))
         .thenApply(holder -> false)
-        .exceptionallyCompose(
-            failure ->
-                Stages.cause(failure) instanceof FolkmootException refusal
-                        && refusal.code().equals("lock_not_held")
-                    ? CompletableFuture.completedFuture(true)
-                    : CompletableFuture.failedFuture(failure));
+        .exceptionallyCompose(failure ->
+            Stages.cause(failure) instanceof FolkmootException refusal
+                    && refusal.code().equals("lock_not_held")
+                ? CompletableFuture.completedFuture(true)
+                : CompletableFuture.failedFuture(failure));
   }
 
   private <T> CompletableFuture<T> inTime(CompletableFuture<T> call) {

@@ -44,21 +44,17 @@ public final class FolkmootProjection {
       Function<List<E>, CompletionStage<Txn>> handler) {
     if (batchSize < 1)
       throw new IllegalArgumentException("batchSize is " + batchSize + ": allowed is 1 or more");
-    return Behaviors.setup(
-        context -> {
-          RestartSource.withBackoff(
-                  RESTARTS,
-                  () ->
-                      Stages.later(
-                          () ->
-                              new ProjectionRun<>(view, offsetKey, events, handler)
-                                  .start(batchSize)))
-              .run(Materializer.createMaterializer(context));
-          return Behaviors.receiveMessage(
-              command ->
-                  command.equals(ProjectionBehavior.stopMessage())
-                      ? Behaviors.stopped()
-                      : Behaviors.unhandled());
-        });
+    return Behaviors.setup(context -> {
+      RestartSource.withBackoff(
+              RESTARTS,
+              () ->
+                  Stages.later(
+                      () -> new ProjectionRun<>(view, offsetKey, events, handler).start(batchSize)))
+          .run(Materializer.createMaterializer(context));
+      return Behaviors.receiveMessage(command ->
+          command.equals(ProjectionBehavior.stopMessage())
+              ? Behaviors.stopped()
+              : Behaviors.unhandled());
+    });
   }
 }

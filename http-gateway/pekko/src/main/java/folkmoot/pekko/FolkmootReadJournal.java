@@ -82,43 +82,33 @@ public final class FolkmootReadJournal
 
   private Source<EventEnvelope, NotUsed> envelopes(
       Function<Connection, Source<StoredEvent, NotUsed>> events) {
-    return query(
-        found ->
-            events
-                .apply(found.connection())
-                .mapConcat(event -> envelopes(event, found.adapters())));
+    return query(found ->
+        events.apply(found.connection()).mapConcat(event -> envelopes(event, found.adapters())));
   }
 
   @Override
   public Source<EventEnvelope, NotUsed> eventsByPersistenceId(String id, long from, long to) {
     if (to < Math.max(1, from)) return Source.empty();
-    return envelopes(
-        connection ->
-            Stages.later(
-                () ->
-                    connection
-                        .open()
-                        .thenApply(keyspace -> connection.live().events(keyspace, id, from, to))));
+    return envelopes(connection ->
+        Stages.later(() ->
+            connection
+                .open()
+                .thenApply(keyspace -> connection.live().events(keyspace, id, from, to))));
   }
 
   @Override
   public Source<EventEnvelope, NotUsed> currentEventsByPersistenceId(
       String id, long from, long to) {
-    return envelopes(
-        connection ->
-            Stages.later(
-                () -> connection.stream(id).thenCompose(stream -> stored(stream, from, to))));
+    return envelopes(connection ->
+        Stages.later(() -> connection.stream(id).thenCompose(stream -> stored(stream, from, to))));
   }
 
   private static CompletionStage<Source<StoredEvent, NotUsed>> stored(
       EventStream stream, long from, long to) {
     return stream
         .version()
-        .thenApply(
-            last ->
-                from > last
-                    ? Source.empty()
-                    : Journal.events(stream.read(from), Math.min(to, last)));
+        .thenApply(last ->
+            from > last ? Source.empty() : Journal.events(stream.read(from), Math.min(to, last)));
   }
 
   @Override
@@ -132,10 +122,9 @@ public final class FolkmootReadJournal
   }
 
   private Source<EventEnvelope, NotUsed> byTag(EventFilter filter, String tag, Offset offset) {
-    return envelopes(
-        connection ->
-            new PartitionQueries(connection, scope)
-                .byTag(filter.types(EventCodec.TAGGED), tag, offset));
+    return envelopes(connection ->
+        new PartitionQueries(connection, scope)
+            .byTag(filter.types(EventCodec.TAGGED), tag, offset));
   }
 
   @Override
@@ -183,30 +172,25 @@ public final class FolkmootReadJournal
       CompletionStage<org.apache.pekko.persistence.query.typed.EventEnvelope<E>> loadEnvelope(
           String id, long sequenceNr) {
     return journal()
-        .thenCompose(
-            found ->
-                load(found, id, sequenceNr)
-                    .thenApply(
-                        event ->
-                            event.flatMap(
-                                stored ->
-                                    envelopes(stored, found.adapters()).stream().findFirst())))
-        .thenApply(
-            event ->
-                typed(
-                    event.orElseThrow(
-                        () -> new NoSuchElementException(id + " has no event " + sequenceNr))));
+        .thenCompose(found ->
+            load(found, id, sequenceNr)
+                .thenApply(event ->
+                    event.flatMap(
+                        stored -> envelopes(stored, found.adapters()).stream().findFirst())))
+        .thenApply(event ->
+            typed(
+                event.orElseThrow(
+                    () -> new NoSuchElementException(id + " has no event " + sequenceNr))));
   }
 
   private static CompletionStage<Optional<StoredEvent>> load(
       JournalOfQuery journal, String id, long sequenceNr) {
     return journal.connection().stream(id)
         .thenCompose(stream -> stream.page(sequenceNr, 1))
-        .thenApply(
-            page ->
-                page.stream()
-                    .filter(event -> event.version() == sequenceNr && !EventCodec.isFiller(event))
-                    .findFirst());
+        .thenApply(page ->
+            page.stream()
+                .filter(event -> event.version() == sequenceNr && !EventCodec.isFiller(event))
+                .findFirst());
   }
 
   /** It keeps the ids that it has emitted in memory. */
@@ -223,9 +207,8 @@ public final class FolkmootReadJournal
   /** The ids come in the order of their bytes in UTF-8, also those whose events are all deleted. */
   @Override
   public Source<String, NotUsed> currentPersistenceIds(Optional<String> afterId, long limit) {
-    return query(
-        found ->
-            found.connection().names(keyspace -> keyspace.streams(afterId.orElse(""))).take(limit));
+    return query(found ->
+        found.connection().names(keyspace -> keyspace.streams(afterId.orElse(""))).take(limit));
   }
 
   /**
@@ -254,15 +237,14 @@ public final class FolkmootReadJournal
     EventSeq adapted =
         adapters.get(event.payload().getClass()).fromJournal(event.payload(), event.manifest());
     return CollectionConverters.asJava(adapted.events()).stream()
-        .map(
-            payload ->
-                new EventEnvelope(
-                    Offset.sequence(stored.position()),
-                    stored.stream(),
-                    stored.version(),
-                    payload,
-                    event.timestamp(),
-                    event.metadata()))
+        .map(payload ->
+            new EventEnvelope(
+                Offset.sequence(stored.position()),
+                stored.stream(),
+                stored.version(),
+                payload,
+                event.timestamp(),
+                event.metadata()))
         .toList();
   }
 

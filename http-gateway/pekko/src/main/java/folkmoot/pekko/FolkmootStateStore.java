@@ -143,10 +143,9 @@ public final class FolkmootStateStore<A>
   }
 
   private CompletionStage<StoredState> stateOf(StoredEvent change) {
-    return LiveStreams.retried(
-            () ->
-                Source.completionStage(
-                    connection.stream(change.stream()).thenCompose(StoredState::read)))
+    return LiveStreams.retried(() ->
+            Source.completionStage(
+                connection.stream(change.stream()).thenCompose(StoredState::read)))
         .runWith(Sink.head(), system);
   }
 
@@ -157,10 +156,8 @@ public final class FolkmootStateStore<A>
     long time = change.at().toEpochMilli();
     return Optional.of(
         valueOf(state)
-            .<DurableStateChange<A>>map(
-                value ->
-                    new UpdatedDurableState<>(
-                        change.stream(), state.revision(), value, offset, time))
+            .<DurableStateChange<A>>map(value ->
+                new UpdatedDurableState<>(change.stream(), state.revision(), value, offset, time))
             .orElseGet(
                 () -> new DeletedDurableState<>(change.stream(), state.revision(), offset, time)));
   }

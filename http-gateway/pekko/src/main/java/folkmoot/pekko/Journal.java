@@ -73,16 +73,15 @@ public final class Journal extends AsyncWriteJournal {
   private CompletableFuture<Long> append(String id, WriteBatch batch) {
     return turns
         .take(id, () -> connection.stream(id).thenCompose(stream -> append(id, batch, stream)))
-        .exceptionallyCompose(
-            failure ->
-                CompletableFuture.failedFuture(
-                    Connection.hasCode(failure, "version_mismatch")
-                        ? new IllegalStateException(
-                            "The sequence numbers of "
-                                + id
-                                + " do not follow those in the journal: it may have a second writer",
-                            Stages.cause(failure))
-                        : failure));
+        .exceptionallyCompose(failure ->
+            CompletableFuture.failedFuture(
+                Connection.hasCode(failure, "version_mismatch")
+                    ? new IllegalStateException(
+                        "The sequence numbers of "
+                            + id
+                            + " do not follow those in the journal: it may have a second writer",
+                        Stages.cause(failure))
+                    : failure));
   }
 
   /** Only the first write after a recovery may pass over a gap. */
@@ -111,19 +110,17 @@ public final class Journal extends AsyncWriteJournal {
   private CompletableFuture<Long> highest(String id, EventStream stream, long ofSnapshot) {
     gaps.remove(id);
     return Admission.awaiting(stream::version)
-        .thenCompose(
-            version ->
-                version >= ofSnapshot
-                    ? CompletableFuture.completedFuture(version)
-                    : Admission.awaiting(stream::isErased)
-                        .thenApply(
-                            isErased -> {
-                              if (isErased)
-                                throw new IllegalStateException(
-                                    id + " has been erased since its snapshot was taken");
-                              gaps.put(id, new Gap(version, ofSnapshot));
-                              return version;
-                            }));
+        .thenCompose(version ->
+            version >= ofSnapshot
+                ? CompletableFuture.completedFuture(version)
+                : Admission.awaiting(stream::isErased)
+                    .thenApply(isErased -> {
+                      if (isErased)
+                        throw new IllegalStateException(
+                            id + " has been erased since its snapshot was taken");
+                      gaps.put(id, new Gap(version, ofSnapshot));
+                      return version;
+                    }));
   }
 
   @Override
@@ -131,11 +128,10 @@ public final class Journal extends AsyncWriteJournal {
       String id, long from, long to, long max, Consumer<PersistentRepr> replay) {
     return Stages.toScala(
         connection.stream(id)
-            .thenCompose(
-                stream ->
-                    events(stream.read(from), to)
-                        .take(max)
-                        .runForeach(event -> replay.accept(codec.decode(event)), system))
+            .thenCompose(stream ->
+                events(stream.read(from), to)
+                    .take(max)
+                    .runForeach(event -> replay.accept(codec.decode(event)), system))
             .thenApply(done -> null));
   }
 
@@ -150,13 +146,11 @@ public final class Journal extends AsyncWriteJournal {
   public Future<Void> doAsyncDeleteMessagesTo(String id, long to) {
     return Stages.toScala(
         connection.stream(id)
-            .thenCompose(
-                stream ->
-                    turns
-                        .take(id, () -> Admission.awaiting(stream::version))
-                        .thenCompose(
-                            version ->
-                                Admission.awaiting(
-                                    () -> stream.trim(Math.max(0, Math.min(to, version)) + 1)))));
+            .thenCompose(stream ->
+                turns
+                    .take(id, () -> Admission.awaiting(stream::version))
+                    .thenCompose(version ->
+                        Admission.awaiting(
+                            () -> stream.trim(Math.max(0, Math.min(to, version)) + 1)))));
   }
 }

@@ -25,22 +25,21 @@ record JournalOfQuery(Connection connection, EventAdapters adapters) {
             ? running.copy()
             : CompletableFuture.completedFuture(known.getConfig(id)))
         .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
-        .handle(
-            (journal, late) -> {
-              if (late != null)
-                throw new IllegalStateException(
-                    "The journal "
-                        + id
-                        + " of "
-                        + queryId
-                        + " does not run, and has no settings: put its block into those of the actor system, or into that of the query");
-              Config settings =
-                  PluginSettings.withoutEmptyKeyspace(query)
-                      .withFallback(PluginSettings.of(system, journal, id));
-              return new JournalOfQuery(
-                  Connections.of(system).keyspace(settings),
-                  Persistence.get(system).adaptersFor(id, journal.atPath(id)));
-            });
+        .handle((journal, late) -> {
+          if (late != null)
+            throw new IllegalStateException(
+                "The journal "
+                    + id
+                    + " of "
+                    + queryId
+                    + " does not run, and has no settings: put its block into those of the actor system, or into that of the query");
+          Config settings =
+              PluginSettings.withoutEmptyKeyspace(query)
+                  .withFallback(PluginSettings.of(system, journal, id));
+          return new JournalOfQuery(
+              Connections.of(system).keyspace(settings),
+              Persistence.get(system).adaptersFor(id, journal.atPath(id)));
+        });
   }
 
   private static String journalId(ActorSystem system, Config query, String queryId) {

@@ -86,18 +86,17 @@ final class LiveStreams {
     CompletionStage<Source<Optional<StoredEvent>, NotUsed>> catchUp() {
       return stream
           .version()
-          .thenApply(
-              last -> {
-                if (last < version)
-                  throw new IllegalStateException(
-                      id + " has fewer events than before: it was erased or restored");
-                version = last;
-                Source<Optional<StoredEvent>, NotUsed> events =
-                    next > last
-                        ? Source.empty()
-                        : Journal.events(stream.read(next), Math.min(to, last)).map(this::passed);
-                return last < to ? events : events.concat(Source.single(Optional.empty()));
-              });
+          .thenApply(last -> {
+            if (last < version)
+              throw new IllegalStateException(
+                  id + " has fewer events than before: it was erased or restored");
+            version = last;
+            Source<Optional<StoredEvent>, NotUsed> events =
+                next > last
+                    ? Source.empty()
+                    : Journal.events(stream.read(next), Math.min(to, last)).map(this::passed);
+            return last < to ? events : events.concat(Source.single(Optional.empty()));
+          });
     }
 
     private Optional<StoredEvent> passed(StoredEvent event) {
@@ -115,12 +114,11 @@ final class LiveStreams {
             * keyspace.partitions()
             / Persistence.get(system).numberOfSlices();
     return Source.<Done>queue(1)
-        .watchTermination(
-            (queue, ended) -> {
-              Feed feed = join(keyspace, partition, id, queue);
-              ended.whenComplete((done, failure) -> leave(feed, partition, id, queue));
-              return NotUsed.notUsed();
-            });
+        .watchTermination((queue, ended) -> {
+          Feed feed = join(keyspace, partition, id, queue);
+          ended.whenComplete((done, failure) -> leave(feed, partition, id, queue));
+          return NotUsed.notUsed();
+        });
   }
 
   private synchronized Feed join(
@@ -138,11 +136,10 @@ final class LiveStreams {
         () ->
             SliceRange.of(keyspace, partition)
                 .fromNow()
-                .thenApply(
-                    events -> {
-                      forAll(feed, queue -> queue.offer(Done.done()));
-                      return events;
-                    });
+                .thenApply(events -> {
+                  forAll(feed, queue -> queue.offer(Done.done()));
+                  return events;
+                });
     retried(() -> Stages.later(fromNow))
         .via(feed.stop.flow())
         .runForeach(event -> wake(feed, event.stream()), system)

@@ -50,11 +50,8 @@ record PartitionQueries(Connection connection, Optional<UnaryOperator<EventFilte
   }
 
   Source<StoredEvent, NotUsed> byTag(EventFilter filter, String tag, Offset offset) {
-    return Stages.later(
-        () ->
-            connection
-                .open()
-                .thenApply(keyspace -> byTag(keyspace, filter, tag, position(offset))));
+    return Stages.later(() ->
+        connection.open().thenApply(keyspace -> byTag(keyspace, filter, tag, position(offset))));
   }
 
   private Source<StoredEvent, NotUsed> byTag(
@@ -67,11 +64,10 @@ record PartitionQueries(Connection connection, Optional<UnaryOperator<EventFilte
     EventFilter ofPartition = scope.map(limit -> limit.apply(filter)).orElse(filter);
     AtomicLong passed = new AtomicLong(after);
     return FolkmootSources.events(keyspace.client(), ofPartition.tag(tag), after)
-        .map(
-            event -> {
-              passed.set(event.position());
-              return event;
-            })
+        .map(event -> {
+          passed.set(event.position());
+          return event;
+        })
         // A node of an earlier release cannot select by tag.
         .recoverWithRetries(
             1,
@@ -88,13 +84,11 @@ record PartitionQueries(Connection connection, Optional<UnaryOperator<EventFilte
   /** The type of an entity is what its persistence id has before the first bar, or empty. */
   Source<StoredEvent, NotUsed> bySlices(EventFilter filter, String entityType, Offset offset) {
     EventFilter ofType = entityType.isEmpty() ? filter : filter.prefix(entityType + "|");
-    return Stages.<StoredEvent>later(
-            () ->
-                connection
-                    .open()
-                    .thenApply(
-                        keyspace ->
-                            FolkmootSources.events(keyspace.client(), ofType, position(offset))))
+    return Stages.<StoredEvent>later(() ->
+            connection
+                .open()
+                .thenApply(keyspace ->
+                    FolkmootSources.events(keyspace.client(), ofType, position(offset))))
         .filter(event -> entityTypeOf(event.stream()).equals(entityType));
   }
 
@@ -116,12 +110,11 @@ record PartitionQueries(Connection connection, Optional<UnaryOperator<EventFilte
       SliceRange range = SliceRange.of(keyspace, each);
       later = later.thenCompose(others -> range.fromNow().thenApply(others::merge));
     }
-    return later.thenApply(
-        events ->
-            EmittedNames.OF_PROCESS.distinct(
-                connection
-                    .names(client -> client.streams(""))
-                    .concat(events.map(StoredEvent::stream))));
+    return later.thenApply(events ->
+        EmittedNames.OF_PROCESS.distinct(
+            connection
+                .names(client -> client.streams(""))
+                .concat(events.map(StoredEvent::stream))));
   }
 
   static long position(Offset offset) {

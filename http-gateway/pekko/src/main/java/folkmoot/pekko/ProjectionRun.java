@@ -49,30 +49,22 @@ final class ProjectionRun<E> {
 
   CompletionStage<Source<Done, NotUsed>> start(int batchSize) {
     return view.get(key, JsonNode.class)
-        .thenCompose(
-            stored -> {
-              stored.ifPresent(this::load);
-              Offset after = Offset.sequence(done > 0 ? position - 1 : position);
-              return provider.source(() -> CompletableFuture.completedFuture(Optional.of(after)));
-            })
-        .thenApply(
-            envelopes ->
-                withoutDone(envelopes)
-                    .recoverWithRetries(
-                        1,
-                        new PFBuilder<Throwable, Source<E, NotUsed>>()
-                            .matchAny(this::endAt)
-                            .build())
-                    .via(new WholeEvents<>(provider::extractOffset))
-                    .batchWeighted(
-                        batchSize,
-                        event -> (long) event.size(),
-                        event -> event,
-                        ProjectionRun::joined)
-                    .mapAsync(1, this::commit)
-                    .concatLazy(
-                        Source.lazySource(
-                            () -> failure.map(Source::<Done>failed).orElse(Source.empty()))));
+        .thenCompose(stored -> {
+          stored.ifPresent(this::load);
+          Offset after = Offset.sequence(done > 0 ? position - 1 : position);
+          return provider.source(() -> CompletableFuture.completedFuture(Optional.of(after)));
+        })
+        .thenApply(envelopes ->
+            withoutDone(envelopes)
+                .recoverWithRetries(
+                    1, new PFBuilder<Throwable, Source<E, NotUsed>>().matchAny(this::endAt).build())
+                .via(new WholeEvents<>(provider::extractOffset))
+                .batchWeighted(
+                    batchSize, event -> (long) event.size(), event -> event, ProjectionRun::joined)
+                .mapAsync(1, this::commit)
+                .concatLazy(
+                    Source.lazySource(
+                        () -> failure.map(Source::<Done>failed).orElse(Source.empty()))));
   }
 
   /** A failure of the source would drop the sound events before it, so it is told after them. */
@@ -115,15 +107,14 @@ final class ProjectionRun<E> {
     return handler
         .apply(envelopes)
         .thenCompose(txn -> view.transact(txn.onlyIf(Txn.version(key, version)).then(offset)))
-        .thenApply(
-            result -> {
-              if (!result.succeeded())
-                throw new IllegalStateException(
-                    "The offset "
-                        + key
-                        + " has been moved meanwhile, or a condition of the handler has failed");
-              version = result.version(result.steps() - 1);
-              return Done.done();
-            });
+        .thenApply(result -> {
+          if (!result.succeeded())
+            throw new IllegalStateException(
+                "The offset "
+                    + key
+                    + " has been moved meanwhile, or a condition of the handler has failed");
+          version = result.version(result.steps() - 1);
+          return Done.done();
+        });
   }
 }

@@ -34,24 +34,20 @@ record SliceRange(KeyspaceClient keyspace, int min, int max) {
     return keyspace
         .lastPosition(filter())
         .thenApply(this::after)
-        .exceptionallyCompose(
-            failure ->
-                wasSplit(failure)
-                    ? lower()
-                        .fromNow()
-                        .thenCompose(first -> upper().fromNow().thenApply(first::merge))
-                    : CompletableFuture.failedFuture(failure));
+        .exceptionallyCompose(failure ->
+            wasSplit(failure)
+                ? lower().fromNow().thenCompose(first -> upper().fromNow().thenApply(first::merge))
+                : CompletableFuture.failedFuture(failure));
   }
 
   /** A position of a partition is valid in all its children. */
   private Source<StoredEvent, NotUsed> after(long position) {
     AtomicLong passed = new AtomicLong(position);
     return FolkmootSources.events(keyspace, filter(), position)
-        .map(
-            event -> {
-              passed.set(event.position());
-              return event;
-            })
+        .map(event -> {
+          passed.set(event.position());
+          return event;
+        })
         .recoverWithRetries(
             1,
             new PFBuilder<Throwable, Source<StoredEvent, NotUsed>>()

@@ -29,10 +29,9 @@ record SnapshotCopy(
 
   static Optional<SelectedSnapshot> last(PluginActor store, String id) {
     Object reply =
-        store.ask(
-            self ->
-                new SnapshotProtocol.LoadSnapshot(
-                    id, SnapshotSelectionCriteria.latest(), Long.MAX_VALUE));
+        store.ask(self ->
+            new SnapshotProtocol.LoadSnapshot(
+                id, SnapshotSelectionCriteria.latest(), Long.MAX_VALUE));
     if (reply instanceof SnapshotProtocol.LoadSnapshotFailed failed)
       throw new CompletionException(failed.cause());
     return OptionConverters.toJava(((SnapshotProtocol.LoadSnapshotResult) reply).snapshot());

@@ -56,42 +56,38 @@ record SnapshotIndex(EventStream stream) {
   private CompletableFuture<List<Entry>> update(UnaryOperator<List<Entry>> change, int tries) {
     return stream
         .get(KEY, JsonNode.class)
-        .thenCompose(
-            stored -> {
-              List<Entry> before = entries(stored);
-              List<Entry> after = change.apply(before);
-              if (after.equals(before)) return CompletableFuture.completedFuture(after);
-              WriteOptions unchanged =
-                  stored
-                      .map(found -> WriteOptions.ifVersion(found.version()))
-                      .orElse(WriteOptions.ifAbsent());
-              return (after.isEmpty()
-                      ? stream.delete(KEY, unchanged)
-                      : stream.put(KEY, toJson(after), unchanged))
-                  .thenApply(written -> after);
-            })
-        .exceptionallyCompose(
-            failure ->
-                tries > 1 && Connection.hasCode(failure, "precondition_failed")
-                    ? update(change, tries - 1)
-                    : CompletableFuture.failedFuture(failure));
+        .thenCompose(stored -> {
+          List<Entry> before = entries(stored);
+          List<Entry> after = change.apply(before);
+          if (after.equals(before)) return CompletableFuture.completedFuture(after);
+          WriteOptions unchanged =
+              stored
+                  .map(found -> WriteOptions.ifVersion(found.version()))
+                  .orElse(WriteOptions.ifAbsent());
+          return (after.isEmpty()
+                  ? stream.delete(KEY, unchanged)
+                  : stream.put(KEY, toJson(after), unchanged))
+              .thenApply(written -> after);
+        })
+        .exceptionallyCompose(failure ->
+            tries > 1 && Connection.hasCode(failure, "precondition_failed")
+                ? update(change, tries - 1)
+                : CompletableFuture.failedFuture(failure));
   }
 
   private static List<Entry> entries(Optional<Versioned<JsonNode>> stored) {
     List<Entry> entries = new ArrayList<>();
-    stored.ifPresent(
-        found ->
-            found
-                .value()
-                .forEach(
-                    each ->
-                        entries.add(
-                            new Entry(
-                                each.path("id").asText(),
-                                each.path("sequenceNr").asLong(),
-                                each.path("timestamp").asLong(),
-                                each.path("chunks").asInt(),
-                                State.valueOf(each.path("state").asText())))));
+    stored.ifPresent(found ->
+        found
+            .value()
+            .forEach(each ->
+                entries.add(
+                    new Entry(
+                        each.path("id").asText(),
+                        each.path("sequenceNr").asLong(),
+                        each.path("timestamp").asLong(),
+                        each.path("chunks").asInt(),
+                        State.valueOf(each.path("state").asText())))));
     return entries;
   }
 

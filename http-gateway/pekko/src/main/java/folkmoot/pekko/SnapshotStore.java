@@ -107,12 +107,10 @@ public final class SnapshotStore extends org.apache.pekko.persistence.snapshot.j
         with(
             about.persistenceId(),
             all ->
-                all.delete(
-                    entry ->
-                        !(keepsComplete && entry.state() == SnapshotIndex.State.COMPLETE)
-                            && entry.sequenceNr() == about.sequenceNr()
-                            && (about.timestamp() == 0
-                                || entry.timestamp() == about.timestamp()))));
+                all.delete(entry ->
+                    !(keepsComplete && entry.state() == SnapshotIndex.State.COMPLETE)
+                        && entry.sequenceNr() == about.sequenceNr()
+                        && (about.timestamp() == 0 || entry.timestamp() == about.timestamp()))));
   }
 
   @Override

@@ -40,32 +40,26 @@ record Snapshots(SnapshotIndex index) {
         new Entry(UUID.randomUUID().toString(), sequenceNr, timestamp, chunks, State.WRITING);
     // A snapshot that is still being written belongs to a writer that has crashed or was replaced.
     return index
-        .update(
-            all ->
-                Stream.concat(
-                        deleting(all, each -> each.state() == State.WRITING).stream(),
-                        Stream.of(entry))
-                    .toList())
-        .thenCompose(
-            named ->
-                eachChunk(
-                    entry,
-                    number ->
-                        index.stream()
-                            .put(
-                                entry.chunkKey(number), chunk(content, number), WriteOptions.NONE)))
+        .update(all ->
+            Stream.concat(
+                    deleting(all, each -> each.state() == State.WRITING).stream(), Stream.of(entry))
+                .toList())
+        .thenCompose(named ->
+            eachChunk(
+                entry,
+                number ->
+                    index.stream()
+                        .put(entry.chunkKey(number), chunk(content, number), WriteOptions.NONE)))
         .thenCompose(written -> index.update(all -> completed(all, entry, maxKept)))
-        .thenCompose(
-            all ->
-                all.contains(entry.in(State.COMPLETE))
-                    // The next save or deletion sweeps again.
-                    ? sweep(all).exceptionally(later -> null)
-                    : deleteChunks(entry)
-                        .thenCompose(
-                            gone ->
-                                CompletableFuture.failedFuture(
-                                    new IllegalStateException(
-                                        "A second writer has saved or deleted snapshots meanwhile"))));
+        .thenCompose(all ->
+            all.contains(entry.in(State.COMPLETE))
+                // The next save or deletion sweeps again.
+                ? sweep(all).exceptionally(later -> null)
+                : deleteChunks(entry)
+                    .thenCompose(gone ->
+                        CompletableFuture.failedFuture(
+                            new IllegalStateException(
+                                "A second writer has saved or deleted snapshots meanwhile"))));
   }
 
   private static JsonNode chunk(Content content, int number) {
@@ -93,11 +87,10 @@ record Snapshots(SnapshotIndex index) {
             .limit(maxKept - 1L)
             .toList();
     return all.stream()
-        .map(
-            each ->
-                each.equals(entry)
-                    ? each.in(State.COMPLETE)
-                    : kept.contains(each) ? each : each.in(State.DELETED))
+        .map(each ->
+            each.equals(entry)
+                ? each.in(State.COMPLETE)
+                : kept.contains(each) ? each : each.in(State.DELETED))
         .toList();
   }
 
@@ -108,18 +101,16 @@ record Snapshots(SnapshotIndex index) {
   private CompletableFuture<Optional<Loaded>> loadNewest(Predicate<Entry> isWanted, int tries) {
     return index
         .read()
-        .thenCompose(
-            all ->
-                all.stream()
-                    .filter(each -> each.state() == State.COMPLETE && isWanted.test(each))
-                    .max(BY_AGE)
-                    .map(newest -> load(newest).thenApply(Optional::of))
-                    .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty())))
-        .exceptionallyCompose(
-            failure ->
-                tries > 1 && Stages.cause(failure) instanceof NoSuchElementException
-                    ? loadNewest(isWanted, tries - 1)
-                    : CompletableFuture.failedFuture(failure));
+        .thenCompose(all ->
+            all.stream()
+                .filter(each -> each.state() == State.COMPLETE && isWanted.test(each))
+                .max(BY_AGE)
+                .map(newest -> load(newest).thenApply(Optional::of))
+                .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty())))
+        .exceptionallyCompose(failure ->
+            tries > 1 && Stages.cause(failure) instanceof NoSuchElementException
+                ? loadNewest(isWanted, tries - 1)
+                : CompletableFuture.failedFuture(failure));
   }
 
   private CompletableFuture<Loaded> load(Entry entry) {
@@ -130,28 +121,25 @@ record Snapshots(SnapshotIndex index) {
             number ->
                 index.stream()
                     .get(entry.chunkKey(number), JsonNode.class)
-                    .thenAccept(
-                        found -> {
-                          // Another writer may delete the snapshot while it is read.
-                          JsonNode chunk =
-                              found
-                                  .orElseThrow(
-                                      () ->
-                                          new NoSuchElementException(
-                                              "A snapshot lacks the key " + entry.chunkKey(number)))
-                                  .value();
-                          first.compareAndSet(null, chunk);
-                          bytes.writeBytes(Payload.of(chunk).bytes());
-                        }))
-        .thenApply(
-            read -> {
-              Payload head = Payload.of(first.get());
-              return new Loaded(
-                  entry,
-                  new Content(
-                      new Payload(head.serializer(), head.manifest(), bytes.toByteArray()),
-                      Optional.ofNullable(first.get().get("metadata")).map(Payload::of)));
-            });
+                    .thenAccept(found -> {
+                      // Another writer may delete the snapshot while it is read.
+                      JsonNode chunk =
+                          found
+                              .orElseThrow(() ->
+                                  new NoSuchElementException(
+                                      "A snapshot lacks the key " + entry.chunkKey(number)))
+                              .value();
+                      first.compareAndSet(null, chunk);
+                      bytes.writeBytes(Payload.of(chunk).bytes());
+                    }))
+        .thenApply(read -> {
+          Payload head = Payload.of(first.get());
+          return new Loaded(
+              entry,
+              new Content(
+                  new Payload(head.serializer(), head.manifest(), bytes.toByteArray()),
+                  Optional.ofNullable(first.get().get("metadata")).map(Payload::of)));
+        });
   }
 
   CompletableFuture<Void> delete(Predicate<Entry> isUnwanted) {
@@ -167,9 +155,8 @@ record Snapshots(SnapshotIndex index) {
     if (deleted.isEmpty()) return CompletableFuture.completedFuture(null);
     return CompletableFuture.allOf(
             deleted.stream().map(this::deleteChunks).toArray(CompletableFuture<?>[]::new))
-        .thenCompose(
-            gone ->
-                index.update(now -> now.stream().filter(each -> !deleted.contains(each)).toList()))
+        .thenCompose(gone ->
+            index.update(now -> now.stream().filter(each -> !deleted.contains(each)).toList()))
         .thenApply(updated -> null);
   }
 

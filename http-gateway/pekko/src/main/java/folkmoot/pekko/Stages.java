@@ -22,11 +22,10 @@ final class Stages {
 
   static <T> Future<T> toScala(CompletionStage<T> stage) {
     Promise<T> promise = Promise.apply();
-    stage.whenComplete(
-        (value, failure) -> {
-          if (failure == null) promise.success(value);
-          else promise.failure(cause(failure));
-        });
+    stage.whenComplete((value, failure) -> {
+      if (failure == null) promise.success(value);
+      else promise.failure(cause(failure));
+    });
     return promise.future();
   }
 

@@ -40,11 +40,10 @@ final class States {
         id,
         stream ->
             StoredState.read(stream)
-                .thenApply(
-                    stored -> {
-                      failedDeletions.remove(id);
-                      return stored;
-                    }));
+                .thenApply(stored -> {
+                  failedDeletions.remove(id);
+                  return stored;
+                }));
   }
 
   CompletableFuture<Long> upsert(String id, long revision, Payload value, String tag) {
@@ -64,13 +63,10 @@ final class States {
         id,
         () ->
             replace(id, revision, Optional.empty(), Optional.empty(), DeleteRevisionException::new)
-                .whenComplete(
-                    (version, failure) -> {
-                      if (failure != null
-                          && revision.isPresent()
-                          && failedDeletions.get(id).isEmpty())
-                        failedDeletions.put(id, revision.getAsLong());
-                    }));
+                .whenComplete((version, failure) -> {
+                  if (failure != null && revision.isPresent() && failedDeletions.get(id).isEmpty())
+                    failedDeletions.put(id, revision.getAsLong());
+                }));
   }
 
   /** Writes a copied state, which may have any revision. */
@@ -94,22 +90,19 @@ final class States {
           conflict.apply(
               "A deletion of " + id + " has failed: it must be read before it is written again"));
     return connection.stream(id)
-        .thenCompose(
-            stream ->
-                StoredState.read(stream)
-                    .thenCompose(
-                        stored -> {
-                          long next = stored.revision() + 1;
-                          if (revision.orElse(next) != next)
-                            throw conflict.apply(wrongRevision(id, stored, revision.getAsLong()));
-                          return write(stream, stored.next(next, value, tag.orElse(stored.tag())));
-                        }))
-        .exceptionallyCompose(
-            failure ->
-                CompletableFuture.failedFuture(
-                    Connection.hasCode(failure, "precondition_failed")
-                        ? conflict.apply("A second writer has changed " + id + " meanwhile")
-                        : failure));
+        .thenCompose(stream ->
+            StoredState.read(stream)
+                .thenCompose(stored -> {
+                  long next = stored.revision() + 1;
+                  if (revision.orElse(next) != next)
+                    throw conflict.apply(wrongRevision(id, stored, revision.getAsLong()));
+                  return write(stream, stored.next(next, value, tag.orElse(stored.tag())));
+                }))
+        .exceptionallyCompose(failure ->
+            CompletableFuture.failedFuture(
+                Connection.hasCode(failure, "precondition_failed")
+                    ? conflict.apply("A second writer has changed " + id + " meanwhile")
+                    : failure));
   }
 
   private static String wrongRevision(String id, StoredState stored, long revision) {
@@ -131,17 +124,16 @@ final class States {
     if (System.nanoTime() - changesFromNanos < 0) return state.writeTo(stream, false);
     return state
         .writeTo(stream, true)
-        .exceptionallyCompose(
-            failure -> {
-              if (!Connection.hasCode(failure, "not_all_updated")
-                  && !Connection.hasCode(failure, "unknown_parameter"))
-                return CompletableFuture.failedFuture(failure);
-              changesFromNanos = System.nanoTime() + WITHOUT_CHANGES.toNanos();
-              if (!hasWarned.getAndSet(true))
-                log.warning(
-                    "Queries will not see the changes of durable states that are written before the cluster allows format 16: {}",
-                    Stages.cause(failure).getMessage());
-              return state.writeTo(stream, false);
-            });
+        .exceptionallyCompose(failure -> {
+          if (!Connection.hasCode(failure, "not_all_updated")
+              && !Connection.hasCode(failure, "unknown_parameter"))
+            return CompletableFuture.failedFuture(failure);
+          changesFromNanos = System.nanoTime() + WITHOUT_CHANGES.toNanos();
+          if (!hasWarned.getAndSet(true))
+            log.warning(
+                "Queries will not see the changes of durable states that are written before the cluster allows format 16: {}",
+                Stages.cause(failure).getMessage());
+          return state.writeTo(stream, false);
+        });
   }
 }

@@ -20,9 +20,8 @@ record StoredState(long revision, Optional<Payload> value, String tag, long vers
 
   static CompletableFuture<StoredState> read(EventStream stream) {
     return Admission.awaiting(() -> stream.get(KEY, JsonNode.class))
-        .thenApply(
-            found ->
-                found.map(StoredState::of).orElse(new StoredState(0, Optional.empty(), "", 0)));
+        .thenApply(found ->
+            found.map(StoredState::of).orElse(new StoredState(0, Optional.empty(), "", 0)));
   }
 
   private static StoredState of(Versioned<JsonNode> key) {

@@ -15,10 +15,9 @@ final class Turns {
     CompletableFuture<Void> before = last.put(id, ended);
     return (before == null ? CompletableFuture.<Void>completedFuture(null) : before)
         .thenCompose(free -> operation.get())
-        .whenComplete(
-            (result, failure) -> {
-              last.remove(id, ended);
-              ended.complete(null);
-            });
+        .whenComplete((result, failure) -> {
+          last.remove(id, ended);
+          ended.complete(null);
+        });
   }
 }

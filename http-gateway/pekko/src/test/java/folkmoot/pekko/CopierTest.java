@@ -192,10 +192,9 @@ class CopierTest {
   void aHugeExceptionIsShortened() {
     JournalCopier copier =
         copierOf("spans", "21-22")
-            .tags(
-                (id, event) -> {
-                  throw new IllegalArgumentException("x".repeat(1_000_000));
-                });
+            .tags((id, event) -> {
+              throw new IllegalArgumentException("x".repeat(1_000_000));
+            });
     assertThat(failure(copier.run()).getMessage().length()).isLessThan(5000);
   }
 
@@ -239,9 +238,8 @@ class CopierTest {
     within(JournalCopier.of(system, plugins("there"), plugins("back")).run());
     assertThat(lastSnapshot("back", "closed")).isNotEmpty();
     snapshots("there")
-        .ask(
-            self ->
-                new SnapshotProtocol.DeleteSnapshots("closed", SnapshotSelectionCriteria.latest()));
+        .ask(self ->
+            new SnapshotProtocol.DeleteSnapshots("closed", SnapshotSelectionCriteria.latest()));
 
     within(JournalCopier.of(system, plugins("there"), plugins("back")).overEarlierCopy().run());
 

@@ -79,16 +79,16 @@ final class Fixture {
         .withFallback(
             ConfigFactory.parseString(
                 """
-            folkmoot.pekko.timeout = 3m
-            folkmoot.pekko.journal.circuit-breaker.call-timeout = 3m
-            folkmoot.pekko.snapshot-store.circuit-breaker.call-timeout = 3m
-            pekko.persistence.journal-plugin-fallback.recovery-event-timeout = 3m
-            pekko.persistence.journal.plugin = "folkmoot.pekko.journal"
-            pekko.persistence.snapshot-store.plugin = "folkmoot.pekko.snapshot-store"
-            pekko.persistence.state.plugin = "folkmoot.pekko.state"
-            pekko.test.single-expect-default = 3m
-            pekko.loglevel = OFF
-            """))
+                folkmoot.pekko.timeout = 3m
+                folkmoot.pekko.journal.circuit-breaker.call-timeout = 3m
+                folkmoot.pekko.snapshot-store.circuit-breaker.call-timeout = 3m
+                pekko.persistence.journal-plugin-fallback.recovery-event-timeout = 3m
+                pekko.persistence.journal.plugin = "folkmoot.pekko.journal"
+                pekko.persistence.snapshot-store.plugin = "folkmoot.pekko.snapshot-store"
+                pekko.persistence.state.plugin = "folkmoot.pekko.state"
+                pekko.test.single-expect-default = 3m
+                pekko.loglevel = OFF
+                """))
         .withFallback(ConfigFactory.defaultReferenceUnresolved())
         .resolve();
   }
@@ -110,11 +110,10 @@ final class Fixture {
   /** Repeats an assertion until it holds. */
   static void eventually(ActorSystem system, Runnable assertion) {
     new TestKit(system)
-        .awaitAssert(
-            () -> {
-              assertion.run();
-              return null;
-            });
+        .awaitAssert(() -> {
+          assertion.run();
+          return null;
+        });
   }
 
   static void stop(ActorSystem system) {

@@ -114,15 +114,13 @@ final class GrowingJournal implements AutoCloseable {
             50,
             envelopes ->
                 projected(name)
-                    .thenApply(
-                        earlier ->
-                            Txn.when()
-                                .then(
-                                    Txn.put(
-                                        "growing " + name,
-                                        Stream.concat(
-                                                earlier.stream(), envelopes.stream().map(event))
-                                            .toList())))));
+                    .thenApply(earlier ->
+                        Txn.when()
+                            .then(
+                                Txn.put(
+                                    "growing " + name,
+                                    Stream.concat(earlier.stream(), envelopes.stream().map(event))
+                                        .toList())))));
   }
 
   private CompletableFuture<List<String>> projected(String name) {

@@ -96,12 +96,11 @@ class IsolationTest {
             .run(system);
     List<CompletionStage<List<Object>>> live =
         IntStream.range(0, 2000)
-            .mapToObj(
-                id ->
-                    queries
-                        .eventsByPersistenceId("live " + id, 0, id == 0 ? 100 : 1)
-                        .map(EventEnvelope::event)
-                        .runWith(Sink.seq(), system))
+            .mapToObj(id ->
+                queries
+                    .eventsByPersistenceId("live " + id, 0, id == 0 ? 100 : 1)
+                    .map(EventEnvelope::event)
+                    .runWith(Sink.seq(), system))
             .toList();
     assertThat(all(queries.currentEventsBySlices("none", 0, 511, Offset.noOffset()), system))
         .isEmpty();

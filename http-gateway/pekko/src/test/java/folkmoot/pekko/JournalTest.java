@@ -20,9 +20,9 @@ class JournalTest {
       Fixture.application(
           "journal",
           """
-  inmem = ${pekko.persistence.journal.inmem}
-  elsewhere = ${folkmoot.pekko.snapshot-store} { keyspace = elsewhere }
-  """);
+          inmem = ${pekko.persistence.journal.inmem}
+          elsewhere = ${folkmoot.pekko.snapshot-store} { keyspace = elsewhere }
+          """);
 
   @AfterAll
   static void stop() {

@@ -23,17 +23,16 @@ final class Link {
   }
 
   Link(int target, UnaryOperator<String> change) throws IOException {
-    inThread(
-        () -> {
-          while (true) {
-            Socket client = server.accept();
-            Socket node = new Socket(InetAddress.getLoopbackAddress(), target);
-            sockets.addAll(List.of(client, node));
-            if (server.isClosed()) cut();
-            inThread(() -> pass(client, node, change));
-            inThread(() -> pass(node, client, text -> text));
-          }
-        });
+    inThread(() -> {
+      while (true) {
+        Socket client = server.accept();
+        Socket node = new Socket(InetAddress.getLoopbackAddress(), target);
+        sockets.addAll(List.of(client, node));
+        if (server.isClosed()) cut();
+        inThread(() -> pass(client, node, change));
+        inThread(() -> pass(node, client, text -> text));
+      }
+    });
   }
 
   private static Void pass(Socket from, Socket to, UnaryOperator<String> change)

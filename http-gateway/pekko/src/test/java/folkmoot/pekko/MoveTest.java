@@ -178,19 +178,15 @@ public class MoveTest {
         .stateIds(
             JournalCopier.sql(
                 () -> postgres.connect("shop"), "select persistence_id from durable_state"))
-        .tags(
-            (id, event) ->
-                id.startsWith("note|") ? Set.of(event.toString().substring(0, 1)) : Set.of())
+        .tags((id, event) ->
+            id.startsWith("note|") ? Set.of(event.toString().substring(0, 1)) : Set.of())
         .stateTag((id, state) -> "memo");
   }
 
   private List<String> dump(String database) {
     return Stream.of("event_journal", "event_tag", "snapshot", "durable_state")
-        .flatMap(
-            table ->
-                postgres
-                    .sql(database, "select row::text from " + table + " row order by 1")
-                    .stream())
+        .flatMap(table ->
+            postgres.sql(database, "select row::text from " + table + " row order by 1").stream())
         .toList();
   }
 
@@ -266,17 +262,14 @@ public class MoveTest {
     CompletionStage<Progress> copy =
         toFolkmoot(system)
             .onProgress(progress -> isCopying.compareAndSet(false, progress.states() == 3))
-            .tags(
-                (id, event) -> {
-                  if (isCopying.get() && event.equals("c300")) {
-                    isHalfDone.complete(null);
-                    within(system.getWhenTerminated());
-                    throw new IllegalStateException("the process has ended");
-                  }
-                  return id.startsWith("note|")
-                      ? Set.of(event.toString().substring(0, 1))
-                      : Set.of();
-                })
+            .tags((id, event) -> {
+              if (isCopying.get() && event.equals("c300")) {
+                isHalfDone.complete(null);
+                within(system.getWhenTerminated());
+                throw new IllegalStateException("the process has ended");
+              }
+              return id.startsWith("note|") ? Set.of(event.toString().substring(0, 1)) : Set.of();
+            })
             .run();
     within(isHalfDone.applyToEither(copy.thenApply(done -> null), first -> null));
     Fixture.stop(system);

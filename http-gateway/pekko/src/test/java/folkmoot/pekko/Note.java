@@ -36,15 +36,13 @@ final class Note extends EventSourcedBehavior<Note.Add, String, String> {
     note.self = Adapter.spawnAnonymous(system, note);
     Adapter.spawnAnonymous(
         system,
-        Behaviors.<String>setup(
-            context -> {
-              context.watchWith(note.self, "stopped");
-              return Behaviors.receiveMessage(
-                  stopped -> {
-                    note.stopped.complete(stopped);
-                    return Behaviors.stopped();
-                  });
-            }));
+        Behaviors.<String>setup(context -> {
+          context.watchWith(note.self, "stopped");
+          return Behaviors.receiveMessage(stopped -> {
+            note.stopped.complete(stopped);
+            return Behaviors.stopped();
+          });
+        }));
     return note;
   }
 

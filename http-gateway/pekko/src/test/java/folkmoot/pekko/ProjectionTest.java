@@ -123,10 +123,9 @@ class ProjectionTest {
     for (int number = 101; number <= 110; number++) writer.write(number, List.of(number));
     assertEachCountsOnce(view, "pair/", 220);
     assertThat(batches)
-        .allSatisfy(
-            batch ->
-                assertThat(batch)
-                    .containsExactly(batch.get(0), batch.get(0).replace("first", "second")));
+        .allSatisfy(batch ->
+            assertThat(batch)
+                .containsExactly(batch.get(0), batch.get(0).replace("first", "second")));
     TestKit watcher = new TestKit(system);
     for (ActorRef<ProjectionBehavior.Command> rival : rivals) {
       rival.tell(ProjectionBehavior.stopMessage());

@@ -173,14 +173,13 @@ folkmoot.pekko.journal.event-adapter-bindings { "java.lang.Integer" = twice }
                           "cart", range.first(), range.second(), START));
       var seen = live.take(16 * 20).runWith(Sink.seq(), parted);
       ids.stream()
-          .map(
-              id ->
-                  CompletableFuture.runAsync(
-                      () -> {
-                        for (int number = 1; number <= 20; number++)
-                          new Writer(parted, id).write(number, List.of(id + number));
-                      },
-                      task -> new Thread(task).start()))
+          .map(id ->
+              CompletableFuture.runAsync(
+                  () -> {
+                    for (int number = 1; number <= 20; number++)
+                      new Writer(parted, id).write(number, List.of(id + number));
+                  },
+                  task -> new Thread(task).start()))
           .toList()
           .forEach(Fixture::within);
       for (String id : ids)
@@ -210,10 +209,10 @@ folkmoot.pekko.journal.event-adapter-bindings { "java.lang.Integer" = twice }
         Fixture.application(
             "listed",
             """
-        folkmoot.pekko.new-keyspace.partitions = 2
-        query-0 = ${folkmoot.pekko.query} { partition = 0 }
-        query-1 = ${folkmoot.pekko.query} { partition = 1 }
-        """);
+            folkmoot.pekko.new-keyspace.partitions = 2
+            query-0 = ${folkmoot.pekko.query} { partition = 0 }
+            query-1 = ${folkmoot.pekko.query} { partition = 1 }
+            """);
     try {
       // Their slices are 97, 98, 1000 and 54.
       List<String> ids = List.of("a", "b", "Ϩ", "ж");
@@ -226,10 +225,8 @@ folkmoot.pekko.journal.event-adapter-bindings { "java.lang.Integer" = twice }
           .containsExactly("b", "Ϩ");
       assertThat(
               Stream.of("query-0", "query-1")
-                  .map(
-                      id ->
-                          PersistenceQuery.get(parted)
-                              .getReadJournalFor(FolkmootReadJournal.class, id))
+                  .map(id ->
+                      PersistenceQuery.get(parted).getReadJournalFor(FolkmootReadJournal.class, id))
                   .map(ofPartition -> events(ofPartition.currentEventsByTag("all", START))))
           .containsExactly(List.of("a", "ж"), List.of("Ϩ"));
 
@@ -252,10 +249,10 @@ folkmoot.pekko.journal.event-adapter-bindings { "java.lang.Integer" = twice }
         Fixture.application(
             "grown",
             """
-        upper = ${folkmoot.pekko} { query.slices = 768-1023, state.slices = 768-1023 }
-        query-0 = ${folkmoot.pekko.query} { partition = 0 }
-        copy = ${folkmoot.pekko} { keyspace = grown-copy }
-        """);
+            upper = ${folkmoot.pekko} { query.slices = 768-1023, state.slices = 768-1023 }
+            query-0 = ${folkmoot.pekko.query} { partition = 0 }
+            copy = ${folkmoot.pekko} { keyspace = grown-copy }
+            """);
     try {
       // Their slices are 97 and 1000.
       for (String id : List.of("a", "Ϩ")) {

@@ -111,11 +111,10 @@ class SnapshotsTest {
     Snapshots snapshots = of("race");
     within(snapshots.save(1, 1, content(new byte[] {1}), 10));
     IntStream.range(2, 6)
-        .mapToObj(
-            number ->
-                snapshots
-                    .save(number, number, content(new byte[] {(byte) number}), 10)
-                    .exceptionally(lost -> null))
+        .mapToObj(number ->
+            snapshots
+                .save(number, number, content(new byte[] {(byte) number}), 10)
+                .exceptionally(lost -> null))
         .toList()
         .forEach(Fixture::within);
     Snapshots.Loaded loaded = within(snapshots.loadNewest(any -> true)).orElseThrow();

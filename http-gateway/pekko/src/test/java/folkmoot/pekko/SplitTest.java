@@ -65,11 +65,10 @@ class SplitTest {
 
   private static void awaitMembers(ActorSystem of, int count) {
     new TestKit(of)
-        .awaitAssert(
-            () ->
-                assertThat(Cluster.get(of).state().getMembers())
-                    .hasSize(count)
-                    .allMatch(member -> member.status() == MemberStatus.up()));
+        .awaitAssert(() ->
+            assertThat(Cluster.get(of).state().getMembers())
+                .hasSize(count)
+                .allMatch(member -> member.status() == MemberStatus.up()));
   }
 
   @SuppressWarnings(

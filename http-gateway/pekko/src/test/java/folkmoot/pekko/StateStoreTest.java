@@ -32,9 +32,9 @@ class StateStoreTest {
       Fixture.application(
           "states",
           """
-  second = ${folkmoot.pekko.state}
-  pekko.persistence.typed.recurse-when-unstashing-read-only-commands = true
-  """);
+          second = ${folkmoot.pekko.state}
+          pekko.persistence.typed.recurse-when-unstashing-read-only-commands = true
+          """);
 
   @AfterAll
   static void stop() {

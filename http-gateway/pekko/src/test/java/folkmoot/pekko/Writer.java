@@ -44,13 +44,12 @@ record Writer(ActorSystem system, String id, ActorRef journal) {
             null);
     probe.receiveN(1);
     return probe.receiveN((int) (number - first)).stream()
-        .<Object>map(
-            reply ->
-                reply instanceof JournalProtocol.WriteMessageRejected rejected
-                    ? "rejected: " + rejected.cause()
-                    : reply instanceof JournalProtocol.WriteMessageFailure failed
-                        ? "failed: " + failed.cause()
-                        : "stored")
+        .<Object>map(reply ->
+            reply instanceof JournalProtocol.WriteMessageRejected rejected
+                ? "rejected: " + rejected.cause()
+                : reply instanceof JournalProtocol.WriteMessageFailure failed
+                    ? "failed: " + failed.cause()
+                    : "stored")
         .toList();
   }
 

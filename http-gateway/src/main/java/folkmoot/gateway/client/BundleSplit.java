@@ -68,13 +68,12 @@ public final class BundleSplit {
   /** Returns one read for each partition. They share the room of the answer. */
   public List<BundlePart> reads() {
     List<BundlePart> parts = new ArrayList<>(places.size());
-    places.forEach(
-        (place, some) -> {
-          List<String> keys = new ArrayList<>(some.size());
-          for (Call call : some) keys.add(((Operation.Read) call.operation()).key());
-          Operation read = new Operation.ReadMany(keys, MAX_READ_BYTES / calls * keys.size());
-          parts.add(new BundlePart(place.group(), positions(some), read, Optional.empty()));
-        });
+    places.forEach((place, some) -> {
+      List<String> keys = new ArrayList<>(some.size());
+      for (Call call : some) keys.add(((Operation.Read) call.operation()).key());
+      Operation read = new Operation.ReadMany(keys, MAX_READ_BYTES / calls * keys.size());
+      parts.add(new BundlePart(place.group(), positions(some), read, Optional.empty()));
+    });
     return parts;
   }
 

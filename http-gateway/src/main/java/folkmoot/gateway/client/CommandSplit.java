@@ -51,33 +51,32 @@ public final class CommandSplit {
    */
   public List<BundlePart> parts(IdempotencyKey ofBundle, long firstSentMillis) {
     List<BundlePart> parts = new ArrayList<>();
-    byHost.forEach(
-        (host, calls) -> {
-          for (int from = 0; from < calls.size(); from += EntityLimits.TURN_COMMANDS) {
-            List<Call> some =
-                calls.subList(from, Math.min(calls.size(), from + EntityLimits.TURN_COMMANDS));
-            IdempotencyKey key =
-                new IdempotencyKey(
-                    BundleRule.STANDARD.name(ofBundle.name(), from, false),
-                    ofBundle.request(),
-                    Optional.empty(),
-                    ofBundle.stamp());
-            for (var ofGroup : byGroup(some).entrySet()) {
-              List<CommandBundle.Command> sent = ofGroup.getValue();
-              Operation.Ask ask =
-                  some.size() == 1
-                      ? alone(host.type(), sent.get(0), key, firstSentMillis)
-                      : CommandBundle.ask(host.type(), sent, key, firstSentMillis);
-              int[] positions = sent.stream().mapToInt(CommandBundle.Command::position).toArray();
-              parts.add(
-                  new BundlePart(
-                      ofGroup.getKey(),
-                      positions,
-                      ask.from(Optional.ofNullable(callers.get(host.type()))),
-                      Optional.empty()));
-            }
-          }
-        });
+    byHost.forEach((host, calls) -> {
+      for (int from = 0; from < calls.size(); from += EntityLimits.TURN_COMMANDS) {
+        List<Call> some =
+            calls.subList(from, Math.min(calls.size(), from + EntityLimits.TURN_COMMANDS));
+        IdempotencyKey key =
+            new IdempotencyKey(
+                BundleRule.STANDARD.name(ofBundle.name(), from, false),
+                ofBundle.request(),
+                Optional.empty(),
+                ofBundle.stamp());
+        for (var ofGroup : byGroup(some).entrySet()) {
+          List<CommandBundle.Command> sent = ofGroup.getValue();
+          Operation.Ask ask =
+              some.size() == 1
+                  ? alone(host.type(), sent.get(0), key, firstSentMillis)
+                  : CommandBundle.ask(host.type(), sent, key, firstSentMillis);
+          int[] positions = sent.stream().mapToInt(CommandBundle.Command::position).toArray();
+          parts.add(
+              new BundlePart(
+                  ofGroup.getKey(),
+                  positions,
+                  ask.from(Optional.ofNullable(callers.get(host.type()))),
+                  Optional.empty()));
+        }
+      }
+    });
     return parts;
   }
 

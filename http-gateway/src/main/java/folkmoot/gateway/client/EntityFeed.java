@@ -190,11 +190,10 @@ public record EntityFeed(
         last(found.events, any -> true)
             .map(event -> StreamKeys.position(event.entry.position()))
             .flatMap(key -> last(positions, item -> item.key().equals(key)))
-            .or(
-                () ->
-                    last(
-                        positions,
-                        item -> EventKeys.ownerOf(new String(item.value(), UTF_8)).isPresent()))
+            .or(() ->
+                last(
+                    positions,
+                    item -> EventKeys.ownerOf(new String(item.value(), UTF_8)).isPresent()))
             .or(() -> last(positions, any -> found.page.more()));
     long position =
         end.flatMap(item -> Stored.read(() -> StreamKeys.numberOf(item.key())))

@@ -248,12 +248,10 @@ public record EntityQuery(
   private boolean isComplete(
       IndexRule rule, Collection<OfferedCode> code, String index, List<Key> keys) {
     return IntStream.range(0, keys.size() / 2)
-        .allMatch(
-            partition ->
-                rule.isComplete(
-                        listOf(keys, partition), index, keys.get(2 * partition + 1).version())
-                    && rule.isCurrent(
-                        listOf(keys, partition), hostCode(code, partition).stream().toList()));
+        .allMatch(partition ->
+            rule.isComplete(listOf(keys, partition), index, keys.get(2 * partition + 1).version())
+                && rule.isCurrent(
+                    listOf(keys, partition), hostCode(code, partition).stream().toList()));
   }
 
   private static Incomplete incomplete(String index, List<Key> keys) {
@@ -271,10 +269,9 @@ public record EntityQuery(
       last = item.key().substring(start.length());
       String id = last.substring(last.indexOf(IndexKeys.END_OF_VALUE) + 1);
       Stored.read(() -> StoredEntity.decode(item.value()))
-          .filter(
-              stored ->
-                  stored.hasState()
-                      && (index.isEmpty() || hasEntry(id, stored, index.get(), item.key())))
+          .filter(stored ->
+              stored.hasState()
+                  && (index.isEmpty() || hasEntry(id, stored, index.get(), item.key())))
           .ifPresent(stored -> entities.add(new Entity(id, stored, item.version())));
     }
     return new Page(entities, scan.more() ? Optional.of(last) : Optional.empty(), scan);

@@ -79,11 +79,10 @@ public record LoadSteps(StoreClient store, Keyspace.Group group, LoadRule rule, 
   /** Sends a page to the copies at these nodes. */
   public CompletableFuture<Result> stage(LoadCall.Page page, Collection<String> nodes) {
     return ask(page, nodes)
-        .thenApply(
-            all ->
-                all.stream().allMatch(told -> told.is(Status.DONE))
-                    ? new Done(answers(all).mapToLong(LoadAnswer::pages).min().orElse(0))
-                    : obstacle(all));
+        .thenApply(all ->
+            all.stream().allMatch(told -> told.is(Status.DONE))
+                ? new Done(answers(all).mapToLong(LoadAnswer::pages).min().orElse(0))
+                : obstacle(all));
   }
 
   /** Has all copies seal their records. Only after {@link Done} may they be {@link #adopt}ed. */
@@ -95,13 +94,12 @@ public record LoadSteps(StoreClient store, Keyspace.Group group, LoadRule rule, 
   /** Seals and adopts. A repetition gets the first answer, while its key is remembered. */
   public CompletableFuture<Result> finish(StagedContent content) {
     return ask(new LoadCall.Seal(content), group.nodes())
-        .thenCompose(
-            all -> {
-              if (areEnoughSealed(all)) return adopt(content);
-              return rule.mayBeAdopted(all.stream().anyMatch(told -> told.is(Status.ENDED)))
-                  ? recall(content)
-                  : CompletableFuture.completedFuture(obstacle(all));
-            });
+        .thenCompose(all -> {
+          if (areEnoughSealed(all)) return adopt(content);
+          return rule.mayBeAdopted(all.stream().anyMatch(told -> told.is(Status.ENDED)))
+              ? recall(content)
+              : CompletableFuture.completedFuture(obstacle(all));
+        });
   }
 
   /** Asks for a stored answer. The step is an abort, since any adoption would cut the logs. */
@@ -143,12 +141,11 @@ public record LoadSteps(StoreClient store, Keyspace.Group group, LoadRule rule, 
     CompletableFuture<Answer> answer = new CompletableFuture<>();
     Operation write = new Operation.Loading(step, new WriteConcern.Majority());
     store.submit(group.id(), write, RequestOptions.of(timeout).withKey(key), answer::complete);
-    return answer.thenApply(
-        told -> {
-          ClientReply reply = told.clientReply().orElse(null);
-          if (reply instanceof ClientReply.Written written) return new Done(written.version());
-          return reply instanceof ClientReply.Conflict ? new Refused(refusal) : new Failed(told);
-        });
+    return answer.thenApply(told -> {
+      ClientReply reply = told.clientReply().orElse(null);
+      if (reply instanceof ClientReply.Written written) return new Done(written.version());
+      return reply instanceof ClientReply.Conflict ? new Refused(refusal) : new Failed(told);
+    });
   }
 
   private CompletableFuture<List<Told>> ask(LoadCall call, Collection<String> nodes) {
@@ -161,14 +158,13 @@ public record LoadSteps(StoreClient store, Keyspace.Group group, LoadRule rule, 
   private CompletableFuture<Told> ask(LoadCall call, String node) {
     CompletableFuture<Answer> answer = new CompletableFuture<>();
     store.submitAt(group.id(), node, call.toCall(), timeout, answer::complete);
-    return answer.thenApply(
-        told ->
-            new Told(
-                node,
-                told.clientReply().orElse(null) instanceof ClientReply.EngineAnswer reply
-                        && reply.served().nodeId().equals(node)
-                    ? Optional.of(LoadAnswer.decode(reply.json()))
-                    : Optional.empty()));
+    return answer.thenApply(told ->
+        new Told(
+            node,
+            told.clientReply().orElse(null) instanceof ClientReply.EngineAnswer reply
+                    && reply.served().nodeId().equals(node)
+                ? Optional.of(LoadAnswer.decode(reply.json()))
+                : Optional.empty()));
   }
 
   private static Stream<LoadAnswer> answers(List<Told> all) {

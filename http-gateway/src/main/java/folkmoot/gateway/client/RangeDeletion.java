@@ -169,12 +169,9 @@ public final class RangeDeletion {
     return failure.isPresent()
         && options
             .key()
-            .filter(
-                key ->
-                    rule.mustBeRepeated(
-                        key.stamp().isPresent(),
-                        key.ageMillis().isPresent(),
-                        isUnknown(failure.get())))
+            .filter(key ->
+                rule.mustBeRepeated(
+                    key.stamp().isPresent(), key.ageMillis().isPresent(), isUnknown(failure.get())))
             .isPresent();
   }
 

@@ -79,10 +79,8 @@ final class HoldRenewals {
       for (HoldRef hold : wait.holds())
         byGroup.computeIfAbsent(hold.group(), first -> new ArrayList<>()).add(hold.id());
     }
-    byGroup.forEach(
-        (group, holds) ->
-            store.submit(
-                group, new Renewal(holds).toCall(), RequestOptions.of(silence), answer -> {}));
+    byGroup.forEach((group, holds) ->
+        store.submit(group, new Renewal(holds).toCall(), RequestOptions.of(silence), answer -> {}));
     isScheduled = false;
     schedule(store);
   }

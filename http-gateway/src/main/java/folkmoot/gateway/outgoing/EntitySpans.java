@@ -38,11 +38,10 @@ public final class EntitySpans {
     if (call.trace().isEmpty()) return Tracing.Span.NONE;
     Map<String, Object> attributes = new HashMap<>(more);
     call.origin()
-        .ifPresent(
-            origin -> {
-              attributes.putAll(attributes(origin.type(), origin.id()));
-              attributes.put("folkmoot.attempt", origin.attempt());
-            });
+        .ifPresent(origin -> {
+          attributes.putAll(attributes(origin.type(), origin.id()));
+          attributes.put("folkmoot.attempt", origin.attempt());
+        });
     return begin(tracing, kind, name, call.trace(), attributes);
   }
 

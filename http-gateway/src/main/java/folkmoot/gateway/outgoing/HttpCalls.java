@@ -206,9 +206,8 @@ final class HttpCalls implements Participants {
       headers.put("Content-Length", call.body().length);
       StringBuilder text =
           new StringBuilder(call.method() + " " + url.getRawPath() + " HTTP/1.1\r\n");
-      headers.forEach(
-          (name, value) ->
-              text.append((name + ": " + value).replaceAll("[\r\n]", " ")).append("\r\n"));
+      headers.forEach((name, value) ->
+          text.append((name + ": " + value).replaceAll("[\r\n]", " ")).append("\r\n"));
       byte[] head = text.append("\r\n").toString().getBytes(UTF_8);
       return ByteBuffer.allocate(head.length + call.body().length)
           .put(head)
@@ -231,13 +230,12 @@ final class HttpCalls implements Participants {
       CallResult outcome =
           reader
               .answer()
-              .map(
-                  answer -> {
-                    CallResult told = AnswerRule.result(answer, secrets, Instant.now());
-                    return call.keepsAnswer()
-                        ? AnswerRule.withBody(told, reader.wholeBody(), secrets)
-                        : told;
-                  })
+              .map(answer -> {
+                CallResult told = AnswerRule.result(answer, secrets, Instant.now());
+                return call.keepsAnswer()
+                    ? AnswerRule.withBody(told, reader.wholeBody(), secrets)
+                    : told;
+              })
               .orElse(new CallResult.Failed(cause, whyUnanswered, Duration.ZERO));
       span.end(reader.answer().map(AnswerReader.Answer::status), outcome);
       result.accept(outcome);

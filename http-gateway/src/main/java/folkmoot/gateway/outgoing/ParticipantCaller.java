@@ -71,11 +71,9 @@ final class ParticipantCaller {
   }
 
   static Behavior<Command> create(Target participant, Dependencies dependencies) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers ->
-                    new ParticipantCaller(context, timers, participant, dependencies).behavior()));
+    return Behaviors.setup(context ->
+        Behaviors.withTimers(timers ->
+            new ParticipantCaller(context, timers, participant, dependencies).behavior()));
   }
 
   private Behavior<Command> behavior() {

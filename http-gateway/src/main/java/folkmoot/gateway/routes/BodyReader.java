@@ -35,14 +35,13 @@ final class BodyReader {
     Body.Awaited awaited = new Body.Awaited(request.entity().getContentLengthOption().orElse(0));
     return respond
         .apply(awaited)
-        .thenCompose(
-            response -> {
-              if (awaited.isNeeded()) return read(request, mostBytes).thenCompose(respond);
-              // The connection is closed after a response that comes before the body.
-              return response.status().isFailure()
-                  ? CompletableFuture.completedFuture(response)
-                  : read(request, 0).thenApply(unused -> response);
-            });
+        .thenCompose(response -> {
+          if (awaited.isNeeded()) return read(request, mostBytes).thenCompose(respond);
+          // The connection is closed after a response that comes before the body.
+          return response.status().isFailure()
+              ? CompletableFuture.completedFuture(response)
+              : read(request, 0).thenApply(unused -> response);
+        });
   }
 
   /**

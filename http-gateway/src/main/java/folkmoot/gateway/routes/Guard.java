@@ -131,14 +131,13 @@ final class Guard {
         response
             .entity()
             .getDataBytes()
-            .map(
-                part -> {
-                  if (mayGoOn(request)) return part;
-                  if (type.equals(WatchRoute.EVENTS)) return END;
-                  // A download must not look complete.
-                  throw new BadRequest(
-                      403, "The token of this download has lost its right", "forbidden");
-                })
+            .map(part -> {
+              if (mayGoOn(request)) return part;
+              if (type.equals(WatchRoute.EVENTS)) return END;
+              // A download must not look complete.
+              throw new BadRequest(
+                  403, "The token of this download has lost its right", "forbidden");
+            })
             .takeWhile(part -> part != END, true);
     return response.withEntity(HttpEntities.create(type, checked));
   }

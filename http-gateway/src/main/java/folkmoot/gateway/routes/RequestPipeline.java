@@ -194,11 +194,10 @@ public final class RequestPipeline {
           .discard(request)
           .thenApply(gone -> answered(exchange, began, answers.busy(exchange, Share.HTTP_INPUT)));
     return serve(request, exchange, systemBodies)
-        .handle(
-            (answer, failure) -> {
-              input.release(size);
-              return answered(exchange, began, answer, failure);
-            });
+        .handle((answer, failure) -> {
+          input.release(size);
+          return answered(exchange, began, answer, failure);
+        });
   }
 
   private CompletionStage<HttpResponse> answerAboutData(
@@ -232,15 +231,12 @@ public final class RequestPipeline {
     }
     return serve
         .get()
-        .handle(
-            (answer, failure) -> {
-              admission.leave(size);
-              if (failure == null
-                  && !exchange.writes()
-                  && !unsent.hasRoomFor(answer, this::heldBytes))
-                return answered(exchange, began, answers.busy(exchange, Share.UNSENT_RESPONSES));
-              return answered(exchange, began, answer, failure);
-            });
+        .handle((answer, failure) -> {
+          admission.leave(size);
+          if (failure == null && !exchange.writes() && !unsent.hasRoomFor(answer, this::heldBytes))
+            return answered(exchange, began, answers.busy(exchange, Share.UNSENT_RESPONSES));
+          return answered(exchange, began, answer, failure);
+        });
   }
 
   private long heldBytes() {

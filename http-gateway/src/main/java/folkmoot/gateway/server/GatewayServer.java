@@ -94,20 +94,12 @@ public final class GatewayServer {
     GatewaySettings.Address address = settings.address();
     return listener
         .bind(address.host(), address.port(), server.backlog())
-        .handle(
-            (bound, failure) -> {
-              if (failure != null) throw notBound(address, failure);
-              HttpResponse drained = tuned.getTerminationDeadlineExceededResponse();
-              return new GatewayServer(
-                  system,
-                  settings,
-                  listener,
-                  requests,
-                  drained,
-                  bound,
-                  leaving,
-                  backends.watches());
-            });
+        .handle((bound, failure) -> {
+          if (failure != null) throw notBound(address, failure);
+          HttpResponse drained = tuned.getTerminationDeadlineExceededResponse();
+          return new GatewayServer(
+              system, settings, listener, requests, drained, bound, leaving, backends.watches());
+        });
   }
 
   private static int connections(int configured) {

@@ -138,11 +138,10 @@ final class HttpListener {
             .bind(host, port);
     binding = bound.channel();
     CompletableFuture<InetSocketAddress> address = new CompletableFuture<>();
-    bound.addListener(
-        done -> {
-          if (done.isSuccess()) address.complete((InetSocketAddress) binding.localAddress());
-          else address.completeExceptionally(done.cause());
-        });
+    bound.addListener(done -> {
+      if (done.isSuccess()) address.complete((InetSocketAddress) binding.localAddress());
+      else address.completeExceptionally(done.cause());
+    });
     return address;
   }
 
@@ -179,16 +178,14 @@ final class HttpListener {
     tls.ifPresent(engines -> socket.pipeline().addLast(new TlsStarter(engines, turns)));
     socket
         .closeFuture()
-        .addListener(
-            closed ->
-                connection
-                    .acceptor()
-                    .execute(
-                        () -> {
-                          connections.remove(socket);
-                          places.release(connection);
-                          onConnectionsChanged(socket.parent());
-                        }));
+        .addListener(closed ->
+            connection
+                .acceptor()
+                .execute(() -> {
+                  connections.remove(socket);
+                  places.release(connection);
+                  onConnectionsChanged(socket.parent());
+                }));
     connection.closed().thenRun(() -> closeWhenIdle(socket));
     streams
         .start(connection)
@@ -271,11 +268,10 @@ final class HttpListener {
     // The port is free only after the next select, which comes before a scheduled task.
     binding
         .close()
-        .addListener(
-            closed ->
-                binding
-                    .eventLoop()
-                    .schedule(() -> onConnectionsChanged(binding), 0, TimeUnit.NANOSECONDS));
+        .addListener(closed ->
+            binding
+                .eventLoop()
+                .schedule(() -> onConnectionsChanged(binding), 0, TimeUnit.NANOSECONDS));
     connections.values().forEach(HttpConnection::finish);
     after(patience, () -> connections.values().forEach(connection -> connection.answer(last)));
     after(patience.plus(LAST), () -> connections.keySet().forEach(SocketChannel::close));

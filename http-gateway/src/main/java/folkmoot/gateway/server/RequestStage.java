@@ -51,12 +51,11 @@ final class RequestStage extends GraphStage<FlowShape<HttpRequest, HttpResponse>
               boolean sendsBody = request.method() != HttpMethods.HEAD;
               connection
                   .serve(request)
-                  .whenComplete(
-                      (answer, failure) -> {
-                        if (failure == null && sendsBody) connection.hold(answer);
-                        if (failure == null) answered.invoke(answer);
-                        else failed.invoke(failure);
-                      });
+                  .whenComplete((answer, failure) -> {
+                    if (failure == null && sendsBody) connection.hold(answer);
+                    if (failure == null) answered.invoke(answer);
+                    else failed.invoke(failure);
+                  });
             }
 
             @Override

@@ -25,10 +25,9 @@ record SocketLoops(EventLoopGroup acceptor, EventLoopGroup connections) {
     EventLoopGroup own = threads(count, "socket-loop");
     system
         .getWhenTerminated()
-        .thenRun(
-            () -> {
-              var unused = own.shutdownGracefully(0, 1, TimeUnit.SECONDS);
-            });
+        .thenRun(() -> {
+          var unused = own.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+        });
     return new SocketLoops(acceptor, own);
   }
 }

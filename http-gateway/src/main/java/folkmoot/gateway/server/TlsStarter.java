@@ -87,12 +87,11 @@ final class TlsStarter extends ChannelInboundHandlerAdapter {
     if (!hasHello) {
       hasHello = true;
       turns.serversTurn();
-      HELLOS.execute(
-          () -> {
-            isHelloAnswered = true;
-            if (context.channel().isOpen()) task.run();
-            turns.clientsTurn();
-          });
+      HELLOS.execute(() -> {
+        isHelloAnswered = true;
+        if (context.channel().isOpen()) task.run();
+        turns.clientsTurn();
+      });
     } else if (tls.handshakeFuture().isDone()
         && tls.engine().getSession().getProtocol().equals("TLSv1.2")) {
       // Past the SslHandler, which would wait for the task and buffer all input meanwhile.

@@ -54,20 +54,19 @@ public final class ChangeSignal {
    */
   public static Behavior<WatchReply> create(
       ServiceClient client, String prefix, Optional<Position> after, ActorRef<Changes> parent) {
-    return Behaviors.setup(
-        context -> {
-          Keyspace.Group group = client.group();
-          client
-              .watches()
-              .accept(
-                  new WatchRequest.Open(
-                      new TreeMap<>(Map.of(group.id(), group.nodes())),
-                      prefix,
-                      after.map(seen -> WatchId.NOTHING.with(group.id(), seen)),
-                      client.patience(),
-                      context.getSelf()));
-          return new ChangeSignal(context, client.watches(), group.id(), parent).waiting();
-        });
+    return Behaviors.setup(context -> {
+      Keyspace.Group group = client.group();
+      client
+          .watches()
+          .accept(
+              new WatchRequest.Open(
+                  new TreeMap<>(Map.of(group.id(), group.nodes())),
+                  prefix,
+                  after.map(seen -> WatchId.NOTHING.with(group.id(), seen)),
+                  client.patience(),
+                  context.getSelf()));
+      return new ChangeSignal(context, client.watches(), group.id(), parent).waiting();
+    });
   }
 
   private Behavior<WatchReply> waiting() {

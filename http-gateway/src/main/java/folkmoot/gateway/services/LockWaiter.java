@@ -121,11 +121,9 @@ public final class LockWaiter {
       Request request,
       long index,
       Consumer<Optional<Answer>> caller) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers ->
-                    new LockWaiter(context, timers, client, rule, request, caller).start(index)));
+    return Behaviors.setup(context ->
+        Behaviors.withTimers(
+            timers -> new LockWaiter(context, timers, client, rule, request, caller).start(index)));
   }
 
   private Behavior<Command> start(long seen) {

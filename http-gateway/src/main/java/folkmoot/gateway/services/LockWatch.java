@@ -64,12 +64,9 @@ public final class LockWatch {
   }
 
   public static Behavior<Command> create(ServiceClient client, String name) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers ->
-                    Behaviors.receiveMessage(
-                        new LockWatch(context, timers, client, name)::onMessage)));
+    return Behaviors.setup(context ->
+        Behaviors.withTimers(timers ->
+            Behaviors.receiveMessage(new LockWatch(context, timers, client, name)::onMessage)));
   }
 
   private Behavior<Command> onMessage(Command command) {

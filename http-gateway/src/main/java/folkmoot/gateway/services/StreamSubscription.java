@@ -117,14 +117,11 @@ public final class StreamSubscription {
       Optional<String> stream,
       long after,
       OptionalLong endIndex) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers ->
-                    Behaviors.receiveMessage(
-                        new StreamSubscription(
-                                context, timers, client, rule, stream, after, endIndex)
-                            ::onMessage)));
+    return Behaviors.setup(context ->
+        Behaviors.withTimers(timers ->
+            Behaviors.receiveMessage(
+                new StreamSubscription(context, timers, client, rule, stream, after, endIndex)
+                    ::onMessage)));
   }
 
   private Behavior<Command> onMessage(Command command) {

@@ -27,10 +27,7 @@ public record CopyHashes(
     return hashes.values().stream()
         .filter(hash -> Collections.frequency(hashes.values(), hash) > members.size() / 2)
         .findFirst()
-        .flatMap(
-            right ->
-                hashes.keySet().stream()
-                    .filter(node -> !hashes.get(node).equals(right))
-                    .findFirst());
+        .flatMap(right ->
+            hashes.keySet().stream().filter(node -> !hashes.get(node).equals(right)).findFirst());
   }
 }

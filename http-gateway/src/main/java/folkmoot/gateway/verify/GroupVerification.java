@@ -127,11 +127,9 @@ public final class GroupVerification {
   /** Creates an actor that tells the caller one result, and stops. */
   public static Behavior<Command> create(
       StoreClient store, LongSupplier nanos, Request request, Consumer<Result> caller) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers ->
-                    new GroupVerification(context, timers, store, nanos, request, caller).start()));
+    return Behaviors.setup(context ->
+        Behaviors.withTimers(timers ->
+            new GroupVerification(context, timers, store, nanos, request, caller).start()));
   }
 
   private Behavior<Command> start() {

@@ -50,10 +50,9 @@ class FanOutTest {
           1,
           new KeyspaceSettings("raft", 1, PARTITIONS, new TreeSet<>()),
           IntStream.range(0, PARTITIONS)
-              .mapToObj(
-                  number ->
-                      new Keyspace.Group(
-                          "wide.1." + number, new TreeSet<>(List.of(new Voter("node-1", "d")))))
+              .mapToObj(number ->
+                  new Keyspace.Group(
+                      "wide.1." + number, new TreeSet<>(List.of(new Voter("node-1", "d")))))
               .toList());
 
   private final TestInbox<Gateway.Command> gateway = TestInbox.create();

@@ -109,32 +109,32 @@ class AuditLogTest {
       quoteCharacter = '"',
       textBlock =
           """
-      POST /v1/cluster/nodes | {'nodeId':'node-4'} | admin | body.nodeId=node-4
-      POST /v1/cluster/nodes | { 'node\\u0049d' : 'a b=c\\n' } | admin | body.nodeId=a+b%3Dc%0A
-      PUT /v1/cluster/nodes/n/disk | {'diskId':'d7'} | admin | body.diskId=d7
-      POST /v1/cluster/recovery | {'lost':['a', 'b'],'preview':true} | admin | body.lost=[a,b] body.preview=true
-      PATCH …?timeout=1 | {'partitions':4} | admin | body.partitions=4
-      PATCH …?timeout=1 | {'w':'majority','r':2} | admin | body.r=2 body.w=majority
-      PATCH …?timeout=1 | {'replicas':1,'members':['a']} | admin | body.members=[a] body.replicas=1
-      PATCH … | {'w':1, | admin |
-      POST /v1/keyspaces | {'name':'a','strategy':'crdt','password':'secret'} | admin | body.strategy=crdt
-      POST /v1/faults | {'kind':'partition','groups':[['a'],['b']]} | admin | body.groups=[[a],[b]] body.kind=partition
-      POST /v1/sagas/7/resolve | {'as':'done','note':'secret'} | admin | body.as=done
-      PUT …/entity-types/cart/pin | {'version':2,'except':[0, 1]} | admin | body.except=[0,1] body.version=2
-          DELETE …/entities/cart/7?erase=true | "" | admin | query.erase=true
-          DELETE …/feeds/cart/report | "" | operation |
-          POST /v1/sagas/7/cancel | "" | operation |
-      DELETE /v1/locks/door?force=true | "" | admin | query.force=true
-      GET /v1/runbooks/capacity?keyspace=default&deep=true | "" | admin | query.deep=true query.keyspace=default
-      PUT …/entities/cart/7?timeout=900 | {'members':'secret','w':'secret'} | admin |
-      POST …/import?partition=2&mode=bulk | {'key':'secret','value':1} | admin | query.mode=bulk query.partition=2
-      POST …/import?versions=new | "" | admin | query.versions=new
-      POST …/stage?step=abort&load=7 | "" | admin | query.load=7 query.step=abort
-      POST …/cuts | "" | backup |
-      POST …/cuts/close | {'cut':'c1'} | backup | body.cut=c1
-      GET …/export?cut=c1&purpose=salvage | "" | backup | query.cut=c1 query.purpose=salvage
-      GET …/export?partition=3&cursor=secret&secret0123 | "" | backup | query.cursor=- query.partition=3
-      """)
+          POST /v1/cluster/nodes | {'nodeId':'node-4'} | admin | body.nodeId=node-4
+          POST /v1/cluster/nodes | { 'node\\u0049d' : 'a b=c\\n' } | admin | body.nodeId=a+b%3Dc%0A
+          PUT /v1/cluster/nodes/n/disk | {'diskId':'d7'} | admin | body.diskId=d7
+          POST /v1/cluster/recovery | {'lost':['a', 'b'],'preview':true} | admin | body.lost=[a,b] body.preview=true
+          PATCH …?timeout=1 | {'partitions':4} | admin | body.partitions=4
+          PATCH …?timeout=1 | {'w':'majority','r':2} | admin | body.r=2 body.w=majority
+          PATCH …?timeout=1 | {'replicas':1,'members':['a']} | admin | body.members=[a] body.replicas=1
+          PATCH … | {'w':1, | admin |
+          POST /v1/keyspaces | {'name':'a','strategy':'crdt','password':'secret'} | admin | body.strategy=crdt
+          POST /v1/faults | {'kind':'partition','groups':[['a'],['b']]} | admin | body.groups=[[a],[b]] body.kind=partition
+          POST /v1/sagas/7/resolve | {'as':'done','note':'secret'} | admin | body.as=done
+          PUT …/entity-types/cart/pin | {'version':2,'except':[0, 1]} | admin | body.except=[0,1] body.version=2
+              DELETE …/entities/cart/7?erase=true | "" | admin | query.erase=true
+              DELETE …/feeds/cart/report | "" | operation |
+              POST /v1/sagas/7/cancel | "" | operation |
+          DELETE /v1/locks/door?force=true | "" | admin | query.force=true
+          GET /v1/runbooks/capacity?keyspace=default&deep=true | "" | admin | query.deep=true query.keyspace=default
+          PUT …/entities/cart/7?timeout=900 | {'members':'secret','w':'secret'} | admin |
+          POST …/import?partition=2&mode=bulk | {'key':'secret','value':1} | admin | query.mode=bulk query.partition=2
+          POST …/import?versions=new | "" | admin | query.versions=new
+          POST …/stage?step=abort&load=7 | "" | admin | query.load=7 query.step=abort
+          POST …/cuts | "" | backup |
+          POST …/cuts/close | {'cut':'c1'} | backup | body.cut=c1
+          GET …/export?cut=c1&purpose=salvage | "" | backup | query.cut=c1 query.purpose=salvage
+          GET …/export?partition=3&cursor=secret&secret0123 | "" | backup | query.cursor=- query.partition=3
+          """)
   void aLineNamesTheActAndItsTargetButNoData(
       String request, String body, String event, String details) {
     String path = request.replace("…", "/v1/keyspaces/shop").replaceAll("^\\w+ |\\?.*", "");

@@ -599,12 +599,11 @@ class ContractTest {
     described
         .path("headers")
         .fieldNames()
-        .forEachRemaining(
-            name -> {
-              boolean hasNoLog = LOGGED.contains(name) && path.contains("/merging/");
-              if (!SOMETIMES.contains(name) && !hasNoLog)
-                assertThat(response.headers().firstValue(name)).as(what + " " + name).isPresent();
-            });
+        .forEachRemaining(name -> {
+          boolean hasNoLog = LOGGED.contains(name) && path.contains("/merging/");
+          if (!SOMETIMES.contains(name) && !hasNoLog)
+            assertThat(response.headers().firstValue(name)).as(what + " " + name).isPresent();
+        });
     JsonNode json = described.path("content").path("application/json");
     if (json.has("schema"))
       assertThat(schema.violations(json.get("schema"), GatewayServerFixture.json(response), what))

@@ -139,11 +139,10 @@ final class GatewayServerFixture implements AutoCloseable {
     ActorRef<ClientRequest> other = kit.spawn(FakeEngine.create(leader("node-2"), ready));
     ActorRef<Forward> forwarder =
         kit.spawn(
-            Behaviors.receiveMessage(
-                forward -> {
-                  other.tell(forward.request());
-                  return Behaviors.same();
-                }));
+            Behaviors.receiveMessage(forward -> {
+              other.tell(forward.request());
+              return Behaviors.same();
+            }));
     gateway =
         kit.spawn(
             Gateway.create(
@@ -221,10 +220,9 @@ final class GatewayServerFixture implements AutoCloseable {
   /** Waits until so many operations wait for their answers. */
   void awaitInFlight(int count) {
     kit.createTestProbe()
-        .awaitAssert(
-            () ->
-                assertThat(get("/metrics").body().lines())
-                    .contains("folkmoot_gateway_in_flight " + count + ".0"));
+        .awaitAssert(() ->
+            assertThat(get("/metrics").body().lines())
+                .contains("folkmoot_gateway_in_flight " + count + ".0"));
   }
 
   /** Sends a write that the engine never answers, and returns its status. */

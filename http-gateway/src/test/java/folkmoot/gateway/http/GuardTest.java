@@ -118,11 +118,10 @@ class GuardTest {
   void theRateCountsByToken() {
     assertThat(
             IntStream.range(0, 30)
-                .map(
-                    i ->
-                        server
-                            .put("/key/r", "1", AUTHORIZATION, "Bearer b", "X-Client-Id", "id" + i)
-                            .statusCode()))
+                .map(i ->
+                    server
+                        .put("/key/r", "1", AUTHORIZATION, "Bearer b", "X-Client-Id", "id" + i)
+                        .statusCode()))
         .contains(200, 429);
     assertThat(server.put("/key/r", "1", AUTHORIZATION, "Bearer c").statusCode()).isEqualTo(200);
   }

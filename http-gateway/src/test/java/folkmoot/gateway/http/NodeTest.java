@@ -171,39 +171,38 @@ class NodeTest {
     try (GatewayServerFixture door = new GatewayServerFixture()) {
       ActorRef<Gateway.Command> nobody = door.kit.<Gateway.Command>createTestProbe().getRef();
       String lines = "interface = \"127.0.0.1\", port = " + door.port();
-      assertThatThrownBy(
-              () ->
-                  GatewayServer.bind(
-                          door.kit.system(),
-                          TestSettings.with(lines),
-                          new Backends(
-                              new StoreClient(
-                                  "node-1",
-                                  nobody,
-                                  new KeyspaceCache(FakeCatalog.TYPES),
-                                  new FanOutBudget(1, CountedHeap.smallest()),
-                                  new Coordinator(
-                                      HoldRules.STANDARD,
-                                      SplitRules.STANDARD,
-                                      System::nanoTime,
-                                      RoundTrips.NONE,
-                                      1)),
-                              door.kit.<CatalogRequest>createTestProbe().getRef(),
-                              door.kit.<WatchRequest>createTestProbe().getRef(),
-                              Optional.empty(),
-                              Optional.empty(),
-                              List::of,
-                              Optional::empty,
-                              TreeMap::new,
-                              () -> FormatHolds.NONE,
-                              Optional::empty,
-                              System::currentTimeMillis,
-                              CountedHeap.smallest(),
-                              door.meters,
-                              Tracing.NONE),
-                          Optional.empty())
-                      .toCompletableFuture()
-                      .join())
+      assertThatThrownBy(() ->
+              GatewayServer.bind(
+                      door.kit.system(),
+                      TestSettings.with(lines),
+                      new Backends(
+                          new StoreClient(
+                              "node-1",
+                              nobody,
+                              new KeyspaceCache(FakeCatalog.TYPES),
+                              new FanOutBudget(1, CountedHeap.smallest()),
+                              new Coordinator(
+                                  HoldRules.STANDARD,
+                                  SplitRules.STANDARD,
+                                  System::nanoTime,
+                                  RoundTrips.NONE,
+                                  1)),
+                          door.kit.<CatalogRequest>createTestProbe().getRef(),
+                          door.kit.<WatchRequest>createTestProbe().getRef(),
+                          Optional.empty(),
+                          Optional.empty(),
+                          List::of,
+                          Optional::empty,
+                          TreeMap::new,
+                          () -> FormatHolds.NONE,
+                          Optional::empty,
+                          System::currentTimeMillis,
+                          CountedHeap.smallest(),
+                          door.meters,
+                          Tracing.NONE),
+                      Optional.empty())
+                  .toCompletableFuture()
+                  .join())
           .isInstanceOf(CompletionException.class)
           .cause()
           .isInstanceOf(UncheckedIOException.class)

@@ -38,10 +38,9 @@ final class Schema {
     if (rule.has("enum") && !contains(rule.get("enum"), value))
       found.add(where + " is " + value + ", not of " + rule.get("enum"));
     rule.path("required")
-        .forEach(
-            name -> {
-              if (!value.has(name.asText())) found.add(where + " lacks " + name);
-            });
+        .forEach(name -> {
+          if (!value.has(name.asText())) found.add(where + " lacks " + name);
+        });
     if (rule.has("anyOf")) found.addAll(ofNone(rule.get("anyOf"), value, where));
     if (rule.has("properties")) properties(rule.get("properties"), value, where, found);
     if (rule.path("additionalProperties").isObject() && !rule.has("properties"))

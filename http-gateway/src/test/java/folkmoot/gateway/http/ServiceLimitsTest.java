@@ -50,10 +50,9 @@ class ServiceLimitsTest {
   /** Returns when one of them is refused, so the other has the only place. */
   private static CompletableFuture<List<Integer>> twoWaiters(GatewayServerFixture node) {
     List<CompletableFuture<HttpResponse<String>>> both =
-        Stream.generate(
-                () ->
-                    CompletableFuture.supplyAsync(
-                        () -> node.put(LOCK, WAITER), task -> new Thread(task).start()))
+        Stream.generate(() ->
+                CompletableFuture.supplyAsync(
+                    () -> node.put(LOCK, WAITER), task -> new Thread(task).start()))
             .limit(2)
             .toList();
     assertThat(both.get(0).applyToEither(both.get(1), HttpResponse::body).join())
@@ -78,11 +77,10 @@ class ServiceLimitsTest {
       // The server notices that a client has gone when it writes to it.
       node.kit
           .createTestProbe()
-          .awaitAssert(
-              () -> {
-                append(node);
-                return assertThat(node.kit.system().printTree()).doesNotContain("subscription-");
-              });
+          .awaitAssert(() -> {
+            append(node);
+            return assertThat(node.kit.system().printTree()).doesNotContain("subscription-");
+          });
       try (Socket second = node.open()) {
         BufferedReader lines = subscribe(second);
         node.server.drain(DRAIN);

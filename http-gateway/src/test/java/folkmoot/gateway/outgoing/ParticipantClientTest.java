@@ -143,14 +143,13 @@ class ParticipantClientTest {
   /** A socket that is only half closed would go on taking bytes. */
   private static void assertClosed(Socket socket) {
     assertThat(
-            CompletableFuture.runAsync(
-                () ->
-                    assertThatThrownBy(
-                            () -> {
-                              socket.getInputStream().readAllBytes();
-                              while (true) socket.getOutputStream().write('x');
-                            })
-                        .isInstanceOf(SocketException.class)))
+            CompletableFuture.runAsync(() ->
+                assertThatThrownBy(
+                        () -> {
+                          socket.getInputStream().readAllBytes();
+                          while (true) socket.getOutputStream().write('x');
+                        })
+                    .isInstanceOf(SocketException.class)))
         .succeedsWithin(PATIENCE);
   }
 

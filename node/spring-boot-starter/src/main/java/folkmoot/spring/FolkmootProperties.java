@@ -173,11 +173,10 @@ final class FolkmootProperties {
     binder
         .bind(PREFIX + block, Bindable.mapOf(String.class, String.class))
         .orElse(Map.of())
-        .forEach(
-            (rest, value) -> {
-              String name = rest.split("\\.", 2)[0];
-              values.putIfAbsent(asWritten(block, name) + rest.substring(name.length()), value);
-            });
+        .forEach((rest, value) -> {
+          String name = rest.split("\\.", 2)[0];
+          values.putIfAbsent(asWritten(block, name) + rest.substring(name.length()), value);
+        });
     return values;
   }
 
@@ -198,21 +197,20 @@ final class FolkmootProperties {
   SortedMap<String, Map<String, Object>> keyspaces() {
     SortedMap<String, Map<String, Object>> all = new TreeMap<>();
     block("keyspaces")
-        .forEach(
-            (key, value) -> {
-              String[] path = key.split("\\.", 2);
-              Map<String, Object> settings = all.computeIfAbsent(path[0], name -> new TreeMap<>());
-              if (path.length == 1) {
-                if (!value.isEmpty())
-                  throw new IllegalArgumentException(
-                      PREFIX + "keyspaces." + key + " must be a block of settings, or empty");
-              } else if (path[1].matches("members(\\.\\d+)?"))
-                settings.put("members", members(path[0]));
-              else
-                settings.putIfAbsent(
-                    path[1].replaceFirst("(?i)^partition.?by$", "partitionBy"),
-                    value.matches("\\d{1,9}") ? Integer.valueOf(value) : value);
-            });
+        .forEach((key, value) -> {
+          String[] path = key.split("\\.", 2);
+          Map<String, Object> settings = all.computeIfAbsent(path[0], name -> new TreeMap<>());
+          if (path.length == 1) {
+            if (!value.isEmpty())
+              throw new IllegalArgumentException(
+                  PREFIX + "keyspaces." + key + " must be a block of settings, or empty");
+          } else if (path[1].matches("members(\\.\\d+)?"))
+            settings.put("members", members(path[0]));
+          else
+            settings.putIfAbsent(
+                path[1].replaceFirst("(?i)^partition.?by$", "partitionBy"),
+                value.matches("\\d{1,9}") ? Integer.valueOf(value) : value);
+        });
     return all;
   }
 
@@ -234,12 +232,11 @@ final class FolkmootProperties {
       else if (!list(key).isEmpty()) given.put(key, String.join(",", list(key)));
     for (String block : List.of("participants", "engines"))
       block(block)
-          .forEach(
-              (rest, value) -> {
-                String key =
-                    block + "." + rest.replaceFirst("(?i)\\.max.?in.?flight$", ".max-in-flight");
-                given.putIfAbsent(key, typeInBlock(key).translate(value));
-              });
+          .forEach((rest, value) -> {
+            String key =
+                block + "." + rest.replaceFirst("(?i)\\.max.?in.?flight$", ".max-in-flight");
+            given.putIfAbsent(key, typeInBlock(key).translate(value));
+          });
     return ConfigFactory.parseMap(given).atPath("folkmoot");
   }
 

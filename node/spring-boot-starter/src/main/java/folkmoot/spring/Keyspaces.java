@@ -66,14 +66,13 @@ final class Keyspaces implements AutoCloseable {
       return;
     }
     var unused =
-        ensured.thenRun(
-            () -> {
-              try {
-                action.run();
-              } catch (RuntimeException | Error failed) {
-                LOG.error("a listener of FolkmootReadyEvent has failed", failed);
-              }
-            });
+        ensured.thenRun(() -> {
+          try {
+            action.run();
+          } catch (RuntimeException | Error failed) {
+            LOG.error("a listener of FolkmootReadyEvent has failed", failed);
+          }
+        });
   }
 
   /** Says why the keyspaces cannot be used, if so. */

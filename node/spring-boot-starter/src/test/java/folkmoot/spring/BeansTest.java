@@ -200,9 +200,8 @@ class BeansTest {
   @Test
   void aTypeThatContradictsItselfStopsTheStart() {
     for (String mode : List.of("folkmoot.temporary=true", "folkmoot.urls=" + URL))
-      assertThatThrownBy(
-              () ->
-                  start(beans -> add(beans, "job", EntityType.class, JOB.compatibleWith(2)), mode))
+      assertThatThrownBy(() ->
+              start(beans -> add(beans, "job", EntityType.class, JOB.compatibleWith(2)), mode))
           .rootCause()
           .hasMessage(
               "the entity type job cannot be compatible with version 2, since its own is 1");

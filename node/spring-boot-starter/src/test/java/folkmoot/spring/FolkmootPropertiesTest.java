@@ -89,30 +89,29 @@ class FolkmootPropertiesTest {
     Map<String, String> ofHocon = new TreeMap<>();
     Map<String, Function<Config, Object>> readers = new TreeMap<>();
     FolkmootProperties.defaults()
-        .forEach(
-            (key, usual) -> {
-              PropertyType type = PropertyType.of(key, usual.unwrapped().toString());
-              List<String> forms =
+        .forEach((key, usual) -> {
+          PropertyType type = PropertyType.of(key, usual.unwrapped().toString());
+          List<String> forms =
+              switch (type) {
+                case BOOLEAN -> List.of("YES", "true");
+                case INTEGER -> List.of("0x10", "16");
+                case DURATION -> List.of("pt1m30s", "90 seconds");
+                case SIZE -> List.of("64KB", "64 KiB");
+                case PATH -> List.of("file:/a/b", "/a/b");
+                case LIST, TEXT -> List.of("off", "off");
+              };
+          if (type == PropertyType.TEXT) texts.add(key);
+          ofSpring.put(key, forms.get(0));
+          ofHocon.put(key, forms.get(1));
+          readers.put(
+              key,
+              config ->
                   switch (type) {
-                    case BOOLEAN -> List.of("YES", "true");
-                    case INTEGER -> List.of("0x10", "16");
-                    case DURATION -> List.of("pt1m30s", "90 seconds");
-                    case SIZE -> List.of("64KB", "64 KiB");
-                    case PATH -> List.of("file:/a/b", "/a/b");
-                    case LIST, TEXT -> List.of("off", "off");
-                  };
-              if (type == PropertyType.TEXT) texts.add(key);
-              ofSpring.put(key, forms.get(0));
-              ofHocon.put(key, forms.get(1));
-              readers.put(
-                  key,
-                  config ->
-                      switch (type) {
-                        case DURATION -> config.getDuration(key);
-                        case SIZE -> config.getBytes(key);
-                        default -> config.getString(key);
-                      });
-            });
+                    case DURATION -> config.getDuration(key);
+                    case SIZE -> config.getBytes(key);
+                    default -> config.getString(key);
+                  });
+        });
 
     Config wanted = ConfigFactory.parseMap(ofHocon);
     for (Map<String, String> forms : List.of(ofSpring, ofHocon)) {

@@ -89,18 +89,17 @@ class StarterTest {
 
     @Bean
     ActivityWorker<?, ?> work(KeyspaceClient keys) {
-      return WORK.with(
-          (attempt, input) -> {
-            events.add("working");
-            try {
-              new CountDownLatch(1).await();
-            } catch (InterruptedException stopping) {
-              // It ends late, and still has its client.
-              for (int write = 0; write < 20; write++) keys.put("a", write).join();
-              events.add("interrupted");
-            }
-            return null;
-          });
+      return WORK.with((attempt, input) -> {
+        events.add("working");
+        try {
+          new CountDownLatch(1).await();
+        } catch (InterruptedException stopping) {
+          // It ends late, and still has its client.
+          for (int write = 0; write < 20; write++) keys.put("a", write).join();
+          events.add("interrupted");
+        }
+        return null;
+      });
     }
 
     /** The keyspace exists while beans are made, but no handler runs. */

@@ -313,16 +313,15 @@ public final class Archive {
     try {
       setup
           .threads()
-          .execute(
-              () -> {
-                try {
-                  onResult.accept(call.on(new ArchiveFiles(setup.target(), clusterId)));
-                } catch (IOException failed) {
-                  onFailure.accept(String.valueOf(failed.getMessage()));
-                } catch (RuntimeException | LinkageError failed) {
-                  onFailure.accept(failed.toString());
-                }
-              });
+          .execute(() -> {
+            try {
+              onResult.accept(call.on(new ArchiveFiles(setup.target(), clusterId)));
+            } catch (IOException failed) {
+              onFailure.accept(String.valueOf(failed.getMessage()));
+            } catch (RuntimeException | LinkageError failed) {
+              onFailure.accept(failed.toString());
+            }
+          });
     } catch (RejectedExecutionException full) {
       onFailure.accept("the target does not answer");
     }

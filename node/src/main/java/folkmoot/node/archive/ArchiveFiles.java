@@ -84,9 +84,8 @@ public record ArchiveFiles(ArchiveTarget target, String clusterId) {
   static Optional<LogPosition> idOf(String file) {
     return Optional.of(NAME.matcher(file))
         .filter(Matcher::matches)
-        .map(
-            parts ->
-                new LogPosition(Long.parseLong(parts.group(1)), Long.parseLong(parts.group(2))));
+        .map(parts ->
+            new LogPosition(Long.parseLong(parts.group(1)), Long.parseLong(parts.group(2))));
   }
 
   String path(String file) {
@@ -112,11 +111,10 @@ public record ArchiveFiles(ArchiveTarget target, String clusterId) {
     target.list(
         path(POINTS),
         path(name(POINTS, first)),
-        ofArchivers(
-            file ->
-                PointName.parse(file.name())
-                    .filter(point -> point.id().compareTo(first) >= 0)
-                    .ifPresent(points::add)));
+        ofArchivers(file ->
+            PointName.parse(file.name())
+                .filter(point -> point.id().compareTo(first) >= 0)
+                .ifPresent(points::add)));
     return points;
   }
 

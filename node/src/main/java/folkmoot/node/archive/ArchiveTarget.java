@@ -48,11 +48,10 @@ public interface ArchiveTarget extends AutoCloseable {
   /** Does the same, and repeats only the part that has failed, if the target takes parts. */
   default void put(String name, Path content, LongConsumer progress, Patience patience)
       throws IOException {
-    patience.repeating(
-        () -> {
-          put(name, content, progress);
-          return name;
-        });
+    patience.repeating(() -> {
+      put(name, content, progress);
+      return name;
+    });
   }
 
   /** Reads a file. It throws {@code NoSuchFileException} only if the target itself is there. */

@@ -117,9 +117,8 @@ final class Archiver {
   }
 
   static Behavior<Command> create(Archive archive, long term) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(timers -> new Archiver(archive, term, context, timers).start()));
+    return Behaviors.setup(context ->
+        Behaviors.withTimers(timers -> new Archiver(archive, term, context, timers).start()));
   }
 
   private Behavior<Command> start() {
@@ -128,11 +127,10 @@ final class Archiver {
     announce();
     takeover.start();
     return Behaviors.receive(Command.class)
-        .onAnyMessage(
-            command -> {
-              handle(command);
-              return Behaviors.same();
-            })
+        .onAnyMessage(command -> {
+          handle(command);
+          return Behaviors.same();
+        })
         .onSignal(
             PostStop.class,
             stopped -> {

@@ -91,11 +91,10 @@ public final class Histories {
     return all.stream()
         .filter(history -> term.equals(Optional.of(history.term())))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new Ambiguous(
-                    "the archive is forked, since a copy of the cluster has used the same target. --history must name one of these: "
-                        + all.stream().map(this::describe).collect(Collectors.joining(", "))));
+        .orElseThrow(() ->
+            new Ambiguous(
+                "the archive is forked, since a copy of the cluster has used the same target. --history must name one of these: "
+                    + all.stream().map(this::describe).collect(Collectors.joining(", "))));
   }
 
   private String describe(History history) {

@@ -71,15 +71,13 @@ final class ParentLogs {
   }
 
   static Behavior<Command> create(Archive archive) {
-    return Behaviors.setup(
-        context -> {
-          ParentLogs parents = new ParentLogs(archive, context);
-          return Behaviors.receiveMessage(
-              command -> {
-                parents.handle(command);
-                return Behaviors.same();
-              });
-        });
+    return Behaviors.setup(context -> {
+      ParentLogs parents = new ParentLogs(archive, context);
+      return Behaviors.receiveMessage(command -> {
+        parents.handle(command);
+        return Behaviors.same();
+      });
+    });
   }
 
   private void handle(Command command) {
@@ -106,13 +104,12 @@ final class ParentLogs {
   private void keepNeeded(Predicate<String> among, boolean deletesOthers) {
     Set<String> kept = new TreeSet<>(logs.keySet());
     journal.tell(
-        new Journal.DeleteGroups(
-            storage -> {
-              if (!among.test(storage) || kept.contains(storage)) return false;
-              if (!isNeeded(storage)) return deletesOthers;
-              self.tell(new Spared(storage));
-              return false;
-            }));
+        new Journal.DeleteGroups(storage -> {
+          if (!among.test(storage) || kept.contains(storage)) return false;
+          if (!isNeeded(storage)) return deletesOthers;
+          self.tell(new Spared(storage));
+          return false;
+        }));
   }
 
   /** Any thread may call it. */
@@ -128,11 +125,10 @@ final class ParentLogs {
       return false;
     return ancestry.of(heir.get()).stream()
         .filter(ancestor -> ancestor.group().equals(group))
-        .anyMatch(
-            parent ->
-                archive
-                    .rule()
-                    .keepsParentLog(bookmarks.getOrDefault(group, 0L), parent.seal().index()));
+        .anyMatch(parent ->
+            archive
+                .rule()
+                .keepsParentLog(bookmarks.getOrDefault(group, 0L), parent.seal().index()));
   }
 
   private void open(String storage) {

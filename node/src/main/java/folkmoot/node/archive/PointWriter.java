@@ -155,12 +155,11 @@ final class PointWriter {
   private boolean isDue(ArchivePoint point) {
     return archive.since(lastNanos).compareTo(archive.settings.minute()) >= 0
         || lastOfTerm()
-            .filter(
-                before ->
-                    before.partitions().equals(point.partitions())
-                        && before.whole().equals(point.whole())
-                        && before.catalog().equals(point.catalog())
-                        && before.servicesIndex() == point.servicesIndex())
+            .filter(before ->
+                before.partitions().equals(point.partitions())
+                    && before.whole().equals(point.whole())
+                    && before.catalog().equals(point.catalog())
+                    && before.servicesIndex() == point.servicesIndex())
             .isEmpty();
   }
 

@@ -79,11 +79,10 @@ final class RecordedPoints {
   /** Returns the points that were taken of these disks. It is empty if the read has failed. */
   static Optional<List<PointName>> names(Answer answer) {
     return text(answer, "")
-        .map(
-            names ->
-                Arrays.stream(names.split("[\" ]"))
-                    .flatMap(name -> PointName.parse(name).stream())
-                    .toList());
+        .map(names ->
+            Arrays.stream(names.split("[\" ]"))
+                .flatMap(name -> PointName.parse(name).stream())
+                .toList());
   }
 
   /** Returns nothing if the read has failed. */

@@ -56,12 +56,11 @@ final class Retention {
     files.list(ArchiveFiles.IMAGES, file -> parts.merge(idOf(file), 1, Integer::sum));
     point
         .partitions()
-        .forEach(
-            (group, partition) -> {
-              ArchivedPartition.Image image = partition.image();
-              if (point.firstFileOf(partition) <= lastMissing
-                  || parts.getOrDefault(image.id(), 0) < image.parts()) damaged.add(group);
-            });
+        .forEach((group, partition) -> {
+          ArchivedPartition.Image image = partition.image();
+          if (point.firstFileOf(partition) <= lastMissing
+              || parts.getOrDefault(image.id(), 0) < image.parts()) damaged.add(group);
+        });
     return damaged;
   }
 
@@ -80,24 +79,22 @@ final class Retention {
         file -> {
           targetMillis = Math.max(targetMillis, file.modifiedMillis());
           PointName.parse(file.name())
-              .ifPresent(
-                  point ->
-                      firstOfTerms.merge(
-                          point.id().term(),
-                          point,
-                          BinaryOperator.minBy(Comparator.comparing(PointName::id))));
+              .ifPresent(point ->
+                  firstOfTerms.merge(
+                      point.id().term(),
+                      point,
+                      BinaryOperator.minBy(Comparator.comparing(PointName::id))));
         });
     if (mayBeForked(claim)) return 0;
     deleteAbandonedImages(runningImage);
     long nowMillis = archive.node.clock().wallMillis();
     Optional<PointName> oldest =
-        files.lastPoint(
-            (point, millis) ->
-                point.isComplete()
-                    && rule.hasExpired(
-                        Duration.ofMillis(nowMillis - point.timeMillis()),
-                        Duration.ofMillis(targetMillis - millis),
-                        archive.settings.keep()));
+        files.lastPoint((point, millis) ->
+            point.isComplete()
+                && rule.hasExpired(
+                    Duration.ofMillis(nowMillis - point.timeMillis()),
+                    Duration.ofMillis(targetMillis - millis),
+                    archive.settings.keep()));
     if (oldest.isEmpty() || mayBeForked(claim)) return deleted;
     firstOfTerms.put(oldest.get().id().term(), oldest.get());
     deleteBefore(oldest.get(), firstOfTerms.tailMap(oldest.get().id().term()).values());

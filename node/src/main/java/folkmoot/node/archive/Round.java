@@ -187,10 +187,9 @@ final class Round {
             .min()
             .orElse(Integer.MAX_VALUE);
     return keyspaces.stream()
-        .filter(
-            keyspace ->
-                hasOtherGroups(keyspace)
-                    || node.rule().readsAgain(node.rule().stageOf(keyspace), firstStage))
+        .filter(keyspace ->
+            hasOtherGroups(keyspace)
+                || node.rule().readsAgain(node.rule().stageOf(keyspace), firstStage))
         .toList();
   }
 

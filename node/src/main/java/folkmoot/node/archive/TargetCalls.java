@@ -78,10 +78,9 @@ final class TargetCalls {
 
   /** Reports the calls that have been open for more than a minute. */
   void reportUnanswered() {
-    beganNanos.forEach(
-        (task, nanos) -> {
-          if (archive.since(nanos).compareTo(archive.settings.minute()) > 0)
-            archiver.report(task, "the target does not answer");
-        });
+    beganNanos.forEach((task, nanos) -> {
+      if (archive.since(nanos).compareTo(archive.settings.minute()) > 0)
+        archiver.report(task, "the target does not answer");
+    });
   }
 }

@@ -89,9 +89,8 @@ final class Track {
    */
   boolean hasChangedBefore(Duration age, long nowMillis) {
     return restorable
-        .filter(
-            known ->
-                known.hasEntries() && Math.abs(nowMillis - known.changedMillis()) > age.toMillis())
+        .filter(known ->
+            known.hasEntries() && Math.abs(nowMillis - known.changedMillis()) > age.toMillis())
         .isPresent();
   }
 
@@ -100,9 +99,8 @@ final class Track {
     return buildsOnParent()
         || hasChangedBefore(settings.day(), nowMillis)
         || restorable
-            .filter(
-                known ->
-                    known.logBytes() <= Math.max(known.image().bytes(), 64L * settings.fileBytes()))
+            .filter(known ->
+                known.logBytes() <= Math.max(known.image().bytes(), 64L * settings.fileBytes()))
             .isEmpty();
   }
 }

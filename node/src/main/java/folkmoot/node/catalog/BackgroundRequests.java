@@ -82,12 +82,11 @@ final class BackgroundRequests {
   void askForNext(Catalog catalog, CatalogPlanner planner, boolean mayBeginMoves) {
     steps
         .values()
-        .removeIf(
-            step ->
-                catalog
-                    .anyGroup(step.group())
-                    .filter(group -> group.revision() <= step.revision())
-                    .isEmpty());
+        .removeIf(step ->
+            catalog
+                .anyGroup(step.group())
+                .filter(group -> group.revision() <= step.revision())
+                .isEmpty());
     if (!steps.isEmpty() && !isOpen(Task.RECORD_STEPS)) {
       List<CatalogRequest.Step> done = List.copyOf(steps.values());
       steps.clear();
@@ -132,11 +131,10 @@ final class BackgroundRequests {
   private ActorRef<CatalogReply> replyTo(Task task) {
     ActorRef<Keyspaces.Command> parent = context.getSelf();
     return context.spawnAnonymous(
-        Behaviors.receiveMessage(
-            reply -> {
-              parent.tell(new Keyspaces.Replied(task, reply));
-              return Behaviors.stopped();
-            }));
+        Behaviors.receiveMessage(reply -> {
+          parent.tell(new Keyspaces.Replied(task, reply));
+          return Behaviors.stopped();
+        }));
   }
 
   /** The catalog has answered; if it has refused, the next {@link #askForNext} asks again. */

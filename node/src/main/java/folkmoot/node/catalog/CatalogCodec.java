@@ -98,11 +98,10 @@ public final class CatalogCodec {
 
   /** The key of a disk never changes: its entry stays as it was read. */
   private static void write(SortedMap<String, NodeKey> keys, ObjectNode json) {
-    keys.forEach(
-        (nodeId, key) -> {
-          if (json.path(nodeId).path("diskId").asText().equals(key.diskId())) return;
-          json.putObject(nodeId).put("diskId", key.diskId()).put("publicKey", key.publicKey());
-        });
+    keys.forEach((nodeId, key) -> {
+      if (json.path(nodeId).path("diskId").asText().equals(key.diskId())) return;
+      json.putObject(nodeId).put("diskId", key.diskId()).put("publicKey", key.publicKey());
+    });
   }
 
   private static ObjectNode entry(Keyspace keyspace) {

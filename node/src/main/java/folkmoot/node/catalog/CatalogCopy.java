@@ -25,15 +25,14 @@ public final class CatalogCopy {
 
   /** Creates an actor that writes each catalog that it gets. It blocks on the disk. */
   public static Behavior<Catalog> writer(Path dataDir) {
-    return Behaviors.receive(
-        (context, catalog) -> {
-          try {
-            write(dataDir, CatalogCodec.encode(catalog));
-          } catch (IOException failed) {
-            context.getLog().warn("cannot write {}: {}", FILE, failed.getMessage());
-          }
-          return Behaviors.same();
-        });
+    return Behaviors.receive((context, catalog) -> {
+      try {
+        write(dataDir, CatalogCodec.encode(catalog));
+      } catch (IOException failed) {
+        context.getLog().warn("cannot write {}: {}", FILE, failed.getMessage());
+      }
+      return Behaviors.same();
+    });
   }
 
   private static void write(Path dataDir, byte[] catalog) throws IOException {

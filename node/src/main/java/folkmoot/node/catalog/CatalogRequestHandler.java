@@ -111,11 +111,9 @@ final class CatalogRequestHandler {
   }
 
   static Behavior<Command> create(CatalogRequest request, CatalogPlanner planner, Parts parts) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers ->
-                    new CatalogRequestHandler(context, timers, request, planner, parts).start()));
+    return Behaviors.setup(context ->
+        Behaviors.withTimers(
+            timers -> new CatalogRequestHandler(context, timers, request, planner, parts).start()));
   }
 
   private Behavior<Command> start() {
@@ -294,11 +292,8 @@ final class CatalogRequestHandler {
         .catalog()
         .find(create.name())
         .map(this::awaitServing)
-        .orElseGet(
-            () ->
-                end(
-                    new CatalogReply.Unknown(
-                        "The keyspace was created, and has been dropped since")));
+        .orElseGet(() ->
+            end(new CatalogReply.Unknown("The keyspace was created, and has been dropped since")));
   }
 
   private Behavior<Command> altered(String name, Catalog catalog) {

@@ -133,10 +133,9 @@ final class CatalogWriter {
 
   static Behavior<Command> create(
       Keyspaces.Dependencies dependencies, ActorRef<Keyspaces.Command> keyspaces) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> new CatalogWriter(context, timers, dependencies, keyspaces).serving()));
+    return Behaviors.setup(context ->
+        Behaviors.withTimers(
+            timers -> new CatalogWriter(context, timers, dependencies, keyspaces).serving()));
   }
 
   static Kind kindOf(CatalogRequest request) {

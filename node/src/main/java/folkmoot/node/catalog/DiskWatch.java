@@ -153,15 +153,14 @@ final class DiskWatch {
             .heard()
             .offer()
             .waitFor(hasSameId, isBeside(member, nodes.entry(offered).location(), topology))
-            .map(
-                wait ->
-                    new Candidate(
-                        disk,
-                        offered,
-                        wait,
-                        timeLeft(wait, disk, volunteer),
-                        volunteer.heard().disk(),
-                        neededBytes))
+            .map(wait ->
+                new Candidate(
+                    disk,
+                    offered,
+                    wait,
+                    timeLeft(wait, disk, volunteer),
+                    volunteer.heard().disk(),
+                    neededBytes))
             .ifPresent(candidates::add);
       }
     }

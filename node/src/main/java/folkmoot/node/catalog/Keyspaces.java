@@ -227,9 +227,8 @@ public final class Keyspaces {
   }
 
   public static Behavior<Command> create(Dependencies dependencies) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(timers -> new Keyspaces(context, timers, dependencies).start()));
+    return Behaviors.setup(context ->
+        Behaviors.withTimers(timers -> new Keyspaces(context, timers, dependencies).start()));
   }
 
   private Behavior<Command> start() {
@@ -464,11 +463,10 @@ public final class Keyspaces {
   private Behavior<Command> onLook() {
     disks.tick(LOOK, nodes().topology(catalog));
     seen.keySet()
-        .removeIf(
-            disk ->
-                !disks.remembers(disk)
-                    && !heard.containsKey(disk.nodeId())
-                    && !dependencies.founders().contains(disk));
+        .removeIf(disk ->
+            !disks.remembers(disk)
+                && !heard.containsKey(disk.nodeId())
+                && !dependencies.founders().contains(disk));
     repairs.look(catalog, planner());
     silentMoves.look(catalog, disks.now());
     return askForNext();

@@ -145,10 +145,9 @@ final class LocalGroups {
         .accept(open.deletable(storage -> known.isDropped(Keyspace.groupOfStorage(storage))));
     if (!dependencies.rule().mayForget(caughtUp, version, flushed)) return;
     Predicate<String> deleted =
-        open.deletable(
-            storage ->
-                dependencies.rule().isDropped(known, Keyspace.groupOfStorage(storage))
-                    || hasMovedAway(known, storage));
+        open.deletable(storage ->
+            dependencies.rule().isDropped(known, Keyspace.groupOfStorage(storage))
+                || hasMovedAway(known, storage));
     Set<String> kept = parents.groups();
     dependencies
         .storage()

@@ -54,10 +54,8 @@ final class MajorityCheck {
       SortedMap<String, Operation> reads,
       Consumer<String> onSuccess,
       Consumer<Optional<String>> then) {
-    return Behaviors.setup(
-        context ->
-            new MajorityCheck(context.getSelf(), store, reads, onSuccess, then)
-                .start(reads.size()));
+    return Behaviors.setup(context ->
+        new MajorityCheck(context.getSelf(), store, reads, onSuccess, then).start(reads.size()));
   }
 
   private Behavior<Answered> start(int reads) {

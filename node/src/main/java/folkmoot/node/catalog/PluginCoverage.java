@@ -32,10 +32,9 @@ record PluginCoverage(KnownNodes nodes, EngineTypes types) {
         .filter(strategy -> types.find(strategy).isPresent())
         .filter(
             strategy -> nodes.heard().keySet().stream().anyMatch(nodeId -> lacks(nodeId, strategy)))
-        .anyMatch(
-            strategy ->
-                catalog.keyspaces().values().stream()
-                    .anyMatch(keyspace -> keyspace.settings().strategy().equals(strategy)));
+        .anyMatch(strategy ->
+            catalog.keyspaces().values().stream()
+                .anyMatch(keyspace -> keyspace.settings().strategy().equals(strategy)));
   }
 
   /** Refuses a new keyspace unless all its nodes are known to have its plug-in. */

@@ -59,14 +59,12 @@ final class RecoveryCheck {
       SortedSet<String> groups,
       Duration timeLeft,
       Consumer<Optional<String>> then) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> {
-                  timers.startSingleTimer(new Deadline(), timeLeft);
-                  context.getSelf().tell(new Ask());
-                  return new RecoveryCheck(context, store, groups, then).checking();
-                }));
+    return Behaviors.setup(context ->
+        Behaviors.withTimers(timers -> {
+          timers.startSingleTimer(new Deadline(), timeLeft);
+          context.getSelf().tell(new Ask());
+          return new RecoveryCheck(context, store, groups, then).checking();
+        }));
   }
 
   private Behavior<Command> checking() {

@@ -99,15 +99,13 @@ final class RecoveryHandler {
       RecoveryPlanner planner,
       StoreClient store,
       ActorRef<Keyspaces.Command> keyspaces) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> {
-                  RecoveryHandler handler =
-                      new RecoveryHandler(context, request, planner, store, keyspaces);
-                  timers.startSingleTimer(new Deadline(), handler.halfTime());
-                  return planner.objection().map(handler::refuse).orElseGet(handler::inspectNext);
-                }));
+    return Behaviors.setup(context ->
+        Behaviors.withTimers(timers -> {
+          RecoveryHandler handler =
+              new RecoveryHandler(context, request, planner, store, keyspaces);
+          timers.startSingleTimer(new Deadline(), handler.halfTime());
+          return planner.objection().map(handler::refuse).orElseGet(handler::inspectNext);
+        }));
   }
 
   /** One half of the time is for the groups, the other for the catalog. The check gets the rest. */

@@ -57,9 +57,8 @@ record RecoveryPlanner(NodePlanner membership, SortedSet<String> lost, Catalog c
         ? Optional.empty()
         : membership
             .hold(Topology.LEVEL, behind)
-            .or(
-                () ->
-                    Optional.of("These nodes need an upgrade first: " + NodePlanner.names(behind)));
+            .or(() ->
+                Optional.of("These nodes need an upgrade first: " + NodePlanner.names(behind)));
   }
 
   /** Returns the disk on which a node runs, unless that one was replaced. */
@@ -213,10 +212,9 @@ record RecoveryPlanner(NodePlanner membership, SortedSet<String> lost, Catalog c
   private static Keyspace.Group restarted(Keyspace.Group group, Optional<Voter> chosen) {
     // The copy was chosen by an older catalog. If it has moved away since, it is deleted.
     Optional<Voter> survivor =
-        chosen.filter(
-            copy ->
-                group.id().equals(Keyspace.SYSTEM)
-                    || group.isAt(copy.nodeId()) && group.replicaOn(copy.disk()).equals(copy));
+        chosen.filter(copy ->
+            group.id().equals(Keyspace.SYSTEM)
+                || group.isAt(copy.nodeId()) && group.replicaOn(copy.disk()).equals(copy));
     SortedSet<Voter> from =
         survivor.isPresent() ? new TreeSet<>(List.of(survivor.get())) : group.settled();
     SortedSet<Voter> leaving = new TreeSet<>(group.copies());

@@ -72,26 +72,20 @@ final class RepairPlanner {
         .or(candidate::lackOfRoom)
         .or(() -> naming(keyspaces(this::isOfPlugin), "these keyspaces belong to plug-ins: "))
         .or(() -> naming(keyspaces(this::needsSpare), "these PBFT keyspaces need a spare: "))
-        .or(
-            () ->
-                naming(
-                    rule.losingCopies(before, next(), types), "these groups would lose a copy: "))
-        .or(
-            () ->
-                naming(
-                    rule.withoutMajority(before, lostId, types, heard),
-                    "too few other copies of these groups answer: "))
-        .or(
-            () ->
-                naming(
-                    awaitedMoves(), "these groups are still moving away from another lost disk: "))
-        .or(
-            () ->
-                planner
-                    .membership()
-                    .plugins()
-                    .objectionToMoves(next())
-                    .map(any -> "a node lacks a plug-in for the copies that it would get"));
+        .or(() ->
+            naming(rule.losingCopies(before, next(), types), "these groups would lose a copy: "))
+        .or(() ->
+            naming(
+                rule.withoutMajority(before, lostId, types, heard),
+                "too few other copies of these groups answer: "))
+        .or(() ->
+            naming(awaitedMoves(), "these groups are still moving away from another lost disk: "))
+        .or(() ->
+            planner
+                .membership()
+                .plugins()
+                .objectionToMoves(next())
+                .map(any -> "a node lacks a plug-in for the copies that it would get"));
   }
 
   /** Returns the reads that must succeed first, by group. There must be no obstacle. */

@@ -59,10 +59,9 @@ final class Repairs {
     SortedMap<String, RepairReport> reports = new TreeMap<>();
     for (DiskWatch.Candidate each : candidates)
       reports.putIfAbsent(each.lost().nodeId(), report(each));
-    moving.ifPresent(
-        each ->
-            reports.putIfAbsent(
-                each.lost().nodeId(), report(each, RepairReport.MOVING, "is moving the copies")));
+    moving.ifPresent(each ->
+        reports.putIfAbsent(
+            each.lost().nodeId(), report(each, RepairReport.MOVING, "is moving the copies")));
     dependencies.repair().report(List.copyOf(reports.values()));
   }
 
@@ -136,11 +135,9 @@ final class Repairs {
               moving.get().lost());
     }
     moving =
-        moving.filter(
-            each ->
-                PlacementRule.pending(catalog, dependencies.keyspaces().types()).stream()
-                    .anyMatch(
-                        move -> !move.isLost() && move.remove().contains(each.lost().nodeId())));
+        moving.filter(each ->
+            PlacementRule.pending(catalog, dependencies.keyspaces().types()).stream()
+                .anyMatch(move -> !move.isLost() && move.remove().contains(each.lost().nodeId())));
   }
 
   private void note(DiskWatch.Candidate candidate, Optional<String> obstacle) {

@@ -66,10 +66,9 @@ final class SilentMoves {
         if (isDue) group.settled().forEach(copy -> ask(group.id(), copy.nodeId()));
       }
     }
-    stranded.removeIf(
-        copy ->
-            !nextQuestions.containsKey(copy.group())
-                || !catalog.anyGroup(copy.group()).orElseThrow().isAt(copy.nodeId()));
+    stranded.removeIf(copy ->
+        !nextQuestions.containsKey(copy.group())
+            || !catalog.anyGroup(copy.group()).orElseThrow().isAt(copy.nodeId()));
   }
 
   private void ask(String group, String nodeId) {

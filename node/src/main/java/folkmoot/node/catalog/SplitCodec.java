@@ -32,23 +32,21 @@ final class SplitCodec {
               .putArray("seals");
       former
           .seals()
-          .forEach(
-              seal ->
-                  seals
-                      .addArray()
-                      .add(seal.term())
-                      .add(seal.index())
-                      .add(seal.versionBase())
-                      .add(seal.position()));
+          .forEach(seal ->
+              seals
+                  .addArray()
+                  .add(seal.term())
+                  .add(seal.index())
+                  .add(seal.versionBase())
+                  .add(seal.position()));
     }
     splits
         .running()
-        .ifPresent(
-            split ->
-                json.putObject("split")
-                    .put("number", split.number())
-                    .put("partitions", split.partitions())
-                    .put("switching", split.isSwitching()));
+        .ifPresent(split ->
+            json.putObject("split")
+                .put("number", split.number())
+                .put("partitions", split.partitions())
+                .put("switching", split.isSwitching()));
     splits.failure().ifPresent(failure -> json.put("splitFailure", failure.name()));
   }
 

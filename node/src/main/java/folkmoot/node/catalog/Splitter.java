@@ -96,10 +96,9 @@ final class Splitter {
   /** Creates one that runs until its parent stops it. */
   static Behavior<Command> create(
       Keyspace keyspace, StoreClient store, ActorRef<Keyspaces.Command> catalog) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> new Splitter(context, keyspace, store, catalog).start(timers)));
+    return Behaviors.setup(context ->
+        Behaviors.withTimers(
+            timers -> new Splitter(context, keyspace, store, catalog).start(timers)));
   }
 
   private Behavior<Command> start(TimerScheduler<Command> timers) {
@@ -189,11 +188,9 @@ final class Splitter {
       Duration stalled = Duration.ofNanos(store.coordinator().nanos() - advancedNanos);
       boolean allAnswer = bestPercents.size() == survey.copies().size();
       if (survey.mayClose(rule, allAnswer ? stalled : stalled.minus(rule.timeToRestart()), waited))
-        write(
-            now ->
-                now.with(
-                    now.splits()
-                        .with(new Splits.Running(split.number(), split.partitions(), true))));
+        write(now ->
+            now.with(
+                now.splits().with(new Splits.Running(split.number(), split.partitions(), true))));
     } else if (stage == SplitStage.CLOSED) {
       if (rule.maySeal(survey.drainedParents(), keyspace.groups().size())) enter(SplitStage.SEALED);
       else if (waited.compareTo(CLOSED_AT_MOST) > 0)

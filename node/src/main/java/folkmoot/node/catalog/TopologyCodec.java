@@ -31,15 +31,14 @@ final class TopologyCodec {
     ObjectNode nodes = json.withObjectProperty("nodes").retain(topology.nodes().keySet());
     topology
         .nodes()
-        .forEach(
-            (nodeId, node) ->
-                nodes
-                    .withObjectProperty(nodeId)
-                    .put("diskId", node.disk().diskId())
-                    .put("address", node.address())
-                    .put("region", node.location().region())
-                    .put("datacenter", node.location().datacenter())
-                    .put("state", node.state().name()));
+        .forEach((nodeId, node) ->
+            nodes
+                .withObjectProperty(nodeId)
+                .put("diskId", node.disk().diskId())
+                .put("address", node.address())
+                .put("region", node.location().region())
+                .put("datacenter", node.location().datacenter())
+                .put("state", node.state().name()));
     ObjectNode system = json.withObjectProperty("system");
     write(topology.system().founders(), system.putArray("founders"));
     write(topology.system(), system);

@@ -222,10 +222,9 @@ public final class CrdtDisk implements AutoCloseable {
    * @throws RocksDBException if some of it is damaged or cannot be read
    */
   synchronized void forEach(Consumer<Row> each) throws RocksDBException {
-    database.forEach(
-        row -> {
-          if (row.key().length > OWNER.length) each.accept(new Row(row.key(), row.value()));
-        });
+    database.forEach(row -> {
+      if (row.key().length > OWNER.length) each.accept(new Row(row.key(), row.value()));
+    });
   }
 
   /** From now on, values are refused before the disk is full, unless entries are deleted, too. */

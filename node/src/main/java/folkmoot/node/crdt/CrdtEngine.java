@@ -61,18 +61,17 @@ public final class CrdtEngine implements Engine {
 
   @Override
   public Behavior<Command> create(EngineContext context) {
-    return Behaviors.setup(
-        store -> {
-          var self = store.getSelf();
-          context
-              .watches()
-              .tell(new Watches.ServesMerging(request -> self.tell(new CrdtStore.Watch(request))));
-          var inbox =
-              store.messageAdapter(
-                  Transport.Received.class, received -> new CrdtStore.Received(received.message()));
-          context.transport().tell(new Transport.Register(CrdtMessage.CHANNEL, inbox));
-          return CrdtStore.create(surroundings(context), dependencies.settings());
-        });
+    return Behaviors.setup(store -> {
+      var self = store.getSelf();
+      context
+          .watches()
+          .tell(new Watches.ServesMerging(request -> self.tell(new CrdtStore.Watch(request))));
+      var inbox =
+          store.messageAdapter(
+              Transport.Received.class, received -> new CrdtStore.Received(received.message()));
+      context.transport().tell(new Transport.Register(CrdtMessage.CHANNEL, inbox));
+      return CrdtStore.create(surroundings(context), dependencies.settings());
+    });
   }
 
   private CrdtStore.Dependencies surroundings(EngineContext context) {

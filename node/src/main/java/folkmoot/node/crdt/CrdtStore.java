@@ -150,10 +150,9 @@ public final class CrdtStore {
   }
 
   public static Behavior<Engine.Command> create(Dependencies dependencies, CrdtSettings settings) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> new CrdtStore(context, timers, dependencies, settings).serving()));
+    return Behaviors.setup(context ->
+        Behaviors.withTimers(
+            timers -> new CrdtStore(context, timers, dependencies, settings).serving()));
   }
 
   private CrdtParts.Callbacks callbacks() {

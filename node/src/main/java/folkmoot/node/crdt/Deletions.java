@@ -115,22 +115,21 @@ final class Deletions {
       replicator.whenTold(known);
       return;
     }
-    replicator.count(
-        nodes -> {
-          if (asked.isAnswered()) return;
-          if (nodes < asked.copies().nodes())
-            then.accept(Optional.of(Buckets.tooFew(asked.copies(), nodes)));
-          else
-            buckets.read(
-                asked.group(),
-                key,
-                asked.copies(),
-                asked.timeLeft(),
-                trouble -> {
-                  if (trouble.isPresent()) then.accept(trouble);
-                  else known.run();
-                });
-        });
+    replicator.count(nodes -> {
+      if (asked.isAnswered()) return;
+      if (nodes < asked.copies().nodes())
+        then.accept(Optional.of(Buckets.tooFew(asked.copies(), nodes)));
+      else
+        buckets.read(
+            asked.group(),
+            key,
+            asked.copies(),
+            asked.timeLeft(),
+            trouble -> {
+              if (trouble.isPresent()) then.accept(trouble);
+              else known.run();
+            });
+    });
   }
 
   /** A node that has not heard of the deletion would go on selling. */
@@ -240,16 +239,15 @@ final class Deletions {
     if (last != null && clock.nanos() - last.begunNanos < LEASE.toNanos()) return last;
     Check check = new Check(clock.nanos());
     checks.put(level, check);
-    replicator.count(
-        nodes -> {
-          if (asked.isAnswered() || nodes < asked.copies().nodes()) check.end(false);
-          else
-            buckets.read(
-                buckets.root(asked.group(), ReplicatedType.FLAG),
-                asked.copies(),
-                asked.timeLeft(),
-                check::end);
-        });
+    replicator.count(nodes -> {
+      if (asked.isAnswered() || nodes < asked.copies().nodes()) check.end(false);
+      else
+        buckets.read(
+            buckets.root(asked.group(), ReplicatedType.FLAG),
+            asked.copies(),
+            asked.timeLeft(),
+            check::end);
+    });
     return check;
   }
 }

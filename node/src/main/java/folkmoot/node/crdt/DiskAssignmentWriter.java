@@ -24,13 +24,11 @@ final class DiskAssignmentWriter {
    * @param written is told what is on the disk now
    */
   static Behavior<DiskAssignments> create(CrdtDisk disk, Consumer<DiskAssignments> written) {
-    return Behaviors.withTimers(
-        timers ->
-            Behaviors.receiveMessage(
-                disks -> {
-                  if (disks.areNewerThan(disk.disks())) write(disks, disk, written, timers);
-                  return Behaviors.same();
-                }));
+    return Behaviors.withTimers(timers ->
+        Behaviors.receiveMessage(disks -> {
+          if (disks.areNewerThan(disk.disks())) write(disks, disk, written, timers);
+          return Behaviors.same();
+        }));
   }
 
   private static void write(

@@ -83,11 +83,10 @@ final class Documents {
     listen(document);
     if (document.isOpen()) then.accept(document);
     else
-      document.whenOpen(
-          () -> {
-            if (isDeleted(document)) whenOpen(group, name, then);
-            else then.accept(document);
-          });
+      document.whenOpen(() -> {
+        if (isDeleted(document)) whenOpen(group, name, then);
+        else then.accept(document);
+      });
     closeOldest();
   }
 
@@ -115,12 +114,11 @@ final class Documents {
     long generation = buckets.generation(group, name);
     writes
         .counts(group, name)
-        .forEach(
-            (author, count) -> {
-              for (int i = 0; i < count.intValue(); i++) {
-                chunks.add(new ChunkName(group, name, generation, author, i));
-              }
-            });
+        .forEach((author, count) -> {
+          for (int i = 0; i < count.intValue(); i++) {
+            chunks.add(new ChunkName(group, name, generation, author, i));
+          }
+        });
     return chunks;
   }
 
@@ -181,11 +179,10 @@ final class Documents {
   private void forget(Document document) {
     document
         .chunks()
-        .forEach(
-            (chunk, key) -> {
-              byChunk.remove(chunk.id());
-              replicator.unsubscribe(key);
-            });
+        .forEach((chunk, key) -> {
+          byChunk.remove(chunk.id());
+          replicator.unsubscribe(key);
+        });
   }
 
   void drop(String group) {
@@ -243,15 +240,14 @@ final class Documents {
       make(document, edits);
       return;
     }
-    replicator.count(
-        known -> {
-          if (known >= copies.nodes()) {
-            make(document, edits);
-            return;
-          }
-          edits.forEach(edit -> edit.then().undone(Buckets.tooFew(copies, known)));
-          end(document);
-        });
+    replicator.count(known -> {
+      if (known >= copies.nodes()) {
+        make(document, edits);
+        return;
+      }
+      edits.forEach(edit -> edit.then().undone(Buckets.tooFew(copies, known)));
+      end(document);
+    });
   }
 
   private void make(Document document, List<Document.Edit> edits) {

@@ -12,14 +12,13 @@ final class FenceWriter {
   private FenceWriter() {}
 
   static Behavior<Write> create(CrdtDisk disk) {
-    return Behaviors.receive(
-        (context, write) -> {
-          try {
-            disk.raise(write.group(), write.fence());
-          } catch (RocksDBException refused) {
-            context.getLog().warn("{} cannot move: {}", write.group(), disk.trouble());
-          }
-          return Behaviors.same();
-        });
+    return Behaviors.receive((context, write) -> {
+      try {
+        disk.raise(write.group(), write.fence());
+      } catch (RocksDBException refused) {
+        context.getLog().warn("{} cannot move: {}", write.group(), disk.trouble());
+      }
+      return Behaviors.same();
+    });
   }
 }

@@ -125,16 +125,11 @@ final class GroupMove {
       if (!openSources().contains(source)) turnToNextSource();
       else if (--ticksUntilRepeat <= 0) repeat();
     } else if (stays()) {
-      entries.whenDurable(
-          () -> {
-            if (!isCurrent()) return;
-            filled.add(groups.self());
-            groups
-                .rule(group)
-                .group()
-                .nodes()
-                .forEach(node -> send(node, new CrdtMessage.Filled()));
-          });
+      entries.whenDurable(() -> {
+        if (!isCurrent()) return;
+        filled.add(groups.self());
+        groups.rule(group).group().nodes().forEach(node -> send(node, new CrdtMessage.Filled()));
+      });
     }
   }
 

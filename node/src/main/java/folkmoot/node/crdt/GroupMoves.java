@@ -41,12 +41,11 @@ final class GroupMoves {
   }
 
   void onTick() {
-    moves.forEach(
-        (group, move) -> {
-          fence(group);
-          move.onTick();
-          if (move.isDone()) node.tell(new Engine.StepDone(group, groups.revision(group), true));
-        });
+    moves.forEach((group, move) -> {
+      fence(group);
+      move.onTick();
+      if (move.isDone()) node.tell(new Engine.StepDone(group, groups.revision(group), true));
+    });
     paceGossip();
   }
 

@@ -76,12 +76,11 @@ final class LocalEntries {
 
   /** Runs this when all that was read or merged so far is durable; never if the disk refuses. */
   void whenDurable(Runnable then) {
-    replicator.afterwards(
-        () ->
-            writeAhead.append(
-                List.of(),
-                isKept -> {
-                  if (isKept) then.run();
-                }));
+    replicator.afterwards(() ->
+        writeAhead.append(
+            List.of(),
+            isKept -> {
+              if (isKept) then.run();
+            }));
   }
 }

@@ -216,12 +216,11 @@ final class QuorumRequests {
   /** Repeats a request at its second tick, and then after ever longer pauses. */
   void onTick() {
     new TreeMap<>(open)
-        .forEach(
-            (id, request) -> {
-              int ticks = ++request.ticks;
-              boolean isDue = Integer.bitCount(ticks) == 1 || ticks % LONGEST_PAUSE_TICKS == 0;
-              if (ticks > 1 && isDue) ask(id, request);
-            });
+        .forEach((id, request) -> {
+          int ticks = ++request.ticks;
+          boolean isDue = Integer.bitCount(ticks) == 1 || ticks % LONGEST_PAUSE_TICKS == 0;
+          if (ticks > 1 && isDue) ask(id, request);
+        });
   }
 
   void onMessage(CrdtMessage message) {

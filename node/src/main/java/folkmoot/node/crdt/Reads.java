@@ -31,12 +31,10 @@ final class Reads {
       replicator.whenTold(() -> buckets.whenKnown(asked.group(), key, () -> show(asked, key)));
       return;
     }
-    replicator.count(
-        known -> {
-          if (known < asked.copies().nodes())
-            asked.unavailable(Buckets.tooFew(asked.copies(), known));
-          else readWidely(asked, key);
-        });
+    replicator.count(known -> {
+      if (known < asked.copies().nodes()) asked.unavailable(Buckets.tooFew(asked.copies(), known));
+      else readWidely(asked, key);
+    });
   }
 
   private void readWidely(Pending asked, String key) {
@@ -58,13 +56,12 @@ final class Reads {
       fetchText(asked, key, () -> {});
       return;
     }
-    largeTexts.take(
-        ended -> {
-          if (asked.isLate())
-            asked.answer(new ClientReply.Overloaded(asked.id(), "crdt_requests", 1000));
-          if (asked.isAnswered()) ended.run();
-          else fetchText(asked, key, ended);
-        });
+    largeTexts.take(ended -> {
+      if (asked.isLate())
+        asked.answer(new ClientReply.Overloaded(asked.id(), "crdt_requests", 1000));
+      if (asked.isAnswered()) ended.run();
+      else fetchText(asked, key, ended);
+    });
   }
 
   private void fetchText(Pending asked, String key, Runnable ended) {
@@ -107,41 +104,39 @@ final class Reads {
 
   /** A page of keys, of what this node has now. */
   void scan(Pending asked, ScanRange range) {
-    replicator.whenTold(
-        () ->
-            buckets.whenAllKnown(
-                asked.group(),
-                () ->
-                    Page.read(
-                        buckets.latest(asked.group()),
-                        range,
-                        key ->
-                            !buckets.hasDeletions(asked.group())
-                                || !buckets.types(asked.group(), key).isEmpty(),
-                        (key, then) -> valueReader.all(asked.group(), key, then),
-                        page ->
-                            asked.answer(
-                                new ClientReply.MergedPage(
-                                    asked.id(), page.keys(), page.more(), asked.served())))));
+    replicator.whenTold(() ->
+        buckets.whenAllKnown(
+            asked.group(),
+            () ->
+                Page.read(
+                    buckets.latest(asked.group()),
+                    range,
+                    key ->
+                        !buckets.hasDeletions(asked.group())
+                            || !buckets.types(asked.group(), key).isEmpty(),
+                    (key, then) -> valueReader.all(asked.group(), key, then),
+                    page ->
+                        asked.answer(
+                            new ClientReply.MergedPage(
+                                asked.id(), page.keys(), page.more(), asked.served())))));
   }
 
   /** What this node has of a key, and the hash of its state. */
   void inspect(Pending asked, String key) {
     String group = asked.group();
-    replicator.whenTold(
-        () ->
-            buckets.whenKnown(
-                group,
-                key,
-                () ->
-                    Inspection.of(
-                        buckets,
-                        documents,
-                        group,
-                        key,
-                        found ->
-                            asked.answer(
-                                new ClientReply.Inspected(
-                                    asked.id(), found.key(), found.state(), asked.served())))));
+    replicator.whenTold(() ->
+        buckets.whenKnown(
+            group,
+            key,
+            () ->
+                Inspection.of(
+                    buckets,
+                    documents,
+                    group,
+                    key,
+                    found ->
+                        asked.answer(
+                            new ClientReply.Inspected(
+                                asked.id(), found.key(), found.state(), asked.served())))));
   }
 }

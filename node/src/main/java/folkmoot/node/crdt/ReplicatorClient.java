@@ -130,12 +130,11 @@ final class ReplicatorClient {
     untold = new ArrayList<>();
     telling = true;
     flushChanges();
-    count(
-        known -> {
-          telling = false;
-          if (!untold.isEmpty()) tellAll();
-          asked.forEach(Runnable::run);
-        });
+    count(known -> {
+      telling = false;
+      if (!untold.isEmpty()) tellAll();
+      asked.forEach(Runnable::run);
+    });
   }
 
   /** What is heard of it from now on is told. To be ended as often as it was begun. */

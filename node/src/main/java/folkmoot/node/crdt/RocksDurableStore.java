@@ -128,12 +128,11 @@ final class RocksDurableStore extends AbstractActorWithTimers {
     ActorRef replicator = getSender();
     TreeMap<String, DurableDataEnvelope> some = new TreeMap<>();
     Rows.Assembly assembly =
-        new Rows.Assembly(
-            (entry, value) -> {
-              some.put(entry, new DurableDataEnvelope(value.orElse(DELETED)));
-              remember(entry, value.orElse(DELETED));
-              if (some.size() == ENTRIES_AT_ONCE) tell(replicator, some);
-            });
+        new Rows.Assembly((entry, value) -> {
+          some.put(entry, new DurableDataEnvelope(value.orElse(DELETED)));
+          remember(entry, value.orElse(DELETED));
+          if (some.size() == ENTRIES_AT_ONCE) tell(replicator, some);
+        });
     try {
       disk.forEach(assembly::add);
       assembly.end();

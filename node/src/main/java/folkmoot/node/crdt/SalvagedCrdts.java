@@ -88,17 +88,15 @@ public final class SalvagedCrdts {
             .mapToLong(bucket -> bucket.generation(key))
             .max()
             .orElseThrow();
-    types.forEach(
-        (name, buckets) -> {
-          ReplicatedType<?> type = ReplicatedType.named(name).orElseThrow();
-          Optional<Shown> value =
-              type == ReplicatedType.TEXT
-                  ? Batch.joined(ReplicatedType.G_COUNTER, key, generation, buckets)
-                      .map(counts -> text(key, generation, counts))
-                  : value(type, key, generation, buckets);
-          value.ifPresent(
-              shown -> records.accept(new BackupRecord(key, name, json.apply(shown), 0)));
-        });
+    types.forEach((name, buckets) -> {
+      ReplicatedType<?> type = ReplicatedType.named(name).orElseThrow();
+      Optional<Shown> value =
+          type == ReplicatedType.TEXT
+              ? Batch.joined(ReplicatedType.G_COUNTER, key, generation, buckets)
+                  .map(counts -> text(key, generation, counts))
+              : value(type, key, generation, buckets);
+      value.ifPresent(shown -> records.accept(new BackupRecord(key, name, json.apply(shown), 0)));
+    });
   }
 
   private static <T extends AbstractDeltaReplicatedData<T, T> & ReplicatedDelta>

@@ -68,10 +68,8 @@ final class Updates {
     List<String> others = buckets.otherTypes(group, merge.key(), merge.type());
     Optional<String> other =
         others.isEmpty() ? begun.type(group, merge.key()) : Optional.of(others.get(0));
-    return other.filter(
-        type ->
-            !type.equals(merge.type())
-                && !buckets.types(group, merge.key()).contains(merge.type()));
+    return other.filter(type ->
+        !type.equals(merge.type()) && !buckets.types(group, merge.key()).contains(merge.type()));
   }
 
   private void update(Pending asked, Operation.Merge merge, BucketWrite.Then then) {

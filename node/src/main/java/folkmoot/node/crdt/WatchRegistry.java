@@ -61,13 +61,12 @@ final class WatchRegistry {
     Watcher watcher = new Watcher(begin, (from, most) -> keys(begin, from, most), changedKeys);
     all.put(begin.watch(), watcher);
     byGroup.computeIfAbsent(group, one -> new TreeMap<>()).put(begin.watch(), watcher);
-    replicator.whenTold(
-        () ->
-            buckets.whenAllKnown(
-                group,
-                () -> {
-                  if (isThere(watcher)) watcher.tell(new CrdtFeed.Begun());
-                }));
+    replicator.whenTold(() ->
+        buckets.whenAllKnown(
+            group,
+            () -> {
+              if (isThere(watcher)) watcher.tell(new CrdtFeed.Begun());
+            }));
   }
 
   private List<String> keys(CrdtFeed.Begin begin, String from, int most) {

@@ -66,10 +66,9 @@ public final class TurnConfigurator extends ExecutorServiceConfigurator {
 
   private Executor afterLoop(ExecutorService pool) {
     return turn ->
-        loop.execute(
-            () -> {
-              if (!pool.isShutdown()) pool.execute(turn);
-            });
+        loop.execute(() -> {
+          if (!pool.isShutdown()) pool.execute(turn);
+        });
   }
 
   /** Checks on the thread of the scheduler, which wakes up anyway. */

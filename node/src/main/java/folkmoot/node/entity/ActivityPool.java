@@ -32,15 +32,14 @@ public final class ActivityPool implements ActivityThreads {
     this.clock = clock;
     AtomicInteger numbers = new AtomicInteger();
     threads =
-        ContextFreePool.cached(
-            work -> {
-              String name = worker.activity().name() + "-" + numbers.incrementAndGet();
-              // The thread of the node that starts it has nothing to hand down.
-              Thread thread = new Thread(null, work, "activity-" + name, 0, false);
-              thread.setDaemon(true);
-              thread.setContextClassLoader(worker.code().getClass().getClassLoader());
-              return thread;
-            });
+        ContextFreePool.cached(work -> {
+          String name = worker.activity().name() + "-" + numbers.incrementAndGet();
+          // The thread of the node that starts it has nothing to hand down.
+          Thread thread = new Thread(null, work, "activity-" + name, 0, false);
+          thread.setDaemon(true);
+          thread.setContextClassLoader(worker.code().getClass().getClassLoader());
+          return thread;
+        });
   }
 
   @Override

@@ -96,10 +96,9 @@ final class BundleQueue {
   private void count(PendingBundle bundle, int sign) {
     bundle
         .commandsByEntity()
-        .forEach(
-            (entity, commands) ->
-                commandsByEntity.merge(
-                    entity, sign * commands, (old, more) -> old + more == 0 ? null : old + more));
+        .forEach((entity, commands) ->
+            commandsByEntity.merge(
+                entity, sign * commands, (old, more) -> old + more == 0 ? null : old + more));
     mailboxes.count(
         sign * bundle.asked().commands().size(),
         sign * bundle.asked().whole().message().body().length);

@@ -102,10 +102,9 @@ final class CallAttempt {
   }
 
   static Behavior<Command> create(EntityNode node, Task task, Consumer<Result> then) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> new CallAttempt(node, task, then, context.getSelf(), timers).read()));
+    return Behaviors.setup(context ->
+        Behaviors.withTimers(
+            timers -> new CallAttempt(node, task, then, context.getSelf(), timers).read()));
   }
 
   private Behavior<Command> read() {

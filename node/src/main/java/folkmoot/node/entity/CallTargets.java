@@ -154,12 +154,11 @@ final class CallTargets {
   /** Stops the workers that have a drain time, and returns the longest one. */
   Duration beginDrain(boolean ofAll) {
     long now = parts.clock().nanos();
-    activities.forEach(
-        (target, activity) -> {
-          Duration time = activity.worker().drain();
-          if (!time.isZero() && (ofAll || activity.isLate()))
-            drainEndNanos.putIfAbsent(target, now + time.toNanos());
-        });
+    activities.forEach((target, activity) -> {
+      Duration time = activity.worker().drain();
+      if (!time.isZero() && (ofAll || activity.isLate()))
+        drainEndNanos.putIfAbsent(target, now + time.toNanos());
+    });
     return Duration.ofNanos(
         drainEndNanos.values().stream().mapToLong(end -> end - now).reduce(0, Math::max));
   }
@@ -218,12 +217,11 @@ final class CallTargets {
   /** Updates the gauges, and returns the names of the activities whose threads do not end. */
   List<String> checkThreads() {
     List<String> stuck = new ArrayList<>();
-    activities.forEach(
-        (target, activity) -> {
-          int threads = activity.threads().stuck();
-          activity.stuck().set(threads);
-          if (threads > 0) stuck.add(target.substring(Call.ACTIVITY.length()));
-        });
+    activities.forEach((target, activity) -> {
+      int threads = activity.threads().stuck();
+      activity.stuck().set(threads);
+      if (threads > 0) stuck.add(target.substring(Call.ACTIVITY.length()));
+    });
     return stuck;
   }
 

@@ -70,20 +70,19 @@ final class Cleanup {
       EntityNode.TypeInGroup subject,
       ActorRef<EntityPartitions.Command> partitions,
       Function<Cleanup, Job> newJob) {
-    return Behaviors.setup(
-        context -> {
-          Cleanup cleanup = new Cleanup(node, subject, context.getSelf(), partitions);
-          Job job = newJob.apply(cleanup);
-          return Behaviors.receive(Command.class)
-              .onAnyMessage(command -> cleanup.onMessage(job, command))
-              .onSignal(
-                  PostStop.class,
-                  stopped -> {
-                    job.reset();
-                    return Behaviors.same();
-                  })
-              .build();
-        });
+    return Behaviors.setup(context -> {
+      Cleanup cleanup = new Cleanup(node, subject, context.getSelf(), partitions);
+      Job job = newJob.apply(cleanup);
+      return Behaviors.receive(Command.class)
+          .onAnyMessage(command -> cleanup.onMessage(job, command))
+          .onSignal(
+              PostStop.class,
+              stopped -> {
+                job.reset();
+                return Behaviors.same();
+              })
+          .build();
+    });
   }
 
   private Behavior<Command> onMessage(Job job, Command command) {
@@ -151,12 +150,11 @@ final class Cleanup {
             .observer()
             .proposed(subject.group(), turns, new Transaction(all, steps, List.of(), 0));
     Consumer<Optional<ClientReply.Ran>> next =
-        step(
-            ran -> {
-              partitions.tell(
-                  new EntityPartitions.Appended(subject.group(), transaction, ran.results()));
-              then.run();
-            });
+        step(ran -> {
+          partitions.tell(
+              new EntityPartitions.Appended(subject.group(), transaction, ran.results()));
+          then.run();
+        });
     node.store()
         .write(
             subject.group(),

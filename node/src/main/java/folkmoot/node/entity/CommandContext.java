@@ -199,10 +199,9 @@ final class CommandContext<C> implements EntityContext<C> {
         invocation.participants().contains(participant) && !participant.startsWith(Call.ACTIVITY),
         "The participant \"" + participant + "\" is missing in folkmoot.participants");
     PathRule.objection(path)
-        .ifPresent(
-            objection -> {
-              throw new LimitExceeded("The path of a call is not allowed: " + objection);
-            });
+        .ifPresent(objection -> {
+          throw new LimitExceeded("The path of a call is not allowed: " + objection);
+        });
     requireRoom();
     Nonces.Body json =
         new Nonces.Body(

@@ -80,12 +80,11 @@ final class Deliveries {
   void flush() {
     waiting
         .entrySet()
-        .removeIf(
-            each -> {
-              if (atHost.putIfAbsent(each.getKey(), each.getValue().size()) != null) return false;
-              deliver.accept(each.getValue());
-              return true;
-            });
+        .removeIf(each -> {
+          if (atHost.putIfAbsent(each.getKey(), each.getValue().size()) != null) return false;
+          deliver.accept(each.getValue());
+          return true;
+        });
   }
 
   void done(Due due, boolean isHeld) {

@@ -55,19 +55,17 @@ enum DueQueue {
 
   /** Returns nothing for an item that cannot be read. A call has the command for its failure. */
   Optional<Due> decode(String type, ScanRange.Item item) {
-    return Stored.read(
-            () ->
-                switch (this) {
-                  case TIMERS -> Due.ofTimer(item);
-                  case INBOX -> Due.ofEvent(item, Message::decode);
-                  case CALLS -> Due.ofEvent(item, data -> Call.decode(data).onFailure());
-                })
+    return Stored.read(() ->
+            switch (this) {
+              case TIMERS -> Due.ofTimer(item);
+              case INBOX -> Due.ofEvent(item, Message::decode);
+              case CALLS -> Due.ofEvent(item, data -> Call.decode(data).onFailure());
+            })
         .filter(due -> this == TIMERS || StreamKeys.isEvent(due.key(), nameFor(type)))
-        .filter(
-            due ->
-                due.message().to().type().equals(type)
-                    && due.message().version() != Message.FROM_CLIENT
-                    && EntityLimits.isName(due.message().to().id())
-                    && due.message().body().length <= EntityLimits.MESSAGE_BYTES);
+        .filter(due ->
+            due.message().to().type().equals(type)
+                && due.message().version() != Message.FROM_CLIENT
+                && EntityLimits.isName(due.message().to().id())
+                && due.message().body().length <= EntityLimits.MESSAGE_BYTES);
   }
 }

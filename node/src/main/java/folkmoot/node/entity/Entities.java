@@ -233,15 +233,14 @@ public final class Entities implements Consumer<ClientRequest> {
     waiting.addAll(unservedPins());
     List<NodeReport.Finding> paused = new ArrayList<>();
     node.queues()
-        .forEach(
-            (group, queues) -> {
-              if (queues.contains(QueueSurvey.Queue.PAUSE))
-                paused.add(finding(group, Keyspace.nameOf(group)));
-              else
-                queues.stream()
-                    .filter(this::hasWaitedLong)
-                    .forEach(queue -> waiting.add(finding(group, queue.type())));
-            });
+        .forEach((group, queues) -> {
+          if (queues.contains(QueueSurvey.Queue.PAUSE))
+            paused.add(finding(group, Keyspace.nameOf(group)));
+          else
+            queues.stream()
+                .filter(this::hasWaitedLong)
+                .forEach(queue -> waiting.add(finding(group, queue.type())));
+        });
     List<NodeReport.Finding> unindexed = findings(node.unindexed());
     return new NodeReport.Entities(
         node.parked(),
@@ -260,41 +259,39 @@ public final class Entities implements Consumer<ClientRequest> {
     for (Keyspace keyspace : node.store().client().keyspaces().all())
       keyspace
           .pins()
-          .forEach(
-              (type, pin) -> {
-                if (table().lacksPinnedCode(type, pin))
-                  findings.add(
-                      new NodeReport.Finding(
-                          keyspace.name(),
-                          type
-                              + " ("
-                              + keyspace.name()
-                              + " pins it to version "
-                              + pin.version()
-                              + ", which no node runs: use moot entity unpin)"));
-              });
+          .forEach((type, pin) -> {
+            if (table().lacksPinnedCode(type, pin))
+              findings.add(
+                  new NodeReport.Finding(
+                      keyspace.name(),
+                      type
+                          + " ("
+                          + keyspace.name()
+                          + " pins it to version "
+                          + pin.version()
+                          + ", which no node runs: use moot entity unpin)"));
+          });
     return findings;
   }
 
   private List<NodeReport.Finding> laggingConsumers() {
     List<NodeReport.Finding> findings = findings(node.lagging());
     node.consumers()
-        .forEach(
-            (subject, lags) -> {
-              for (ConsumerLags.Lag lag : lags)
-                if (lag.isStalled())
-                  findings.add(
-                      finding(
-                          subject.group(),
-                          String.format(
-                              Locale.ROOT,
-                              "%s of %s in %s (it has not advanced in the partition %d for %d minutes)",
-                              lag.consumer(),
-                              subject.type(),
-                              Keyspace.nameOf(subject.group()),
-                              EntityKeys.partitionOf(subject.group()),
-                              ConsumerLags.STALL.toMinutes())));
-            });
+        .forEach((subject, lags) -> {
+          for (ConsumerLags.Lag lag : lags)
+            if (lag.isStalled())
+              findings.add(
+                  finding(
+                      subject.group(),
+                      String.format(
+                          Locale.ROOT,
+                          "%s of %s in %s (it has not advanced in the partition %d for %d minutes)",
+                          lag.consumer(),
+                          subject.type(),
+                          Keyspace.nameOf(subject.group()),
+                          EntityKeys.partitionOf(subject.group()),
+                          ConsumerLags.STALL.toMinutes())));
+        });
     return findings;
   }
 

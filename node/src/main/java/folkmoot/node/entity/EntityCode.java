@@ -359,10 +359,9 @@ public final class EntityCode<C, S, R> {
   private C command(Message message, Options options) throws IOException {
     Class<? extends C> record =
         type.command(Repairs.plainName(message.command()))
-            .orElseThrow(
-                () ->
-                    new LimitExceeded(
-                        "its commands are " + String.join(", ", type.commands().keySet())));
+            .orElseThrow(() ->
+                new LimitExceeded(
+                    "its commands are " + String.join(", ", type.commands().keySet())));
     TypeJson mappers = TypeJson.of(type);
     // A stored command may lack the fields that were added since.
     try {

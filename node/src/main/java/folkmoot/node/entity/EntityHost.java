@@ -122,23 +122,19 @@ final class EntityHost {
       EntityCode<?, ?, ?> code,
       ActorRef<EntityPartitions.Command> partitions,
       int maxCommands) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> {
-                  HostParts host =
-                      new HostParts(
-                          node,
-                          code,
-                          node.hosts()
-                              .late()
-                              .guard(code.name(), node.setup().workers().apply(code)),
-                          new EntityMeters(node.meters(), code.name()),
-                          partitions,
-                          new ConcurrentHashMap<>(),
-                          new Room(node.heap().account(Share.ENTITY_TURNS)));
-                  return new EntityHost(context, timers, host, maxCommands).hosting();
-                }));
+    return Behaviors.setup(context ->
+        Behaviors.withTimers(timers -> {
+          HostParts host =
+              new HostParts(
+                  node,
+                  code,
+                  node.hosts().late().guard(code.name(), node.setup().workers().apply(code)),
+                  new EntityMeters(node.meters(), code.name()),
+                  partitions,
+                  new ConcurrentHashMap<>(),
+                  new Room(node.heap().account(Share.ENTITY_TURNS)));
+          return new EntityHost(context, timers, host, maxCommands).hosting();
+        }));
   }
 
   private Behavior<Command> hosting() {

@@ -134,19 +134,18 @@ final class EntityPartitions {
   }
 
   static Behavior<Command> create(EntityNode node, ActorRef<Transport.Command> transport) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.receive(Command.class)
-                .onAnyMessage(new EntityPartitions(context, node, transport)::onMessage)
-                .onSignal(ChildFailed.class, EntityNode::escalate)
-                .onSignal(Terminated.class, stopped -> Behaviors.same())
-                .onSignal(
-                    PostStop.class,
-                    stopped -> {
-                      node.targets().close();
-                      return Behaviors.same();
-                    })
-                .build());
+    return Behaviors.setup(context ->
+        Behaviors.receive(Command.class)
+            .onAnyMessage(new EntityPartitions(context, node, transport)::onMessage)
+            .onSignal(ChildFailed.class, EntityNode::escalate)
+            .onSignal(Terminated.class, stopped -> Behaviors.same())
+            .onSignal(
+                PostStop.class,
+                stopped -> {
+                  node.targets().close();
+                  return Behaviors.same();
+                })
+            .build());
   }
 
   private Behavior<Command> onMessage(Command command) {

@@ -151,18 +151,16 @@ final class EntityScheduler {
    */
   static Behavior<Command> create(
       EntityNode node, Subject subject, ActorRef<EntityHost.Command> host, Runnable announceWork) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> {
-                  context.getSelf().tell(Signal.HOST_CHANGED);
-                  EntityScheduler scheduler =
-                      new EntityScheduler(context, timers, node, subject, host, announceWork);
-                  return Behaviors.receive(Command.class)
-                      .onAnyMessage(scheduler::onMessage)
-                      .onSignal(PostStop.class, stopped -> scheduler.onStopped())
-                      .build();
-                }));
+    return Behaviors.setup(context ->
+        Behaviors.withTimers(timers -> {
+          context.getSelf().tell(Signal.HOST_CHANGED);
+          EntityScheduler scheduler =
+              new EntityScheduler(context, timers, node, subject, host, announceWork);
+          return Behaviors.receive(Command.class)
+              .onAnyMessage(scheduler::onMessage)
+              .onSignal(PostStop.class, stopped -> scheduler.onStopped())
+              .build();
+        }));
   }
 
   private Behavior<Command> onStopped() {

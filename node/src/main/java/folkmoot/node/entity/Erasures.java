@@ -130,10 +130,9 @@ final class Erasures implements Cleanup.Job {
       due.message()
           .attached(Attachment.Question.class)
           .map(question -> question.answered(EntityCode.ERASED))
-          .map(
-              answer ->
-                  TurnBuilder.append(
-                      EntityKeys.streamTo(answer.to(), keyspace.get(), group), answer.encode()))
+          .map(answer ->
+              TurnBuilder.append(
+                  EntityKeys.streamTo(answer.to(), keyspace.get(), group), answer.encode()))
           .ifPresent(steps::add);
     }
     cleanup.write(conditions, steps, List.of(), then);

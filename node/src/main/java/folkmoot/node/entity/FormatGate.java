@@ -83,25 +83,22 @@ final class FormatGate {
   }
 
   private Behavior<Command> asking(Consumer<CatalogRequest> catalog, StoreClient store) {
-    return Behaviors.setup(
-        context -> {
-          List<Runnable> waiting = new ArrayList<>();
-          ActorRef<CatalogReply> replies = context.messageAdapter(CatalogReply.class, Replied::new);
-          return Behaviors.receiveMessage(
-              command -> {
-                if (command instanceof Raise raise) {
-                  if (waiting.isEmpty())
-                    catalog.accept(
-                        new CatalogRequest.RaiseLevel(level, store.timeout(TIMEOUT), replies));
-                  waiting.add(raise.then());
-                } else {
-                  obstacle = Optional.of(obstacleIn(((Replied) command).reply()));
-                  waiting.forEach(Runnable::run);
-                  waiting.clear();
-                }
-                return Behaviors.same();
-              });
-        });
+    return Behaviors.setup(context -> {
+      List<Runnable> waiting = new ArrayList<>();
+      ActorRef<CatalogReply> replies = context.messageAdapter(CatalogReply.class, Replied::new);
+      return Behaviors.receiveMessage(command -> {
+        if (command instanceof Raise raise) {
+          if (waiting.isEmpty())
+            catalog.accept(new CatalogRequest.RaiseLevel(level, store.timeout(TIMEOUT), replies));
+          waiting.add(raise.then());
+        } else {
+          obstacle = Optional.of(obstacleIn(((Replied) command).reply()));
+          waiting.forEach(Runnable::run);
+          waiting.clear();
+        }
+        return Behaviors.same();
+      });
+    });
   }
 
   /** Nobody looks at it if the format was raised. */

@@ -138,25 +138,23 @@ public final class HostTable {
   private SortedMap<String, OfferedCode> code(String type) {
     SortedMap<String, OfferedCode> code = new TreeMap<>();
     versions(type)
-        .forEach(
-            (nodeId, version) -> {
-              Optional<SortedMap<String, TypeDetails>> details =
-                  nodeId.equals(self)
-                      ? Optional.of(ownDetails)
-                      : Optional.ofNullable(offers.get(nodeId)).map(Offer::details);
-              code.put(nodeId, new OfferedCode(version, details.map(told -> told.get(type))));
-            });
+        .forEach((nodeId, version) -> {
+          Optional<SortedMap<String, TypeDetails>> details =
+              nodeId.equals(self)
+                  ? Optional.of(ownDetails)
+                  : Optional.ofNullable(offers.get(nodeId)).map(Offer::details);
+          code.put(nodeId, new OfferedCode(version, details.map(told -> told.get(type))));
+        });
     return code;
   }
 
   /** Spares do not reach each other, so their code counts only if no other node runs the type. */
   private SortedMap<String, Integer> versions(String type) {
     SortedMap<String, Integer> versions = new TreeMap<>();
-    offers.forEach(
-        (nodeId, offer) -> {
-          if (offer.versions().containsKey(type) && isRecent(offer))
-            versions.put(nodeId, offer.versions().get(type));
-        });
+    offers.forEach((nodeId, offer) -> {
+      if (offer.versions().containsKey(type) && isRecent(offer))
+        versions.put(nodeId, offer.versions().get(type));
+    });
     if (own.containsKey(type)) versions.put(self, ownVersion(type));
     boolean runsAtMember = false;
     for (Map.Entry<String, Integer> node : versions.entrySet())
@@ -207,12 +205,11 @@ public final class HostTable {
     int partition = EntityKeys.partitionOf(group);
     return rollout
         .hostCode(code(type).values(), pin, partition)
-        .filter(
-            code ->
-                pin.isEmpty()
-                    || code.version() == pin.get().version()
-                    || pin.get().excepts(partition)
-                    || knowsWhoAnswers());
+        .filter(code ->
+            pin.isEmpty()
+                || code.version() == pin.get().version()
+                || pin.get().excepts(partition)
+                || knowsWhoAnswers());
   }
 
   /** Describes the pin that keeps the code of this node from running in a group, if one does. */
@@ -239,11 +236,10 @@ public final class HostTable {
    */
   List<String> pinnedIndexes(String group, String type) {
     return pin(group, type)
-        .flatMap(
-            pin ->
-                code(type).values().stream()
-                    .filter(code -> code.version() == pin.version())
-                    .findFirst())
+        .flatMap(pin ->
+            code(type).values().stream()
+                .filter(code -> code.version() == pin.version())
+                .findFirst())
         .map(OfferedCode::indexes)
         .orElse(List.of());
   }
@@ -263,10 +259,9 @@ public final class HostTable {
   private boolean isOfferedByAll(String type, int version, Set<String> indexes) {
     return knowsWhoAnswers()
         && code(type).values().stream()
-            .allMatch(
-                other ->
-                    (other.version() >= version || other.version() == HostRule.STUCK)
-                        && other.indexes().containsAll(indexes));
+            .allMatch(other ->
+                (other.version() >= version || other.version() == HostRule.STUCK)
+                    && other.indexes().containsAll(indexes));
   }
 
   /**
@@ -283,11 +278,10 @@ public final class HostTable {
     return ownVersion(type) > list.version()
         || (knowsWhoAnswers()
             && code(type).values().stream()
-                .noneMatch(
-                    other ->
-                        other.version() > list.version()
-                            || (other.version() == list.version()
-                                && other.indexes().containsAll(list.names()))));
+                .noneMatch(other ->
+                    other.version() > list.version()
+                        || (other.version() == list.version()
+                            && other.indexes().containsAll(list.names()))));
   }
 
   private boolean knowsWhoAnswers() {

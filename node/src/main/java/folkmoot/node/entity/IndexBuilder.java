@@ -61,16 +61,15 @@ final class IndexBuilder {
 
     /** Returns the last key that this walk has stored as done. */
     Optional<String> resumed(byte[] mark) {
-      return Stored.read(
-              () ->
-                  ByteReader.readAll(
-                      mark,
-                      from -> {
-                        boolean isOwn =
-                            List.of(from.number(), from.number())
-                                .equals(List.of(listVersion, pausedVersion));
-                        return Optional.of(from.text()).filter(key -> isOwn);
-                      }))
+      return Stored.read(() ->
+              ByteReader.readAll(
+                  mark,
+                  from -> {
+                    boolean isOwn =
+                        List.of(from.number(), from.number())
+                            .equals(List.of(listVersion, pausedVersion));
+                    return Optional.of(from.text()).filter(key -> isOwn);
+                  }))
           .flatMap(key -> key);
     }
   }
@@ -113,15 +112,14 @@ final class IndexBuilder {
 
   static Behavior<Command> create(
       EntityNode node, String group, EntityCode<?, ?, ?> code, ActorRef<EntityHost.Command> host) {
-    return Behaviors.setup(
-        context -> {
-          if (!code.indexes().isEmpty()) context.getSelf().tell(Signal.POLL);
-          IndexBuilder builder = new IndexBuilder(context, node, group, code, host);
-          return Behaviors.receive(Command.class)
-              .onAnyMessage(builder::onMessage)
-              .onSignal(PostStop.class, stopped -> builder.onStop())
-              .build();
-        });
+    return Behaviors.setup(context -> {
+      if (!code.indexes().isEmpty()) context.getSelf().tell(Signal.POLL);
+      IndexBuilder builder = new IndexBuilder(context, node, group, code, host);
+      return Behaviors.receive(Command.class)
+          .onAnyMessage(builder::onMessage)
+          .onSignal(PostStop.class, stopped -> builder.onStop())
+          .build();
+    });
   }
 
   private Behavior<Command> onMessage(Command command) {
@@ -166,9 +164,8 @@ final class IndexBuilder {
             group,
             keys,
             isFresh,
-            then(
-                reply ->
-                    reply.value().ifPresentOrElse(values -> onList(values, isFresh), this::again)));
+            then(reply ->
+                reply.value().ifPresentOrElse(values -> onList(values, isFresh), this::again)));
   }
 
   private void again() {
@@ -282,11 +279,10 @@ final class IndexBuilder {
         .write(
             group,
             transaction,
-            then(
-                reply -> {
-                  if (hasSucceeded(reply)) onSuccess.run();
-                  else again();
-                }));
+            then(reply -> {
+              if (hasSucceeded(reply)) onSuccess.run();
+              else again();
+            }));
   }
 
   private static boolean hasSucceeded(EntityStore.Reply<ClientReply.Ran> reply) {
@@ -340,14 +336,13 @@ final class IndexBuilder {
           .write(
               group,
               change,
-              then(
-                  reply -> {
-                    outcomes.add(hasSucceeded(reply));
-                    if (outcomes.size() < result.changes().size()) return;
-                    if (node.setup().rules().index().isPageDone(!outcomes.contains(false)))
-                      onWritten.run();
-                    else again();
-                  }));
+              then(reply -> {
+                outcomes.add(hasSucceeded(reply));
+                if (outcomes.size() < result.changes().size()) return;
+                if (node.setup().rules().index().isPageDone(!outcomes.contains(false)))
+                  onWritten.run();
+                else again();
+              }));
   }
 
   private void onFailure(IndexRun.Failure found) {

@@ -50,11 +50,8 @@ record IndexRun(
       then.accept(
           new Result(
               turns.stream()
-                  .map(
-                      turn ->
-                          node.setup()
-                              .observer()
-                              .proposed(group, List.of(turn), turn.transaction()))
+                  .map(turn ->
+                      node.setup().observer().proposed(group, List.of(turn), turn.transaction()))
                   .toList(),
               failure));
   }

@@ -117,18 +117,15 @@ final class JointTurn {
 
   static Behavior<Command> create(
       HostParts host, Take take, Consumer<JointRun.Overrun> overruns, Consumer<Ended> onEnded) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> {
-                  JointTurn turn =
-                      new JointTurn(host, take, overruns, onEnded, context.getSelf(), timers);
-                  turn.load(!host.node().leads(take.group()));
-                  return Behaviors.receive(Command.class)
-                      .onAnyMessage(turn::onMessage)
-                      .onSignal(PostStop.class, stopped -> turn.onStopped())
-                      .build();
-                }));
+    return Behaviors.setup(context ->
+        Behaviors.withTimers(timers -> {
+          JointTurn turn = new JointTurn(host, take, overruns, onEnded, context.getSelf(), timers);
+          turn.load(!host.node().leads(take.group()));
+          return Behaviors.receive(Command.class)
+              .onAnyMessage(turn::onMessage)
+              .onSignal(PostStop.class, stopped -> turn.onStopped())
+              .build();
+        }));
   }
 
   private Behavior<Command> onStopped() {
@@ -227,13 +224,10 @@ final class JointTurn {
             bundles,
             entity ->
                 Optional.ofNullable(usable.get(entity))
-                    .flatMap(
-                        value ->
-                            host.readable(value)
-                                .map(
-                                    record ->
-                                        new Turn.Basis(
-                                            entity, record, value.version(), listed.version()))),
+                    .flatMap(value ->
+                        host.readable(value)
+                            .map(record ->
+                                new Turn.Basis(entity, record, value.version(), listed.version()))),
             target -> EntityKeys.streamTo(target, keyspace, take.group()));
     JointRun run =
         new JointRun(

@@ -77,12 +77,11 @@ final class Mailbox {
   /** Returns the first waiting command of a client that is the same as this one. */
   Optional<Pending> waitingLike(Message command) {
     return waiting().stream()
-        .filter(
-            pending ->
-                pending.scheduler.isEmpty()
-                    && pending.input.message().command().equals(command.command())
-                    && Arrays.equals(pending.input.message().body(), command.body())
-                    && mayShareCaller(command, pending.input.message()))
+        .filter(pending ->
+            pending.scheduler.isEmpty()
+                && pending.input.message().command().equals(command.command())
+                && Arrays.equals(pending.input.message().body(), command.body())
+                && mayShareCaller(command, pending.input.message()))
         .findFirst();
   }
 

@@ -117,12 +117,11 @@ final class Mailboxes {
       request.replyTo().tell(busy(request.requestId()));
     } else if (earlier
         .map(first -> (Asked) first.input)
-        .filter(
-            first ->
-                !isSame(
-                    asked,
-                    first.request(),
-                    () -> code.sharedDigest(first).or(() -> code.sortedDigest(first))))
+        .filter(first ->
+            !isSame(
+                asked,
+                first.request(),
+                () -> code.sharedDigest(first).or(() -> code.sortedDigest(first))))
         .isPresent()) {
       request.replyTo().tell(reused(request.requestId(), mailbox));
     } else {
@@ -175,17 +174,16 @@ final class Mailboxes {
     if (verdict instanceof Verdict.Decided decided) {
       Receipt receipt = decided.receipt();
       boolean isSame = isSame((Asked) pending.input, receipt.request(), receipt::sorted);
-      pending.answer(
-          id ->
-              isSame
-                  ? new ClientReply.EntityAnswer(
-                      id,
-                      receipt.status(),
-                      receipt.json(),
-                      decided.isRepeated() && !pending.isUncertain,
-                      decided.at(),
-                      served(mailbox))
-                  : reused(id, mailbox));
+      pending.answer(id ->
+          isSame
+              ? new ClientReply.EntityAnswer(
+                  id,
+                  receipt.status(),
+                  receipt.json(),
+                  decided.isRepeated() && !pending.isUncertain,
+                  decided.at(),
+                  served(mailbox))
+              : reused(id, mailbox));
     } else if (verdict instanceof Verdict.NeedsFormat needs) {
       refuse(
           mailbox,
@@ -195,11 +193,10 @@ final class Mailboxes {
                   id, EntityRefusals.NOT_ALL_UPDATED, needs.reason(), served(mailbox)));
     } else if (verdict instanceof Verdict.OutsideWindow outside) {
       boolean passesOn = node.setup().rules().turn().passesOnRefusal(pending.isUncertain);
-      pending.answer(
-          id -> {
-            ClientReply.Conflict refusal = outside.refusal(id, served(mailbox));
-            return passesOn ? refusal : StampRefusals.afterUnknownTry(refusal);
-          });
+      pending.answer(id -> {
+        ClientReply.Conflict refusal = outside.refusal(id, served(mailbox));
+        return passesOn ? refusal : StampRefusals.afterUnknownTry(refusal);
+      });
     } else if (!(verdict instanceof Verdict.Invalid invalid)) {
       pending.answer(id -> forgotten(id, served(mailbox)));
     } else if (node.hosts().hasNewer(mailbox.address.group(), code.name(), code.version())) {

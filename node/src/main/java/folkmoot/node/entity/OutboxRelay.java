@@ -65,23 +65,21 @@ final class OutboxRelay {
 
   static Behavior<Command> create(
       EntityNode node, ActorRef<EntityPartitions.Command> partitions, String source, int target) {
-    return Behaviors.setup(
-        context -> {
-          OutboxRelay relay = new OutboxRelay(context, node, partitions, source, target);
-          context.getSelf().tell(new Begin());
-          return Behaviors.receive(Command.class)
-              .onMessage(Begin.class, begin -> relay.readWatermark())
-              .onMessage(
-                  WatermarkRead.class,
-                  read -> read.values().map(relay::onWatermark).orElseGet(relay::later))
-              .onMessage(
-                  Scanned.class,
-                  scanned -> scanned.page().map(relay::onPage).orElseGet(relay::later))
-              .onMessage(Copied.class, relay::onCopied)
-              .onMessage(Trimmed.class, relay::onTrimmed)
-              .onSignal(PostStop.class, stopped -> relay.onStopped())
-              .build();
-        });
+    return Behaviors.setup(context -> {
+      OutboxRelay relay = new OutboxRelay(context, node, partitions, source, target);
+      context.getSelf().tell(new Begin());
+      return Behaviors.receive(Command.class)
+          .onMessage(Begin.class, begin -> relay.readWatermark())
+          .onMessage(
+              WatermarkRead.class,
+              read -> read.values().map(relay::onWatermark).orElseGet(relay::later))
+          .onMessage(
+              Scanned.class, scanned -> scanned.page().map(relay::onPage).orElseGet(relay::later))
+          .onMessage(Copied.class, relay::onCopied)
+          .onMessage(Trimmed.class, relay::onTrimmed)
+          .onSignal(PostStop.class, stopped -> relay.onStopped())
+          .build();
+    });
   }
 
   /** After any doubt, the watermark must be read before the outbox. */

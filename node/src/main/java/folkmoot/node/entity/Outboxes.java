@@ -54,18 +54,17 @@ final class Outboxes {
 
   static Behavior<Command> create(
       EntityNode node, String group, ActorRef<EntityPartitions.Command> partitions) {
-    return Behaviors.setup(
-        context -> {
-          Outboxes outboxes = new Outboxes(context, node, group, partitions);
-          return Behaviors.receive(Command.class)
-              .onMessage(Wake.class, wake -> outboxes.onWake(wake.target()))
-              .onMessage(Poll.class, poll -> outboxes.onPoll())
-              .onMessage(Surveyed.class, surveyed -> outboxes.onSurveyed(surveyed.queues()))
-              .onSignal(ChildFailed.class, EntityNode::escalate)
-              .onSignal(Terminated.class, outboxes::onStopped)
-              .onSignal(PostStop.class, stopped -> outboxes.publish(List.of()))
-              .build();
-        });
+    return Behaviors.setup(context -> {
+      Outboxes outboxes = new Outboxes(context, node, group, partitions);
+      return Behaviors.receive(Command.class)
+          .onMessage(Wake.class, wake -> outboxes.onWake(wake.target()))
+          .onMessage(Poll.class, poll -> outboxes.onPoll())
+          .onMessage(Surveyed.class, surveyed -> outboxes.onSurveyed(surveyed.queues()))
+          .onSignal(ChildFailed.class, EntityNode::escalate)
+          .onSignal(Terminated.class, outboxes::onStopped)
+          .onSignal(PostStop.class, stopped -> outboxes.publish(List.of()))
+          .build();
+    });
   }
 
   private Behavior<Command> onWake(int target) {

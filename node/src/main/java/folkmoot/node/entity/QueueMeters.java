@@ -59,14 +59,13 @@ final class QueueMeters {
   private void updateConsumers() {
     Map<List<String>, Long> ages = new HashMap<>();
     node.consumers()
-        .forEach(
-            (subject, lags) -> {
-              for (ConsumerLags.Lag lag : lags)
-                ages.merge(
-                    List.of(Keyspace.nameOf(subject.group()), subject.type(), lag.consumer()),
-                    lag.ageMillis(),
-                    Math::max);
-            });
+        .forEach((subject, lags) -> {
+          for (ConsumerLags.Lag lag : lags)
+            ages.merge(
+                List.of(Keyspace.nameOf(subject.group()), subject.type(), lag.consumer()),
+                lag.ageMillis(),
+                Math::max);
+        });
     for (List<String> labels : ages.keySet())
       if (consumers.size() < MOST_SERIES) consumers.computeIfAbsent(labels, this::lagGauge);
     consumers.forEach((labels, gauge) -> gauge.set(ages.getOrDefault(labels, 0L) / 1000));
@@ -87,16 +86,12 @@ final class QueueMeters {
     Map<String, List<QueueSurvey.Queue>> byName =
         node.allQueues().collect(Collectors.groupingBy(QueueSurvey.Queue::name));
     byName.values().forEach(queues -> add(queues.get(0)));
-    series.forEach(
-        (name, gauges) -> {
-          List<QueueSurvey.Queue> queues = byName.getOrDefault(name, List.of());
-          gauges.length().set(queues.stream().mapToInt(QueueSurvey.Queue::length).sum());
-          gauges
-              .age()
-              .set(
-                  queues.stream()
-                      .mapToLong(queue -> queue.ageMillis() / 1000)
-                      .reduce(0, Math::max));
-        });
+    series.forEach((name, gauges) -> {
+      List<QueueSurvey.Queue> queues = byName.getOrDefault(name, List.of());
+      gauges.length().set(queues.stream().mapToInt(QueueSurvey.Queue::length).sum());
+      gauges
+          .age()
+          .set(queues.stream().mapToLong(queue -> queue.ageMillis() / 1000).reduce(0, Math::max));
+    });
   }
 }

@@ -82,27 +82,26 @@ final class QueueSurvey {
 
   /** Creates one that tells nothing if the partition does not answer. */
   static Behavior<Command> create(EntityNode node, String group, Consumer<List<Queue>> then) {
-    return Behaviors.setup(
-        context -> {
-          QueueSurvey survey = new QueueSurvey(context.getSelf(), node, group, then);
-          survey.find(EntityKeys.SUSPENDED, Optional.empty());
-          return Behaviors.receive(Command.class)
-              .onMessage(
-                  Found.class,
-                  found ->
-                      found
-                          .page()
-                          .map(page -> survey.onFound(found.prefix(), page))
-                          .orElseGet(Behaviors::stopped))
-              .onMessage(
-                  Counted.class,
-                  counted ->
-                      counted
-                          .page()
-                          .map(page -> survey.onCounted(counted.queue(), page))
-                          .orElseGet(Behaviors::stopped))
-              .build();
-        });
+    return Behaviors.setup(context -> {
+      QueueSurvey survey = new QueueSurvey(context.getSelf(), node, group, then);
+      survey.find(EntityKeys.SUSPENDED, Optional.empty());
+      return Behaviors.receive(Command.class)
+          .onMessage(
+              Found.class,
+              found ->
+                  found
+                      .page()
+                      .map(page -> survey.onFound(found.prefix(), page))
+                      .orElseGet(Behaviors::stopped))
+          .onMessage(
+              Counted.class,
+              counted ->
+                  counted
+                      .page()
+                      .map(page -> survey.onCounted(counted.queue(), page))
+                      .orElseGet(Behaviors::stopped))
+          .build();
+    });
   }
 
   private Behavior<Command> find(String prefix, Optional<String> after) {

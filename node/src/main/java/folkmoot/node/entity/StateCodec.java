@@ -45,9 +45,8 @@ final class StateCodec<S> {
   StateCodec(EntityType<?, S, ?> type) {
     this.type = type;
     type.indexes()
-        .forEach(
-            (name, function) ->
-                indexes.put(type.isSorted(name) ? IndexKeys.sorted(name) : name, function));
+        .forEach((name, function) ->
+            indexes.put(type.isSorted(name) ? IndexKeys.sorted(name) : name, function));
   }
 
   Set<String> indexNames() {
@@ -112,13 +111,12 @@ final class StateCodec<S> {
         recorded.versions().stream()
             .filter(step -> step > version && type.lacksMigrationTo(step))
             .findFirst()
-            .map(
-                step ->
-                    "a state of version "
-                        + version
-                        + " needs the migration to version "
-                        + step
-                        + ", which earlier code had");
+            .map(step ->
+                "a state of version "
+                    + version
+                    + " needs the migration to version "
+                    + step
+                    + ", which earlier code had");
     if (doubt.isPresent() && type.isStrict())
       throw new LimitExceeded(
           "In " + type + ", " + doubt.get() + ": add it, or declare withoutMigrationTo");
@@ -186,11 +184,10 @@ final class StateCodec<S> {
 
   SortedMap<String, String> indexValues(S state, Set<String> names) {
     SortedMap<String, String> values = new TreeMap<>();
-    indexes.forEach(
-        (name, function) -> {
-          if (names.contains(name))
-            indexValue(name, function, state).ifPresent(value -> values.put(name, value));
-        });
+    indexes.forEach((name, function) -> {
+      if (names.contains(name))
+        indexValue(name, function, state).ifPresent(value -> values.put(name, value));
+    });
     return values;
   }
 

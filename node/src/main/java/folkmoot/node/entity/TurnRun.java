@@ -142,12 +142,11 @@ record TurnRun(
     then.accept(
         new Result(
             turn,
-            turn.map(
-                built ->
-                    host.node()
-                        .setup()
-                        .observer()
-                        .proposed(group, List.of(built), built.transaction())),
+            turn.map(built ->
+                host.node()
+                    .setup()
+                    .observer()
+                    .proposed(group, List.of(built), built.transaction())),
             verdicts,
             turn.isEmpty() && added == Added.NO_FORMAT ? unasked : Optional.empty()));
   }
@@ -156,11 +155,10 @@ record TurnRun(
   private static Optional<Verdict> verdict(Added added, Optional<FormatGate.Obstacle> obstacle) {
     if (added == Added.NO_ROOM)
       return Optional.of(new Verdict.Held("The stored entity or command exceeds the limits"));
-    return obstacle.map(
-        known ->
-            known.isRefusal()
-                ? new Verdict.NeedsFormat(known.reason())
-                : new Verdict.Held(known.reason()));
+    return obstacle.map(known ->
+        known.isRefusal()
+            ? new Verdict.NeedsFormat(known.reason())
+            : new Verdict.Held(known.reason()));
   }
 
   private boolean takesKeyOf(Input input) {
@@ -262,11 +260,10 @@ record TurnRun(
     Due due = (Due) input;
     Optional<String> timer =
         due.timer()
-            .or(
-                () ->
-                    due.message()
-                        .attached(Attachment.ParkedTimer.class)
-                        .map(Attachment.ParkedTimer::name));
+            .or(() ->
+                due.message()
+                    .attached(Attachment.ParkedTimer.class)
+                    .map(Attachment.ParkedTimer::name));
     if (effects.status() != Receipt.FAILED
         || timer.filter(name -> !EntityKeys.isDeadline(name)).isEmpty()
         || effects.next().parkedTimers().size() >= EntityLimits.TIMERS)

@@ -42,9 +42,8 @@ sealed interface Verdict {
       Optional<Long> replaced =
           ofTurn.filter(all -> all.contains(logTime)).map(TimeWindow::earliestStamp);
       return window
-          .filter(
-              times ->
-                  !times.contains(logTime) || replaced.equals(Optional.of(times.earliestStamp())))
+          .filter(times ->
+              !times.contains(logTime) || replaced.equals(Optional.of(times.earliestStamp())))
           .map(times -> new OutsideWindow(logTime < times.fromMillis(), logTime));
     }
 

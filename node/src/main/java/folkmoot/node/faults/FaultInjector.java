@@ -135,12 +135,11 @@ public final class FaultInjector {
 
   public static Behavior<Command> create(
       FaultInjectorSettings settings, Dependencies dependencies) {
-    return Behaviors.setup(
-        context -> {
-          context.setLoggerName(FaultInjector.class);
-          return Behaviors.withTimers(
-              timers -> new FaultInjector(context, timers, settings, dependencies).open());
-        });
+    return Behaviors.setup(context -> {
+      context.setLoggerName(FaultInjector.class);
+      return Behaviors.withTimers(
+          timers -> new FaultInjector(context, timers, settings, dependencies).open());
+    });
   }
 
   private Behavior<Command> open() {
@@ -207,11 +206,10 @@ public final class FaultInjector {
         told -> {
           beginSoon(fault.id());
           Announce announce =
-              new Announce(
-                  () -> {
-                    begin(fault.id());
-                    replyTo.tell(new FaultReply.Injected(fault, withSelf(told), missing(told)));
-                  });
+              new Announce(() -> {
+                begin(fault.id());
+                replyTo.tell(new FaultReply.Injected(fault, withSelf(told), missing(told)));
+              });
           timers.startSingleTimer(announce, LEAD.plus(GRACE));
         });
   }

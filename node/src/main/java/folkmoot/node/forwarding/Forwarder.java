@@ -127,12 +127,9 @@ public final class Forwarder {
       Dependencies dependencies,
       Meters meters) {
     Behavior<Command> behavior =
-        Behaviors.setup(
-            context ->
-                Behaviors.withTimers(
-                    timers ->
-                        new Forwarder(context, timers, settings, transport, dependencies, meters)
-                            .open()));
+        Behaviors.setup(context ->
+            Behaviors.withTimers(timers ->
+                new Forwarder(context, timers, settings, transport, dependencies, meters).open()));
     return Behaviors.transformMessages(
         Forward.class, behavior, matching -> matching.match(Forward.class, Carry::new));
   }

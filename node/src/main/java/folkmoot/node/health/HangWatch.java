@@ -65,14 +65,12 @@ public final class HangWatch {
 
   /** Creates the actor, which must not share its threads with those that call the disk. */
   public static Behavior<Look> create(Dependencies node) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> {
-                  HangWatch watch = new HangWatch(context, node);
-                  timers.startTimerWithFixedDelay(Look.LOOK, watch.waits.interval());
-                  return Behaviors.receiveMessage(look -> watch.onLook());
-                }));
+    return Behaviors.setup(context ->
+        Behaviors.withTimers(timers -> {
+          HangWatch watch = new HangWatch(context, node);
+          timers.startTimerWithFixedDelay(Look.LOOK, watch.waits.interval());
+          return Behaviors.receiveMessage(look -> watch.onLook());
+        }));
   }
 
   private Behavior<Look> onLook() {

@@ -67,12 +67,10 @@ public final class HeartbeatSender {
       ClockComparison clocks,
       Duration interval,
       ActorRef<Transport.Command> transport) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers ->
-                    new HeartbeatSender(heartbeatTable, targets, clocks, interval, transport)
-                        .beating(context, timers)));
+    return Behaviors.setup(context ->
+        Behaviors.withTimers(timers ->
+            new HeartbeatSender(heartbeatTable, targets, clocks, interval, transport)
+                .beating(context, timers)));
   }
 
   private Behavior<Command> beating(ActorContext<Command> context, TimerScheduler<Command> timers) {

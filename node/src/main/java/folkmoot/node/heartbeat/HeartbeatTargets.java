@@ -80,11 +80,10 @@ public final class HeartbeatTargets {
     hasChanged = false;
     partners.clear();
     leadsAll = false;
-    leaders.forEach(
-        (group, leader) -> {
-          if (leader.equals(self))
-            nodesOfGroup.apply(group).ifPresentOrElse(partners::addAll, () -> leadsAll = true);
-          else partners.add(leader);
-        });
+    leaders.forEach((group, leader) -> {
+      if (leader.equals(self))
+        nodesOfGroup.apply(group).ifPresentOrElse(partners::addAll, () -> leadsAll = true);
+      else partners.add(leader);
+    });
   }
 }

@@ -118,11 +118,10 @@ public final class ReplicaLists {
       for (Voter receiver : member.entry().receivers())
         lists.computeIfAbsent(receiver, first -> new ArrayList<>()).add(member.entry().id());
     sent.keySet().retainAll(lists.keySet());
-    lists.forEach(
-        (receiver, ids) -> {
-          if (!ids.equals(sent.getOrDefault(receiver, NOTHING_SENT).ids()))
-            sent.put(receiver, new Sent(number, List.copyOf(ids)));
-        });
+    lists.forEach((receiver, ids) -> {
+      if (!ids.equals(sent.getOrDefault(receiver, NOTHING_SENT).ids()))
+        sent.put(receiver, new Sent(number, List.copyOf(ids)));
+    });
   }
 
   /**

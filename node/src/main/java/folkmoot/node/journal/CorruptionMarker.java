@@ -130,11 +130,10 @@ final class CorruptionMarker {
     bytes.putLong(content.kept()).putInt(content.groups().size());
     content
         .groups()
-        .forEach(
-            (group, damage) -> {
-              WriteCodec.putString(bytes, group);
-              putDamage(bytes, damage);
-            });
+        .forEach((group, damage) -> {
+          WriteCodec.putString(bytes, group);
+          putDamage(bytes, damage);
+        });
     bytes.put((byte) (content.unknown().isPresent() ? 1 : 0));
     content.unknown().ifPresent(damage -> putDamage(bytes, damage));
     bytes.flip();

@@ -159,12 +159,11 @@ final class JournalBehavior {
     }
     recovered
         .damage()
-        .ifPresent(
-            lost ->
-                log.warn(
-                    "the journal was damaged: {} have lost what came after batch {}; those without another copy stay unavailable, and moot backup --data-dir saves them",
-                    lost.groups().keySet(),
-                    lost.kept()));
+        .ifPresent(lost ->
+            log.warn(
+                "the journal was damaged: {} have lost what came after batch {}; those without another copy stay unavailable, and moot backup --data-dir saves them",
+                lost.groups().keySet(),
+                lost.kept()));
   }
 
   // ---- phases
@@ -419,16 +418,15 @@ final class JournalBehavior {
 
   /** Runs a step that may write the list of damaged groups, and repeats it while that fails. */
   private Behavior<Command> whenThereIsRoom(Command command, Step step) {
-    return orFail(
-        () -> {
-          try {
-            return step.run();
-          } catch (DiskFullException failure) {
-            room.foundNone();
-            context.scheduleOnce(ROOM_CHECK_INTERVAL, context.getSelf(), command);
-            return Behaviors.same();
-          }
-        });
+    return orFail(() -> {
+      try {
+        return step.run();
+      } catch (DiskFullException failure) {
+        room.foundNone();
+        context.scheduleOnce(ROOM_CHECK_INTERVAL, context.getSelf(), command);
+        return Behaviors.same();
+      }
+    });
   }
 
   // ---- old segments

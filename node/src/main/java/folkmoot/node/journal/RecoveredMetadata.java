@@ -87,11 +87,10 @@ final class RecoveredMetadata {
     if (!isEnd) return false;
     replay
         .groups()
-        .forEach(
-            (group, log) -> {
-              hardStates.put(group, log.hardState());
-              ends.put(group, log.lastIndex());
-            });
+        .forEach((group, log) -> {
+          hardStates.put(group, log.hardState());
+          ends.put(group, log.lastIndex());
+        });
     complete = true;
     return true;
   }

@@ -87,14 +87,13 @@ final class Replay {
    *     needed
    */
   void end(long firstSegment) {
-    groups.forEach(
-        (group, log) -> {
-          if (log.lacksEntries()) {
-            throw new CorruptJournalException(
-                Segment.nameOf(firstSegment - 1), 0, "it is missing, with entries of " + group);
-          }
-          log.settle();
-        });
+    groups.forEach((group, log) -> {
+      if (log.lacksEntries()) {
+        throw new CorruptJournalException(
+            Segment.nameOf(firstSegment - 1), 0, "it is missing, with entries of " + group);
+      }
+      log.settle();
+    });
   }
 
   /** The batch is as it was written: what does not fit in it was written wrongly. */

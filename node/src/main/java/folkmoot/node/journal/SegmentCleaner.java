@@ -106,9 +106,8 @@ final class SegmentCleaner {
   }
 
   private void tellWhoNeedsFirst(ObjLongConsumer<String> listener) {
-    groups.forEach(
-        (group, log) -> {
-          if (log.firstSegment() == first) listener.accept(group, log.lastIndexIn(first));
-        });
+    groups.forEach((group, log) -> {
+      if (log.firstSegment() == first) listener.accept(group, log.lastIndexIn(first));
+    });
   }
 }

@@ -64,12 +64,11 @@ record SegmentHeader(
     bytes.putLong(MAGIC).putInt(0).put(VERSION).putInt(bytes.capacity());
     bytes.putLong(number).putLong(firstBatch).putLong(previousEnd).putLong(capacity);
     bytes.putInt(groups.size());
-    groups.forEach(
-        (group, shape) -> {
-          WriteCodec.putString(bytes, group);
-          WriteCodec.putHardState(bytes, shape.hardState());
-          putTerms(bytes, shape.log());
-        });
+    groups.forEach((group, shape) -> {
+      WriteCodec.putString(bytes, group);
+      WriteCodec.putHardState(bytes, shape.hardState());
+      putTerms(bytes, shape.log());
+    });
     bytes.flip();
     return bytes.putInt(8, checksum(bytes));
   }

@@ -134,11 +134,10 @@ final class WriteCodec {
     into.put((byte) (hardState.votedFor().isPresent() ? 1 : 0));
     hardState
         .votedFor()
-        .ifPresent(
-            voter -> {
-              putString(into, voter.nodeId());
-              putString(into, voter.diskId());
-            });
+        .ifPresent(voter -> {
+          putString(into, voter.nodeId());
+          putString(into, voter.diskId());
+        });
   }
 
   static HardState getHardState(ByteBuffer from) {

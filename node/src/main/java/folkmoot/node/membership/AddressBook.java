@@ -84,10 +84,9 @@ final class AddressBook {
     if (now.equals(saved)) return;
     saved = now;
     Disk disk = identity.disk();
-    writes.execute(
-        () -> {
-          if (!now.write(disk)) saved = RosterFile.NONE;
-        });
+    writes.execute(() -> {
+      if (!now.write(disk)) saved = RosterFile.NONE;
+    });
   }
 
   /** Notes that a node is there. If it belongs to a cluster, its peers are greeted, too. */

@@ -171,21 +171,19 @@ public final class Bootstrap {
       HelloTurns turns,
       Executor rosterWrites,
       ActorRef<? super Outcome> parent) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers ->
-                    new Bootstrap(
-                            context,
-                            timers,
-                            settings,
-                            identity,
-                            transport,
-                            rule,
-                            turns,
-                            rosterWrites,
-                            parent)
-                        .start()));
+    return Behaviors.setup(context ->
+        Behaviors.withTimers(timers ->
+            new Bootstrap(
+                    context,
+                    timers,
+                    settings,
+                    identity,
+                    transport,
+                    rule,
+                    turns,
+                    rosterWrites,
+                    parent)
+                .start()));
   }
 
   private Behavior<Command> start() {
@@ -421,10 +419,9 @@ public final class Bootstrap {
     book.nextRound();
     if (identity.founding().isPresent()) {
       knownPeers = knownPeers.withoutAddresses(book::isSilent);
-      forget(
-          hello ->
-              !book.roster().has(hello.self().nodeId())
-                  && !hello.equals(knownPeers.latest().get(hello.address())));
+      forget(hello ->
+          !book.roster().has(hello.self().nodeId())
+              && !hello.equals(knownPeers.latest().get(hello.address())));
     }
     List<Hello> confirmed =
         turns.confirmed(seen.values().stream().filter(filter::isOfOwnCluster).toList());

@@ -60,15 +60,14 @@ final class ClusterMembers {
    */
   SortedMap<ClusterMember, Reach> all(NodeRoster roster, Predicate<String> isSilent) {
     TreeMap<ClusterMember, Reach> all = new TreeMap<>(members);
-    all.replaceAll(
-        (member, reach) -> {
-          // A node that answers may have been added a moment ago.
-          boolean answers = reach == Reach.REACHABLE && !isSilent.test(member.address());
-          if (!answers && !hasMemberAt(roster, member.address())) return Reach.REMOVED;
-          if (reach != Reach.UNREACHABLE) return reach;
-          if (left.contains(member.address())) return Reach.REPLACED;
-          return isSilent.test(member.address()) ? Reach.SILENT : reach;
-        });
+    all.replaceAll((member, reach) -> {
+      // A node that answers may have been added a moment ago.
+      boolean answers = reach == Reach.REACHABLE && !isSilent.test(member.address());
+      if (!answers && !hasMemberAt(roster, member.address())) return Reach.REMOVED;
+      if (reach != Reach.UNREACHABLE) return reach;
+      if (left.contains(member.address())) return Reach.REPLACED;
+      return isSilent.test(member.address()) ? Reach.SILENT : reach;
+    });
     return all;
   }
 

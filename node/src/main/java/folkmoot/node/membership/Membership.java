@@ -171,13 +171,10 @@ public final class Membership extends AbstractBehavior<Membership.Command> {
       ActorRef<Bootstrap.Command> bootstrap,
       ActorRef<Transport.Command> transport,
       ActorRef<? super Request> parent) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers ->
-                    new Membership(
-                            context, timers, settings, rules, cluster, bootstrap, transport, parent)
-                        .start()));
+    return Behaviors.setup(context ->
+        Behaviors.withTimers(timers ->
+            new Membership(context, timers, settings, rules, cluster, bootstrap, transport, parent)
+                .start()));
   }
 
   private Behavior<Command> start() {
@@ -451,10 +448,8 @@ public final class Membership extends AbstractBehavior<Membership.Command> {
     if (isUp) return members.all(roster, isSilent.and(address -> listenedLong));
     TreeMap<ClusterMember, Reach> told = new TreeMap<>();
     blockers()
-        .forEach(
-            member ->
-                told.put(
-                    member, isSilent.test(member.address()) ? Reach.SILENT : Reach.UNREACHABLE));
+        .forEach(member ->
+            told.put(member, isSilent.test(member.address()) ? Reach.SILENT : Reach.UNREACHABLE));
     return told;
   }
 

@@ -23,26 +23,24 @@ public final class QuickGossip {
   private QuickGossip() {}
 
   public static Behavior<Object> create() {
-    return Behaviors.setup(
-        context -> {
-          Cluster cluster = Cluster.get(context.getSystem());
-          cluster.subscribe(
-              Adapter.toClassic(context.getSelf()), ClusterEvent.ClusterDomainEvent.class);
-          return Behaviors.withTimers(
-              timers -> gossiping(Adapter.toTyped(cluster.clusterCore()), timers, 0));
-        });
+    return Behaviors.setup(context -> {
+      Cluster cluster = Cluster.get(context.getSystem());
+      cluster.subscribe(
+          Adapter.toClassic(context.getSelf()), ClusterEvent.ClusterDomainEvent.class);
+      return Behaviors.withTimers(
+          timers -> gossiping(Adapter.toTyped(cluster.clusterCore()), timers, 0));
+    });
   }
 
   static Behavior<Object> gossiping(
       ActorRef<Object> core, TimerScheduler<Object> timers, int roundsLeft) {
-    return Behaviors.receiveMessage(
-        message -> {
-          int left = message instanceof Tick ? roundsLeft - 1 : ROUNDS;
-          if (left > 0 && !timers.isTimerActive(new Tick())) {
-            core.tell(InternalClusterAction.GossipTick$.MODULE$);
-            timers.startSingleTimer(new Tick(), INTERVAL);
-          }
-          return gossiping(core, timers, left);
-        });
+    return Behaviors.receiveMessage(message -> {
+      int left = message instanceof Tick ? roundsLeft - 1 : ROUNDS;
+      if (left > 0 && !timers.isTimerActive(new Tick())) {
+        core.tell(InternalClusterAction.GossipTick$.MODULE$);
+        timers.startSingleTimer(new Tick(), INTERVAL);
+      }
+      return gossiping(core, timers, left);
+    });
   }
 }

@@ -172,9 +172,8 @@ final class EventLog {
     if (!now.splits().equals(was.splits()))
       now.splits()
           .failure()
-          .ifPresent(
-              failure ->
-                  addPublic(Kind.KEYSPACE, subject + " was not split. " + failure.reason() + "."));
+          .ifPresent(failure ->
+              addPublic(Kind.KEYSPACE, subject + " was not split. " + failure.reason() + "."));
   }
 
   private static <T, K extends Comparable<K>> Collection<T> without(

@@ -164,9 +164,8 @@ public final class Monitor {
   }
 
   public static Behavior<Command> create(Dependencies dependencies) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(timers -> new Monitor(context, timers, dependencies).start()));
+    return Behaviors.setup(context ->
+        Behaviors.withTimers(timers -> new Monitor(context, timers, dependencies).start()));
   }
 
   private Behavior<Command> start() {
@@ -251,11 +250,9 @@ public final class Monitor {
     node.engines().accept(engineReplies);
     node.gateway().tell(new Gateway.TakeSample(gatewayReplies));
     node.faults()
-        .ifPresent(
-            faults ->
-                faults.tell(
-                    new FaultInjector.Execute(
-                        new FaultRequest.Show(Optional.empty(), faultReplies))));
+        .ifPresent(faults ->
+            faults.tell(
+                new FaultInjector.Execute(new FaultRequest.Show(Optional.empty(), faultReplies))));
     timers.startSingleTimer(Timer.COLLECTION_TIMEOUT, COLLECTION_TIMEOUT);
   }
 
@@ -275,9 +272,8 @@ public final class Monitor {
     meters.count(report);
     SortedSet<String> peers = nodes.greetedPeers();
     pace.outgoing(report, peers.size(), ticksToReport < IDLE_TICKS)
-        .ifPresent(
-            outgoing ->
-                peers.forEach(peer -> node.transport().tell(new Transport.Send(peer, outgoing))));
+        .ifPresent(outgoing ->
+            peers.forEach(peer -> node.transport().tell(new Transport.Send(peer, outgoing))));
     Assessment assessment = assess();
     waiting.forEach(answer -> answer.accept(assessment));
     waiting.clear();

@@ -90,17 +90,14 @@ final class MonitorMeters {
   }
 
   void show(Observation seen) {
-    nodes.forEach(
-        (state, gauge) ->
-            gauge.set(
-                seen.nodes().values().stream().filter(node -> node.state() == state).count()));
+    nodes.forEach((state, gauge) ->
+        gauge.set(seen.nodes().values().stream().filter(node -> node.state() == state).count()));
     List<String> phases = seen.repairs().stream().map(RepairReport::phase).toList();
     repairs.forEach((phase, gauge) -> gauge.set(Collections.frequency(phases, phase)));
     List<String> splitPhases = SplitView.of(seen).stream().map(SplitView::phase).toList();
     splits.forEach((phase, gauge) -> gauge.set(Collections.frequency(splitPhases, phase)));
-    moves.forEach(
-        (phase, gauge) ->
-            gauge.set(
-                seen.layout().moves().stream().filter(move -> move.phase().equals(phase)).count()));
+    moves.forEach((phase, gauge) ->
+        gauge.set(
+            seen.layout().moves().stream().filter(move -> move.phase().equals(phase)).count()));
   }
 }

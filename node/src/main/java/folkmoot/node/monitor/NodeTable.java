@@ -180,9 +180,8 @@ final class NodeTable {
   /** Returns the last report of each replica of a group. */
   List<ReplicaReport> replicas(String group) {
     return all.stream()
-        .flatMap(
-            known ->
-                known.latest.map(latest -> latest.report().groups().replicas().get(group)).stream())
+        .flatMap(known ->
+            known.latest.map(latest -> latest.report().groups().replicas().get(group)).stream())
         .toList();
   }
 

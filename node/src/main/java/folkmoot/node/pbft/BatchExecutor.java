@@ -297,12 +297,10 @@ final class BatchExecutor {
     for (StateMachine.Result result : applied.results())
       writes
           .remove()
-          .ifPresent(
-              slot ->
-                  fill(
-                      slot,
-                      new OperationResult.Written(
-                          result.outcome().withBase(applied.versionBase()))));
+          .ifPresent(slot ->
+              fill(
+                  slot,
+                  new OperationResult.Written(result.outcome().withBase(applied.versionBase()))));
     last = applied.lastBatch();
     batchEnds.put(applied.throughIndex(), last.sequence());
     listener.executed(last.sequence(), Hash.ofDigest(last.history()));

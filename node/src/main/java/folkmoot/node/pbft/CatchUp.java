@@ -213,9 +213,8 @@ final class CatchUp {
     if (lacksView && parts.rules().retransmission().repeatsNewView())
       promises
           .newView()
-          .ifPresent(
-              begun ->
-                  whenDurable(Revealed.NEW_VIEW, () -> send(member, begun, SignedMessage.NOTHING)));
+          .ifPresent(begun ->
+              whenDurable(Revealed.NEW_VIEW, () -> send(member, begun, SignedMessage.NOTHING)));
     views.own().ifPresent(own -> send(member, own, SignedMessage.NOTHING));
     boolean isHere = theirs.entered() && parts.isIn(theirs.view());
     // Large batches are of no use to a member that fetches the state, or cannot get one before

@@ -40,15 +40,13 @@ final class CheckpointCollector {
    */
   static Behavior<Signed<Checkpoint>> create(
       Members members, PbftRules rules, ActorRef<? super PbftReplica.CheckpointStable> replica) {
-    return Behaviors.setup(
-        context -> {
-          CheckpointCollector collector = new CheckpointCollector(members, rules, replica);
-          return Behaviors.receiveMessage(
-              signed -> {
-                collector.collect(signed);
-                return Behaviors.same();
-              });
-        });
+    return Behaviors.setup(context -> {
+      CheckpointCollector collector = new CheckpointCollector(members, rules, replica);
+      return Behaviors.receiveMessage(signed -> {
+        collector.collect(signed);
+        return Behaviors.same();
+      });
+    });
   }
 
   private void collect(Signed<Checkpoint> signed) {
@@ -59,12 +57,11 @@ final class CheckpointCollector {
     own.put(checkpoint.sequence(), signed);
     while (own.size() > REMEMBERED) own.pollFirstEntry();
     SortedMap<String, byte[]> signatures = new TreeMap<>();
-    received.forEach(
-        (member, checkpoints) -> {
-          Signed<Checkpoint> same = checkpoints.get(checkpoint.sequence());
-          if (same != null && same.message().equals(checkpoint))
-            signatures.put(member, same.signature());
-        });
+    received.forEach((member, checkpoints) -> {
+      Signed<Checkpoint> same = checkpoints.get(checkpoint.sequence());
+      if (same != null && same.message().equals(checkpoint))
+        signatures.put(member, same.signature());
+    });
     if (!rules.checkpoint().isStable(members, signatures.size())) return;
     stable = checkpoint.sequence();
     received.values().forEach(each -> each.headMap(stable, true).clear());

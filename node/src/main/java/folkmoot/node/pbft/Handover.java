@@ -109,10 +109,9 @@ final class Handover {
     return parts
         .roster()
         .exchange()
-        .map(
-            exchange ->
-                new EngineReport.Moving(
-                    parts.group(), phase(exchange), exchange.joining().map(this::lag).orElse(0L)));
+        .map(exchange ->
+            new EngineReport.Moving(
+                parts.group(), phase(exchange), exchange.joining().map(this::lag).orElse(0L)));
   }
 
   private String phase(Exchange exchange) {

@@ -80,25 +80,23 @@ final class MessageVerifier {
       Function<Consumer<SignedMessage>, Behavior<SignedMessage>> verifier,
       HeldBytes.Account unverified,
       Props crypto) {
-    return Behaviors.setup(
-        context -> {
-          SortedMap<String, ActorRef<SignedMessage>> verifiers = new TreeMap<>();
-          return Behaviors.receiveMessage(
-              received -> {
-                if (received.message() instanceof SignedMessage message
-                    && unverified.tryAdd(received.fromNode(), sizeOf(message)))
-                  verifiers
-                      .computeIfAbsent(
-                          received.fromNode(),
-                          node ->
-                              context.spawn(
-                                  verifier.apply(taken -> unverified.remove(node, sizeOf(taken))),
-                                  "verifier-" + (verifiers.size() + 1),
-                                  crypto))
-                      .tell(message);
-                return Behaviors.same();
-              });
-        });
+    return Behaviors.setup(context -> {
+      SortedMap<String, ActorRef<SignedMessage>> verifiers = new TreeMap<>();
+      return Behaviors.receiveMessage(received -> {
+        if (received.message() instanceof SignedMessage message
+            && unverified.tryAdd(received.fromNode(), sizeOf(message)))
+          verifiers
+              .computeIfAbsent(
+                  received.fromNode(),
+                  node ->
+                      context.spawn(
+                          verifier.apply(taken -> unverified.remove(node, sizeOf(taken))),
+                          "verifier-" + (verifiers.size() + 1),
+                          crypto))
+              .tell(message);
+        return Behaviors.same();
+      });
+    });
   }
 
   private static long sizeOf(SignedMessage wire) {
@@ -121,21 +119,18 @@ final class MessageVerifier {
       SettledVotes settledVotes,
       ActorRef<PbftReplica.Command> replica,
       PbftObserver observer) {
-    return Behaviors.setup(
-        context -> {
-          MessageVerifier verifier =
-              new MessageVerifier(group, keys, checks, settledVotes, observer, context.getLog());
-          return Behaviors.receiveMessage(
-              message -> {
-                taken.accept(message);
-                verifier
-                    .verify(message)
-                    .ifPresent(
-                        signed ->
-                            replica.tell(new PbftReplica.Received(signed, message.attachment())));
-                return Behaviors.same();
-              });
-        });
+    return Behaviors.setup(context -> {
+      MessageVerifier verifier =
+          new MessageVerifier(group, keys, checks, settledVotes, observer, context.getLog());
+      return Behaviors.receiveMessage(message -> {
+        taken.accept(message);
+        verifier
+            .verify(message)
+            .ifPresent(
+                signed -> replica.tell(new PbftReplica.Received(signed, message.attachment())));
+        return Behaviors.same();
+      });
+    });
   }
 
   /** Warns once: a faulty node can send any number of these. */

@@ -189,18 +189,16 @@ final class PbftClient {
   }
 
   static Behavior<Command> create(Dependencies dependencies) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> {
-                  PbftClient client = new PbftClient(context, timers, dependencies);
-                  return Behaviors.receive(Command.class)
-                      .onMessage(Ask.class, ask -> client.onAsk(ask.request()))
-                      .onMessage(Received.class, came -> client.onReceived(came.message()))
-                      .onMessage(Replied.class, client::onReplied)
-                      .onMessage(Tick.class, tick -> client.onTick())
-                      .build();
-                }));
+    return Behaviors.setup(context ->
+        Behaviors.withTimers(timers -> {
+          PbftClient client = new PbftClient(context, timers, dependencies);
+          return Behaviors.receive(Command.class)
+              .onMessage(Ask.class, ask -> client.onAsk(ask.request()))
+              .onMessage(Received.class, came -> client.onReceived(came.message()))
+              .onMessage(Replied.class, client::onReplied)
+              .onMessage(Tick.class, tick -> client.onTick())
+              .build();
+        }));
   }
 
   // ---- operations of users
@@ -384,12 +382,11 @@ final class PbftClient {
     long now = dependencies.clock().nanos();
     outstanding
         .values()
-        .removeIf(
-            each -> {
-              boolean isOver = !each.isWanted(now);
-              if (isOver) each.operations.forEach(session::givenUp);
-              return isOver;
-            });
+        .removeIf(each -> {
+          boolean isOver = !each.isWanted(now);
+          if (isOver) each.operations.forEach(session::givenUp);
+          return isOver;
+        });
     for (PendingOperation late : waiting.takeLate(now)) refuse(late.request());
     for (Outstanding each : outstanding.values()) {
       if (now - each.sentNanos < each.patience().toNanos()) continue;

@@ -223,10 +223,9 @@ final class PbftGroups {
     ofEntities.clear();
     wanted
         .settings()
-        .forEach(
-            (id, settings) -> {
-              if (KeyspaceContent.of(settings) == KeyspaceContent.ENTITIES) ofEntities.add(id);
-            });
+        .forEach((id, settings) -> {
+          if (KeyspaceContent.of(settings) == KeyspaceContent.ENTITIES) ofEntities.add(id);
+        });
     groupCount.set(wanted.groups().size());
     replicas.set(wanted.groups());
     return Behaviors.same();

@@ -68,20 +68,18 @@ final class PeerStatuses {
   /** The members that want to leave this view, or have left it. */
   SortedSet<String> against(long view) {
     SortedSet<String> against = membersInViews(seen -> seen > view);
-    latest.forEach(
-        (member, status) -> {
-          if (status.view() == view && status.suspects()) against.add(member);
-        });
+    latest.forEach((member, status) -> {
+      if (status.view() == view && status.suspects()) against.add(member);
+    });
     return against;
   }
 
   /** The members that are in views of which this is true. */
   SortedSet<String> membersInViews(Predicate<Long> isMeant) {
     SortedSet<String> members = new TreeSet<>();
-    views.forEach(
-        (member, view) -> {
-          if (isMeant.test(view)) members.add(member);
-        });
+    views.forEach((member, view) -> {
+      if (isMeant.test(view)) members.add(member);
+    });
     return members;
   }
 

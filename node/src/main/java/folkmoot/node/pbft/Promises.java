@@ -229,10 +229,9 @@ final class Promises {
     if (hasView)
       records.add(
           entered ? new LogRecord.ViewEntered(view, newView) : new LogRecord.ViewLeft(view));
-    batches.forEach(
-        (sequence, known) ->
-            known.forEach(
-                (digest, batch) -> records.add(new LogRecord.Stored(sequence, digest, batch))));
+    batches.forEach((sequence, known) ->
+        known.forEach(
+            (digest, batch) -> records.add(new LogRecord.Stored(sequence, digest, batch))));
     accepted.values().forEach(proposal -> records.add(new LogRecord.Accepted(proposal)));
     prepared.values().forEach(proof -> records.add(new LogRecord.Prepared(proof)));
     committed.values().forEach(proof -> records.add(new LogRecord.Committed(proof)));

@@ -55,13 +55,10 @@ final class ReplicaOpener {
   }
 
   static Behavior<Command> create(PbftReplica.Dependencies dependencies) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers ->
-                    Behaviors.withStash(
-                        STASH,
-                        stash -> new ReplicaOpener(context, timers, stash, dependencies).open())));
+    return Behaviors.setup(context ->
+        Behaviors.withTimers(timers ->
+            Behaviors.withStash(
+                STASH, stash -> new ReplicaOpener(context, timers, stash, dependencies).open())));
   }
 
   private Behavior<Command> open() {

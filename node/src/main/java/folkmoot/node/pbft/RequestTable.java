@@ -86,9 +86,8 @@ final class RequestTable {
     long nanos = ON_ITS_WAY.toNanos() * (isPrimary ? 1 : 2);
     return client(request)
         .largeReply
-        .filter(
-            sent ->
-                sent.number() == request.message().number() && nowNanos - sent.sentNanos() < nanos)
+        .filter(sent ->
+            sent.number() == request.message().number() && nowNanos - sent.sentNanos() < nanos)
         .isPresent();
   }
 

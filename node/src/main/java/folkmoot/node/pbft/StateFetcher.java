@@ -123,21 +123,19 @@ final class StateFetcher {
       int failures,
       ActorRef<StateMachine.Command> stateMachine,
       ActorRef<PbftReplica.Command> replica) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers ->
-                    new StateFetcher(
-                            context,
-                            timers,
-                            parts,
-                            transfer,
-                            sequence,
-                            primary,
-                            failures,
-                            stateMachine,
-                            replica)
-                        .ask()));
+    return Behaviors.setup(context ->
+        Behaviors.withTimers(timers ->
+            new StateFetcher(
+                    context,
+                    timers,
+                    parts,
+                    transfer,
+                    sequence,
+                    primary,
+                    failures,
+                    stateMachine,
+                    replica)
+                .ask()));
   }
 
   private Behavior<Command> ask() {
@@ -167,10 +165,9 @@ final class StateFetcher {
       return without >= parts.members().quorum() ? fail() : Behaviors.same();
     }
     sources.clear();
-    offers.forEach(
-        (member, hash) -> {
-          if (hash.equals(offer.content())) sources.add(member);
-        });
+    offers.forEach((member, hash) -> {
+      if (hash.equals(offer.content())) sources.add(member);
+    });
     if (!parts.rules().stateTransfer().isTrue(parts.members(), sources.size()))
       return Behaviors.same();
     parts.observer().believes(parts.self(), new TreeSet<>(sources));

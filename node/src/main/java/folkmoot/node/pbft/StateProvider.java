@@ -102,11 +102,9 @@ final class StateProvider {
   }
 
   static Behavior<Command> create(String group, MessageSigner signer, CatchUpPlaces places) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers ->
-                    new StateProvider(context.getSelf(), group, signer, places, timers).serving()));
+    return Behaviors.setup(context ->
+        Behaviors.withTimers(timers ->
+            new StateProvider(context.getSelf(), group, signer, places, timers).serving()));
   }
 
   private Behavior<Command> serving() {

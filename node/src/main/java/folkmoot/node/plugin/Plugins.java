@@ -212,10 +212,8 @@ public final class Plugins {
                 workers.addAll(List.copyOf(provider.activities()));
                 provider
                     .types()
-                    .forEach(
-                        type ->
-                            types.add(
-                                isExample ? new EntityCode<>(type) : EntityCode.checked(type)));
+                    .forEach(type ->
+                        types.add(isExample ? new EntityCode<>(type) : EntityCode.checked(type)));
               }
               activities.addAll(workers);
               found.addAll(engines);
@@ -242,11 +240,10 @@ public final class Plugins {
           .filter(other -> other != one)
           .flatMap(other -> clash(one, other).stream())
           .findFirst()
-          .ifPresent(
-              reason -> {
-                found.remove(one);
-                refuse(one.source(), reason);
-              });
+          .ifPresent(reason -> {
+            found.remove(one);
+            refuse(one.source(), reason);
+          });
     }
   }
 

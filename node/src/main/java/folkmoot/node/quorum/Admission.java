@@ -113,11 +113,10 @@ final class Admission {
     if (asked.value().isEmpty()) return;
     int fields =
         JsonValue.canonicalFields(asked.value().get())
-            .orElseThrow(
-                () ->
-                    new KeyRequest.Refused(
-                        "invalid_value",
-                        "A value of this keyspace must be a JSON object, at most 512 deep"))
+            .orElseThrow(() ->
+                new KeyRequest.Refused(
+                    "invalid_value",
+                    "A value of this keyspace must be a JSON object, at most 512 deep"))
             .size();
     if (fields > FieldRule.MAX_FIELDS)
       throw new KeyRequest.Refused(
@@ -167,11 +166,10 @@ final class Admission {
     Set<ByteBuffer> left = new HashSet<>();
     siblings
         .versions()
-        .forEach(
-            (dot, version) -> {
-              if (!asked.context().orElseThrow().past().covers(dot))
-                left.add(ByteBuffer.wrap(version.value()));
-            });
+        .forEach((dot, version) -> {
+          if (!asked.context().orElseThrow().past().covers(dot))
+            left.add(ByteBuffer.wrap(version.value()));
+        });
     // A value that is there already adds nothing.
     if (asked.value().map(ByteBuffer::wrap).filter(left::contains).isPresent()) return false;
     int bytes = left.stream().mapToInt(ByteBuffer::remaining).sum();

@@ -222,11 +222,10 @@ final class Answers {
    */
   ClientReply copies(ClientRequest asked, SortedMap<String, Optional<Long>> behind, Progress here) {
     JsonWriter body = new JsonWriter(300).begin("behind");
-    behind.forEach(
-        (member, writes) -> {
-          if (writes.isPresent()) body.field(member, writes.get());
-          else body.field(member, null);
-        });
+    behind.forEach((member, writes) -> {
+      if (writes.isPresent()) body.field(member, writes.get());
+      else body.field(member, null);
+    });
     body.end()
         .field("keys", here.keys())
         .field("deletedKeys", here.deleted())

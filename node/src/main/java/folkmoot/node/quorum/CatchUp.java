@@ -178,9 +178,8 @@ final class CatchUp {
   List<ReplicaReport.Peer> lags(Duration delay) {
     SeenWrites own = partition.durable().seen();
     SortedMap<String, Long> shared = new TreeMap<>();
-    latest.forEach(
-        (member, have) ->
-            shared.put(member, own.count() - own.minus(have.report().seen()).count()));
+    latest.forEach((member, have) ->
+        shared.put(member, own.count() - own.minus(have.report().seen()).count()));
     return lagClock.peers(own.count(), shared, delay, nanos.getAsLong());
   }
 
@@ -226,10 +225,9 @@ final class CatchUp {
   private Optional<Transfer> missing() {
     SeenWrites seen = partition.now().seen();
     List<String> ahead = new ArrayList<>();
-    before.forEach(
-        (member, theirs) -> {
-          if (!silent.contains(member) && !theirs.minus(seen).isEmpty()) ahead.add(member);
-        });
+    before.forEach((member, theirs) -> {
+      if (!silent.contains(member) && !theirs.minus(seen).isEmpty()) ahead.add(member);
+    });
     if (ahead.isEmpty()) {
       unable.clear();
       return Optional.empty();
@@ -335,10 +333,9 @@ final class CatchUp {
     // A second answer must not count for the next part, which is not asked for before the disk.
     current.number = numbers.getAsLong();
     current.repeats = MOST_REPEATS;
-    whenDurable.accept(
-        () -> {
-          if (transfer.equals(Optional.of(current))) fetch(current);
-        });
+    whenDurable.accept(() -> {
+      if (transfer.equals(Optional.of(current))) fetch(current);
+    });
   }
 
   // ---- questions

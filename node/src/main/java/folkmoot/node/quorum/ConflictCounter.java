@@ -97,13 +97,10 @@ final class ConflictCounter {
     if (!(changed.before().orElse(null) instanceof KeyState.Fields before
         && changed.after().orElseThrow() instanceof KeyState.Fields after)) return false;
     return before.shown().keySet().stream()
-        .anyMatch(
-            name ->
-                before.field(name).versions().keySet().stream()
-                    .anyMatch(
-                        dot ->
-                            !read.past().covers(dot)
-                                && !after.field(name).versions().containsKey(dot)));
+        .anyMatch(name ->
+            before.field(name).versions().keySet().stream()
+                .anyMatch(dot ->
+                    !read.past().covers(dot) && !after.field(name).versions().containsKey(dot)));
   }
 
   private static int versions(Optional<KeyState> state) {

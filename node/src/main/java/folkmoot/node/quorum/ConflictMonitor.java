@@ -95,28 +95,27 @@ final class ConflictMonitor {
   private ConflictMonitor() {}
 
   static Behavior<Command> create() {
-    return Behaviors.withTimers(
-        timers -> {
-          timers.startTimerWithFixedDelay(new Step(), STEP);
-          ConflictMonitor monitor = new ConflictMonitor();
-          return Behaviors.receive(Command.class)
-              .onMessage(
-                  Seen.class,
-                  seen -> {
-                    monitor.of(seen.keyspace()).count(seen);
-                    return Behaviors.same();
-                  })
-              .onMessage(
-                  Step.class,
-                  step -> {
-                    monitor.keyspaces.values().forEach(Keyspace::step);
-                    return Behaviors.same();
-                  })
-              .onMessage(Ask.class, monitor::onAsk)
-              .onMessage(Report.class, monitor::onReport)
-              .onMessage(Forget.class, monitor::onForget)
-              .build();
-        });
+    return Behaviors.withTimers(timers -> {
+      timers.startTimerWithFixedDelay(new Step(), STEP);
+      ConflictMonitor monitor = new ConflictMonitor();
+      return Behaviors.receive(Command.class)
+          .onMessage(
+              Seen.class,
+              seen -> {
+                monitor.of(seen.keyspace()).count(seen);
+                return Behaviors.same();
+              })
+          .onMessage(
+              Step.class,
+              step -> {
+                monitor.keyspaces.values().forEach(Keyspace::step);
+                return Behaviors.same();
+              })
+          .onMessage(Ask.class, monitor::onAsk)
+          .onMessage(Report.class, monitor::onReport)
+          .onMessage(Forget.class, monitor::onForget)
+          .build();
+    });
   }
 
   private Keyspace of(String name) {
@@ -129,22 +128,21 @@ final class ConflictMonitor {
   }
 
   private Behavior<Command> onReport(Report report) {
-    keyspaces.forEach(
-        (name, keyspace) -> {
-          Counts lately = keyspace.ofMinutes(1);
-          if (lately.writes() == 0) return;
-          List<ConflictReport.Key> worst = ConflictReport.worst(keyspace.keysByStep);
-          report
-              .replyTo()
-              .tell(
-                  new ConflictReport(
-                      name,
-                      ConflictReport.CONCURRENT,
-                      lately.writes(),
-                      lately.conflicts(),
-                      worst,
-                      advice(lately, worst)));
-        });
+    keyspaces.forEach((name, keyspace) -> {
+      Counts lately = keyspace.ofMinutes(1);
+      if (lately.writes() == 0) return;
+      List<ConflictReport.Key> worst = ConflictReport.worst(keyspace.keysByStep);
+      report
+          .replyTo()
+          .tell(
+              new ConflictReport(
+                  name,
+                  ConflictReport.CONCURRENT,
+                  lately.writes(),
+                  lately.conflicts(),
+                  worst,
+                  advice(lately, worst)));
+    });
     return Behaviors.same();
   }
 
@@ -156,14 +154,13 @@ final class ConflictMonitor {
     for (ConflictReport.Key each : worstKeys)
       worst.add(new JsonWriter(60).field("key", each.key()).field("conflicts", each.conflicts()));
     List<JsonWriter> operations = new ArrayList<>();
-    keyspace.operations.forEach(
-        (operation, counts) ->
-            operations.add(
-                new JsonWriter(90)
-                    .field("operation", operation)
-                    .field("writes", counts.writes())
-                    .field("conflicts", counts.conflicts())
-                    .field("rate", counts.rate())));
+    keyspace.operations.forEach((operation, counts) ->
+        operations.add(
+            new JsonWriter(90)
+                .field("operation", operation)
+                .field("writes", counts.writes())
+                .field("conflicts", counts.conflicts())
+                .field("rate", counts.rate())));
     JsonWriter body =
         new JsonWriter(700)
             .field("keyspace", ask.keyspace())

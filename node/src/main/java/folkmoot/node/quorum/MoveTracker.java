@@ -75,9 +75,8 @@ final class MoveTracker {
     return handover
         .roster()
         .transition()
-        .map(
-            move ->
-                new EngineReport.Moving(
-                    dependencies.group(), move.isJoint() ? "joint" : "copying", handover.lag()));
+        .map(move ->
+            new EngineReport.Moving(
+                dependencies.group(), move.isJoint() ? "joint" : "copying", handover.lag()));
   }
 }

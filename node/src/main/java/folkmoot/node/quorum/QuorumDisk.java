@@ -57,16 +57,15 @@ final class QuorumDisk {
   }
 
   static Behavior<Command> create(Supplier<RowStore> store) {
-    return Behaviors.setup(
-        context -> {
-          QuorumDisk disk = new QuorumDisk(context, store);
-          return Behaviors.receive(Command.class)
-              .onMessage(Write.class, disk::onWrite)
-              .onMessage(Open.class, disk::onOpen)
-              .onMessage(Delete.class, disk::onDelete)
-              .onMessage(Flush.class, flush -> disk.onFlush())
-              .build();
-        });
+    return Behaviors.setup(context -> {
+      QuorumDisk disk = new QuorumDisk(context, store);
+      return Behaviors.receive(Command.class)
+          .onMessage(Write.class, disk::onWrite)
+          .onMessage(Open.class, disk::onOpen)
+          .onMessage(Delete.class, disk::onDelete)
+          .onMessage(Flush.class, flush -> disk.onFlush())
+          .build();
+    });
   }
 
   private Behavior<Command> onWrite(Write write) {

@@ -220,10 +220,8 @@ final class QuorumReplica {
   }
 
   static Behavior<Command> create(ReplicaDependencies dependencies) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> new QuorumReplica(context, timers, dependencies).serving()));
+    return Behaviors.setup(context ->
+        Behaviors.withTimers(timers -> new QuorumReplica(context, timers, dependencies).serving()));
   }
 
   private Behavior<Command> serving() {

@@ -362,11 +362,9 @@ final class ReadCoordinator {
 
   /** The process of a member has ended: whoever waits for it asks the others. */
   void peerDown(String member) {
-    reads.forEach(
-        (number, read) -> {
-          if (read.merged.isEmpty() && read.asked.contains(member))
-            ask(number, read, peers.others());
-        });
+    reads.forEach((number, read) -> {
+      if (read.merged.isEmpty() && read.asked.contains(member)) ask(number, read, peers.others());
+    });
   }
 
   /** Forgets all reads, and returns the requests that are not answered yet. */

@@ -57,14 +57,13 @@ final class Election {
       ActorRef<Transport.Command> transport,
       Duration askAgain,
       ActorRef<RaftReplica.Command> replica) {
-    return Behaviors.withTimers(
-        timers -> {
-          timers.startTimerWithFixedDelay(new AskAgain(), askAgain);
-          VoteTally opened = VoteTally.open(poll.term(), poll.configuration(), poll.rule());
-          Election election = new Election(poll, transport, replica);
-          election.ask(opened);
-          return election.counted(opened.add(poll.self(), poll.term(), true));
-        });
+    return Behaviors.withTimers(timers -> {
+      timers.startTimerWithFixedDelay(new AskAgain(), askAgain);
+      VoteTally opened = VoteTally.open(poll.term(), poll.configuration(), poll.rule());
+      Election election = new Election(poll, transport, replica);
+      election.ask(opened);
+      return election.counted(opened.add(poll.self(), poll.term(), true));
+    });
   }
 
   private void ask(VoteTally tally) {

@@ -68,12 +68,11 @@ final class FitnessMonitor {
   }
 
   static Behavior<Tick> create(EngineContext engine, Dependencies dependencies) {
-    return Behaviors.withTimers(
-        timers -> {
-          timers.startTimerWithFixedDelay(new Tick(), SlowNodeRule.INTERVAL);
-          return Behaviors.setup(
-              context -> new FitnessMonitor(context, engine, dependencies).watching());
-        });
+    return Behaviors.withTimers(timers -> {
+      timers.startTimerWithFixedDelay(new Tick(), SlowNodeRule.INTERVAL);
+      return Behaviors.setup(
+          context -> new FitnessMonitor(context, engine, dependencies).watching());
+    });
   }
 
   private Behavior<Tick> watching() {

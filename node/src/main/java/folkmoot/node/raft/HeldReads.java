@@ -87,10 +87,9 @@ final class HeldReads {
 
   /** Takes out the reads that have waited long enough. */
   List<PendingRead> overdue(long nowNanos) {
-    return takeOut(
-        each ->
-            nowNanos - each.read().arrivedNanos() >= PATIENCE_NANOS
-                || each.read().isExpired(nowNanos + MARGIN_NANOS));
+    return takeOut(each ->
+        nowNanos - each.read().arrivedNanos() >= PATIENCE_NANOS
+            || each.read().isExpired(nowNanos + MARGIN_NANOS));
   }
 
   private List<PendingRead> takeOut(Predicate<Waiting> which) {

@@ -84,11 +84,10 @@ final class KnownHolds {
     Predicate<byte[]> isWithin =
         key -> Arrays.compareUnsigned(lower, key) <= 0 && Arrays.compareUnsigned(key, upper) < 0;
     return state.holds().stream()
-        .filter(
-            hold ->
-                hold.keys().stream()
-                    .map(key -> key.getBytes(StandardCharsets.UTF_8))
-                    .anyMatch(isWithin))
+        .filter(hold ->
+            hold.keys().stream()
+                .map(key -> key.getBytes(StandardCharsets.UTF_8))
+                .anyMatch(isWithin))
         .map(OpenHold::id)
         .toList();
   }

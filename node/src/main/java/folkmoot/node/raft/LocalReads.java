@@ -165,10 +165,9 @@ final class LocalReads {
         .tell(
             answer
                 .value()
-                .<ClientReply>map(
-                    found ->
-                        new ClientReply.Found(
-                            read.requestId(), found.value(), found.version(), given, served.get()))
+                .<ClientReply>map(found ->
+                    new ClientReply.Found(
+                        read.requestId(), found.value(), found.version(), given, served.get()))
                 .orElseGet(
                     () -> new ClientReply.Absent(read.requestId(), given, served.get(), false)));
   }

@@ -294,9 +294,8 @@ final class ParkedWrites {
     long waitedMillis = TimeUnit.NANOSECONDS.toMillis(waitedNanos);
     Optional<IdempotencyKey> key =
         mark.key()
-            .map(
-                sent ->
-                    sent.aged(replica.rules().idempotency().age(sent.ageMillis(), waitedMillis)));
+            .map(sent ->
+                sent.aged(replica.rules().idempotency().age(sent.ageMillis(), waitedMillis)));
     return new ClientRequest(
         request.clientId(),
         request.requestId(),

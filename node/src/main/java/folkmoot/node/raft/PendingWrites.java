@@ -125,22 +125,20 @@ final class PendingWrites {
    * @param met whether the entry at an index has these copies; if it has not, nor has a later one
    */
   void answer(BiPredicate<Long, AckRequirement> met) {
-    early.forEach(
-        (required, waiting) -> {
-          while (!waiting.isEmpty() && met.test(waiting.firstKey(), required)) {
-            Map.Entry<Long, Write> due = waiting.pollFirstEntry();
-            tellEarly(due.getKey(), due.getValue());
-          }
-        });
-    applied.forEach(
-        (required, waiting) -> {
-          while (!waiting.isEmpty() && met.test(waiting.firstKey(), required)) {
-            Map.Entry<Long, Map.Entry<Write, Outcome>> due = waiting.pollFirstEntry();
-            Write write = due.getValue().getKey();
-            inFlight.ends(write.askers());
-            responder.applied(due.getKey(), write, due.getValue().getValue());
-          }
-        });
+    early.forEach((required, waiting) -> {
+      while (!waiting.isEmpty() && met.test(waiting.firstKey(), required)) {
+        Map.Entry<Long, Write> due = waiting.pollFirstEntry();
+        tellEarly(due.getKey(), due.getValue());
+      }
+    });
+    applied.forEach((required, waiting) -> {
+      while (!waiting.isEmpty() && met.test(waiting.firstKey(), required)) {
+        Map.Entry<Long, Map.Entry<Write, Outcome>> due = waiting.pollFirstEntry();
+        Write write = due.getValue().getKey();
+        inFlight.ends(write.askers());
+        responder.applied(due.getKey(), write, due.getValue().getValue());
+      }
+    });
   }
 
   private void tellEarly(long index, Write write) {

@@ -149,20 +149,18 @@ public final class RaftEngine implements Engine, KeepsStates {
                 dependencies
                     .placement()
                     .balanceAfter()
-                    .map(
-                        after ->
-                            new LeaderBalancer(
-                                context,
-                                dependencies.facts().heartbeats(),
-                                after,
-                                dependencies.facts()::avoidingLeadership)),
+                    .map(after ->
+                        new LeaderBalancer(
+                            context,
+                            dependencies.facts().heartbeats(),
+                            after,
+                            dependencies.facts()::avoidingLeadership)),
                 () -> timing.electionMax().multipliedBy(4L * timeouts.factor()),
                 upToDate));
-    return Behaviors.setup(
-        parent -> {
-          startMonitor(context, shared.fitness(), parent);
-          return groups;
-        });
+    return Behaviors.setup(parent -> {
+      startMonitor(context, shared.fitness(), parent);
+      return groups;
+    });
   }
 
   private void startMonitor(

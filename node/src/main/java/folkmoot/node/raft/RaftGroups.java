@@ -142,13 +142,12 @@ public final class RaftGroups {
   }
 
   public static Behavior<Engine.Command> create(EngineContext engine, Dependencies dependencies) {
-    return Behaviors.withTimers(
-        timers -> {
-          if (dependencies.balancer().isPresent())
-            timers.startTimerWithFixedDelay(new Balance(), LeaderBalancer.INTERVAL);
-          return Behaviors.setup(
-              context -> new RaftGroups(context, timers, engine, dependencies).serving());
-        });
+    return Behaviors.withTimers(timers -> {
+      if (dependencies.balancer().isPresent())
+        timers.startTimerWithFixedDelay(new Balance(), LeaderBalancer.INTERVAL);
+      return Behaviors.setup(
+          context -> new RaftGroups(context, timers, engine, dependencies).serving());
+    });
   }
 
   private Behavior<Engine.Command> serving() {
@@ -232,12 +231,11 @@ public final class RaftGroups {
     KeyspaceCache directory = engine.directory();
     long heard =
         nodes.stream()
-            .filter(
-                node ->
-                    directory
-                        .regionOf(node)
-                        .filter(region -> directory.keepers(group, region).contains(node))
-                        .isPresent())
+            .filter(node ->
+                directory
+                    .regionOf(node)
+                    .filter(region -> directory.keepers(group, region).contains(node))
+                    .isPresent())
             .count();
     return heard >= Configuration.majority(nodes.size());
   }
@@ -364,12 +362,11 @@ public final class RaftGroups {
   private Behavior<Engine.Command> onBalance() {
     dependencies.balancer().orElseThrow().next(others).stream()
         .filter(transfer -> groups.containsKey(transfer.group()))
-        .forEach(
-            transfer ->
-                groups
-                    .get(transfer.group())
-                    .replica()
-                    .tell(new RaftReplica.Balance(transfer.nodeId())));
+        .forEach(transfer ->
+            groups
+                .get(transfer.group())
+                .replica()
+                .tell(new RaftReplica.Balance(transfer.nodeId())));
     return Behaviors.same();
   }
 

@@ -292,10 +292,9 @@ public final class RaftReplica {
 
   public static Behavior<Command> create(
       RaftSettings settings, RaftRules rules, Dependencies dependencies) {
-    return Behaviors.setup(
-        context -> {
-          context.setLoggerName(RaftReplica.class);
-          return ReplicaLoader.create(context, settings, rules, dependencies);
-        });
+    return Behaviors.setup(context -> {
+      context.setLoggerName(RaftReplica.class);
+      return ReplicaLoader.create(context, settings, rules, dependencies);
+    });
   }
 }

@@ -23,15 +23,11 @@ final class Recovery {
 
   /** What this disk may have promised stands, although it has forgotten what that was. */
   void begin() {
-    damage.ifPresent(
-        lost ->
-            replica
-                .log()
-                .persist(
-                    replica
-                        .rules()
-                        .recovery()
-                        .floor(replica.log().hardState(), lost, replica.self())));
+    damage.ifPresent(lost ->
+        replica
+            .log()
+            .persist(
+                replica.rules().recovery().floor(replica.log().hardState(), lost, replica.self())));
   }
 
   /** This log is a leader's up to here, durably: that may be all there is to it. */

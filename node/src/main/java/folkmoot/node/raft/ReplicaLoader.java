@@ -78,13 +78,11 @@ final class ReplicaLoader {
       RaftSettings settings,
       RaftRules rules,
       Dependencies dependencies) {
-    return Behaviors.withTimers(
-        timers ->
-            Behaviors.withStash(
-                STASH,
-                stash ->
-                    new ReplicaLoader(context, timers, stash, settings, rules, dependencies)
-                        .start()));
+    return Behaviors.withTimers(timers ->
+        Behaviors.withStash(
+            STASH,
+            stash ->
+                new ReplicaLoader(context, timers, stash, settings, rules, dependencies).start()));
   }
 
   private Behavior<Command> start() {

@@ -128,11 +128,10 @@ final class Replicator {
       long leastCommitIndex,
       ActorRef<Transport.Command> transport,
       ActorRef<RaftReplica.Command> replica) {
-    return Behaviors.setup(
-        context ->
-            new Replicator(
-                    context, settings, rule, peer, term, log, leastCommitIndex, transport, replica)
-                .replicating());
+    return Behaviors.setup(context ->
+        new Replicator(
+                context, settings, rule, peer, term, log, leastCommitIndex, transport, replica)
+            .replicating());
   }
 
   private Behavior<Command> replicating() {

@@ -121,22 +121,20 @@ final class SnapshotFetch {
       GroupAccount unstaged,
       LongSupplier nanos,
       SnapshotMeters meters) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers ->
-                    new SnapshotFetch(
-                            context,
-                            timers,
-                            settings,
-                            order,
-                            stateMachine,
-                            transport,
-                            replica,
-                            unstaged,
-                            nanos,
-                            meters)
-                        .begin()));
+    return Behaviors.setup(context ->
+        Behaviors.withTimers(timers ->
+            new SnapshotFetch(
+                    context,
+                    timers,
+                    settings,
+                    order,
+                    stateMachine,
+                    transport,
+                    replica,
+                    unstaged,
+                    nanos,
+                    meters)
+                .begin()));
   }
 
   private Behavior<Command> begin() {

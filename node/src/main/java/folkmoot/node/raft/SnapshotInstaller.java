@@ -198,11 +198,10 @@ final class SnapshotInstaller {
   /** Its first chunk has come: it is known where it ends. */
   void begun(RaftReplica.FetchBegun report) {
     fetching =
-        fetching.map(
-            each ->
-                each.order().number() == report.transfer()
-                    ? new Fetching(each.order(), each.fetch(), report.index())
-                    : each);
+        fetching.map(each ->
+            each.order().number() == report.transfer()
+                ? new Fetching(each.order(), each.fetch(), report.index())
+                : each);
   }
 
   /** It is staged, durably, or will not come. */

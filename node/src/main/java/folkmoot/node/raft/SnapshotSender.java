@@ -106,18 +106,15 @@ final class SnapshotSender {
       CatchUpPlaces places,
       RaftReplica.NodeFacts facts,
       SnapshotMeters meters) {
-    return Behaviors.setup(
-        context -> {
-          ActorRef<Transport.Received> asked =
-              context.messageAdapter(
-                  Transport.Received.class,
-                  received -> new Asked((FetchSnapshot) received.message()));
-          String channel = SnapshotMessage.channelOfSource(settings.group());
-          transport.tell(new Transport.Register(channel, asked));
-          return new SnapshotSender(
-                  context, settings, stateMachine, transport, places, facts, meters)
-              .serving();
-        });
+    return Behaviors.setup(context -> {
+      ActorRef<Transport.Received> asked =
+          context.messageAdapter(
+              Transport.Received.class, received -> new Asked((FetchSnapshot) received.message()));
+      String channel = SnapshotMessage.channelOfSource(settings.group());
+      transport.tell(new Transport.Register(channel, asked));
+      return new SnapshotSender(context, settings, stateMachine, transport, places, facts, meters)
+          .serving();
+    });
   }
 
   private Behavior<Command> serving() {

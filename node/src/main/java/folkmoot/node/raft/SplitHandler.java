@@ -72,10 +72,8 @@ final class SplitHandler {
             .catalog()
             .get()
             .filter(catalog -> catalog.group(group).isPresent())
-            .filter(
-                catalog ->
-                    rule.reopens(
-                        applied().number(), catalog.created(), catalog.runningSplit(group)))
+            .filter(catalog ->
+                rule.reopens(applied().number(), catalog.created(), catalog.runningSplit(group)))
             .isPresent();
   }
 
@@ -84,9 +82,8 @@ final class SplitHandler {
     if (call.equals(SplitCall.COUNT_KEYS)) {
       ClientReply.Served served = replica.clients().served();
       stateMachine.tell(
-          new StateMachine.CountIdempotencyKeys(
-              keys ->
-                  request.replyTo().tell(SplitCall.counted(request.requestId(), keys, served))));
+          new StateMachine.CountIdempotencyKeys(keys ->
+              request.replyTo().tell(SplitCall.counted(request.requestId(), keys, served))));
       return;
     }
     call.wanted().ifPresent(replica.role()::onSplit);

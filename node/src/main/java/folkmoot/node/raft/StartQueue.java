@@ -79,12 +79,11 @@ final class StartQueue {
   void expire(long now, Duration patience, Predicate<String> hasMajority) {
     starting
         .entrySet()
-        .removeIf(
-            group -> {
-              long waited = now - group.getValue().orElse(now);
-              return waited > patience.toNanos()
-                  && (waited > SLOW * patience.toNanos() || !hasMajority.test(group.getKey()));
-            });
+        .removeIf(group -> {
+          long waited = now - group.getValue().orElse(now);
+          return waited > patience.toNanos()
+              && (waited > SLOW * patience.toNanos() || !hasMajority.test(group.getKey()));
+        });
   }
 
   void remove(String group) {

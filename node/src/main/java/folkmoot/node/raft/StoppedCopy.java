@@ -39,21 +39,20 @@ final class StoppedCopy {
    */
   static Behavior<Void> export(
       StateStores states, String storage, String nodeId, ClientRequest request) {
-    return Behaviors.setup(
-        context -> {
-          ExportPage page = page(states, storage, salvageOf(request).orElseThrow());
-          request
-              .replyTo()
-              .tell(
-                  new ClientReply.Page(
-                      request.requestId(),
-                      List.of(page.asItem()),
-                      false,
-                      page.index(),
-                      new ClientReply.Given(ReadLevel.EVENTUAL),
-                      new ClientReply.Served(nodeId, Role.RECOVERING, Optional.empty())));
-          return Behaviors.stopped();
-        });
+    return Behaviors.setup(context -> {
+      ExportPage page = page(states, storage, salvageOf(request).orElseThrow());
+      request
+          .replyTo()
+          .tell(
+              new ClientReply.Page(
+                  request.requestId(),
+                  List.of(page.asItem()),
+                  false,
+                  page.index(),
+                  new ClientReply.Given(ReadLevel.EVENTUAL),
+                  new ClientReply.Served(nodeId, Role.RECOVERING, Optional.empty())));
+      return Behaviors.stopped();
+    });
   }
 
   private static ExportPage page(StateStores states, String storage, ExportRequest asked) {

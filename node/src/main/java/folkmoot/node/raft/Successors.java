@@ -80,11 +80,10 @@ final class Successors {
         disk -> hung.isPresent() && (isRecent ? disk.wasLate() : disk.hangs());
     return replica
         .countedConfiguration()
-        .isQuorum(
-            voter ->
-                !voter.equals(replica.self())
-                    && contact.answers(voter)
-                    && !mayHang.test(replica.facts().diskOf(voter.nodeId())));
+        .isQuorum(voter ->
+            !voter.equals(replica.self())
+                && contact.answers(voter)
+                && !mayHang.test(replica.facts().diskOf(voter.nodeId())));
   }
 
   void beginAttempt() {

@@ -51,17 +51,15 @@ final class Transitions {
   void firstFollower(Optional<String> plannedLeader) {
     Optional<Duration> turn =
         plannedLeader
-            .filter(
-                planned ->
-                    replica.term() == replica.split().firstTerm() || replica.timeouts().hasMany())
-            .map(
-                planned ->
-                    planned.equals(replica.self().nodeId())
-                        ? Duration.ZERO
-                        : replica
-                            .timing()
-                            .electionMax()
-                            .plus(replica.candidacy().randomElectionTimeout()));
+            .filter(planned ->
+                replica.term() == replica.split().firstTerm() || replica.timeouts().hasMany())
+            .map(planned ->
+                planned.equals(replica.self().nodeId())
+                    ? Duration.ZERO
+                    : replica
+                        .timing()
+                        .electionMax()
+                        .plus(replica.candidacy().randomElectionTimeout()));
     become(new Follower(replica, Optional.empty(), turn));
   }
 

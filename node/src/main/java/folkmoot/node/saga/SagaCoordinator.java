@@ -47,25 +47,23 @@ public final class SagaCoordinator {
   private SagaCoordinator() {}
 
   public static Behavior<Leads> create(Dependencies dependencies) {
-    return Behaviors.receive(
-        (context, leads) -> {
-          if (!leads.isLeader()) return Behaviors.same();
-          ActorRef<SagaScheduler.Command> scheduler =
-              context.spawnAnonymous(SagaScheduler.create(dependencies));
-          // If the scheduler fails, so does this actor, and so does the node.
-          context.watch(scheduler);
-          return leading(dependencies, scheduler);
-        });
+    return Behaviors.receive((context, leads) -> {
+      if (!leads.isLeader()) return Behaviors.same();
+      ActorRef<SagaScheduler.Command> scheduler =
+          context.spawnAnonymous(SagaScheduler.create(dependencies));
+      // If the scheduler fails, so does this actor, and so does the node.
+      context.watch(scheduler);
+      return leading(dependencies, scheduler);
+    });
   }
 
   private static Behavior<Leads> leading(
       Dependencies dependencies, ActorRef<SagaScheduler.Command> scheduler) {
-    return Behaviors.receive(
-        (context, leads) -> {
-          if (leads.isLeader()) return Behaviors.same();
-          context.unwatch(scheduler);
-          scheduler.tell(new SagaScheduler.Stop());
-          return create(dependencies);
-        });
+    return Behaviors.receive((context, leads) -> {
+      if (leads.isLeader()) return Behaviors.same();
+      context.unwatch(scheduler);
+      scheduler.tell(new SagaScheduler.Stop());
+      return create(dependencies);
+    });
   }
 }

@@ -105,21 +105,19 @@ final class SagaScheduler {
   }
 
   static Behavior<Command> create(SagaCoordinator.Dependencies dependencies) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> {
-                  context.getSelf().tell(new Scan());
-                  return Behaviors.receive(Command.class)
-                      .onAnyMessage(new SagaScheduler(context, timers, dependencies)::onMessage)
-                      .onSignal(
-                          ChildFailed.class,
-                          failed -> {
-                            throw new IllegalStateException("a saga failed", failed.cause());
-                          })
-                      .onSignal(Terminated.class, ended -> Behaviors.same())
-                      .build();
-                }));
+    return Behaviors.setup(context ->
+        Behaviors.withTimers(timers -> {
+          context.getSelf().tell(new Scan());
+          return Behaviors.receive(Command.class)
+              .onAnyMessage(new SagaScheduler(context, timers, dependencies)::onMessage)
+              .onSignal(
+                  ChildFailed.class,
+                  failed -> {
+                    throw new IllegalStateException("a saga failed", failed.cause());
+                  })
+              .onSignal(Terminated.class, ended -> Behaviors.same())
+              .build();
+        }));
   }
 
   private Behavior<Command> onMessage(Command command) {

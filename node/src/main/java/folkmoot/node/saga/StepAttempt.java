@@ -109,12 +109,10 @@ record StepAttempt(
       return Optional.empty();
     return Optional.of(String.join(", ", inputs.missedPointers(compensation)))
         .filter(pointers -> !pointers.isEmpty())
-        .map(
-            pointers ->
-                pointers.codePointCount(0, pointers.length()) <= MAX_POINTER_CHARS
-                    ? pointers
-                    : pointers.substring(0, pointers.offsetByCodePoints(0, MAX_POINTER_CHARS))
-                        + "...")
+        .map(pointers ->
+            pointers.codePointCount(0, pointers.length()) <= MAX_POINTER_CHARS
+                ? pointers
+                : pointers.substring(0, pointers.offsetByCodePoints(0, MAX_POINTER_CHARS)) + "...")
         .map(pointers -> "the compensation of " + step().name() + " got null for " + pointers);
   }
 

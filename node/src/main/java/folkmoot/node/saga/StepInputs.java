@@ -78,12 +78,9 @@ record StepInputs(JsonValue.Fields results) {
                 place,
                 value
                     .flatMap(PathRule::segment)
-                    .orElseThrow(
-                        () ->
-                            new Unusable(
-                                input.getKey(),
-                                input.getValue(),
-                                "cannot be a segment of a path")));
+                    .orElseThrow(() ->
+                        new Unusable(
+                            input.getKey(), input.getValue(), "cannot be a segment of a path")));
       body.raw(input.getKey(), value.orElse(JsonValue.Null.NULL).plainText().getBytes(UTF_8));
     }
     Optional<String> objection = PathRule.objection(path);
@@ -98,10 +95,9 @@ record StepInputs(JsonValue.Fields results) {
   /** Returns the pointers of a call that find nothing, although their steps have results. */
   List<String> missedPointers(SagaStep.Call call) {
     return call.inputs().values().stream()
-        .filter(
-            pointer ->
-                hasResultFor(pointer)
-                    && JsonPointer.parse(pointer).orElseThrow().find(results).isEmpty())
+        .filter(pointer ->
+            hasResultFor(pointer)
+                && JsonPointer.parse(pointer).orElseThrow().find(results).isEmpty())
         .toList();
   }
 

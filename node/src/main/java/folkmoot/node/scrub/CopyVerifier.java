@@ -74,13 +74,12 @@ public final class CopyVerifier {
   }
 
   public static Behavior<Command> create(Dependencies node) {
-    return Behaviors.withTimers(
-        timers -> {
-          node.settings()
-              .pause()
-              .ifPresent(pause -> timers.startTimerWithFixedDelay(new Recheck(), pause));
-          return Behaviors.setup(context -> new CopyVerifier(context, node).start());
-        });
+    return Behaviors.withTimers(timers -> {
+      node.settings()
+          .pause()
+          .ifPresent(pause -> timers.startTimerWithFixedDelay(new Recheck(), pause));
+      return Behaviors.setup(context -> new CopyVerifier(context, node).start());
+    });
   }
 
   private Behavior<Command> start() {

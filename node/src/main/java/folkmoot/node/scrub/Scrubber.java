@@ -194,11 +194,10 @@ public final class Scrubber {
             "quorum",
             node.quorumDamage()
                 .get()
-                .map(
-                    damage ->
-                        "The disk has damage: "
-                            + damage
-                            + ". The quorum partitions that met it have stopped here. Save what only this node has with moot backup --data-dir."));
+                .map(damage ->
+                    "The disk has damage: "
+                        + damage
+                        + ". The quorum partitions that met it have stopped here. Save what only this node has with moot backup --data-dir."));
     node.findings()
         .set(
             "replaced",

@@ -91,15 +91,14 @@ public record NodeAddresses(
     return peers.stream()
         .filter(peer -> peer.host().equals(host) && peer.httpPort() == httpPort)
         .findFirst()
-        .map(
-            peer ->
-                String.format(
-                    Locale.ROOT,
-                    "the peer %1$s:%2$d seems to be this node, but is expected at %3$s, so this node would wait for itself: write %1$s:%2$d/%4$d, with the remote port",
-                    host,
-                    httpPort,
-                    peer.address(),
-                    remotePort));
+        .map(peer ->
+            String.format(
+                Locale.ROOT,
+                "the peer %1$s:%2$d seems to be this node, but is expected at %3$s, so this node would wait for itself: write %1$s:%2$d/%4$d, with the remote port",
+                host,
+                httpPort,
+                peer.address(),
+                remotePort));
   }
 
   /** How many nodes are configured, this one included. */

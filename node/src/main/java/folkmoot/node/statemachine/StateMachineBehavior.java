@@ -103,12 +103,11 @@ final class StateMachineBehavior {
     this.reader = new StateReader(store, exports);
     ActorRef<Command> self = context.getSelf();
     this.reads =
-        budget.map(
-            shared ->
-                new ReadQueue(
-                    shared,
-                    () -> replica.tell(new StateMachine.AnswersSent()),
-                    () -> self.tell(new StateMachine.RoomForReads())));
+        budget.map(shared ->
+            new ReadQueue(
+                shared,
+                () -> replica.tell(new StateMachine.AnswersSent()),
+                () -> self.tell(new StateMachine.RoomForReads())));
     this.reporter = new StateReporter(store, settings.announced(), replica);
     this.flusher = new StateFlusher(store, settings, timers, replica);
     this.snapshots = new SnapshotReceiver(store, context.getLog());
@@ -120,34 +119,31 @@ final class StateMachineBehavior {
       StateMachineSettings settings,
       Optional<ReadBudget> budget,
       ActorRef<Event> replica) {
-    return Behaviors.setup(
-        context -> {
-          context.setLoggerName(StateMachine.class);
-          return Behaviors.withTimers(
-              timers ->
-                  Behaviors.withStash(
-                      STASH,
-                      stash ->
-                          new StateMachineBehavior(
-                                  context, timers, stash, opening.get(), settings, budget, replica)
-                              .open()));
-        });
+    return Behaviors.setup(context -> {
+      context.setLoggerName(StateMachine.class);
+      return Behaviors.withTimers(timers ->
+          Behaviors.withStash(
+              STASH,
+              stash ->
+                  new StateMachineBehavior(
+                          context, timers, stash, opening.get(), settings, budget, replica)
+                      .open()));
+    });
   }
 
   /** Keeps all messages until the state exists. */
   static Behavior<Command> whenReady(StateStores stores, String storage, Behavior<Command> next) {
-    return Behaviors.setup(
-        context -> {
-          ActorRef<Command> self = context.getSelf();
-          if (stores.isReady(storage, () -> self.tell(new TryAgain()))) return next;
-          return Behaviors.withStash(
-              STASH,
-              stash ->
-                  Behaviors.receive(Command.class)
-                      .onMessage(TryAgain.class, ready -> stash.unstashAll(next))
-                      .onAnyMessage(then(stash::stash))
-                      .build());
-        });
+    return Behaviors.setup(context -> {
+      ActorRef<Command> self = context.getSelf();
+      if (stores.isReady(storage, () -> self.tell(new TryAgain()))) return next;
+      return Behaviors.withStash(
+          STASH,
+          stash ->
+              Behaviors.receive(Command.class)
+                  .onMessage(TryAgain.class, ready -> stash.unstashAll(next))
+                  .onAnyMessage(then(stash::stash))
+                  .build());
+    });
   }
 
   private Behavior<Command> open() {

@@ -31,17 +31,16 @@ public record WriteCommands(
     if (mark.turn().isEmpty() && mark.key().isEmpty()) return change;
     Optional<Keyed> keyed =
         mark.key()
-            .map(
-                key ->
-                    new Keyed(
-                        key.name(),
-                        key.request(),
-                        copies,
-                        nodeId,
-                        idempotencyKeys,
-                        key.ageMillis(),
-                        key.stamp(),
-                        key.ofCaller().orElse(false)));
+            .map(key ->
+                new Keyed(
+                    key.name(),
+                    key.request(),
+                    copies,
+                    nodeId,
+                    idempotencyKeys,
+                    key.ageMillis(),
+                    key.stamp(),
+                    key.ofCaller().orElse(false)));
     return new StoreCommand.Once(mark.turn(), keyed, change);
   }
 

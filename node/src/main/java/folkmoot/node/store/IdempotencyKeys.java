@@ -113,12 +113,10 @@ final class IdempotencyKeys {
         (key, stored) -> {
           if (!changed.containsKey(ByteBuffer.wrap(key))) add.accept(key, stored);
         });
-    changed.forEach(
-        (key, value) -> {
-          if (value.isPresent()
-              && RecordLayout.startsWith(key.array(), RecordLayout.IDEMPOTENCY_KEYS))
-            add.accept(key.array(), RecordLayout.versioned(value.get()));
-        });
+    changed.forEach((key, value) -> {
+      if (value.isPresent() && RecordLayout.startsWith(key.array(), RecordLayout.IDEMPOTENCY_KEYS))
+        add.accept(key.array(), RecordLayout.versioned(value.get()));
+    });
     return found;
   }
 
@@ -173,12 +171,11 @@ final class IdempotencyKeys {
   /** Gives all its room back, when the state is closed or replaced. */
   void close() {
     room.leave(this);
-    locked(
-        () -> {
-          ofCallers.fill(List.of());
-          ofClients.fill(List.of());
-          return null;
-        });
+    locked(() -> {
+      ofCallers.fill(List.of());
+      ofClients.fill(List.of());
+      return null;
+    });
   }
 
   int size() {

@@ -48,10 +48,9 @@ final class PageIndex {
   /** Returns the last page that begins at or before a position. */
   Optional<Page> floor(Position position) {
     return floor(newest, position)
-        .or(
-            () ->
-                Optional.ofNullable(blocks.floorEntry(position))
-                    .flatMap(block -> floor(unpack(block.getValue()), position)))
+        .or(() ->
+            Optional.ofNullable(blocks.floorEntry(position))
+                .flatMap(block -> floor(unpack(block.getValue()), position)))
         .or(() -> floor(oldest, position));
   }
 

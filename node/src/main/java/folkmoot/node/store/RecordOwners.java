@@ -52,9 +52,8 @@ record RecordOwners(SplitCommand split, SplitRule rule) {
 
   private int ofStream(String key) {
     return StreamKeys.ownerOf(key)
-        .map(
-            stream ->
-                child(Slices.partitionOf(Slices.of(StreamKeys.idOf(stream)), split.partitions())))
+        .map(stream ->
+            child(Slices.partitionOf(Slices.of(StreamKeys.idOf(stream)), split.partitions())))
         .orElse(ALL);
   }
 

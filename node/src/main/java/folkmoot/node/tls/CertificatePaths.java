@@ -33,9 +33,8 @@ record CertificatePaths(List<X509Certificate> chain, List<X509Certificate> trust
       below.add(certificate);
       above =
           Stream.concat(trusted.stream(), isTrusted ? Stream.empty() : chain.stream())
-              .filter(
-                  issuer ->
-                      !below.contains(issuer) && !issuer.getNotBefore().toInstant().isAfter(now))
+              .filter(issuer ->
+                  !below.contains(issuer) && !issuer.getNotBefore().toInstant().isAfter(now))
               .filter(issuer -> hasSigned(issuer, certificate))
               .flatMap(issuer -> end(issuer, below).stream())
               .max(Instant::compareTo);

@@ -121,9 +121,8 @@ final class PeerTrust implements X509TrustManager {
     if (takesDnsNames
         && others != null
         && others.stream()
-            .anyMatch(
-                other ->
-                    DNS_NAME.equals(other.get(0)) && name.equalsIgnoreCase((String) other.get(1))))
+            .anyMatch(other ->
+                DNS_NAME.equals(other.get(0)) && name.equalsIgnoreCase((String) other.get(1))))
       return;
     throw new CertificateException(
         "it lacks the "

@@ -48,11 +48,10 @@ record TlsContexts(
               + end);
     String shared =
         name.or(() -> PeerTrust.commonName(chain[0]))
-            .orElseThrow(
-                () ->
-                    new IOException(
-                        files.chain()
-                            + " has no common name: give all nodes the same one, or set TLS_PEER_NAME"));
+            .orElseThrow(() ->
+                new IOException(
+                    files.chain()
+                        + " has no common name: give all nodes the same one, or set TLS_PEER_NAME"));
     try {
       if (!KeyPairs.match(key, chain[0]))
         throw new IOException(

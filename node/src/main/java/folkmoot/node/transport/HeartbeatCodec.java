@@ -15,11 +15,10 @@ final class HeartbeatCodec {
     ByteWriter into =
         new ByteWriter().code(version).code(KIND).bits(beat.number()).bits(beat.echoed());
     beat.replicas()
-        .ifPresent(
-            replicas -> {
-              into.bits(replicas.version()).bits(replicas.known()).flag(replicas.mayPause());
-              replicas.ids().ifPresent(ids -> into.list(ids, into::bits));
-            });
+        .ifPresent(replicas -> {
+          into.bits(replicas.version()).bits(replicas.known()).flag(replicas.mayPause());
+          replicas.ids().ifPresent(ids -> into.list(ids, into::bits));
+        });
     return into.toBytes();
   }
 

@@ -158,10 +158,9 @@ final class PeerConnection {
    * @param peer where the links of the peer listen, {@code host:remotePort}
    */
   static Behavior<Command> create(String peer, Shared shared, Subscriptions subscriptions) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> new PeerConnection(context, timers, peer, shared, subscriptions).open()));
+    return Behaviors.setup(context ->
+        Behaviors.withTimers(
+            timers -> new PeerConnection(context, timers, peer, shared, subscriptions).open()));
   }
 
   private Behavior<Command> open() {

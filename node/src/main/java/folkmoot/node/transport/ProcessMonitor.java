@@ -82,17 +82,16 @@ public final class ProcessMonitor {
       Duration retry,
       Clock clock,
       Meters meters) {
-    return Behaviors.setup(
-        context -> {
-          ProcessMonitor connections =
-              new ProcessMonitor(context, listener, transport, retry, clock, meters);
-          return Behaviors.receive(Command.class)
-              .onMessage(Watch.class, connections::onWatch)
-              .onMessage(Forget.class, connections::onForget)
-              .onMessage(Cut.class, connections::onCut)
-              .onSignal(PostStop.class, stopped -> connections.onStopped())
-              .build();
-        });
+    return Behaviors.setup(context -> {
+      ProcessMonitor connections =
+          new ProcessMonitor(context, listener, transport, retry, clock, meters);
+      return Behaviors.receive(Command.class)
+          .onMessage(Watch.class, connections::onWatch)
+          .onMessage(Forget.class, connections::onForget)
+          .onMessage(Cut.class, connections::onCut)
+          .onSignal(PostStop.class, stopped -> connections.onStopped())
+          .build();
+    });
   }
 
   private Behavior<Command> onWatch(Watch watch) throws IOException {

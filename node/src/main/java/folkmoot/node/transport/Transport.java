@@ -190,23 +190,20 @@ public final class Transport {
       WireCodec codec,
       Meters meters,
       Resources resources) {
-    return Behaviors.setup(
-        context -> {
-          var shared =
-              new PeerConnection.Shared(
-                  settings, sender, codec, meters, context.getSelf(), resources);
-          if (sender.express().isPresent())
-            context.spawn(passingTo(context.getSelf()), RemotingFrameSender.EXPRESS_NAME);
-          return new Transport(context, shared).open();
-        });
+    return Behaviors.setup(context -> {
+      var shared =
+          new PeerConnection.Shared(settings, sender, codec, meters, context.getSelf(), resources);
+      if (sender.express().isPresent())
+        context.spawn(passingTo(context.getSelf()), RemotingFrameSender.EXPRESS_NAME);
+      return new Transport(context, shared).open();
+    });
   }
 
   private static Behavior<Command> passingTo(ActorRef<Command> transport) {
-    return Behaviors.receiveMessage(
-        frame -> {
-          transport.tell(frame);
-          return Behaviors.same();
-        });
+    return Behaviors.receiveMessage(frame -> {
+      transport.tell(frame);
+      return Behaviors.same();
+    });
   }
 
   private Behavior<Command> open() {
@@ -281,9 +278,8 @@ public final class Transport {
       // Messages for a node that was at this address before must not reach this one.
       addresses
           .entrySet()
-          .removeIf(
-              other ->
-                  other.getValue().equals(bind.address()) && !other.getKey().equals(bind.nodeId()));
+          .removeIf(other ->
+              other.getValue().equals(bind.address()) && !other.getKey().equals(bind.nodeId()));
       Routine.STEP.log(context, "node {} is at {}", bind.nodeId(), bind.address());
     }
     return Behaviors.same();

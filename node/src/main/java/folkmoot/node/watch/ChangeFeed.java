@@ -86,11 +86,9 @@ final class ChangeFeed {
    */
   static Behavior<Command> create(
       Watches.Serves source, WatchRules rules, int batchBytes, MemoryBudget room) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers ->
-                    new ChangeFeed(context, timers, source, rules, batchBytes, room).feeding()));
+    return Behaviors.setup(context ->
+        Behaviors.withTimers(
+            timers -> new ChangeFeed(context, timers, source, rules, batchBytes, room).feeding()));
   }
 
   private Behavior<Command> feeding() {

@@ -76,11 +76,10 @@ final class RaftWatch extends Watch<Feed.Answer> {
   @Override
   void askWhere() {
     begun.clear();
-    feeds.forEach(
-        (group, feed) -> {
-          Optional<Position> from = asked.seen().map(id -> id.groups().get(group));
-          feed.tell(new Feed.Begin(number(), from, answers()));
-        });
+    feeds.forEach((group, feed) -> {
+      Optional<Position> from = asked.seen().map(id -> id.groups().get(group));
+      feed.tell(new Feed.Begin(number(), from, answers()));
+    });
   }
 
   @Override
@@ -125,12 +124,11 @@ final class RaftWatch extends Watch<Feed.Answer> {
 
   @Override
   void pull() {
-    feeds.forEach(
-        (group, feed) -> {
-          if (!pulled.add(group)) return;
-          Position after = seen.groups().get(group);
-          feed.tell(new Feed.Pull(number(), after, asked.prefix(), answers()));
-        });
+    feeds.forEach((group, feed) -> {
+      if (!pulled.add(group)) return;
+      Position after = seen.groups().get(group);
+      feed.tell(new Feed.Pull(number(), after, asked.prefix(), answers()));
+    });
   }
 
   @Override

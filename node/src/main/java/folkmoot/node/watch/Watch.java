@@ -100,10 +100,9 @@ abstract class Watch<A> {
    */
   static Behavior<Command> create(
       Dependencies dependencies, Duration patience, Function<Parts, Watch<?>> watch) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> watch.apply(new Parts(context, timers, dependencies)).begin(patience)));
+    return Behaviors.setup(context ->
+        Behaviors.withTimers(
+            timers -> watch.apply(new Parts(context, timers, dependencies)).begin(patience)));
   }
 
   // ---- what is watched

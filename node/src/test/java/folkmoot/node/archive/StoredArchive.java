@@ -66,9 +66,8 @@ public record StoredArchive(ArchiveFiles files) {
   public String summary(ArchivePoint point) throws IOException {
     SortedMap<String, BackupRecord> records = replay(point);
     ByteWriter all = new ByteWriter();
-    records.forEach(
-        (key, record) ->
-            all.text(key).text(record.type()).block(record.value()).bits(record.expiresAt()));
+    records.forEach((key, record) ->
+        all.text(key).text(record.type()).block(record.value()).bits(record.expiresAt()));
     return point.name().file()
         + " "
         + records.size()

@@ -99,7 +99,8 @@ class CatalogCodecTest {
           {"name":"ledger","number":7,"strategy":"LATER","replicas":1,"members":[],"since":3,
            "options":{"f":"1"},"placement":[[["node-1","disk-1"]]]},
           {"name":"orders","number":5,"strategy":"RAFT","replicas":1,"members":[],
-           "placement":[[["node-1","disk-1"]]]}]}""";
+           "placement":[[["node-1","disk-1"]]]}]}\
+        """;
     byte[] before = later.getBytes(StandardCharsets.UTF_8);
     Catalog read = CatalogCodec.decode(before);
     assertThat(read.find("ledger").orElseThrow().settings().strategy()).isEqualTo("later");
@@ -125,7 +126,8 @@ class CatalogCodecTest {
         {"format":1,"created":0,"disks":{"decisions":0,"byNode":{}},"keys":{
           "node-1":{"diskId":"disk-1","publicKey":"aa","more":1},
           "node-2":{"diskId":"disk-2","publicKey":"bb","more":2}},
-         "keyspaces":[]}"""
+         "keyspaces":[]}\
+        """
             .getBytes(StandardCharsets.UTF_8);
     Voter moved = new Voter("node-2", "another");
     Catalog next = CatalogCodec.decode(before).onDisk(moved).withKey(moved, "cc");

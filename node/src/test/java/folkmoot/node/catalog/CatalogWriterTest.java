@@ -69,11 +69,10 @@ class CatalogWriterTest {
 
   /** Drops the timers of reads, so that other voters are asked only after a lost race. */
   private static Behavior<Gateway.Command> withoutTimers(ActorRef<Gateway.Command> gateway) {
-    return Behaviors.receiveMessage(
-        command -> {
-          if (!(command instanceof Gateway.RunLater)) gateway.tell(command);
-          return Behaviors.same();
-        });
+    return Behaviors.receiveMessage(command -> {
+      if (!(command instanceof Gateway.RunLater)) gateway.tell(command);
+      return Behaviors.same();
+    });
   }
 
   @AfterEach

@@ -63,11 +63,10 @@ class CrdtDiskTest {
                   && disk.namesAfter("", any -> true, 1).contains("bucket")
                   && disk.disks().decisions() == 0;
       // The guard is called in the middle of a write.
-      disk.guard(
-          () ->
-              CompletableFuture.supplyAsync(knowsAll)
-                  .completeOnTimeout(false, Poll.PATIENCE.toSeconds(), TimeUnit.SECONDS)
-                  .join());
+      disk.guard(() ->
+          CompletableFuture.supplyAsync(knowsAll)
+              .completeOnTimeout(false, Poll.PATIENCE.toSeconds(), TimeUnit.SECONDS)
+              .join());
       disk.write(new TreeSet<>(), rows);
       assertThat(disk.trouble()).isEmpty();
     }

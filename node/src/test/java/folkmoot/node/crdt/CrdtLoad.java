@@ -57,21 +57,20 @@ final class CrdtLoad {
 
   /** A client is an actor, since the future of an ask would start a thread for each answer. */
   private Behavior<ClientReply> client(int each, AtomicLong next, CountDownLatch all) {
-    return Behaviors.setup(
-        context -> {
-          int[] left = {each};
-          peer.system.tell(increment(next, context.getSelf()));
-          return Behaviors.receive(ClientReply.class)
-              .onMessage(
-                  ClientReply.Merged.class,
-                  merged -> {
-                    left[0]--;
-                    if (left[0] > 0) peer.system.tell(increment(next, context.getSelf()));
-                    else all.countDown();
-                    return Behaviors.same();
-                  })
-              .build();
-        });
+    return Behaviors.setup(context -> {
+      int[] left = {each};
+      peer.system.tell(increment(next, context.getSelf()));
+      return Behaviors.receive(ClientReply.class)
+          .onMessage(
+              ClientReply.Merged.class,
+              merged -> {
+                left[0]--;
+                if (left[0] > 0) peer.system.tell(increment(next, context.getSelf()));
+                else all.countDown();
+                return Behaviors.same();
+              })
+          .build();
+    });
   }
 
   private static Engine.Execute increment(AtomicLong next, ActorRef<ClientReply> replyTo) {
@@ -98,19 +97,17 @@ final class CrdtLoad {
   }
 
   private Behavior<CrdtFeed.Answer> watcher(long number) {
-    return Behaviors.setup(
-        context -> {
-          peer.system.tell(
-              new CrdtStore.Watch(
-                  new CrdtFeed.Begin(number, Peers.GROUP, "", PULL_BYTES, context.getSelf())));
-          return Behaviors.receive(CrdtFeed.Answer.class)
-              .onAnyMessage(
-                  any -> {
-                    peer.system.tell(new CrdtStore.Watch(new CrdtFeed.Pull(number, true)));
-                    return Behaviors.same();
-                  })
-              .build();
-        });
+    return Behaviors.setup(context -> {
+      peer.system.tell(
+          new CrdtStore.Watch(
+              new CrdtFeed.Begin(number, Peers.GROUP, "", PULL_BYTES, context.getSelf())));
+      return Behaviors.receive(CrdtFeed.Answer.class)
+          .onAnyMessage(any -> {
+            peer.system.tell(new CrdtStore.Watch(new CrdtFeed.Pull(number, true)));
+            return Behaviors.same();
+          })
+          .build();
+    });
   }
 
   /** Returns the number of keys that a new watcher gets until it is up to date. */

@@ -187,14 +187,13 @@ class CrdtReplicaIdTest {
     TreeMap<ReplicaId, BigInteger> counts = new TreeMap<>();
     try (CrdtDisk disk = CrdtDisk.open(folder.resolve("c-1"), at.self, 9)) {
       Rows.Assembly assembly =
-          new Rows.Assembly(
-              (entry, value) -> {
-                if (value.orElseThrow() instanceof Bucket bucket
-                    && bucket.type() == ReplicatedType.G_COUNTER)
-                  bucket
-                      .value(ReplicatedType.G_COUNTER, "views")
-                      .ifPresent(views -> counts.putAll(views.counts()));
-              });
+          new Rows.Assembly((entry, value) -> {
+            if (value.orElseThrow() instanceof Bucket bucket
+                && bucket.type() == ReplicatedType.G_COUNTER)
+              bucket
+                  .value(ReplicatedType.G_COUNTER, "views")
+                  .ifPresent(views -> counts.putAll(views.counts()));
+          });
       disk.forEach(assembly::add);
       assembly.end();
     }

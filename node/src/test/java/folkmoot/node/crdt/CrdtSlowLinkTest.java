@@ -215,11 +215,10 @@ class CrdtSlowLinkTest {
     }
 
     private void awaitAllAt(Peer node) {
-      values.forEach(
-          (key, value) ->
-              Poll.until(
-                  node.name + " has " + key,
-                  () -> new Shown.Value(Optional.of(value)).equals(node.shown(key))));
+      values.forEach((key, value) ->
+          Poll.until(
+              node.name + " has " + key,
+              () -> new Shown.Value(Optional.of(value)).equals(node.shown(key))));
     }
   }
 

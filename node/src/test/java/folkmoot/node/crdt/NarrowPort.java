@@ -70,15 +70,14 @@ final class NarrowPort implements AutoCloseable {
 
   /** Carries a message of the transport over the same link. */
   void carry(int length, Runnable arrival) {
-    linkThread.execute(
-        () -> {
-          try {
-            occupy(length);
-            arrival.run();
-          } catch (InterruptedException closed) {
-            Thread.currentThread().interrupt();
-          }
-        });
+    linkThread.execute(() -> {
+      try {
+        occupy(length);
+        arrival.run();
+      } catch (InterruptedException closed) {
+        Thread.currentThread().interrupt();
+      }
+    });
   }
 
   private void occupy(int length) throws InterruptedException {

@@ -202,50 +202,46 @@ final class Peers implements AutoCloseable {
 
     private Behavior<Engine.Command> guardian(boolean removed) {
       CrdtSettings settings = Peers.this.settings;
-      return Behaviors.setup(
-          context -> {
-            if (removed)
-              org.apache.pekko.cluster.Cluster.get(Adapter.toClassic(context.getSystem()))
-                  .shutdown();
-            CrdtStore.Dependencies dependencies =
-                new CrdtStore.Dependencies(
-                    self,
-                    disk,
-                    disks -> said = disks,
-                    BucketRules.of(settings.bucketBytes()),
-                    UpdateContext.Replicas.NONE,
-                    context.spawnAnonymous(
-                        Behaviors.<Engine.Notice>receiveMessage(
-                            notice -> {
-                              notices.add(notice);
-                              return Behaviors.same();
-                            })),
-                    Peers.this::send,
-                    () -> catalog,
-                    () -> false,
-                    new Random(),
-                    Clock.system(),
-                    Meters.NONE,
-                    sendBudget,
-                    answers,
-                    CountedHeap.smallest());
-            ActorRef<Engine.Command> store =
-                context.spawn(CrdtStore.create(dependencies, settings), "crdt");
-            context.watch(store);
-            return Behaviors.receive(Engine.Command.class)
-                .onAnyMessage(
-                    message -> {
-                      store.tell(message);
+      return Behaviors.setup(context -> {
+        if (removed)
+          org.apache.pekko.cluster.Cluster.get(Adapter.toClassic(context.getSystem())).shutdown();
+        CrdtStore.Dependencies dependencies =
+            new CrdtStore.Dependencies(
+                self,
+                disk,
+                disks -> said = disks,
+                BucketRules.of(settings.bucketBytes()),
+                UpdateContext.Replicas.NONE,
+                context.spawnAnonymous(
+                    Behaviors.<Engine.Notice>receiveMessage(notice -> {
+                      notices.add(notice);
                       return Behaviors.same();
-                    })
-                .onSignal(
-                    ChildFailed.class,
-                    failed -> {
-                      failure.complete(failed.cause());
-                      return Behaviors.ignore();
-                    })
-                .build();
-          });
+                    })),
+                Peers.this::send,
+                () -> catalog,
+                () -> false,
+                new Random(),
+                Clock.system(),
+                Meters.NONE,
+                sendBudget,
+                answers,
+                CountedHeap.smallest());
+        ActorRef<Engine.Command> store =
+            context.spawn(CrdtStore.create(dependencies, settings), "crdt");
+        context.watch(store);
+        return Behaviors.receive(Engine.Command.class)
+            .onAnyMessage(message -> {
+              store.tell(message);
+              return Behaviors.same();
+            })
+            .onSignal(
+                ChildFailed.class,
+                failed -> {
+                  failure.complete(failed.cause());
+                  return Behaviors.ignore();
+                })
+            .build();
+      });
     }
 
     void keep(String... groups) {

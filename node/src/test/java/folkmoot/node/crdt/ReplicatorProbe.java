@@ -73,11 +73,10 @@ final class ReplicatorProbe {
 
   private <E> void listen(Class<E> type, Consumer<E> listener) {
     Behavior<E> behavior =
-        Behaviors.receiveMessage(
-            event -> {
-              listener.accept(event);
-              return Behaviors.same();
-            });
+        Behaviors.receiveMessage(event -> {
+          listener.accept(event);
+          return Behaviors.same();
+        });
     var actor = system.systemActorOf(behavior, type.getSimpleName(), Props.empty());
     Adapter.toClassic(system).getEventStream().subscribe(Adapter.toClassic(actor), type);
   }

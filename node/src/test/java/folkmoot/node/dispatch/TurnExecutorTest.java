@@ -58,14 +58,13 @@ class TurnExecutorTest {
   @Test
   void thePoolRunsTasksOnlyWhileTheTurnIsBlocked() {
     List<Thread> ran = new ArrayList<>();
-    executor.execute(
-        () -> {
-          CompletableFuture<Thread> waiting = submit(executor);
-          executor.check();
-          executor.check();
-          ran.add(waiting.join());
-          ran.add(submit(executor).join());
-        });
+    executor.execute(() -> {
+      CompletableFuture<Thread> waiting = submit(executor);
+      executor.check();
+      executor.check();
+      ran.add(waiting.join());
+      ran.add(submit(executor).join());
+    });
     turns.remove().run();
     assertThat(ran).hasSize(2).doesNotContain(Thread.currentThread());
 
@@ -78,10 +77,9 @@ class TurnExecutorTest {
   @Test
   void aFatalErrorIsReportedAndLosesNoOtherTask() {
     Error fatal = new StackOverflowError();
-    executor.execute(
-        () -> {
-          throw fatal;
-        });
+    executor.execute(() -> {
+      throw fatal;
+    });
     CompletableFuture<Thread> next = submit(executor);
     while (!turns.isEmpty()) turns.remove().run();
     assertThat(failures).containsExactly(fatal);

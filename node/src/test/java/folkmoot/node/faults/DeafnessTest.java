@@ -69,11 +69,10 @@ class DeafnessTest {
   }
 
   private void unreachable(ActorSystem<?> at, int count) {
-    poll.awaitAssert(
-        () -> {
-          assertThat(unreachableAt(at)).isEqualTo(count);
-          return null;
-        });
+    poll.awaitAssert(() -> {
+      assertThat(unreachableAt(at)).isEqualTo(count);
+      return null;
+    });
   }
 
   @Test
@@ -83,17 +82,16 @@ class DeafnessTest {
       Cluster.get(system).manager().tell(Join.create(one.address()));
       system.tell("");
     }
-    poll.awaitAssert(
-        () -> {
-          for (ActorSystem<String> system : List.of(one, two)) {
-            assertThat(Cluster.get(system).state().getMembers()).hasSize(2);
-            Cluster.get(system)
-                .state()
-                .getMembers()
-                .forEach(member -> assertThat(member.status().toString()).isEqualTo("Up"));
-          }
-          return null;
-        });
+    poll.awaitAssert(() -> {
+      for (ActorSystem<String> system : List.of(one, two)) {
+        assertThat(Cluster.get(system).state().getMembers()).hasSize(2);
+        Cluster.get(system)
+            .state()
+            .getMembers()
+            .forEach(member -> assertThat(member.status().toString()).isEqualTo("Up"));
+      }
+      return null;
+    });
     for (ActorSystem<String> system : List.of(one, two)) {
       system
           .eventStream()

@@ -89,11 +89,10 @@ class FaultLabTest {
       }
       ActorRef<Transport.Command> transport =
           kit.spawn(
-              Behaviors.receiveMessage(
-                  command -> {
-                    take(command);
-                    return Behaviors.same();
-                  }));
+              Behaviors.receiveMessage(command -> {
+                take(command);
+                return Behaviors.same();
+              }));
       faults =
           kit.spawn(
               FaultInjector.create(
@@ -136,11 +135,10 @@ class FaultLabTest {
 
   private void start() {
     for (int number = 1; number <= 3; number++) places.put("h:" + number, new Place(number));
-    client.awaitAssert(
-        () -> {
-          places.values().forEach(place -> assertThat(place.recipient).isNotNull());
-          return null;
-        });
+    client.awaitAssert(() -> {
+      places.values().forEach(place -> assertThat(place.recipient).isNotNull());
+      return null;
+    });
   }
 
   private static FaultOrder partition(boolean oneWay, String... groups) {
@@ -220,14 +218,13 @@ class FaultLabTest {
   }
 
   private void nothingIsWrong() {
-    client.awaitAssert(
-        () -> {
-          for (Place place : places.values()) {
-            assertThat(place.impaired()).as(place.nodeId).isEmpty();
-            assertThat(place.deafTo).as(place.nodeId).isEmpty();
-          }
-          return null;
-        });
+    client.awaitAssert(() -> {
+      for (Place place : places.values()) {
+        assertThat(place.impaired()).as(place.nodeId).isEmpty();
+        assertThat(place.deafTo).as(place.nodeId).isEmpty();
+      }
+      return null;
+    });
   }
 
   @Test
@@ -417,11 +414,10 @@ class FaultLabTest {
           .recipient
           .tell(new Transport.Received("node-1", "h:1", new FaultMessage.Apply(78, "unknown")));
     }
-    client.awaitAssert(
-        () -> {
-          assertThat(place(1).told).isEqualTo(told + 2);
-          return null;
-        });
+    client.awaitAssert(() -> {
+      assertThat(place(1).told).isEqualTo(told + 2);
+      return null;
+    });
     assertThat(active(2)).hasSize(1);
   }
 

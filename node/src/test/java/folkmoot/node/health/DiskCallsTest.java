@@ -27,13 +27,12 @@ class DiskCallsTest {
 
   @Test
   void aCallThatFailsIsNotOpenAnyMore() {
-    assertThatThrownBy(
-            () ->
-                calls.run(
-                    DiskCall.LOG_SYNC,
-                    () -> {
-                      throw new IOException("broken");
-                    }))
+    assertThatThrownBy(() ->
+            calls.run(
+                DiskCall.LOG_SYNC,
+                () -> {
+                  throw new IOException("broken");
+                }))
         .hasMessage("broken");
     assertThat(calls.open()).isEmpty();
   }

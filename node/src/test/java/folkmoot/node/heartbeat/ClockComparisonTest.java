@@ -45,9 +45,8 @@ class ClockComparisonTest {
   private void hear(Map<String, Long> aheadMillis) {
     for (int second = 0; second < 3; second++) {
       millis += 1000;
-      aheadMillis.forEach(
-          (node, ahead) ->
-              comparison.onTime(node, showing(EPOCH_MILLIS + millis + ahead), clock.nanos()));
+      aheadMillis.forEach((node, ahead) ->
+          comparison.onTime(node, showing(EPOCH_MILLIS + millis + ahead), clock.nanos()));
       comparison.compare();
     }
   }

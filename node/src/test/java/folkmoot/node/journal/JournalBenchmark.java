@@ -55,16 +55,15 @@ public final class JournalBenchmark {
 
   private static Behavior<Object> writer(
       Disk disk, int outstanding, long records, CountDownLatch done) {
-    return Behaviors.setup(
-        context -> {
-          ActorRef<Journal.Command> journal =
-              context.spawn(
-                  Journal.create(disk, new JournalSettings(64 << 20, 1 << 20), Meters.NONE),
-                  "journal",
-                  DispatcherSelector.fromConfig("journal"));
-          context.watch(journal);
-          return new Writer(context, journal, records, done).begin(outstanding);
-        });
+    return Behaviors.setup(context -> {
+      ActorRef<Journal.Command> journal =
+          context.spawn(
+              Journal.create(disk, new JournalSettings(64 << 20, 1 << 20), Meters.NONE),
+              "journal",
+              DispatcherSelector.fromConfig("journal"));
+      context.watch(journal);
+      return new Writer(context, journal, records, done).begin(outstanding);
+    });
   }
 
   /** Keeps so many writes of one record each outstanding. */

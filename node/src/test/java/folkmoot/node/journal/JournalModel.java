@@ -18,11 +18,10 @@ final class JournalModel {
     Log with(Journal.Write write) {
       LogPosition begin = write.base().orElse(base);
       List<LogEntry> all = new ArrayList<>(entries);
-      all.removeIf(
-          entry ->
-              !termAt(begin.index()).equals(Optional.of(begin.term()))
-                  || entry.index() <= begin.index()
-                  || write.truncateFrom() > 0 && entry.index() >= write.truncateFrom());
+      all.removeIf(entry ->
+          !termAt(begin.index()).equals(Optional.of(begin.term()))
+              || entry.index() <= begin.index()
+              || write.truncateFrom() > 0 && entry.index() >= write.truncateFrom());
       all.addAll(write.entries());
       return new Log(write.hardState().orElse(hardState), begin, List.copyOf(all));
     }

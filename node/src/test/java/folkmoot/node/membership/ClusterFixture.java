@@ -118,15 +118,14 @@ final class ClusterFixture {
     TreeSet<String> all = new TreeSet<>();
     for (NodeFixture node : nodes) all.add(node.cluster().selfMember().uniqueAddress() + " Up");
     for (NodeFixture node : nodes) {
-      restartsAskedFor.awaitAssert(
-          () -> {
-            TreeSet<String> seen = new TreeSet<>();
-            for (Member member : node.cluster().state().getMembers()) {
-              seen.add(member.uniqueAddress() + " " + member.status());
-            }
-            if (!seen.equals(all)) throw new AssertionError(node.name + " sees " + seen);
-            return null;
-          });
+      restartsAskedFor.awaitAssert(() -> {
+        TreeSet<String> seen = new TreeSet<>();
+        for (Member member : node.cluster().state().getMembers()) {
+          seen.add(member.uniqueAddress() + " " + member.status());
+        }
+        if (!seen.equals(all)) throw new AssertionError(node.name + " sees " + seen);
+        return null;
+      });
     }
   }
 
@@ -151,15 +150,14 @@ final class ClusterFixture {
           testKit.spawn(Behaviors.receiveMessage(request -> tellAsked(this, request)));
       system =
           ActorSystem.create(
-              Behaviors.setup(
-                  context ->
-                      Membership.create(
-                          settings,
-                          new Membership.Rules(FormationRule.STRICT, DowningRule.STRICT),
-                          PekkoCluster.of(context.getSystem()),
-                          bootstrap,
-                          transport,
-                          parent)),
+              Behaviors.setup(context ->
+                  Membership.create(
+                      settings,
+                      new Membership.Rules(FormationRule.STRICT, DowningRule.STRICT),
+                      PekkoCluster.of(context.getSystem()),
+                      bootstrap,
+                      transport,
+                      parent)),
               "folkmoot",
               config(port));
     }
@@ -265,11 +263,10 @@ final class ClusterFixture {
     }
 
     Behavior<Event> behavior() {
-      return Behaviors.receiveMessage(
-          event -> {
-            take(event);
-            return Behaviors.same();
-          });
+      return Behaviors.receiveMessage(event -> {
+        take(event);
+        return Behaviors.same();
+      });
     }
 
     private void take(Event event) {

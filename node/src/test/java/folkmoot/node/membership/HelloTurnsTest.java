@@ -47,21 +47,20 @@ class HelloTurnsTest {
 
   private static List<Hello> peers(int count) {
     return IntStream.range(0, count)
-        .mapToObj(
-            peer ->
-                new Hello(
-                    new Voter("n" + peer, "disk"),
-                    1,
-                    "n" + peer + ":1",
-                    new TreeSet<>(),
-                    new TreeSet<>(),
-                    Optional.empty(),
-                    0,
-                    false,
-                    "",
-                    "",
-                    0,
-                    Successions.NONE))
+        .mapToObj(peer ->
+            new Hello(
+                new Voter("n" + peer, "disk"),
+                1,
+                "n" + peer + ":1",
+                new TreeSet<>(),
+                new TreeSet<>(),
+                Optional.empty(),
+                0,
+                false,
+                "",
+                "",
+                0,
+                Successions.NONE))
         .toList();
   }
 

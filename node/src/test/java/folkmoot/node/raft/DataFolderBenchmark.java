@@ -66,10 +66,9 @@ final class DataFolderBenchmark {
       JournalSettings journal = new JournalSettings(segmentBytes, 1 << 20, 96L << 20, 64L << 20);
       ActorSystem<Object> system =
           ActorSystem.create(
-              Behaviors.setup(
-                  context ->
-                      new Writer(context, replica(context, disk, stores, journal), writes, folder)
-                          .begin(done)),
+              Behaviors.setup(context ->
+                  new Writer(context, replica(context, disk, stores, journal), writes, folder)
+                      .begin(done)),
               "benchmark",
               config);
       done.await();

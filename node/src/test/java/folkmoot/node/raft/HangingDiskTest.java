@@ -192,52 +192,47 @@ class HangingDiskTest {
 
   /** Everything arrives at once. */
   private Behavior<Transport.Command> links() {
-    return Behaviors.receiveMessage(
-        command -> {
-          if (command instanceof Transport.Send send) {
-            if (send.message() instanceof RaftMessage.AppendEntriesReply reply)
-              nodes.stream()
-                  .filter(node -> node.voter.equals(reply.from()))
-                  .forEach(node -> node.answers.incrementAndGet());
-            nodes.stream()
-                .filter(node -> node.voter.nodeId().equals(send.toNode()) && node.replica != null)
-                .forEach(
-                    node ->
-                        node.replica.tell(new RaftReplica.Incoming((RaftMessage) send.message())));
-          }
-          return Behaviors.same();
-        });
+    return Behaviors.receiveMessage(command -> {
+      if (command instanceof Transport.Send send) {
+        if (send.message() instanceof RaftMessage.AppendEntriesReply reply)
+          nodes.stream()
+              .filter(node -> node.voter.equals(reply.from()))
+              .forEach(node -> node.answers.incrementAndGet());
+        nodes.stream()
+            .filter(node -> node.voter.nodeId().equals(send.toNode()) && node.replica != null)
+            .forEach(
+                node -> node.replica.tell(new RaftReplica.Incoming((RaftMessage) send.message())));
+      }
+      return Behaviors.same();
+    });
   }
 
   private static Behavior<RaftReplica.Notice> noticing(Node node) {
-    return Behaviors.receiveMessage(
-        notice -> {
-          if (notice instanceof RaftReplica.RoleChanged changed) {
-            node.view = changed.view();
-          }
-          return Behaviors.same();
-        });
+    return Behaviors.receiveMessage(notice -> {
+      if (notice instanceof RaftReplica.RoleChanged changed) {
+        node.view = changed.view();
+      }
+      return Behaviors.same();
+    });
   }
 
   private Node awaitLeader(Predicate<Node> which) {
     TestProbe<Object> waiting = kit.createTestProbe();
-    return waiting.awaitAssert(
-        () -> {
-          List<Node> leaders = nodes.stream().filter(Node::leads).filter(which).toList();
-          assertThat(leaders).hasSize(1);
-          return leaders.get(0);
-        });
+    return waiting.awaitAssert(() -> {
+      List<Node> leaders = nodes.stream().filter(Node::leads).filter(which).toList();
+      assertThat(leaders).hasSize(1);
+      return leaders.get(0);
+    });
   }
 
   /** A disk that is only slow may cost the leadership, too. */
   private Node awaitLeaderThatWrites(Predicate<Node> which) {
     return kit.createTestProbe()
-        .awaitAssert(
-            () -> {
-              Node leader = awaitLeader(which);
-              assertThat(put(leader, "0")).isInstanceOf(ClientReply.Written.class);
-              return leader;
-            });
+        .awaitAssert(() -> {
+          Node leader = awaitLeader(which);
+          assertThat(put(leader, "0")).isInstanceOf(ClientReply.Written.class);
+          return leader;
+        });
   }
 
   private ClientReply put(Node node, String value) {

@@ -17,11 +17,10 @@ class LearnerPaceTest {
   private static OptionalInt firstReadySecond(IntUnaryOperator durableAt) {
     LearnerPace pace = new LearnerPace(new ReconfigureRule() {}, Duration.ofSeconds(1));
     return IntStream.range(100, 200)
-        .filter(
-            second -> {
-              pace.onHeartbeat(Duration.ofSeconds(second).toNanos(), second, 0);
-              return pace.isReady(LEARNER, durableAt.applyAsInt(second), true);
-            })
+        .filter(second -> {
+          pace.onHeartbeat(Duration.ofSeconds(second).toNanos(), second, 0);
+          return pace.isReady(LEARNER, durableAt.applyAsInt(second), true);
+        })
         .findFirst();
   }
 

@@ -181,11 +181,10 @@ class PendingWritesTest {
 
   /** As a leader of three: up to where two have the log, and up to where all have. */
   private void answer(long two, long three) {
-    pending.answer(
-        (index, copies) -> {
-          looks++;
-          return index <= (copies.copies() == 3 ? three : two);
-        });
+    pending.answer((index, copies) -> {
+      looks++;
+      return index <= (copies.copies() == 3 ? three : two);
+    });
   }
 
   private List<Long> answered() {

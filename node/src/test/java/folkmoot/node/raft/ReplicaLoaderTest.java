@@ -100,11 +100,10 @@ class ReplicaLoaderTest {
   void aReplicaWhoseStateCannotBeOpenedFailsWithTheDamageAsItsCause() {
     try (ReplicaRig rig = new ReplicaRig()) {
       Behavior<RaftReplica.Command> replica =
-          rig.replicaWith(
-              (parent, reportTo) ->
-                  parent.spawnAnonymous(
-                      StateMachine.create(
-                          ReplicaLoaderTest::openDamaged, StateMachineSettings.DEFAULT, reportTo)));
+          rig.replicaWith((parent, reportTo) ->
+              parent.spawnAnonymous(
+                  StateMachine.create(
+                      ReplicaLoaderTest::openDamaged, StateMachineSettings.DEFAULT, reportTo)));
       TestProbe<Throwable> failures = rig.kit.createTestProbe();
       rig.kit.spawn(parentOf(replica, failures.getRef()));
 
@@ -118,17 +117,16 @@ class ReplicaLoaderTest {
   }
 
   private static Behavior<Void> parentOf(Behavior<?> child, ActorRef<Throwable> failures) {
-    return Behaviors.setup(
-        context -> {
-          context.watch(context.spawnAnonymous(child));
-          return Behaviors.receive(Void.class)
-              .onSignal(
-                  ChildFailed.class,
-                  failed -> {
-                    failures.tell(failed.cause());
-                    return Behaviors.stopped();
-                  })
-              .build();
-        });
+    return Behaviors.setup(context -> {
+      context.watch(context.spawnAnonymous(child));
+      return Behaviors.receive(Void.class)
+          .onSignal(
+              ChildFailed.class,
+              failed -> {
+                failures.tell(failed.cause());
+                return Behaviors.stopped();
+              })
+          .build();
+    });
   }
 }

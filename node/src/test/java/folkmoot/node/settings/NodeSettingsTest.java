@@ -538,10 +538,9 @@ class NodeSettingsTest {
           .isEqualTo(good);
     }
     for (String refused : new String[] {"0", "4", "most"}) {
-      assertThatThrownBy(
-              () ->
-                  settings(
-                      "NODE_ID", "n1", "PORT", "4001", "PEERS", TWO_PEERS, "WRITE_QUORUM", refused))
+      assertThatThrownBy(() ->
+              settings(
+                  "NODE_ID", "n1", "PORT", "4001", "PEERS", TWO_PEERS, "WRITE_QUORUM", refused))
           .hasMessage(
               ("WRITE_QUORUM (folkmoot.write-quorum) = \"%s\" is refused: allowed are a whole number"
                       + " from 1 to 3, the number of configured nodes, majority, local_majority and"

@@ -33,11 +33,10 @@ class ReadQueueTest {
       for (int read = 0; read < readsOfEach; read++)
         groups
             .get(group)
-            .add(
-                () -> {
-                  answers++;
-                  return bytes;
-                });
+            .add(() -> {
+              answers++;
+              return bytes;
+            });
     }
   }
 

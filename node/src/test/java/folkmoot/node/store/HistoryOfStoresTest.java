@@ -230,16 +230,15 @@ class HistoryOfStoresTest extends BothStores {
 
   private List<String> told() {
     return events(Position.START, 1 << 20).stream()
-        .map(
-            event ->
-                "%s %s %s%s"
-                    .formatted(
-                        event.position(),
-                        event.kind(),
-                        event.key(),
-                        event.kind() == ChangeEvent.Kind.PUT
-                            ? "=" + new String(event.value(), StandardCharsets.UTF_8)
-                            : ""))
+        .map(event ->
+            "%s %s %s%s"
+                .formatted(
+                    event.position(),
+                    event.kind(),
+                    event.key(),
+                    event.kind() == ChangeEvent.Kind.PUT
+                        ? "=" + new String(event.value(), StandardCharsets.UTF_8)
+                        : ""))
         .toList();
   }
 

@@ -134,10 +134,9 @@ final class RandomLog {
   private static StoreCommand.Bundle bundle(SortedMap<String, byte[]> updates) {
     List<StoreCommand.Change> changes =
         new ArrayList<>(List.of(new StoreCommand.Increment("n0", 1)));
-    updates.forEach(
-        (key, value) ->
-            changes.add(
-                new StoreCommand.When(Precondition.absent(), new StoreCommand.Put(key, value))));
+    updates.forEach((key, value) ->
+        changes.add(
+            new StoreCommand.When(Precondition.absent(), new StoreCommand.Put(key, value))));
     return new StoreCommand.Bundle(changes);
   }
 

@@ -55,11 +55,10 @@ class SortedMapStateStoreTest extends StateStoreContract {
     apply(put("b", "2"), put("c", "3"));
     apply(put("d", "4"));
     int[] offered = {0};
-    medium.crash(
-        states -> {
-          offered[0] = states;
-          return 1;
-        });
+    medium.crash(states -> {
+      offered[0] = states;
+      return 1;
+    });
 
     assertThat(offered[0]).isEqualTo(3);
     store = open();

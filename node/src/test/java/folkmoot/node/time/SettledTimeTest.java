@@ -25,27 +25,23 @@ class SettledTimeTest {
 
   /** Sets its timer anew each time that another actor has answered. */
   private static Behavior<Integer> clock(ActorRef<Integer> toTell) {
-    return Behaviors.setup(
-        context -> {
-          ActorRef<Integer> other =
-              context.spawn(
-                  Behaviors.receiveMessage(
-                      count -> {
-                        context.getSelf().tell(-count);
-                        return Behaviors.same();
-                      }),
-                  "other");
-          return Behaviors.withTimers(
-              timers -> {
-                timers.startSingleTimer(1, STEP);
-                return Behaviors.receiveMessage(
-                    count -> {
-                      if (count > 0) other.tell(count);
-                      else answered(timers, -count, toTell);
-                      return Behaviors.same();
-                    });
-              });
+    return Behaviors.setup(context -> {
+      ActorRef<Integer> other =
+          context.spawn(
+              Behaviors.receiveMessage(count -> {
+                context.getSelf().tell(-count);
+                return Behaviors.same();
+              }),
+              "other");
+      return Behaviors.withTimers(timers -> {
+        timers.startSingleTimer(1, STEP);
+        return Behaviors.receiveMessage(count -> {
+          if (count > 0) other.tell(count);
+          else answered(timers, -count, toTell);
+          return Behaviors.same();
         });
+      });
+    });
   }
 
   private static void answered(TimerScheduler<Integer> timers, int count, ActorRef<Integer> to) {

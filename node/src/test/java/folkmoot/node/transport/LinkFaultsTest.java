@@ -98,11 +98,10 @@ class LinkFaultsTest {
     List<Long> terms = new ArrayList<>();
     while (terms.size() < count) {
       Payload.read(network.receiveMessage().payload())
-          .forEach(
-              item -> {
-                byte[] bytes = ((Payload.Whole) item).message();
-                terms.add(((RaftMessage.TimeoutNow) CODEC.decode(bytes)).term());
-              });
+          .forEach(item -> {
+            byte[] bytes = ((Payload.Whole) item).message();
+            terms.add(((RaftMessage.TimeoutNow) CODEC.decode(bytes)).term());
+          });
     }
     network.expectNoMessage(Duration.ZERO);
     return terms;

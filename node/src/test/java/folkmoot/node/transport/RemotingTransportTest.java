@@ -57,31 +57,29 @@ class RemotingTransportTest {
     }
 
     private static Behavior<Transport.Command> guardian(String name, long incarnation) {
-      return Behaviors.setup(
-          context -> {
-            var settings =
-                TransportSettings.of(
-                    new Voter(name, "disk-" + name), addressOf(context.getSystem()), incarnation);
-            var transport = new RemotingFrameSender(context.getSystem());
-            var links =
-                context.spawn(
-                    Transport.create(
-                        settings,
-                        transport,
-                        CODEC,
-                        new PrometheusMeters(),
-                        new Transport.Resources(
-                            new SendBudget(
-                                CountedHeap.smallest().account(Share.LINKS).limitTo(16 << 20)),
-                            System::nanoTime,
-                            Optional.empty())),
-                    RemotingFrameSender.LINKS_NAME);
-            return Behaviors.receiveMessage(
-                command -> {
-                  links.tell(command);
-                  return Behaviors.same();
-                });
-          });
+      return Behaviors.setup(context -> {
+        var settings =
+            TransportSettings.of(
+                new Voter(name, "disk-" + name), addressOf(context.getSystem()), incarnation);
+        var transport = new RemotingFrameSender(context.getSystem());
+        var links =
+            context.spawn(
+                Transport.create(
+                    settings,
+                    transport,
+                    CODEC,
+                    new PrometheusMeters(),
+                    new Transport.Resources(
+                        new SendBudget(
+                            CountedHeap.smallest().account(Share.LINKS).limitTo(16 << 20)),
+                        System::nanoTime,
+                        Optional.empty())),
+                RemotingFrameSender.LINKS_NAME);
+        return Behaviors.receiveMessage(command -> {
+          links.tell(command);
+          return Behaviors.same();
+        });
+      });
     }
 
     private static String addressOf(ActorSystem<?> system) {
@@ -255,11 +253,10 @@ class RemotingTransportTest {
   }
 
   private static <T> Behavior<T> handedOnTo(ActorRef<T> other) {
-    return Behaviors.receiveMessage(
-        message -> {
-          other.tell(message);
-          return Behaviors.same();
-        });
+    return Behaviors.receiveMessage(message -> {
+      other.tell(message);
+      return Behaviors.same();
+    });
   }
 
   private static void assertReachedAfterHello(Peer one, Peer two) {

@@ -63,11 +63,10 @@ class RemoteWatchTest {
   private final BlockingQueue<WatchReply> replies = new LinkedBlockingQueue<>();
   private final ActorRef<WatchReply> client =
       KIT.spawn(
-          Behaviors.receiveMessage(
-              reply -> {
-                replies.add(reply);
-                return Behaviors.same();
-              }));
+          Behaviors.receiveMessage(reply -> {
+            replies.add(reply);
+            return Behaviors.same();
+          }));
 
   private ActorRef<Watches.Command> watches(String nodeId, int heartbeatMillis) {
     Duration heartbeat = Duration.ofMillis(heartbeatMillis);

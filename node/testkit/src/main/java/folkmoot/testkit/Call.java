@@ -54,13 +54,12 @@ public final class Call {
    */
   public boolean isDone() {
     return reply
-        .filter(
-            answer ->
-                answer instanceof ClientReply.Written
-                    || answer instanceof ClientReply.Counted
-                    || answer instanceof ClientReply.Ran
-                    || answer instanceof ClientReply.Found
-                    || answer instanceof ClientReply.Absent)
+        .filter(answer ->
+            answer instanceof ClientReply.Written
+                || answer instanceof ClientReply.Counted
+                || answer instanceof ClientReply.Ran
+                || answer instanceof ClientReply.Found
+                || answer instanceof ClientReply.Absent)
         .isPresent();
   }
 

@@ -114,11 +114,10 @@ public abstract class EngineContract {
     ActorSystem<?> system = nodes.system(0);
     ActorRef<ClientReply> replyTo =
         system.systemActorOf(
-            Behaviors.receiveMessage(
-                (ClientReply reply) -> {
-                  replies.add(reply);
-                  return Behaviors.same();
-                }),
+            Behaviors.receiveMessage((ClientReply reply) -> {
+              replies.add(reply);
+              return Behaviors.same();
+            }),
             "client-" + ++requests,
             Props.empty());
     ClientRequest request =

@@ -354,9 +354,8 @@ public final class EntityCluster implements AutoCloseable {
   /** Describes the messages, timers and activities that have failed. */
   public List<String> parked() {
     return cluster.parked().stream()
-        .map(
-            parked ->
-                parked.message().command() + " of " + parked.message().to() + ": " + parked.error())
+        .map(parked ->
+            parked.message().command() + " of " + parked.message().to() + ": " + parked.error())
         .toList();
   }
 

@@ -118,16 +118,15 @@ public final class TestCluster implements AutoCloseable {
     runUntil(() -> leader().filter(candidates::contains).isPresent(), ELECTION);
     return leader()
         .filter(candidates::contains)
-        .orElseThrow(
-            () ->
-                new AssertionError(
-                    String.format(
-                        Locale.ROOT,
-                        "none of %s leads after %s, seed %d%n%s",
-                        candidates,
-                        ELECTION,
-                        seed,
-                        String.join(System.lineSeparator(), trace()))));
+        .orElseThrow(() ->
+            new AssertionError(
+                String.format(
+                    Locale.ROOT,
+                    "none of %s leads after %s, seed %d%n%s",
+                    candidates,
+                    ELECTION,
+                    seed,
+                    String.join(System.lineSeparator(), trace()))));
   }
 
   // ---- what happens to nodes

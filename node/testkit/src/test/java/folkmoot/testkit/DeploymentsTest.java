@@ -328,20 +328,19 @@ class DeploymentsTest {
 
     private void judgeStates(int client) {
       var type = type(client);
-      model.forEach(
-          (id, stored) -> {
-            try {
-              assertThat(cluster.await(cluster.entity(type, id).state()))
-                  .as("%s for version %d", id, client)
-                  .contains(sumFor(client, id));
-              assertThat(stored.version() > client && hasMigrationBetween(client, stored.version()))
-                  .as("version %d has read %s", client, stored)
-                  .isFalse();
-            } catch (FolkmootException refused) {
-              assertThat(refused.code()).isEqualTo("invalid_value");
-              assertThat(stored.version()).as(refused.getMessage()).isGreaterThan(client);
-            }
-          });
+      model.forEach((id, stored) -> {
+        try {
+          assertThat(cluster.await(cluster.entity(type, id).state()))
+              .as("%s for version %d", id, client)
+              .contains(sumFor(client, id));
+          assertThat(stored.version() > client && hasMigrationBetween(client, stored.version()))
+              .as("version %d has read %s", client, stored)
+              .isFalse();
+        } catch (FolkmootException refused) {
+          assertThat(refused.code()).isEqualTo("invalid_value");
+          assertThat(stored.version()).as(refused.getMessage()).isGreaterThan(client);
+        }
+      });
     }
 
     private void judgeIndex(String index, int client, boolean isSettled) {

@@ -26,18 +26,17 @@ public record CopyLimit(long heapBytes, int idempotencyKeys) {
         .map(Voter::nodeId)
         .filter(node -> copies.get(node) > most)
         .findFirst()
-        .map(
-            node ->
-                new InvalidSetting(
-                    "partitions",
-                    String.format(
-                        Locale.ROOT,
-                        "would give %s %d copies, and a heap of %d MiB holds %d: drop a keyspace,"
-                            + " add nodes, or give the nodes a larger heap",
-                        node,
-                        copies.get(node),
-                        heapBytes / MIB,
-                        most)));
+        .map(node ->
+            new InvalidSetting(
+                "partitions",
+                String.format(
+                    Locale.ROOT,
+                    "would give %s %d copies, and a heap of %d MiB holds %d: drop a keyspace,"
+                        + " add nodes, or give the nodes a larger heap",
+                    node,
+                    copies.get(node),
+                    heapBytes / MIB,
+                    most)));
   }
 
   /**

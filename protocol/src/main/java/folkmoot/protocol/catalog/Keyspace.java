@@ -281,15 +281,14 @@ public record Keyspace(
         number,
         settings,
         groups.stream()
-            .map(
-                group ->
-                    new Group(
-                        group.id(),
-                        group.founders(),
-                        0,
-                        group.founders(),
-                        Optional.empty(),
-                        versionBase))
+            .map(group ->
+                new Group(
+                    group.id(),
+                    group.founders(),
+                    0,
+                    group.founders(),
+                    Optional.empty(),
+                    versionBase))
             .toList(),
         sizing,
         next);

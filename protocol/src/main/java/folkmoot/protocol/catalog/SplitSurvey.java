@@ -105,12 +105,11 @@ public final class SplitSurvey {
     boolean isSealing = drainedParents() == parents.size();
     SortedSet<String> nodeIds = new TreeSet<>();
     for (Map<Copy, SplitProgress> parent : parents)
-      parent.forEach(
-          (copy, progress) -> {
-            boolean hasSwitched =
-                isSealing ? progress.fill() == SplitProgress.Fill.FINISHED : isDrained(parent);
-            if (isSwitching ? !hasSwitched : !progress.isFilled()) nodeIds.add(copy.nodeId());
-          });
+      parent.forEach((copy, progress) -> {
+        boolean hasSwitched =
+            isSealing ? progress.fill() == SplitProgress.Fill.FINISHED : isDrained(parent);
+        if (isSwitching ? !hasSwitched : !progress.isFilled()) nodeIds.add(copy.nodeId());
+      });
     return nodeIds;
   }
 }

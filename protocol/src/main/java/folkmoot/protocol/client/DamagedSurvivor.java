@@ -56,15 +56,14 @@ public record DamagedSurvivor(String nodeId, Optional<String> olderCopy, boolean
             ? "restore that file into a new cluster"
             : "start the node again, drop the keyspace, and restore it from that file";
     return olderCopy
-        .map(
-            sound ->
-                save
-                    + "To go on from the older copy on "
-                    + sound
-                    + ", repeat the recovery with "
-                    + nodeId
-                    + " as lost; see the preview first, since that gives up all its copies. Or "
-                    + restore)
+        .map(sound ->
+            save
+                + "To go on from the older copy on "
+                + sound
+                + ", repeat the recovery with "
+                + nodeId
+                + " as lost; see the preview first, since that gives up all its copies. Or "
+                + restore)
         .orElse(save + "Then " + restore);
   }
 }

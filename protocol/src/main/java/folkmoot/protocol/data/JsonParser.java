@@ -54,11 +54,10 @@ final class JsonParser {
    */
   static Optional<JsonValue> forComparison(byte[] utf8) {
     JsonParser parser = new JsonParser(new String(utf8, UTF_8));
-    return parser.whole(
-        depth ->
-            parser.isNext('{') || parser.isNext('[')
-                ? new JsonValue.Items(List.of(new JsonValue.Text(parser.fingerprint(depth))))
-                : parser.value(depth));
+    return parser.whole(depth ->
+        parser.isNext('{') || parser.isNext('[')
+            ? new JsonValue.Items(List.of(new JsonValue.Text(parser.fingerprint(depth))))
+            : parser.value(depth));
   }
 
   private <T> Optional<T> whole(Reader<T> reader) {
@@ -126,9 +125,8 @@ final class JsonParser {
     if (isNext('[')) items(depth + 1, this::fingerprint, item -> parts.append(item).append(','));
     else
       fields(depth + 1, this::fingerprint)
-          .forEach(
-              (name, value) ->
-                  parts.append(new JsonValue.Text(name).text()).append(value).append(','));
+          .forEach((name, value) ->
+              parts.append(new JsonValue.Text(name).text()).append(value).append(','));
     String whole = parts.append(')').toString();
     return whole.length() > LONGEST_FINGERPRINT ? '#' + sha256(whole) : whole;
   }
@@ -140,11 +138,10 @@ final class JsonParser {
 
   /** See {@link JsonValue#canonicalFields}. */
   Optional<SortedMap<String, String>> canonicalFields() {
-    return whole(
-        depth -> {
-          require(isNext('{'));
-          return fields(depth + 1, this::canonical);
-        });
+    return whole(depth -> {
+      require(isNext('{'));
+      return fields(depth + 1, this::canonical);
+    });
   }
 
   private String canonical(int depth) throws NoJson {

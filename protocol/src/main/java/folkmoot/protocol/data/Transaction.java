@@ -113,11 +113,8 @@ public record Transaction(
   /** Tells whether all nodes must have {@link #NEW_STEPS_LEVEL} to apply it. */
   public boolean hasNewSteps() {
     return !Stream.concat(then.stream(), otherwise.stream())
-        .allMatch(
-            step ->
-                step instanceof Step.Put
-                    || step instanceof Step.Delete
-                    || step instanceof Step.Get);
+        .allMatch(step ->
+            step instanceof Step.Put || step instanceof Step.Delete || step instanceof Step.Get);
   }
 
   public Transaction {

@@ -71,9 +71,8 @@ public record Effects(
 
   private Effects with(Optional<Trace> trace) {
     SortedMap<String, Message> timers = new TreeMap<>(scheduled);
-    timers.replaceAll(
-        (name, timer) ->
-            timer.with(EntityKeys.isDeadline(name) ? trace : trace.map(Trace::asLink)));
+    timers.replaceAll((name, timer) ->
+        timer.with(EntityKeys.isDeadline(name) ? trace : trace.map(Trace::asLink)));
     return new Effects(
         next,
         timers,

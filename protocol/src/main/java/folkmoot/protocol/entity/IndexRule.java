@@ -59,21 +59,19 @@ public interface IndexRule {
     List<Step> steps = new ArrayList<>();
     before
         .indexValues()
-        .forEach(
-            (name, value) -> {
-              if (!value.equals(after.indexValues().get(name)))
-                steps.add(new Step.Delete(IndexKeys.entry(entity, name, value)));
-            });
+        .forEach((name, value) -> {
+          if (!value.equals(after.indexValues().get(name)))
+            steps.add(new Step.Delete(IndexKeys.entry(entity, name, value)));
+        });
     after
         .indexValues()
-        .forEach(
-            (name, value) -> {
-              if (!value.equals(before.indexValues().get(name)))
-                steps.add(
-                    new Step.Put(
-                        IndexKeys.entry(entity, name, value),
-                        EntityKeys.record(entity).getBytes(UTF_8)));
-            });
+        .forEach((name, value) -> {
+          if (!value.equals(before.indexValues().get(name)))
+            steps.add(
+                new Step.Put(
+                    IndexKeys.entry(entity, name, value),
+                    EntityKeys.record(entity).getBytes(UTF_8)));
+        });
     return steps;
   }
 

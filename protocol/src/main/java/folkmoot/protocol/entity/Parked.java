@@ -32,14 +32,13 @@ public record Parked(Message message, String error) {
         .attached(Attachment.FailedActivity.class)
         // An earlier release has imported any name, and a retry must not call a participant.
         .filter(failed -> message.namesActivity())
-        .map(
-            failed ->
-                Call.unanswered(
-                    message.command(),
-                    message.body(),
-                    message,
-                    failed.successNonce(),
-                    failed.limitMillis()))
+        .map(failed ->
+            Call.unanswered(
+                message.command(),
+                message.body(),
+                message,
+                failed.successNonce(),
+                failed.limitMillis()))
         .map(call -> TurnBuilder.append(EntityKeys.calls(type), call.with(link).encode()))
         .orElseGet(() -> TurnBuilder.append(EntityKeys.inbox(type), message.with(link).encode()));
   }
@@ -52,10 +51,9 @@ public record Parked(Message message, String error) {
     return message
         .attached(Attachment.Question.class)
         .map(question -> question.answered(failure).with(message.trace()))
-        .or(
-            () ->
-                message
-                    .attached(Attachment.ParkedTimer.class)
-                    .map(timer -> message.with(new Attachment.ParkedTimer(timer.name(), true))));
+        .or(() ->
+            message
+                .attached(Attachment.ParkedTimer.class)
+                .map(timer -> message.with(new Attachment.ParkedTimer(timer.name(), true))));
   }
 }

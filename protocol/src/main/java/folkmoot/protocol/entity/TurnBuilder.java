@@ -157,20 +157,18 @@ public final class TurnBuilder {
     List<String> names = new ArrayList<>(effects.scheduled().keySet());
     present
         .timers()
-        .forEach(
-            (name, dueMillis) -> {
-              if (dueMillis.equals(effects.next().timers().get(name))) return;
-              into.add(new Step.Delete(EntityKeys.timer(entity, name, dueMillis)));
-              names.add(name);
-            });
+        .forEach((name, dueMillis) -> {
+          if (dueMillis.equals(effects.next().timers().get(name))) return;
+          into.add(new Step.Delete(EntityKeys.timer(entity, name, dueMillis)));
+          names.add(name);
+        });
     effects
         .scheduled()
-        .forEach(
-            (name, command) ->
-                into.add(
-                    new Step.Put(
-                        EntityKeys.timer(entity, name, effects.next().timers().get(name)),
-                        command.encode())));
+        .forEach((name, command) ->
+            into.add(
+                new Step.Put(
+                    EntityKeys.timer(entity, name, effects.next().timers().get(name)),
+                    command.encode())));
     return names;
   }
 

@@ -166,15 +166,14 @@ public final class OrderRule {
   private String node(String name, TreeSet<String> named) throws Wrong {
     String node =
         resolve(name, known)
-            .orElseThrow(
-                () ->
-                    new Wrong(
-                        "groups",
-                        String.format(
-                            Locale.ROOT,
-                            "no node \"%s\": there are %s",
-                            name,
-                            String.join(", ", known))));
+            .orElseThrow(() ->
+                new Wrong(
+                    "groups",
+                    String.format(
+                        Locale.ROOT,
+                        "no node \"%s\": there are %s",
+                        name,
+                        String.join(", ", known))));
     if (!named.add(node)) throw new Wrong("groups", node + " is named twice");
     return node;
   }

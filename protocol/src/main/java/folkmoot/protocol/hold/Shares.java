@@ -59,12 +59,11 @@ public final class Shares {
     for (Step step : whole.then()) of.apply(partitionOf(step)).then().add(step);
     for (Step step : whole.otherwise()) of.apply(partitionOf(step)).otherwise().add(step);
     NavigableMap<Integer, Transaction> shares = new TreeMap<>();
-    parts.forEach(
-        (partition, share) ->
-            shares.put(
-                partition,
-                new Transaction(
-                    share.compare(), share.then(), share.otherwise(), whole.mostResultBytes())));
+    parts.forEach((partition, share) ->
+        shares.put(
+            partition,
+            new Transaction(
+                share.compare(), share.then(), share.otherwise(), whole.mostResultBytes())));
     return shares;
   }
 

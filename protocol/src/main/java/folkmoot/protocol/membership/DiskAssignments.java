@@ -62,13 +62,12 @@ public record DiskAssignments(long decisions, SortedMap<String, String> byNode) 
       return Optional.of(node.nodeId() + " was removed from the cluster");
     return of(node.nodeId())
         .filter(decided -> !decided.equals(node.diskId()))
-        .map(
-            decided ->
-                String.format(
-                    Locale.ROOT,
-                    "it was said that %s is on disk %s and all others are gone, and this is disk %s",
-                    node.nodeId(),
-                    decided,
-                    node.diskId()));
+        .map(decided ->
+            String.format(
+                Locale.ROOT,
+                "it was said that %s is on disk %s and all others are gone, and this is disk %s",
+                node.nodeId(),
+                decided,
+                node.diskId()));
   }
 }

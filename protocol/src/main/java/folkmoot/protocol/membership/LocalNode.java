@@ -40,10 +40,9 @@ public record LocalNode(
     known.add(self);
     knownPeers
         .latest()
-        .forEach(
-            (from, hello) -> {
-              if (isPeer(from)) known.add(hello.self());
-            });
+        .forEach((from, hello) -> {
+          if (isPeer(from)) known.add(hello.self());
+        });
     return Collections.unmodifiableSortedSet(known);
   }
 

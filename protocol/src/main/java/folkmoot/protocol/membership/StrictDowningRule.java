@@ -37,10 +37,9 @@ final class StrictDowningRule implements DowningRule {
     TreeSet<ClusterMember> due = new TreeSet<>();
     facts
         .members()
-        .forEach(
-            (member, reach) -> {
-              if (isDue(reach, !facts.waiting().isEmpty())) due.add(member);
-            });
+        .forEach((member, reach) -> {
+          if (isDue(reach, !facts.waiting().isEmpty())) due.add(member);
+        });
     due.remove(facts.self());
     return due;
   }

@@ -59,10 +59,9 @@ public record CopyComparison(long keys, List<Difference> differences, SortedSet<
     boolean isStuckSince(Difference earlier) {
       return key.equals(earlier.key)
           && suspects.stream()
-              .anyMatch(
-                  node ->
-                      earlier.suspects.contains(node)
-                          && Objects.equals(copies.get(node), earlier.copies.get(node)));
+              .anyMatch(node ->
+                  earlier.suspects.contains(node)
+                      && Objects.equals(copies.get(node), earlier.copies.get(node)));
     }
   }
 

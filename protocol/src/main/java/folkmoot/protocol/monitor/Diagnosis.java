@@ -64,18 +64,17 @@ final class Diagnosis {
     List<String> broken = new ArrayList<>();
     if (!silent.isEmpty()) broken.add("no node on this side hears " + Phrases.list(silent));
     seen.reports()
-        .forEach(
-            (node, report) -> {
-              for (String other : seen.members()) {
-                if (other.equals(node)
-                    || silent.contains(other)
-                    || report.links().reaches().contains(other)) continue;
-                broken.add(
-                    report.links().hears().contains(other)
-                        ? other + " does not hear " + node
-                        : node + " does not hear " + other);
-              }
-            });
+        .forEach((node, report) -> {
+          for (String other : seen.members()) {
+            if (other.equals(node)
+                || silent.contains(other)
+                || report.links().reaches().contains(other)) continue;
+            broken.add(
+                report.links().hears().contains(other)
+                    ? other + " does not hear " + node
+                    : node + " does not hear " + other);
+          }
+        });
     if (broken.isEmpty()) return clear("links", "Heartbeats go both ways between all nodes.");
     boolean isFull =
         seen.reports().values().stream()
@@ -98,12 +97,10 @@ final class Diagnosis {
 
   RunbookStep votes() {
     List<String> without =
-        ofReplicas(
-            (node, replica) ->
-                replica.votes() || !seen.layout().isSteady(replica.group(), node)
-                    ? List.of()
-                    : List.of(
-                        node + " in " + replica.group() + " (" + replica.role().label() + ")"));
+        ofReplicas((node, replica) ->
+            replica.votes() || !seen.layout().isSteady(replica.group(), node)
+                ? List.of()
+                : List.of(node + " in " + replica.group() + " (" + replica.role().label() + ")"));
     if (without.isEmpty()) return clear("votes", "No replica is damaged or on a new disk.");
     return RunbookStep.found(
         "votes",
@@ -207,12 +204,11 @@ final class Diagnosis {
 
   RunbookStep transfers() {
     List<String> waiting =
-        ofReplicas(
-            (node, replica) ->
-                replica.peers().stream()
-                    .filter(ReplicaReport.Peer::snapshot)
-                    .map(peer -> peer.node() + " in " + replica.group())
-                    .toList());
+        ofReplicas((node, replica) ->
+            replica.peers().stream()
+                .filter(ReplicaReport.Peer::snapshot)
+                .map(peer -> peer.node() + " in " + replica.group())
+                .toList());
     if (!waiting.isEmpty())
       return RunbookStep.found(
           "transfers",
@@ -260,11 +256,10 @@ final class Diagnosis {
                 ? "Stop both nodes and keep their data folders. One node may run twice, or from a copy of its folder."
                 : "There is nothing to choose: only the leader of the later term can commit. Restart the other one if it stays.");
     List<String> claims =
-        ofReplicas(
-            (node, replica) ->
-                replica.role() == Role.LEADER
-                    ? List.of(node + " leads " + replica.group() + " in term " + replica.term())
-                    : List.of());
+        ofReplicas((node, replica) ->
+            replica.role() == Role.LEADER
+                ? List.of(node + " leads " + replica.group() + " in term " + replica.term())
+                : List.of());
     return step.state() == RunbookStep.State.FOUND
         ? step
         : clear(
@@ -274,21 +269,19 @@ final class Diagnosis {
   RunbookStep rejections() {
     boolean isKnown = assessment.alerts().state(AlertType.MINORITY) != Alert.State.UNKNOWN;
     return Headline.rejection(seen, assessment.keyspaces())
-        .map(
-            text ->
-                RunbookStep.found(
-                    "rejections",
-                    text,
-                    Remedy.advice(
-                        "Send requests to the majority. Its log is the valid one, and this node takes it over when the links work again.")))
-        .orElseGet(
-            () ->
-                RunbookStep.nothingFound(
-                    "rejections",
-                    isKnown,
-                    isKnown
-                        ? seen.observer() + " serves all keyspaces."
-                        : alert(AlertType.MINORITY).text()));
+        .map(text ->
+            RunbookStep.found(
+                "rejections",
+                text,
+                Remedy.advice(
+                    "Send requests to the majority. Its log is the valid one, and this node takes it over when the links work again.")))
+        .orElseGet(() ->
+            RunbookStep.nothingFound(
+                "rejections",
+                isKnown,
+                isKnown
+                    ? seen.observer() + " serves all keyspaces."
+                    : alert(AlertType.MINORITY).text()));
   }
 
   RunbookStep lostWrites() {
@@ -326,15 +319,12 @@ final class Diagnosis {
   RunbookStep history() {
     List<String> lines =
         assessment.events().stream()
-            .filter(
-                event ->
-                    event.kind() == ClusterEvent.Kind.FAULT
-                        || event.kind() == ClusterEvent.Kind.NODE)
-            .map(
-                event ->
-                    Math.max(0, assessment.timeMs() - event.timeMs()) / 1000
-                        + " s ago: "
-                        + event.text())
+            .filter(event ->
+                event.kind() == ClusterEvent.Kind.FAULT || event.kind() == ClusterEvent.Kind.NODE)
+            .map(event ->
+                Math.max(0, assessment.timeMs() - event.timeMs()) / 1000
+                    + " s ago: "
+                    + event.text())
             .toList();
     return RunbookStep.nothingFound(
         "history",
@@ -350,14 +340,13 @@ final class Diagnosis {
         seen.conflicts().stream()
             .filter(each -> each.percent() == alert(AlertType.CONFLICTS).value())
             .findFirst()
-            .map(
-                worst ->
-                    "Most are on "
-                        + Phrases.list(
-                            worst.worstKeys().stream().map(key -> "\"" + key.key() + "\"").toList())
-                        + "; "
-                        + worst.advice()
-                        + ".")
+            .map(worst ->
+                "Most are on "
+                    + Phrases.list(
+                        worst.worstKeys().stream().map(key -> "\"" + key.key() + "\"").toList())
+                    + "; "
+                    + worst.advice()
+                    + ".")
             .orElse("");
     return ofAlert("conflicts", AlertType.CONFLICTS, advice);
   }
@@ -489,13 +478,12 @@ final class Diagnosis {
   private List<String> ofReplicas(BiFunction<String, ReplicaReport, List<String>> describe) {
     List<String> all = new ArrayList<>();
     seen.reports()
-        .forEach(
-            (node, report) ->
-                report
-                    .groups()
-                    .replicas()
-                    .values()
-                    .forEach(replica -> all.addAll(describe.apply(node, replica))));
+        .forEach((node, report) ->
+            report
+                .groups()
+                .replicas()
+                .values()
+                .forEach(replica -> all.addAll(describe.apply(node, replica))));
     return all;
   }
 }

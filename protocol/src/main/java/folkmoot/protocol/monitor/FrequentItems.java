@@ -23,10 +23,9 @@ public final class FrequentItems<T> {
     counts.merge(item, 1L, Long::sum);
     if (counts.size() <= capacity) return;
     Map<T, Long> kept = new LinkedHashMap<>(2 * capacity);
-    counts.forEach(
-        (each, count) -> {
-          if (count > 1) kept.put(each, count - 1);
-        });
+    counts.forEach((each, count) -> {
+      if (count > 1) kept.put(each, count - 1);
+    });
     counts = kept;
   }
 

@@ -78,12 +78,11 @@ public record Headline(State state, String text) {
     if (writes.isEmpty() && reads.isEmpty())
       return AvailabilityRule.ofCatalog(seen)
           .filter(catalog -> catalog.writes().rejects())
-          .map(
-              catalog ->
-                  seen.observer()
-                      + " rejects changes of keyspaces and nodes: "
-                      + catalog.problems().first().text()
-                      + ".");
+          .map(catalog ->
+              seen.observer()
+                  + " rejects changes of keyspaces and nodes: "
+                  + catalog.problems().first().text()
+                  + ".");
     String what =
         writes.isEmpty() ? "reads of " + Phrases.list(reads) : "writes to " + Phrases.list(writes);
     Availability.Problem why =

@@ -47,11 +47,10 @@ public final class LagClock {
     if (others.isEmpty()) return List.of();
     sample(position, Collections.min(others.values()), nowNanos);
     List<ReplicaReport.Peer> peers = new ArrayList<>();
-    others.forEach(
-        (node, theirs) -> {
-          long lag = Math.max(0, lagMillis(theirs, nowNanos) - delay.toMillis());
-          peers.add(new ReplicaReport.Peer(node, Math.max(0, position - theirs), lag, false));
-        });
+    others.forEach((node, theirs) -> {
+      long lag = Math.max(0, lagMillis(theirs, nowNanos) - delay.toMillis());
+      peers.add(new ReplicaReport.Peer(node, Math.max(0, position - theirs), lag, false));
+    });
     return peers;
   }
 }

@@ -193,11 +193,10 @@ final class Measurements {
   /** It counts nodes, so the alert resolves as soon as all are below the mark again. */
   private Measurement crdtMemory() {
     List<String> high = new ArrayList<>();
-    reports.forEach(
-        (node, report) -> {
-          int percent = report.host().crdtPercent().orElse(0);
-          if (percent >= CRDT_PERCENT) high.add(node + " (" + percent + " %)");
-        });
+    reports.forEach((node, report) -> {
+      int percent = report.host().crdtPercent().orElse(0);
+      if (percent >= CRDT_PERCENT) high.add(node + " (" + percent + " %)");
+    });
     return counted(
         high,
         "CRDT values cannot grow beyond their memory budget, and take most or all of it at ",
@@ -222,11 +221,10 @@ final class Measurements {
     boolean anyHasTokens = all.values().stream().anyMatch(NodeReport.Protection::tokens);
     boolean anyIsSecure = all.values().stream().anyMatch(each -> !each.insecure());
     List<String> weaker = new ArrayList<>();
-    all.forEach(
-        (node, own) -> {
-          if (anyHasTokens && !own.tokens()) weaker.add(node + " (it asks for no token)");
-          else if (anyIsSecure && own.insecure()) weaker.add(node + " (it is open to a network)");
-        });
+    all.forEach((node, own) -> {
+      if (anyHasTokens && !own.tokens()) weaker.add(node + " (it asks for no token)");
+      else if (anyIsSecure && own.insecure()) weaker.add(node + " (it is open to a network)");
+    });
     return counted(
         weaker,
         "These nodes are less guarded than others: ",
@@ -247,13 +245,11 @@ final class Measurements {
 
   private Measurement slowLinks() {
     List<String> links = new ArrayList<>();
-    reports.forEach(
-        (node, report) ->
-            report
-                .links()
-                .slow()
-                .ifPresent(
-                    peers -> peers.forEach(peer -> links.add("from " + node + " to " + peer))));
+    reports.forEach((node, report) ->
+        report
+            .links()
+            .slow()
+            .ifPresent(peers -> peers.forEach(peer -> links.add("from " + node + " to " + peer))));
     return counted(links, "Messages wait for bandwidth on the way ", "No link is full.");
   }
 
@@ -279,14 +275,12 @@ final class Measurements {
 
   private Measurement stuckEntityHosts() {
     List<String> stuck = new ArrayList<>();
-    reports.forEach(
-        (node, report) ->
-            report
-                .host()
-                .entities()
-                .ifPresent(
-                    entities ->
-                        entities.stuckTypes().forEach(type -> stuck.add(type + " at " + node))));
+    reports.forEach((node, report) ->
+        report
+            .host()
+            .entities()
+            .ifPresent(entities ->
+                entities.stuckTypes().forEach(type -> stuck.add(type + " at " + node))));
     return new Measurement(
         stuck.size(),
         stuck.isEmpty()

@@ -22,19 +22,18 @@ public final class MembershipEvents {
     SortedMap<String, NodeView.State> before = new TreeMap<>(earlier.layout().states());
     now.layout()
         .states()
-        .forEach(
-            (id, state) -> {
-              NodeView.State was = before.remove(id);
-              if (was != state)
-                events.add(
-                    id
-                        + (state == NodeView.State.MEMBER
-                            ? " is a member."
-                            : " is " + state.label() + "."));
-              else if (!earlier.layout().disks().of(id).equals(now.layout().disks().of(id))
-                  && hadAnotherDisk(earlier.layout(), id, now.layout().disks()))
-                events.add("The disk of " + id + " was replaced.");
-            });
+        .forEach((id, state) -> {
+          NodeView.State was = before.remove(id);
+          if (was != state)
+            events.add(
+                id
+                    + (state == NodeView.State.MEMBER
+                        ? " is a member."
+                        : " is " + state.label() + "."));
+          else if (!earlier.layout().disks().of(id).equals(now.layout().disks().of(id))
+              && hadAnotherDisk(earlier.layout(), id, now.layout().disks()))
+            events.add("The disk of " + id + " was replaced.");
+        });
     before.keySet().forEach(id -> events.add(id + " was removed."));
     return events;
   }

@@ -54,11 +54,10 @@ record MoveProgress(SortedMap<String, Sample> samples) {
       MoveView move = MoveView.of(planned, seen.reports());
       Sample before = samples.get(move.group());
       receivedBytes(move, reports)
-          .map(
-              bytes ->
-                  before == null
-                      ? new Sample(move, bytes, 0, 0)
-                      : before.next(move, bytes, elapsedMillis))
+          .map(bytes ->
+              before == null
+                  ? new Sample(move, bytes, 0, 0)
+                  : before.next(move, bytes, elapsedMillis))
           .ifPresent(sample -> next.put(move.group(), sample));
     }
     return new MoveProgress(next);

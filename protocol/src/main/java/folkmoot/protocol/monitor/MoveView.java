@@ -42,12 +42,11 @@ public record MoveView(
   static MoveView of(PlannedMove move, SortedMap<String, NodeReport> reports) {
     List<EngineReport.Moving> told = new ArrayList<>();
     if (move.isStarted() && !move.isLost())
-      reports.forEach(
-          (node, report) -> {
-            for (EngineReport.Moving each : report.groups().moving().orElse(List.of()))
-              if (each.group().equals(move.group()))
-                told.add(move.add().contains(node) ? 0 : told.size(), each);
-          });
+      reports.forEach((node, report) -> {
+        for (EngineReport.Moving each : report.groups().moving().orElse(List.of()))
+          if (each.group().equals(move.group()))
+            told.add(move.add().contains(node) ? 0 : told.size(), each);
+      });
     told.removeIf(withoutProgress(move.group())::equals);
     Optional<EngineReport.Moving> slowest =
         told.stream().reduce((one, next) -> next.lag() > one.lag() ? next : one);

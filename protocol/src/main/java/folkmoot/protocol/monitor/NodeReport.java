@@ -199,9 +199,8 @@ public record NodeReport(
         Comparator.comparing(ReplicaReport::serves)
             .thenComparingLong(replica -> -replica.worstLagMillis() / 100)
             // The first partitions of all keyspaces come before further partitions of one.
-            .thenComparing(
-                replica ->
-                    !replica.group().endsWith(".0") && !replica.group().equals(Keyspace.SYSTEM));
+            .thenComparing(replica ->
+                !replica.group().endsWith(".0") && !replica.group().equals(Keyspace.SYSTEM));
 
     public Groups {
       replicas = Collections.unmodifiableSortedMap(new TreeMap<>(replicas));

@@ -35,26 +35,23 @@ final class EvenLeaders {
         nodes.forEach(other -> shared.merge(List.of(node, other), 1, Integer::sum));
       }
     }
-    candidates.replaceAll(
-        (group, nodes) -> {
-          Comparator<String> byShared =
-              Comparator.comparingInt(
-                  node ->
-                      -nodes.stream().mapToInt(other -> shared.get(List.of(node, other))).sum());
-          return nodes.stream()
-              .sorted(byShared.thenComparingInt(node -> counts.getOrDefault(node, 0)))
-              .toList();
-        });
+    candidates.replaceAll((group, nodes) -> {
+      Comparator<String> byShared =
+          Comparator.comparingInt(
+              node -> -nodes.stream().mapToInt(other -> shared.get(List.of(node, other))).sum());
+      return nodes.stream()
+          .sorted(byShared.thenComparingInt(node -> counts.getOrDefault(node, 0)))
+          .toList();
+    });
   }
 
   /** Returns the groups that each node should lead. */
   SortedMap<String, List<String>> byNode() {
     List<String> left = new ArrayList<>(candidates.keySet());
     int least = left.size() / led.size();
-    candidates.forEach(
-        (group, nodes) -> {
-          if (take(nodes.get(0), group, least)) left.remove(group);
-        });
+    candidates.forEach((group, nodes) -> {
+      if (take(nodes.get(0), group, least)) left.remove(group);
+    });
     for (int share = least; !left.isEmpty(); share++) {
       // A node from which no path has led need not be tried again until something changes.
       Set<String> tried = new HashSet<>();

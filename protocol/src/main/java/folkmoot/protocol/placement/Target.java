@@ -94,9 +94,8 @@ record Target(
   Optional<Voter> find(Voter copy, Collection<Voter> others) {
     boolean byNode = type.mobility() == Mobility.BY_NODE;
     return others.stream()
-        .filter(
-            other ->
-                byNode ? other.nodeId().equals(copy.nodeId()) : other.disk().equals(copy.disk()))
+        .filter(other ->
+            byNode ? other.nodeId().equals(copy.nodeId()) : other.disk().equals(copy.disk()))
         .findFirst();
   }
 

@@ -65,18 +65,17 @@ final class CountRanges {
   /** The counts that the others do not have. */
   CountRanges minus(CountRanges others) {
     CountRanges left = new CountRanges();
-    ranges.forEach(
-        (first, last) -> {
-          long next = first;
-          Map.Entry<Long, Long> before = others.ranges.floorEntry(first);
-          if (before != null) next = Math.max(next, before.getValue() + 1);
-          for (Map.Entry<Long, Long> gone : others.ranges.tailMap(first, false).entrySet()) {
-            if (gone.getKey() > last) break;
-            if (gone.getKey() > next) left.ranges.put(next, gone.getKey() - 1);
-            next = gone.getValue() + 1;
-          }
-          if (next <= last) left.ranges.put(next, last);
-        });
+    ranges.forEach((first, last) -> {
+      long next = first;
+      Map.Entry<Long, Long> before = others.ranges.floorEntry(first);
+      if (before != null) next = Math.max(next, before.getValue() + 1);
+      for (Map.Entry<Long, Long> gone : others.ranges.tailMap(first, false).entrySet()) {
+        if (gone.getKey() > last) break;
+        if (gone.getKey() > next) left.ranges.put(next, gone.getKey() - 1);
+        next = gone.getValue() + 1;
+      }
+      if (next <= last) left.ranges.put(next, last);
+    });
     return left;
   }
 

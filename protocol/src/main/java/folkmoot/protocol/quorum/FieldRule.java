@@ -40,14 +40,12 @@ public interface FieldRule {
   /** Returns the fields of a JSON object in canonical form; empty for any other value. */
   static Optional<SortedMap<String, byte[]>> parse(byte[] json) {
     return JsonValue.canonicalFields(json)
-        .map(
-            texts -> {
-              SortedMap<String, byte[]> fields = new TreeMap<>();
-              texts.forEach(
-                  (name, value) ->
-                      fields.put(new JsonValue.Text(name).text(), value.getBytes(UTF_8)));
-              return fields;
-            });
+        .map(texts -> {
+          SortedMap<String, byte[]> fields = new TreeMap<>();
+          texts.forEach(
+              (name, value) -> fields.put(new JsonValue.Text(name).text(), value.getBytes(UTF_8)));
+          return fields;
+        });
   }
 
   static byte[] object(SortedMap<String, byte[]> fields) {

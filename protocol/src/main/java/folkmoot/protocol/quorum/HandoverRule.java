@@ -70,9 +70,8 @@ public interface HandoverRule {
         && Stream.concat(move.from().stream(), move.to().stream())
             .filter(node -> move.from().contains(node) != move.to().contains(node))
             .map(datacenters)
-            .map(
-                place ->
-                    all.stream().filter(node -> datacenters.apply(node).equals(place)).toList())
+            .map(place ->
+                all.stream().filter(node -> datacenters.apply(node).equals(place)).toList())
             .allMatch(there -> areMost(some, there, move));
   }
 

@@ -24,14 +24,13 @@ public sealed interface KeyState {
     if (this instanceof Fields fields)
       new Siblings(fields.writes(), fields.past())
           .latest()
-          .ifPresent(
-              latest ->
-                  values.put(
-                      latest.getKey(),
-                      new Version(
-                          latest.getValue().timeMicros(),
-                          FieldRule.object(fields.shown()),
-                          expiresMicros())));
+          .ifPresent(latest ->
+              values.put(
+                  latest.getKey(),
+                  new Version(
+                      latest.getValue().timeMicros(),
+                      FieldRule.object(fields.shown()),
+                      expiresMicros())));
     return values;
   }
 
@@ -162,9 +161,8 @@ public sealed interface KeyState {
     /** Returns the latest value of each field, as JSON. */
     public SortedMap<String, byte[]> shown() {
       SortedMap<String, byte[]> shown = new TreeMap<>();
-      fields.forEach(
-          (name, field) ->
-              field.latest().ifPresent(latest -> shown.put(name, latest.getValue().value())));
+      fields.forEach((name, field) ->
+          field.latest().ifPresent(latest -> shown.put(name, latest.getValue().value())));
       shown.remove(WHOLE);
       return shown;
     }
@@ -207,12 +205,11 @@ public sealed interface KeyState {
 
     private Fields after(long timeMicros) {
       SortedMap<String, Siblings> later = new TreeMap<>();
-      fields.forEach(
-          (name, field) -> {
-            SortedMap<Dot, Version> versions = new TreeMap<>(field.versions());
-            versions.values().removeIf(version -> version.timeMicros() <= timeMicros);
-            later.put(name, new Siblings(versions, field.past()));
-          });
+      fields.forEach((name, field) -> {
+        SortedMap<Dot, Version> versions = new TreeMap<>(field.versions());
+        versions.values().removeIf(version -> version.timeMicros() <= timeMicros);
+        later.put(name, new Siblings(versions, field.past()));
+      });
       return new Fields(later, past);
     }
   }

@@ -131,12 +131,11 @@ public final class KeyStateCodec {
       case FIELDS -> {
         VersionVector past = readVector(from);
         SortedMap<String, Siblings> fields = new TreeMap<>();
-        from.list(
-                () ->
-                    Map.entry(
-                        from.text(),
-                        new Siblings(
-                            readVersions(expires, from), from.flag() ? readVector(from) : past)))
+        from.list(() ->
+                Map.entry(
+                    from.text(),
+                    new Siblings(
+                        readVersions(expires, from), from.flag() ? readVector(from) : past)))
             .forEach(field -> fields.put(field.getKey(), field.getValue()));
         yield new Fields(fields, past);
       }
@@ -208,20 +207,17 @@ public final class KeyStateCodec {
    */
   public static SeenWrites readSeen(ByteReader from) {
     SortedMap<Writer, SortedMap<Long, Long>> all = new TreeMap<>();
-    from.list(
-        () -> {
-          SortedMap<Long, Long> ranges = new TreeMap<>();
-          all.put(readWriter(from), ranges);
-          long[] end = {0};
-          return from.list(
-              () -> {
-                long first = end[0] + from.number();
-                end[0] = first + from.number();
-                if (first < 1 || end[0] < first)
-                  throw new IllegalArgumentException("no range of counts");
-                return ranges.put(first, end[0]);
-              });
-        });
+    from.list(() -> {
+      SortedMap<Long, Long> ranges = new TreeMap<>();
+      all.put(readWriter(from), ranges);
+      long[] end = {0};
+      return from.list(() -> {
+        long first = end[0] + from.number();
+        end[0] = first + from.number();
+        if (first < 1 || end[0] < first) throw new IllegalArgumentException("no range of counts");
+        return ranges.put(first, end[0]);
+      });
+    });
     return SeenWrites.of(all);
   }
 

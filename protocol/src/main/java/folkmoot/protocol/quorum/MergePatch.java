@@ -44,11 +44,10 @@ public final class MergePatch {
   public static SortedMap<String, byte[]> changedFields(
       SortedMap<String, byte[]> object, byte[] patch) {
     SortedMap<String, byte[]> fields = FieldRule.parse(patch).orElseThrow();
-    fields.replaceAll(
-        (name, change) -> {
-          String before = object.containsKey(name) ? new String(object.get(name), UTF_8) : "null";
-          return JsonValue.mergePatch(before, new String(change, UTF_8)).getBytes(UTF_8);
-        });
+    fields.replaceAll((name, change) -> {
+      String before = object.containsKey(name) ? new String(object.get(name), UTF_8) : "null";
+      return JsonValue.mergePatch(before, new String(change, UTF_8)).getBytes(UTF_8);
+    });
     return fields;
   }
 }

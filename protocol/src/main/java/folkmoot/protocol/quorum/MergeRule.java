@@ -74,10 +74,9 @@ public interface MergeRule {
         .removeIf(dot -> !theirs.versions().containsKey(dot) && theirs.past().covers(dot));
     theirs
         .versions()
-        .forEach(
-            (dot, version) -> {
-              if (!mine.past().covers(dot) && !seen.has(dot)) versions.put(dot, version);
-            });
+        .forEach((dot, version) -> {
+          if (!mine.past().covers(dot) && !seen.has(dot)) versions.put(dot, version);
+        });
     return new Siblings(versions, mine.past().with(theirs.past()));
   }
 }

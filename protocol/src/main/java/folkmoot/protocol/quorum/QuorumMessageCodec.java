@@ -129,12 +129,9 @@ public final class QuorumMessageCodec {
   }
 
   private static List<Change> readChanges(ByteReader from) {
-    return from.list(
-        () ->
-            new Change(
-                from.text(),
-                from.list(() -> KeyStateCodec.readDot(from)),
-                KeyStateCodec.read(from)));
+    return from.list(() ->
+        new Change(
+            from.text(), from.list(() -> KeyStateCodec.readDot(from)), KeyStateCodec.read(from)));
   }
 
   private static void write(Report report, ByteWriter into) {

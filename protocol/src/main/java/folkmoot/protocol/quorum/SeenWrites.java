@@ -27,12 +27,11 @@ public final class SeenWrites {
    */
   public static SeenWrites of(SortedMap<Writer, SortedMap<Long, Long>> ranges) {
     SortedMap<Writer, CountRanges> byWriter = new TreeMap<>();
-    ranges.forEach(
-        (writer, counts) -> {
-          CountRanges all = new CountRanges();
-          counts.forEach(all::add);
-          if (!all.isEmpty()) byWriter.put(writer, all);
-        });
+    ranges.forEach((writer, counts) -> {
+      CountRanges all = new CountRanges();
+      counts.forEach(all::add);
+      if (!all.isEmpty()) byWriter.put(writer, all);
+    });
     return new SeenWrites(byWriter);
   }
 
@@ -72,10 +71,9 @@ public final class SeenWrites {
   /** The same for each writer. */
   public VersionVector prefix() {
     SortedMap<Writer, Long> prefixes = new TreeMap<>();
-    byWriter.forEach(
-        (writer, counts) -> {
-          if (counts.prefix() > 0) prefixes.put(writer, counts.prefix());
-        });
+    byWriter.forEach((writer, counts) -> {
+      if (counts.prefix() > 0) prefixes.put(writer, counts.prefix());
+    });
     return new VersionVector(prefixes);
   }
 
@@ -113,25 +111,22 @@ public final class SeenWrites {
   /** The writes that the others have not seen. */
   public SeenWrites minus(SeenWrites others) {
     SortedMap<Writer, CountRanges> left = new TreeMap<>();
-    byWriter.forEach(
-        (writer, counts) -> {
-          CountRanges theirs = others.byWriter.get(writer);
-          CountRanges missing = theirs == null ? counts : counts.minus(theirs);
-          if (!missing.isEmpty()) left.put(writer, missing);
-        });
+    byWriter.forEach((writer, counts) -> {
+      CountRanges theirs = others.byWriter.get(writer);
+      CountRanges missing = theirs == null ? counts : counts.minus(theirs);
+      if (!missing.isEmpty()) left.put(writer, missing);
+    });
     return new SeenWrites(left);
   }
 
   /** Gives each write, in the order of writers and counts. */
   public void forEach(BiConsumer<Writer, Long> each) {
-    byWriter.forEach(
-        (writer, counts) ->
-            counts
-                .toMap()
-                .forEach(
-                    (first, last) -> {
-                      for (long count = first; count <= last; count++) each.accept(writer, count);
-                    }));
+    byWriter.forEach((writer, counts) ->
+        counts
+            .toMap()
+            .forEach((first, last) -> {
+              for (long count = first; count <= last; count++) each.accept(writer, count);
+            }));
   }
 
   @Override

@@ -21,13 +21,12 @@ public interface TallyRule {
    * @param answers those that count, in the order in which they came
    */
   default boolean won(Configuration configuration, List<Answer> answers) {
-    return configuration.isQuorum(
-        voter ->
-            answers.stream()
-                .filter(answer -> answer.voter().equals(voter))
-                .findFirst()
-                .filter(Answer::granted)
-                .isPresent());
+    return configuration.isQuorum(voter ->
+        answers.stream()
+            .filter(answer -> answer.voter().equals(voter))
+            .findFirst()
+            .filter(Answer::granted)
+            .isPresent());
   }
 
   /** Only replies of exactly this term, only from voters. */

@@ -24,11 +24,10 @@ public final class StreamFormat {
   /** Returns the level that a record of a backup needs. */
   public static int levelOf(String key, byte[] value) {
     return StreamKeys.ownerOf(key)
-        .map(
-            stream ->
-                key.equals(StreamKeys.version(stream)) && ErasureRule.isMark(value)
-                    ? Format.ERASURES.level()
-                    : levelOf(stream))
+        .map(stream ->
+            key.equals(StreamKeys.version(stream)) && ErasureRule.isMark(value)
+                ? Format.ERASURES.level()
+                : levelOf(stream))
         .orElse(Release.FIRST_LEVEL);
   }
 }

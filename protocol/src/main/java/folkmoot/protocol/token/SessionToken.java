@@ -59,10 +59,9 @@ public record SessionToken(SortedMap<String, Point> seen) {
   @JsonIgnore
   public SortedSet<String> provisional() {
     SortedSet<String> groups = new TreeSet<>();
-    seen.forEach(
-        (group, point) -> {
-          if (point.provisional()) groups.add(group);
-        });
+    seen.forEach((group, point) -> {
+      if (point.provisional()) groups.add(group);
+    });
     return groups;
   }
 
@@ -79,12 +78,11 @@ public record SessionToken(SortedMap<String, Point> seen) {
     if (other.isEmpty()) return this;
     if (isEmpty()) return other;
     TreeMap<String, Point> all = new TreeMap<>(seen);
-    other.seen.forEach(
-        (group, point) ->
-            all.merge(
-                group,
-                point,
-                group.equals(ForgottenGroups.ENTRY) ? ForgottenGroups::join : Point::latest));
+    other.seen.forEach((group, point) ->
+        all.merge(
+            group,
+            point,
+            group.equals(ForgottenGroups.ENTRY) ? ForgottenGroups::join : Point::latest));
     return fitted(all, "");
   }
 
@@ -123,12 +121,11 @@ public record SessionToken(SortedMap<String, Point> seen) {
    */
   public SessionToken andInState(SessionToken other) {
     TreeMap<String, Point> all = new TreeMap<>(seen);
-    other.seen.forEach(
-        (group, point) -> {
-          all.merge(group, point, Point::latest);
-          if (all.size() > MOST)
-            all.remove(all.firstKey().equals(group) ? all.higherKey(group) : all.firstKey());
-        });
+    other.seen.forEach((group, point) -> {
+      all.merge(group, point, Point::latest);
+      if (all.size() > MOST)
+        all.remove(all.firstKey().equals(group) ? all.higherKey(group) : all.firstKey());
+    });
     return new SessionToken(all);
   }
 

@@ -41,13 +41,12 @@ public record WatchId(SortedMap<String, Position> groups) {
     if (groups.isEmpty()) return "";
     String prefix = prefix(groups.firstKey());
     StringBuilder text = new StringBuilder();
-    groups.forEach(
-        (group, position) -> {
-          boolean isShort = !text.isEmpty() && prefix(group).equals(prefix);
-          if (!text.isEmpty()) text.append(',');
-          text.append(isShort ? group.substring(prefix.length()) : group);
-          text.append('-').append(position);
-        });
+    groups.forEach((group, position) -> {
+      boolean isShort = !text.isEmpty() && prefix(group).equals(prefix);
+      if (!text.isEmpty()) text.append(',');
+      text.append(isShort ? group.substring(prefix.length()) : group);
+      text.append('-').append(position);
+    });
     return text.toString();
   }
 

@@ -20,12 +20,11 @@ class CircuitBreakerTest {
       if (word.matches("\\d+")) now += 1000 * Long.parseLong(word);
       else
         word.chars()
-            .forEach(
-                letter ->
-                    call(
-                        letter == 's'
-                            ? SUCCEEDED
-                            : letter == 'f' ? FAILED : new CallResult.Rejected("")));
+            .forEach(letter ->
+                call(
+                    letter == 's'
+                        ? SUCCEEDED
+                        : letter == 'f' ? FAILED : new CallResult.Rejected("")));
     }
   }
 

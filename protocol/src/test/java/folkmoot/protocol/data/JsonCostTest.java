@@ -35,15 +35,12 @@ class JsonCostTest {
     String core = '"' + "x".repeat(200_000) + '"';
     String flat = open + core + close;
     String deep = open.repeat(levels) + core + close.repeat(levels);
-    WALKS.forEach(
-        (name, walk) -> {
-          // A patch takes only canonical texts.
-          boolean isPatch = name.startsWith("patch");
-          long ofFlat = allocated(walk, isPatch ? canonical(flat) : flat);
-          assertThat(allocated(walk, isPatch ? canonical(deep) : deep))
-              .as(name)
-              .isLessThan(5 * ofFlat);
-        });
+    WALKS.forEach((name, walk) -> {
+      // A patch takes only canonical texts.
+      boolean isPatch = name.startsWith("patch");
+      long ofFlat = allocated(walk, isPatch ? canonical(flat) : flat);
+      assertThat(allocated(walk, isPatch ? canonical(deep) : deep)).as(name).isLessThan(5 * ofFlat);
+    });
   }
 
   private static String canonical(String text) {

@@ -85,11 +85,10 @@ class JsonFingerprintTest {
     if (target instanceof JsonValue.Fields object) result.putAll(object.values());
     changes
         .values()
-        .forEach(
-            (name, change) ->
-                result.compute(
-                    name,
-                    (same, old) -> change instanceof JsonValue.Null ? null : patched(old, change)));
+        .forEach((name, change) ->
+            result.compute(
+                name,
+                (same, old) -> change instanceof JsonValue.Null ? null : patched(old, change)));
     return new JsonValue.Fields(result);
   }
 

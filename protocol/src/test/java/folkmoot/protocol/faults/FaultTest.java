@@ -196,19 +196,18 @@ class FaultTest {
       long jitter,
       String field) {
     assertThatIllegalArgumentException()
-        .isThrownBy(
-            () ->
-                new Fault(
-                    "f",
-                    kind,
-                    groups(groups),
-                    oneWay,
-                    duration,
-                    probability,
-                    delay,
-                    jitter,
-                    Optional.empty(),
-                    Optional.empty()))
+        .isThrownBy(() ->
+            new Fault(
+                "f",
+                kind,
+                groups(groups),
+                oneWay,
+                duration,
+                probability,
+                delay,
+                jitter,
+                Optional.empty(),
+                Optional.empty()))
         .withMessageContaining(field);
   }
 

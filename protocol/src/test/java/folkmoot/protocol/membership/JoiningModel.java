@@ -314,17 +314,13 @@ final class JoiningModel {
           .ifPresent(told -> told.unreachable().forEach(it -> members.put(it, Reach.UNREACHABLE)));
     } else {
       present(node)
-          .forEach(
-              (member, status) -> {
-                if (status == Status.DOWN) return;
-                members.put(member, missed.contains(member) ? Reach.UNREACHABLE : Reach.REACHABLE);
-              });
+          .forEach((member, status) -> {
+            if (status == Status.DOWN) return;
+            members.put(member, missed.contains(member) ? Reach.UNREACHABLE : Reach.REACHABLE);
+          });
     }
-    members.replaceAll(
-        (member, reach) ->
-            reach == Reach.UNREACHABLE && !speaking.contains(member.address())
-                ? Reach.SILENT
-                : reach);
+    members.replaceAll((member, reach) ->
+        reach == Reach.UNREACHABLE && !speaking.contains(member.address()) ? Reach.SILENT : reach);
     return new DowningRule.Facts(
         node.member(),
         node.formation.get(),

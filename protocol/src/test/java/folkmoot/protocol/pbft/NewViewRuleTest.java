@@ -46,11 +46,10 @@ class NewViewRuleTest {
     for (Set<String> senders : sets(members, rule.needed(members))) {
       List<ViewChange> changes =
           senders.stream()
-              .map(
-                  sender ->
-                      correctWithTheBatch.contains(sender)
-                          ? change(0, new Prepare(0, 1, A))
-                          : change(0))
+              .map(sender ->
+                  correctWithTheBatch.contains(sender)
+                      ? change(0, new Prepare(0, 1, A))
+                      : change(0))
               .toList();
       assertThat(rule.choose(VIEW, changes))
           .as("after VIEW-CHANGEs of %s", senders)

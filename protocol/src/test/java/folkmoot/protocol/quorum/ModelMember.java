@@ -184,13 +184,12 @@ final class ModelMember {
     Map<String, List<Dot>> lacking = new TreeMap<>();
     List<Dot> old = new ArrayList<>();
     seen.minus(report.seen())
-        .forEach(
-            (by, number) -> {
-              Dot dot = new Dot(by, number);
-              String key = recent.get(dot);
-              if (key == null) old.add(dot);
-              else lacking.computeIfAbsent(key, first -> new ArrayList<>()).add(dot);
-            });
+        .forEach((by, number) -> {
+          Dot dot = new Dot(by, number);
+          String key = recent.get(dot);
+          if (key == null) old.add(dot);
+          else lacking.computeIfAbsent(key, first -> new ArrayList<>()).add(dot);
+        });
     int other = Integer.parseInt(report.writer().nodeId().substring("node-".length()));
     if (old.isEmpty()) {
       lacking.forEach((key, dots) -> tell(other, key, dots));

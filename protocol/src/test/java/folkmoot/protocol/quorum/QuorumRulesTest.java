@@ -115,9 +115,8 @@ class QuorumRulesTest {
     Siblings siblings = (Siblings) state;
     SortedMap<Dot, Version> left = new TreeMap<>(siblings.versions());
     siblings.versions().entrySet().stream()
-        .max(
-            (one, other) ->
-                Long.compare(one.getValue().timeMicros(), other.getValue().timeMicros()))
+        .max((one, other) ->
+            Long.compare(one.getValue().timeMicros(), other.getValue().timeMicros()))
         .ifPresent(latest -> left.keySet().removeIf(dot -> !dot.equals(latest.getKey())));
     return new Siblings(left, siblings.past());
   }

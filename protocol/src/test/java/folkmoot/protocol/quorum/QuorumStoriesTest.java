@@ -137,10 +137,9 @@ class QuorumStoriesTest {
             reports.isComplete()
                 && ((Siblings) deleted)
                     .past().counts().entrySet().stream()
-                        .allMatch(
-                            each ->
-                                !reports.roster().has(each.getKey())
-                                    || reports.haveAll(each.getKey(), each.getValue()));
+                        .allMatch(each ->
+                            !reports.roster().has(each.getKey())
+                                || reports.haveAll(each.getKey(), each.getValue()));
     holdsButFor(
         ConflictPolicy.SIBLINGS,
         STANDARD.with(withoutLost),

@@ -33,11 +33,10 @@ class LogEntryTest {
             new LogEntry(3, 7, time, Kind.COMMAND, "node-1", 42, new byte[] {1, 2, 4}, sum),
             new LogEntry(3, 7, time, Kind.COMMAND, "node-1", 42, command, sum + 1));
     assertThat(changed)
-        .allSatisfy(
-            other -> {
-              assertThat(other.isIntact()).isFalse();
-              assertThat(other).isNotEqualTo(entry);
-            });
+        .allSatisfy(other -> {
+          assertThat(other.isIntact()).isFalse();
+          assertThat(other).isNotEqualTo(entry);
+        });
   }
 
   @Test

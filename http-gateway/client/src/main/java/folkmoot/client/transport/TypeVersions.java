@@ -37,9 +37,8 @@ public final class TypeVersions {
     entries
         .filter(entry -> !entry.isEmpty())
         .distinct()
-        .forEach(
-            entry ->
-                byType.merge(entry.substring(0, entry.indexOf('=')), entry, (one, other) -> ""));
+        .forEach(entry ->
+            byType.merge(entry.substring(0, entry.indexOf('=')), entry, (one, other) -> ""));
     return byType.values().stream()
         .filter(entry -> !entry.isEmpty())
         .limit(MAX_TYPES)

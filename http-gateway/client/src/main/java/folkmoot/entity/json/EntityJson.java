@@ -110,11 +110,8 @@ public final class EntityJson {
 
   static String pathOf(JsonMappingException failure) {
     return failure.getPath().stream()
-        .map(
-            step ->
-                step.getFieldName() == null
-                    ? "[" + step.getIndex() + "]"
-                    : "." + step.getFieldName())
+        .map(step ->
+            step.getFieldName() == null ? "[" + step.getIndex() + "]" : "." + step.getFieldName())
         .collect(Collectors.joining());
   }
 }

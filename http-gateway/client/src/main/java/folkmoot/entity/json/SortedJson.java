@@ -197,9 +197,8 @@ public final class SortedJson {
     for (Class<?> member : membersOf(raw))
       fieldsByClass
           .get(member)
-          .forEach(
-              (name, field) ->
-                  fields.merge(name, field, (one, other) -> one.equals(other) ? one : UNKNOWN));
+          .forEach((name, field) ->
+              fields.merge(name, field, (one, other) -> one.equals(other) ? one : UNKNOWN));
     return fields;
   }
 

@@ -186,13 +186,12 @@ public final class TypeJson {
     Optional<String> doubt =
         LostFields.first(
                 old, migrated, mapper.readTree(of(type).allFields.writeValueAsBytes(state)))
-            .map(
-                path ->
-                    "the migration from version "
-                        + storedVersion
-                        + " leaves out the field "
-                        + type.stateClass().getSimpleName()
-                        + path);
+            .map(path ->
+                "the migration from version "
+                    + storedVersion
+                    + " leaves out the field "
+                    + type.stateClass().getSimpleName()
+                    + path);
     if (doubt.isPresent() && type.isStrict()) throw new JsonMappingException(null, doubt.get());
     doubt.ifPresent(onDoubt);
     return state;

@@ -43,9 +43,8 @@ final class YearPatterns extends BeanDeserializerModifier {
         return format.withPattern(
             QUOTED_OR_YEAR
                 .matcher(format.getPattern())
-                .replaceAll(
-                    part ->
-                        part.group().equals("y") ? "u" : Matcher.quoteReplacement(part.group())));
+                .replaceAll(part ->
+                    part.group().equals("y") ? "u" : Matcher.quoteReplacement(part.group())));
       }
     };
   }

@@ -81,13 +81,13 @@ class ResponseFuzzTest {
       delimiter = '|',
       textBlock =
           """
-      GET  | true  | HTTP/1.1 204 None~~
-      HEAD | true  | HTTP/1.1 200 OK~Content-Length: 2~~
-      GET  | false | HTTP/1.1 200 OK~Content-Length: 0~~HTTP/1.1 408 Late~~
-      GET  | false | HTTP/1.1 200 OK~Connection: TE~Connection: a, Close~Content-Length: 0~~
-      GET  | false | HTTP/1.1 200 OK~Content-Length: 5~Transfer-Encoding: chunked~~0~~
-      GET  | false | HTTP/1.0 200 OK~Content-Length: 0~~
-      """)
+          GET  | true  | HTTP/1.1 204 None~~
+          HEAD | true  | HTTP/1.1 200 OK~Content-Length: 2~~
+          GET  | false | HTTP/1.1 200 OK~Content-Length: 0~~HTTP/1.1 408 Late~~
+          GET  | false | HTTP/1.1 200 OK~Connection: TE~Connection: a, Close~Content-Length: 0~~
+          GET  | false | HTTP/1.1 200 OK~Content-Length: 5~Transfer-Encoding: chunked~~0~~
+          GET  | false | HTTP/1.0 200 OK~Content-Length: 0~~
+          """)
   void aConnectionServesAgainOnlyWithoutDoubt(String method, boolean isReusable, String wire)
       throws IOException {
     ResponseReader reader = new ResponseReader(new ByteArrayInputStream(bytes(wire)));

@@ -151,19 +151,19 @@ class NewerJsonTest {
       quoteCharacter = '`',
       textBlock =
           """
-      line.discount      | 'line':{'discount':%s,'sku':'a','count':1}
-      line.discount      | 'line':{'sku':'a','discount':%s,'count':1}
-      lines[2].discount  | 'lines':[null,{'count':1,'discount':0},{'count':1,'discount':%s}]
-      set[1].discount    | 'set':[{'count':2},{'discount':%s,'count':1}]
-      map.0/~.discount   | 'map':{'0/~':{'count':1,'discount':%s}}
-      phase.fee          | 'phase':{'@type':'Open','fee':%s}
-      phase.line.note    | 'phase':{'line':{'note':%s,'count':1},'@type':'Open'}
-      lenient.discount   | 'lenient':{'discount':%s,'sku':'a'}
-      relaxed.discount   | 'relaxed':{'count':1,'discount':%s}
-      flat.discount      | 'flat':{'count':1,'discount':%s}
-      pair[2]            | 'pair':[1,2,%s]
-      picked.discount    | 'picked':{'sku':'a','discount':%s}
-      """)
+          line.discount      | 'line':{'discount':%s,'sku':'a','count':1}
+          line.discount      | 'line':{'sku':'a','discount':%s,'count':1}
+          lines[2].discount  | 'lines':[null,{'count':1,'discount':0},{'count':1,'discount':%s}]
+          set[1].discount    | 'set':[{'count':2},{'discount':%s,'count':1}]
+          map.0/~.discount   | 'map':{'0/~':{'count':1,'discount':%s}}
+          phase.fee          | 'phase':{'@type':'Open','fee':%s}
+          phase.line.note    | 'phase':{'line':{'note':%s,'count':1},'@type':'Open'}
+          lenient.discount   | 'lenient':{'discount':%s,'sku':'a'}
+          relaxed.discount   | 'relaxed':{'count':1,'discount':%s}
+          flat.discount      | 'flat':{'count':1,'discount':%s}
+          pair[2]            | 'pair':[1,2,%s]
+          picked.discount    | 'picked':{'sku':'a','discount':%s}
+          """)
   void aDeepFieldStaysUnlessItsContainerChanges(String path, String field) throws IOException {
     for (String value : List.of("5", "true", "''", "[]", "{'note':1}")) {
       String json = "{'note':'old'," + field.replace("%s", value) + "}";

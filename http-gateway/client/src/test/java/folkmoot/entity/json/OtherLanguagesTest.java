@@ -133,15 +133,14 @@ class OtherLanguagesTest {
                     (context, state, command) -> null)
                 .commands())
         .containsOnlyKeys("Sold", "Free", "Held");
-    assertThatThrownBy(
-            () ->
-                EntityType.of(
-                    "seat",
-                    Runnable.class,
-                    String.class,
-                    Void.class,
-                    "",
-                    (context, state, command) -> null))
+    assertThatThrownBy(() ->
+            EntityType.of(
+                "seat",
+                Runnable.class,
+                String.class,
+                Void.class,
+                "",
+                (context, state, command) -> null))
         .hasMessageContaining("@JsonSubTypes");
   }
 }

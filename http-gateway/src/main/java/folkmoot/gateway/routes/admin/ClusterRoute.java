@@ -98,11 +98,10 @@ public final class ClusterRoute {
             to ->
                 new CatalogRequest.Recover(
                     asked.lost(), asked.isPreview(), asked.keepsPositions(), timeout, to))
-        .thenApply(
-            reply ->
-                reply instanceof CatalogReply.Recovered done
-                    ? responses.json(request, asked.isPreview() ? 200 : 202, shown(done))
-                    : answer(request, reply));
+        .thenApply(reply ->
+            reply instanceof CatalogReply.Recovered done
+                ? responses.json(request, asked.isPreview() ? 200 : 202, shown(done))
+                : answer(request, reply));
   }
 
   private HttpResponse answer(RequestInfo request, CatalogReply reply) {
@@ -199,12 +198,11 @@ public final class ClusterRoute {
             .field("survivor", each.nodeId().orElse(null))
             .field("lastIndex", each.lastIndex());
     return each.damage()
-        .map(
-            damage ->
-                shown
-                    .field("damagedCopy", damage.nodeId())
-                    .field("olderCopy", damage.olderCopy().orElse(null))
-                    .field("advice", damage.advice(each.group())))
+        .map(damage ->
+            shown
+                .field("damagedCopy", damage.nodeId())
+                .field("olderCopy", damage.olderCopy().orElse(null))
+                .field("advice", damage.advice(each.group())))
         .orElse(shown);
   }
 }

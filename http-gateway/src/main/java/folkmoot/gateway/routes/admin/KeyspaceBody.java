@@ -168,10 +168,9 @@ public final class KeyspaceBody {
     SortedMap<String, String> options = new TreeMap<>(given);
     options.keySet().removeAll(FIELDS);
     // Generated clients send the defaults of the schema with each strategy.
-    DEFAULTS.forEach(
-        (name, value) -> {
-          if (!type.options().contains(name)) options.remove(name, value);
-        });
+    DEFAULTS.forEach((name, value) -> {
+      if (!type.options().contains(name)) options.remove(name, value);
+    });
     for (String name : options.keySet()) {
       if (!type.options().contains(name))
         throw wrong(name, "is not a setting of the strategy \"" + type.strategy() + "\"");

@@ -135,11 +135,10 @@ public final class KeyspaceRoute {
     Duration timeout = settings.waits().defaultTimeout();
     return catalog
         .consult(timeout, to -> new CatalogRequest.Show(Optional.of(name), timeout, to))
-        .thenCompose(
-            reply ->
-                reply instanceof CatalogReply.Shown shown
-                    ? then.apply(shown.keyspaces().get(0))
-                    : done(answer(request, reply)));
+        .thenCompose(reply ->
+            reply instanceof CatalogReply.Shown shown
+                ? then.apply(shown.keyspaces().get(0))
+                : done(answer(request, reply)));
   }
 
   // ---- answers
@@ -197,11 +196,9 @@ public final class KeyspaceRoute {
     KeyspaceSettings settings = keyspace.settings();
     Optional<EngineType> type = types.of(keyspace);
     Guarantees guarantees =
-        type.map(
-                known ->
-                    known.guarantees(
-                        settings.withReplicas(fewestCopies(keyspace)),
-                        this.settings.quorums().write()))
+        type.map(known ->
+                known.guarantees(
+                    settings.withReplicas(fewestCopies(keyspace)), this.settings.quorums().write()))
             .orElse(UNKNOWN_STRATEGY);
     JsonWriter body =
         new JsonWriter(500)
@@ -220,12 +217,11 @@ public final class KeyspaceRoute {
       body.field(KeyspaceContent.OPTION, KeyspaceContent.KEYS.label());
     keyspace
         .next()
-        .ifPresent(
-            next -> {
-              body.begin("next").field("w", next.concern().orElse(null));
-              next.options().forEach(body::field);
-              body.end();
-            });
+        .ifPresent(next -> {
+          body.begin("next").field("w", next.concern().orElse(null));
+          next.options().forEach(body::field);
+          body.end();
+        });
     SplitFields.write(keyspace.splits(), split, body);
     return body.field("promises", guarantees.sentence())
         .field("canLoseNodes", Math.max(0, guarantees.canLoseNodes() - unableCopies(keyspace)))
@@ -335,11 +331,10 @@ public final class KeyspaceRoute {
       body.field("primary", leader);
       told.ifPresent(status -> body.field("view", status.term()));
     }
-    told.ifPresent(
-        status ->
-            body.field("term", status.term())
-                .field("commitIndex", status.commitIndex())
-                .field("totalKeys", status.totalKeys()));
+    told.ifPresent(status ->
+        body.field("term", status.term())
+            .field("commitIndex", status.commitIndex())
+            .field("totalKeys", status.totalKeys()));
     return body;
   }
 

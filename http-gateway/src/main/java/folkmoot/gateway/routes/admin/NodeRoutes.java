@@ -67,13 +67,10 @@ public final class NodeRoutes {
         request.clearance().mayRead(Keyspace.DEFAULT) && keepsDefault(request) ? KEYS_SHOWN : 0;
     return gateway
         .describe(request, group(request), false, keys, settings.waits().defaultTimeout())
-        .thenApply(
-            answer ->
-                status(answer)
-                    .map(
-                        status ->
-                            responses.json(request, 200, shown(status, keepsDefault(request))))
-                    .orElseGet(() -> answers.failure(request, answer)));
+        .thenApply(answer ->
+            status(answer)
+                .map(status -> responses.json(request, 200, shown(status, keepsDefault(request))))
+                .orElseGet(() -> answers.failure(request, answer)));
   }
 
   /** A problem may name paths and keys, so only a reader of all keyspaces sees it. */
@@ -127,12 +124,11 @@ public final class NodeRoutes {
   private boolean keepsDefault(RequestInfo request) {
     return request
         .keyspace()
-        .map(
-            keyspace ->
-                keyspace.groups().get(0).settledNodes().contains(responses.self())
-                    || (keyspace.sizing() == Keyspace.Sizing.EVERY_NODE
-                        && keyspace.settings().members().isEmpty()
-                        && !isOutsider()))
+        .map(keyspace ->
+            keyspace.groups().get(0).settledNodes().contains(responses.self())
+                || (keyspace.sizing() == Keyspace.Sizing.EVERY_NODE
+                    && keyspace.settings().members().isEmpty()
+                    && !isOutsider()))
         .orElse(true);
   }
 

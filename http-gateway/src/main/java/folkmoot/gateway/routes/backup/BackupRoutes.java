@@ -89,11 +89,10 @@ public final class BackupRoutes {
     largePages.add(heapBytes);
     return request
         .after(CompletableFuture.completedFuture(cursor), read)
-        .whenComplete(
-            (response, failure) -> {
-              largePages.add(-heapBytes);
-              pages.release();
-            });
+        .whenComplete((response, failure) -> {
+          largePages.add(-heapBytes);
+          pages.release();
+        });
   }
 
   public CompletionStage<HttpResponse> load(RequestInfo request, Body body) throws BadRequest {

@@ -58,26 +58,24 @@ record CutRoute(RouteDependencies shared, FormatGate gate) {
       RequestInfo request, Keyspace keyspace, Duration timeout) {
     CompletableFuture<Cut.Result> result = new CompletableFuture<>();
     new Cut(shared.submitter().store(), keyspace, timeout, result::complete).start();
-    return result.thenApply(
-        ended -> {
-          if (!(ended instanceof Cut.Taken taken))
-            return shared.answers().failure(request, ((Cut.Failed) ended).why());
-          JsonWriter body =
-              new JsonWriter(200)
-                  .field("cut", taken.id().text())
-                  .field("partitions", keyspace.groups().size())
-                  .field("pausedMs", taken.pausedMillis());
-          return shared.responses().json(request, 201, body);
-        });
+    return result.thenApply(ended -> {
+      if (!(ended instanceof Cut.Taken taken))
+        return shared.answers().failure(request, ((Cut.Failed) ended).why());
+      JsonWriter body =
+          new JsonWriter(200)
+              .field("cut", taken.id().text())
+              .field("partitions", keyspace.groups().size())
+              .field("pausedMs", taken.pausedMillis());
+      return shared.responses().json(request, 201, body);
+    });
   }
 
   static CutId parse(String text, Keyspace keyspace) throws BadRequest {
     CutId cut =
         CutId.parse(text)
-            .orElseThrow(
-                () ->
-                    BadRequest.bad(
-                        "The cut must be one that POST /cuts has answered", "invalid_parameter"));
+            .orElseThrow(() ->
+                BadRequest.bad(
+                    "The cut must be one that POST /cuts has answered", "invalid_parameter"));
     if (!cut.isOf(keyspace)) throw lost();
     return cut;
   }

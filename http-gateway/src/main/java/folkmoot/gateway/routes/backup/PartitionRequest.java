@@ -48,9 +48,8 @@ final class PartitionRequest extends RouteRequest {
             .types()
             .of(keyspace)
             .flatMap(EngineType::exportKind)
-            .orElseThrow(
-                () ->
-                    BadRequest.notOfferedBy("A backup", keyspace.settings().strategy(), List.of()));
+            .orElseThrow(() ->
+                BadRequest.notOfferedBy("A backup", keyspace.settings().strategy(), List.of()));
     int partition = (int) query.number("partition", 0, keyspace.groups().size() - 1, 0);
     return new PartitionRequest(shared, info.in(keyspace), query, partition, kind);
   }

@@ -68,14 +68,13 @@ record SnapshotExport(PartitionRequest request, ExportAnswer answer) {
         all -> {
           SortedMap<Long, ClientReply.Page> byIndex = new TreeMap<>();
           List<BackupRecord> silent = new ArrayList<>();
-          answers.forEach(
-              (node, told) -> {
-                if (PartitionRequest.reply(told.join()) instanceof ClientReply.Page page
-                    && page.served().nodeId().equals(node)
-                    && !page.items().isEmpty())
-                  byIndex.put(rank(ExportPage.of(page.items().get(0))), page);
-                else silent.add(BackupRecord.gap("any writes that only " + node + " has"));
-              });
+          answers.forEach((node, told) -> {
+            if (PartitionRequest.reply(told.join()) instanceof ClientReply.Page page
+                && page.served().nodeId().equals(node)
+                && !page.items().isEmpty())
+              byIndex.put(rank(ExportPage.of(page.items().get(0))), page);
+            else silent.add(BackupRecord.gap("any writes that only " + node + " has"));
+          });
           return byIndex.isEmpty()
               ? answer.busy()
               : show(first, byIndex.get(byIndex.lastKey()), silent);

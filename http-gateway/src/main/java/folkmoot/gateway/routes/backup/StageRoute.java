@@ -149,11 +149,9 @@ final class StageRoute {
         .text(name)
         .filter(text -> text.matches("[0-9a-f]{16}"))
         .map(HexFormat::fromHexDigitsToLong)
-        .orElseThrow(
-            () ->
-                BadRequest.bad(
-                    "The parameter " + name + " must have 16 hexadecimal digits",
-                    "invalid_parameter"));
+        .orElseThrow(() ->
+            BadRequest.bad(
+                "The parameter " + name + " must have 16 hexadecimal digits", "invalid_parameter"));
   }
 
   private CompletionStage<HttpResponse> answer(

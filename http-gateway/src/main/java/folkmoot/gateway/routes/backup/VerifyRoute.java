@@ -74,14 +74,13 @@ final class VerifyRoute {
                 shared.behind().store(), System::nanoTime, asked, result::complete),
             "verification-" + id,
             Props.empty());
-    return result.thenCompose(
-        ended -> {
-          if (ended instanceof GroupVerification.Refused refused)
-            return CompletableFuture.completedFuture(
-                shared.answers().failure(request, refused.answer()));
-          done.add((GroupVerification.Compared) ended);
-          return next(request, keyspace, timeout, done);
-        });
+    return result.thenCompose(ended -> {
+      if (ended instanceof GroupVerification.Refused refused)
+        return CompletableFuture.completedFuture(
+            shared.answers().failure(request, refused.answer()));
+      done.add((GroupVerification.Compared) ended);
+      return next(request, keyspace, timeout, done);
+    });
   }
 
   private HttpResponse answer(

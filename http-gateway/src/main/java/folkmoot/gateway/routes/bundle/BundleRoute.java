@@ -123,17 +123,16 @@ public final class BundleRoute {
       return parts.get(0).thenApply(only -> whole(request, BundleCodec.write(only)));
     CompletableFuture<Void> all = allOf(parts);
     return AnswerParts.due(shared.system(), all)
-        .thenApply(
-            ready -> {
-              if (!all.isDone()) {
-                holdUntil(all, bundle);
-                return streamed(request, parts);
-              }
-              ByteArrayOutputStream frames = new ByteArrayOutputStream();
-              for (CompletableFuture<Bundle.Results> part : parts)
-                frames.writeBytes(BundleCodec.write(part.join()));
-              return whole(request, frames.toByteArray());
-            });
+        .thenApply(ready -> {
+          if (!all.isDone()) {
+            holdUntil(all, bundle);
+            return streamed(request, parts);
+          }
+          ByteArrayOutputStream frames = new ByteArrayOutputStream();
+          for (CompletableFuture<Bundle.Results> part : parts)
+            frames.writeBytes(BundleCodec.write(part.join()));
+          return whole(request, frames.toByteArray());
+        });
   }
 
   /** Admission control counts a request only until the head of its response. */
@@ -158,13 +157,12 @@ public final class BundleRoute {
     List<CompletionStage<ByteString>> frames = new ArrayList<>();
     for (CompletableFuture<Bundle.Results> part : parts)
       frames.add(
-          part.thenApply(
-              results -> {
-                byte[] frame = BundleCodec.write(results);
-                accounts.hold(frame.length);
-                isOver.thenRun(() -> accounts.hold(-frame.length));
-                return ByteString.fromArrayUnsafe(frame);
-              }));
+          part.thenApply(results -> {
+            byte[] frame = BundleCodec.write(results);
+            accounts.hold(frame.length);
+            isOver.thenRun(() -> accounts.hold(-frame.length));
+            return ByteString.fromArrayUnsafe(frame);
+          }));
     Source<ByteString, ?> content =
         AnswerParts.stream(
             shared.system(),

@@ -31,14 +31,13 @@ final class CallSpans {
     Map<String, Object> attributes = spans.attributes("POST", Route.ENTITY_COMMAND, request);
     bundle
         .traces()
-        .forEach(
-            (position, parent) -> {
-              boolean isOpen = position < bundle.items().size() && !bundle.done().get(position);
-              if (!isOpen || TraceParent.parse(parent).isEmpty()) return;
-              Optional<TraceContext> context = Optional.of(new TraceContext(parent, ""));
-              byPosition.put(
-                  position, spans.tracing().begin(Tracing.Kind.SERVER, NAME, context, attributes));
-            });
+        .forEach((position, parent) -> {
+          boolean isOpen = position < bundle.items().size() && !bundle.done().get(position);
+          if (!isOpen || TraceParent.parse(parent).isEmpty()) return;
+          Optional<TraceContext> context = Optional.of(new TraceContext(parent, ""));
+          byPosition.put(
+              position, spans.tracing().begin(Tracing.Kind.SERVER, NAME, context, attributes));
+        });
   }
 
   /** Returns what a command takes to its host. */

@@ -29,12 +29,11 @@ public final class AnswerParts {
   public static Source<ByteString, ?> stream(
       ActorSystem<?> system, Source<ByteString, ?> parts, Runnable onEnd) {
     Cancellable unread = after(system, UNREAD, onEnd);
-    return parts.watchTermination(
-        (started, done) -> {
-          unread.cancel();
-          done.whenComplete((ended, failure) -> onEnd.run());
-          return started;
-        });
+    return parts.watchTermination((started, done) -> {
+      unread.cancel();
+      done.whenComplete((ended, failure) -> onEnd.run());
+      return started;
+    });
   }
 
   private static Cancellable after(ActorSystem<?> system, Duration delay, Runnable step) {

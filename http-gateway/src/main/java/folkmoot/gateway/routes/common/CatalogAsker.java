@@ -63,11 +63,10 @@ public final class CatalogAsker {
   public CompletionStage<CatalogReply> consult(
       Duration timeout, Function<ActorRef<CatalogReply>, CatalogRequest> request) {
     return ask(timeout, request)
-        .thenApply(
-            reply ->
-                reply instanceof CatalogReply.Unknown unknown
-                    ? new CatalogReply.Unavailable(unknown.reason())
-                    : reply);
+        .thenApply(reply ->
+            reply instanceof CatalogReply.Unknown unknown
+                ? new CatalogReply.Unavailable(unknown.reason())
+                : reply);
   }
 
   /** The answer to {@code reply}, which is {@code Unavailable} or {@code Unknown}. */

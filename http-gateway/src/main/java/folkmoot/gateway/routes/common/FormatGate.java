@@ -93,13 +93,12 @@ public final class FormatGate {
       Duration timeout,
       Continuation<Boolean> then) {
     return raise(newer, timeout)
-        .thenCompose(
-            reply ->
-                reply instanceof CatalogReply.NotAllUpdated
-                    ? raise(older, timeout)
-                        .thenCompose(
-                            second -> goOnOrRefuse(request, second, raised -> then.apply(false)))
-                    : goOnOrRefuse(request, reply, raised -> then.apply(true)));
+        .thenCompose(reply ->
+            reply instanceof CatalogReply.NotAllUpdated
+                ? raise(older, timeout)
+                    .thenCompose(
+                        second -> goOnOrRefuse(request, second, raised -> then.apply(false)))
+                : goOnOrRefuse(request, reply, raised -> then.apply(true)));
   }
 
   /**
@@ -120,10 +119,8 @@ public final class FormatGate {
     // Whatever becomes of the catalog, the request itself is not sent before its answer.
     return catalog
         .consult(timeout, to -> new CatalogRequest.EnableSteps(withServices, timeout, to))
-        .thenCompose(
-            reply ->
-                goOnOrRefuse(
-                    request, reply, raised -> then.apply(keyspaces.catalog().orElseThrow())));
+        .thenCompose(reply ->
+            goOnOrRefuse(request, reply, raised -> then.apply(keyspaces.catalog().orElseThrow())));
   }
 
   /** Tries to raise the format, and tells {@code then} whether the cluster has it. */

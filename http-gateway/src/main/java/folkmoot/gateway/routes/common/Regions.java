@@ -55,11 +55,10 @@ public record Regions(KeyspaceCache directory) {
             .catalog()
             .flatMap(Catalog::topology)
             .<Set<String>>map(topology -> topology.nodes().keySet())
-            .or(
-                () ->
-                    directory
-                        .find(Keyspace.DEFAULT)
-                        .map(everywhere -> everywhere.groups().get(0).nodes()))
+            .or(() ->
+                directory
+                    .find(Keyspace.DEFAULT)
+                    .map(everywhere -> everywhere.groups().get(0).nodes()))
             .orElse(Set.of());
     return members.isEmpty()
         || members.stream()

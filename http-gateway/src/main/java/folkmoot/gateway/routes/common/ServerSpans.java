@@ -44,11 +44,10 @@ public record ServerSpans(Tracing tracing, String scheme) {
     boolean isContinued = route.subject() == Route.Subject.ENTITIES || route == Route.SAGAS;
     return answer
         .apply(isContinued ? exchange.in(span.context().map(TraceContext::text)) : exchange)
-        .thenApply(
-            response -> {
-              end(span, response.status().intValue());
-              return response;
-            });
+        .thenApply(response -> {
+          end(span, response.status().intValue());
+          return response;
+        });
   }
 
   /** Returns what a sampler may know of a request, by the semantic conventions for HTTP. */

@@ -27,10 +27,9 @@ public final class SessionTokens {
             .orElseThrow(
                 () -> new BadRequest(503, "Session tokens are not known here yet", "unavailable"));
     return seal.open(request.sessionToken().get())
-        .orElseThrow(
-            () ->
-                BadRequest.bad(
-                    HEADER + " is not one that this cluster has told", "invalid_session_token"));
+        .orElseThrow(() ->
+            BadRequest.bad(
+                HEADER + " is not one that this cluster has told", "invalid_session_token"));
   }
 
   /** What the client has seen by now, if there is anything. */

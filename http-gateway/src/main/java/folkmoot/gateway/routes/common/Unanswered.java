@@ -21,12 +21,9 @@ public final class Unanswered {
 
   /** Completes with {@code instead} if no answer comes. Other failures stay. */
   public static <T> CompletionStage<T> orElse(CompletionStage<T> asked, Supplier<T> instead) {
-    return asked.exceptionally(
-        failure -> {
-          if (isCauseOf(failure)) return instead.get();
-          throw failure instanceof CompletionException same
-              ? same
-              : new CompletionException(failure);
-        });
+    return asked.exceptionally(failure -> {
+      if (isCauseOf(failure)) return instead.get();
+      throw failure instanceof CompletionException same ? same : new CompletionException(failure);
+    });
   }
 }

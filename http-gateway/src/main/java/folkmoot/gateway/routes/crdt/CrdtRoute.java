@@ -102,12 +102,10 @@ public final class CrdtRoute {
         new Operation.Merge(key, wanted.type().name(), wanted.update(), asked.breadth());
     return gateway
         .toEngine(request, merge, asked.timeout())
-        .thenCompose(
-            answer ->
-                needsCompactForm(answer)
-                    ? repeatCompact(request, merge, asked.timeout().dividedBy(2), answer)
-                    : CompletableFuture.completedFuture(
-                        answer(request, key, asked.breadth(), answer)));
+        .thenCompose(answer ->
+            needsCompactForm(answer)
+                ? repeatCompact(request, merge, asked.timeout().dividedBy(2), answer)
+                : CompletableFuture.completedFuture(answer(request, key, asked.breadth(), answer)));
   }
 
   private static boolean needsCompactForm(Answer answer) {

@@ -67,18 +67,17 @@ final class CrdtScanRoute {
   private CompletionStage<HttpResponse> scan(RequestInfo request, Query asked) throws BadRequest {
     return gateway
         .toEngine(request, new Operation.ScanMerged(asked.range()), asked.timeout())
-        .thenApply(
-            answer ->
-                answer instanceof Answer.Replied replied
-                        && replied.reply() instanceof ClientReply.MergedPage page
-                    ? responses.json(
-                        request,
-                        200,
-                        written(page, asked.range().content()),
-                        List.of(
-                            header("X-Served-By", page.served().nodeId()),
-                            header("X-Effective-Consistency", "local")))
-                    : answers.failure(request, answer));
+        .thenApply(answer ->
+            answer instanceof Answer.Replied replied
+                    && replied.reply() instanceof ClientReply.MergedPage page
+                ? responses.json(
+                    request,
+                    200,
+                    written(page, asked.range().content()),
+                    List.of(
+                        header("X-Served-By", page.served().nodeId()),
+                        header("X-Effective-Consistency", "local")))
+                : answers.failure(request, answer));
   }
 
   private Query query(Target target) throws BadRequest {

@@ -63,14 +63,13 @@ public final class ErasedHistory implements WatchRoute.Check {
     if (!(reply instanceof WatchReply.Opened opened))
       return CompletableFuture.completedFuture(reply);
     return raised(opened.seen())
-        .thenApply(
-            rest -> {
-              if (rest.equals(Optional.of(opened.seen()))) return reply;
-              opened.watch().tell(new WatchRequest.Close());
-              return rest.isPresent()
-                  ? new WatchReply.LetGo(rest.get())
-                  : new WatchReply.Unavailable("The nodes that keep the data do not answer");
-            });
+        .thenApply(rest -> {
+          if (rest.equals(Optional.of(opened.seen()))) return reply;
+          opened.watch().tell(new WatchRequest.Close());
+          return rest.isPresent()
+              ? new WatchReply.LetGo(rest.get())
+              : new WatchReply.Unavailable("The nodes that keep the data do not answer");
+        });
   }
 
   /**

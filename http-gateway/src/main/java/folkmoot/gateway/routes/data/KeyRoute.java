@@ -71,9 +71,8 @@ public final class KeyRoute {
             new Operation.Read(stored, level, 0, asked.bound(level)),
             asked.region(),
             asked.timeout())
-        .thenApply(
-            answer ->
-                asked.withWarning("GET", answers.read(request, key, level, condition, answer)))
+        .thenApply(answer ->
+            asked.withWarning("GET", answers.read(request, key, level, condition, answer)))
         .thenApply(response -> gateway.regions().told(asked.region(), response));
   }
 

@@ -21,15 +21,14 @@ public final class Offers {
   public EngineType type(Keyspace keyspace) throws BadRequest {
     return types
         .of(keyspace)
-        .orElseThrow(
-            () ->
-                new BadRequest(
-                    503,
-                    String.format(
-                        Locale.ROOT,
-                        "This node does not know the strategy \"%s\": install its plug-in, update the node, or ask another node",
-                        keyspace.settings().strategy()),
-                    "unavailable"));
+        .orElseThrow(() ->
+            new BadRequest(
+                503,
+                String.format(
+                    Locale.ROOT,
+                    "This node does not know the strategy \"%s\": install its plug-in, update the node, or ask another node",
+                    keyspace.settings().strategy()),
+                "unavailable"));
   }
 
   /** The feature that a request needs, if the engine offers it. */

@@ -90,10 +90,9 @@ public record ScanRoute(
         allowed ->
             gateway
                 .deleteRange(request, prefix, bounds, concern, asked, key)
-                .thenApply(
-                    result -> {
-                      deletedKeys.add(result.deleted());
-                      return answers.deleteRange(request, result);
-                    }));
+                .thenApply(result -> {
+                  deletedKeys.add(result.deleted());
+                  return answers.deleteRange(request, result);
+                }));
   }
 }

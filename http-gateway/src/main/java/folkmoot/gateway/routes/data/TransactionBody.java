@@ -181,10 +181,9 @@ public final class TransactionBody {
             case "by" ->
                 asked.by =
                     number()
-                        .orElseThrow(
-                            () ->
-                                BadRequest.bad(
-                                    "by must be a whole number of 64 bits", "invalid_increment"));
+                        .orElseThrow(() ->
+                            BadRequest.bad(
+                                "by must be a whole number of 64 bits", "invalid_increment"));
             default -> asked.value = Optional.of(value());
           }
         },

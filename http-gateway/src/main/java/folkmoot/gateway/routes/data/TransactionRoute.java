@@ -77,12 +77,10 @@ public final class TransactionRoute {
       throws BadRequest {
     return gateway
         .write(request, operation, asked, key)
-        .thenApply(
-            answer -> {
-              if (key.isPresent())
-                gate.preferToSave(Format.BYTES_OF_STORED_ANSWERS, bytesRead(answer));
-              return answers.transaction(request, operation.transaction(), answer);
-            });
+        .thenApply(answer -> {
+          if (key.isPresent()) gate.preferToSave(Format.BYTES_OF_STORED_ANSWERS, bytesRead(answer));
+          return answers.transaction(request, operation.transaction(), answer);
+        });
   }
 
   /** Small values do not count: the number of idempotency keys limits them well enough. */

@@ -132,17 +132,16 @@ public final class WatchRoute {
             to -> new WatchRequest.Open(groups, stored + query.prefix(), seen, query.timeout(), to),
             query.timeout())
         .thenCompose(seen.isPresent() ? check::apply : CompletableFuture::completedFuture)
-        .thenApply(
-            reply ->
-                reply instanceof WatchReply.Opened opened
-                    // Each watcher's order is that of the log, and it never goes back.
-                    ? streamed(
-                        exchange,
-                        opened,
-                        new RaftEvents(ids, shown),
-                        "sequential",
-                        new Told(check, groups.keySet()))
-                    : refused(exchange, reply, ids));
+        .thenApply(reply ->
+            reply instanceof WatchReply.Opened opened
+                // Each watcher's order is that of the log, and it never goes back.
+                ? streamed(
+                    exchange,
+                    opened,
+                    new RaftEvents(ids, shown),
+                    "sequential",
+                    new Told(check, groups.keySet()))
+                : refused(exchange, reply, ids));
   }
 
   private Optional<WatchId> inherited(Optional<WatchId> seen, SortedMap<String, ?> groups)
@@ -163,16 +162,15 @@ public final class WatchRoute {
     return ask(
             to -> new WatchRequest.OpenMerging(group, query.prefix(), query.timeout(), to),
             query.timeout())
-        .thenApply(
-            reply ->
-                reply instanceof WatchReply.Opened opened
-                    ? streamed(
-                        exchange,
-                        opened,
-                        new CrdtEvents(query.deletions()),
-                        "local",
-                        new Told(CompletableFuture::completedFuture, Set.of()))
-                    : refused(exchange, reply));
+        .thenApply(reply ->
+            reply instanceof WatchReply.Opened opened
+                ? streamed(
+                    exchange,
+                    opened,
+                    new CrdtEvents(query.deletions()),
+                    "local",
+                    new Told(CompletableFuture::completedFuture, Set.of()))
+                : refused(exchange, reply));
   }
 
   /** A watch that opens when its client was refused already is closed, to free its place. */
@@ -183,12 +181,11 @@ public final class WatchRoute {
         new CompletableFuture<WatchReply>()
             .completeOnTimeout(silence, timeout.plus(GRACE).toMillis(), TimeUnit.MILLISECONDS);
     AskPattern.<WatchRequest, WatchReply>ask(watches, request::apply, SILENCE, system.scheduler())
-        .whenComplete(
-            (reply, failure) -> {
-              if (failure != null) first.completeExceptionally(failure);
-              else if (!first.complete(reply) && reply instanceof WatchReply.Opened late)
-                late.watch().tell(new WatchRequest.Close());
-            });
+        .whenComplete((reply, failure) -> {
+          if (failure != null) first.completeExceptionally(failure);
+          else if (!first.complete(reply) && reply instanceof WatchReply.Opened late)
+            late.watch().tell(new WatchRequest.Close());
+        });
     return Unanswered.orElse(first, () -> silence);
   }
 
@@ -215,15 +212,13 @@ public final class WatchRoute {
             // A plain concat would ask for the next batch, and so free the room of an unsent one.
             .concatLazy(coming)
             .via(told.connection.flow())
-            .watchTermination(
-                (started, done) -> {
-                  done.whenComplete(
-                      (ended, failure) -> {
-                        opened.watch().tell(new WatchRequest.Close());
-                        log.watched(exchange, told.events, told.millis());
-                      });
-                  return started;
-                });
+            .watchTermination((started, done) -> {
+              done.whenComplete((ended, failure) -> {
+                opened.watch().tell(new WatchRequest.Close());
+                log.watched(exchange, told.events, told.millis());
+              });
+              return started;
+            });
     return responses.streamed(
         exchange,
         HttpEntities.create(EVENTS, events),
@@ -268,10 +263,9 @@ public final class WatchRoute {
     return AskPattern.<WatchRequest.OfOne, WatchReply>ask(
             watch, to -> new WatchRequest.Next(to, told.disconnect), SILENCE, system.scheduler())
         .thenCompose(told.check::apply)
-        .thenCompose(
-            reply ->
-                isCutOff(reply, told)
-                    .thenApply(isCutOff -> endedIf(isCutOff, written(reply, told, stream), told)))
+        .thenCompose(reply ->
+            isCutOff(reply, told)
+                .thenApply(isCutOff -> endedIf(isCutOff, written(reply, told, stream), told)))
         .thenApply(text -> Optional.of(Pair.create(watch, text)));
   }
 

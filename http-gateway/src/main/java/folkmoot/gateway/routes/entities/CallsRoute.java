@@ -87,20 +87,17 @@ record CallsRoute(RouteDependencies shared, FormatGate gate) {
       from = Optional.of(place(query.text("cursor").get(), prefix(type), request));
     return request.respond(
         list(request, type, id, from, query.limit(shared.settings().limits().scans()))
-            .thenCompose(
-                listed ->
-                    request
-                        .answer(
-                            200,
-                            new JsonWriter(1024)
-                                .objects("calls", listed.calls())
-                                .field("cursor", listed.cursor().orElse(null)))
-                        .thenApply(
-                            response ->
-                                type.filter(any -> listed.calls().isEmpty())
-                                    .map(
-                                        name -> EntityRoute.warnedIfUnknown(shared, name, response))
-                                    .orElse(response))));
+            .thenCompose(listed ->
+                request
+                    .answer(
+                        200,
+                        new JsonWriter(1024)
+                            .objects("calls", listed.calls())
+                            .field("cursor", listed.cursor().orElse(null)))
+                    .thenApply(response ->
+                        type.filter(any -> listed.calls().isEmpty())
+                            .map(name -> EntityRoute.warnedIfUnknown(shared, name, response))
+                            .orElse(response))));
   }
 
   private static String prefix(Optional<String> type) {
@@ -135,16 +132,14 @@ record CallsRoute(RouteDependencies shared, FormatGate gate) {
             item -> id.isEmpty() || Call.of(item).onFailure().to().id().equals(id.get()));
     return request
         .search(search, from.orElse(new QueueRequest.Place(only.orElse(0), "")))
-        .thenCompose(
-            page ->
-                described(page.events(), request)
-                    .thenApply(
-                        calls ->
-                            new Listed(
-                                calls,
-                                page.next()
-                                    .map(next -> next.partition() + "/" + next.afterKey())
-                                    .map(Cursors::written))));
+        .thenCompose(page ->
+            described(page.events(), request)
+                .thenApply(calls ->
+                    new Listed(
+                        calls,
+                        page.next()
+                            .map(next -> next.partition() + "/" + next.afterKey())
+                            .map(Cursors::written))));
   }
 
   private CompletionStage<List<JsonWriter>> described(
@@ -243,32 +238,30 @@ record CallsRoute(RouteDependencies shared, FormatGate gate) {
             request.respond(
                 request
                     .read(partition, key)
-                    .thenCompose(
-                        item ->
-                            item.map(found -> StoredCall.of(partition, found))
-                                .filter(call -> call.call().idempotencyKey().equals(parts.group(4)))
-                                .map(call -> isRetry ? retry(call, request) : cancel(call, request))
-                                .orElseGet(() -> request.refusal(notFound())))));
+                    .thenCompose(item ->
+                        item.map(found -> StoredCall.of(partition, found))
+                            .filter(call -> call.call().idempotencyKey().equals(parts.group(4)))
+                            .map(call -> isRetry ? retry(call, request) : cancel(call, request))
+                            .orElseGet(() -> request.refusal(notFound())))));
   }
 
   private CompletionStage<HttpResponse> retry(StoredCall call, QueueRequest request) {
     return askHost(Repairs.RETRY_CALLS, List.of(call), request, request.options())
-        .thenCompose(
-            answer -> {
-              if (answer.isEmpty())
-                return request.refusal(
-                    new BadRequest(
-                        503,
-                        EntityRefusals.noHost("no node that answers runs " + call.entity().type()),
-                        "no_entity_host"));
-              if (EntityRoute.isOfOlderHost(answer.get()))
-                return request.refusal(EntityRoute.olderHost());
-              byte[] told = QueueRequest.reply(answer.get(), ClientReply.EntityAnswer.class).json();
-              Repairs.Status before = Repairs.Status.decode(told).get(0);
-              JsonWriter body = new JsonWriter(80).field("success", true);
-              if (!before.isWaiting()) body.field("waitsFor", before.waitsFor());
-              return request.answer(200, body);
-            });
+        .thenCompose(answer -> {
+          if (answer.isEmpty())
+            return request.refusal(
+                new BadRequest(
+                    503,
+                    EntityRefusals.noHost("no node that answers runs " + call.entity().type()),
+                    "no_entity_host"));
+          if (EntityRoute.isOfOlderHost(answer.get()))
+            return request.refusal(EntityRoute.olderHost());
+          byte[] told = QueueRequest.reply(answer.get(), ClientReply.EntityAnswer.class).json();
+          Repairs.Status before = Repairs.Status.decode(told).get(0);
+          JsonWriter body = new JsonWriter(80).field("success", true);
+          if (!before.isWaiting()) body.field("waitsFor", before.waitsFor());
+          return request.answer(200, body);
+        });
   }
 
   /**
@@ -277,11 +270,10 @@ record CallsRoute(RouteDependencies shared, FormatGate gate) {
   private CompletionStage<HttpResponse> cancel(StoredCall call, QueueRequest request) {
     RequestOptions briefly = RequestOptions.of(PATIENCE);
     return askHost(Repairs.SHOW_CALLS, List.of(call), request, briefly)
-        .thenCompose(
-            answer ->
-                answer.filter(EntityRoute::isOfOlderHost).isPresent()
-                    ? request.refusal(EntityRoute.olderHost())
-                    : commit(call, statuses(answer).stream().findFirst(), request));
+        .thenCompose(answer ->
+            answer.filter(EntityRoute::isOfOlderHost).isPresent()
+                ? request.refusal(EntityRoute.olderHost())
+                : commit(call, statuses(answer).stream().findFirst(), request));
   }
 
   private CompletionStage<HttpResponse> commit(
@@ -294,13 +286,11 @@ record CallsRoute(RouteDependencies shared, FormatGate gate) {
     JsonWriter done = new JsonWriter(20).field("success", true);
     return request
         .submit(call.partition(), cancellation, ClientReply.Ran.class)
-        .thenCompose(
-            ran ->
-                ran.succeeded()
-                    ? askHost(
-                            Repairs.STOP_CALLS, List.of(call), request, RequestOptions.of(PATIENCE))
-                        .thenCompose(any -> request.answer(200, done))
-                    : request.refusal(notFound()));
+        .thenCompose(ran ->
+            ran.succeeded()
+                ? askHost(Repairs.STOP_CALLS, List.of(call), request, RequestOptions.of(PATIENCE))
+                    .thenCompose(any -> request.answer(200, done))
+                : request.refusal(notFound()));
   }
 
   private static BadRequest notFound() {

@@ -41,18 +41,16 @@ record EntityDetails(RouteDependencies shared, CallsRoute calls, IndexHistory hi
     return request.respond(
         request
             .read(partition, EntityKeys.record(entity))
-            .thenCompose(
-                record ->
-                    waiting(request, partition, entity, stored(record))
-                        .thenCompose(
-                            waiting ->
-                                history.respond(
-                                    info,
-                                    group,
-                                    entity.type(),
-                                    ReadLevel.STRONG,
-                                    request.options(),
-                                    past -> response(request, entity, record, past, waiting)))));
+            .thenCompose(record ->
+                waiting(request, partition, entity, stored(record))
+                    .thenCompose(waiting ->
+                        history.respond(
+                            info,
+                            group,
+                            entity.type(),
+                            ReadLevel.STRONG,
+                            request.options(),
+                            past -> response(request, entity, record, past, waiting)))));
   }
 
   private static StoredEntity stored(Optional<ScanRange.Item> record) {
@@ -68,18 +66,17 @@ record EntityDetails(RouteDependencies shared, CallsRoute calls, IndexHistory hi
             MAX_LISTED,
             item -> Parked.decode(StreamEvent.of(item).data()).message().to().equals(entity));
     return timers(request, partition, entity, stored)
-        .thenCompose(
-            timers ->
-                calls
-                    .list(
-                        request,
-                        Optional.of(entity.type()),
-                        Optional.of(entity.id()),
-                        Optional.empty(),
-                        MAX_LISTED)
-                    .thenCombine(
-                        request.search(ofParked, new QueueRequest.Place(partition, "")),
-                        (open, parked) -> new Waiting(timers, open, parked)));
+        .thenCompose(timers ->
+            calls
+                .list(
+                    request,
+                    Optional.of(entity.type()),
+                    Optional.of(entity.id()),
+                    Optional.empty(),
+                    MAX_LISTED)
+                .thenCombine(
+                    request.search(ofParked, new QueueRequest.Place(partition, "")),
+                    (open, parked) -> new Waiting(timers, open, parked)));
   }
 
   /** A timer that has fired since the record was read is left out. */
@@ -88,18 +85,16 @@ record EntityDetails(RouteDependencies shared, CallsRoute calls, IndexHistory hi
     List<CompletionStage<Optional<ScanRange.Item>>> reads = new ArrayList<>();
     stored
         .timers()
-        .forEach(
-            (name, dueMillis) -> {
-              if (!EntityKeys.isDeadline(name))
-                reads.add(request.read(partition, EntityKeys.timer(entity, name, dueMillis)));
-            });
+        .forEach((name, dueMillis) -> {
+          if (!EntityKeys.isDeadline(name))
+            reads.add(request.read(partition, EntityKeys.timer(entity, name, dueMillis)));
+        });
     return QueueRequest.all(reads)
-        .thenApply(
-            items ->
-                items.stream()
-                    .flatMap(Optional::stream)
-                    .map(item -> written(Due.ofTimer(item)))
-                    .toList());
+        .thenApply(items ->
+            items.stream()
+                .flatMap(Optional::stream)
+                .map(item -> written(Due.ofTimer(item)))
+                .toList());
   }
 
   private static JsonWriter written(Due timer) {

@@ -298,18 +298,17 @@ public final class EntityRoute {
             groupOf(request, entity),
             ask,
             shared.submitter().options(request, query.timeout(shared.settings().waits())))
-        .thenApply(
-            answer ->
-                answer.clientReply().orElse(null) instanceof ClientReply.EntityAnswer told
-                    ? shared
-                        .responses()
-                        .bytes(
-                            request,
-                            told.status(),
-                            ContentTypes.APPLICATION_JSON,
-                            told.json(),
-                            shared.answers().headersOfSuccess(request, answer).orElseThrow())
-                    : failure(request, command, answer));
+        .thenApply(answer ->
+            answer.clientReply().orElse(null) instanceof ClientReply.EntityAnswer told
+                ? shared
+                    .responses()
+                    .bytes(
+                        request,
+                        told.status(),
+                        ContentTypes.APPLICATION_JSON,
+                        told.json(),
+                        shared.answers().headersOfSuccess(request, answer).orElseThrow())
+                : failure(request, command, answer));
   }
 
   /** Reads the header in which a client names its versions of types. */
@@ -317,10 +316,9 @@ public final class EntityRoute {
     Map<String, Operation.Ask.Caller> callers = new HashMap<>();
     try {
       TypeVersions.read(header)
-          .forEach(
-              (type, version) ->
-                  callers.put(
-                      type, new Operation.Ask.Caller(version.number(), version.compatibleWith())));
+          .forEach((type, version) ->
+              callers.put(
+                  type, new Operation.Ask.Caller(version.number(), version.compatibleWith())));
     } catch (IllegalArgumentException malformed) {
       throw BadRequest.bad(
           TypeVersions.HEADER
@@ -385,41 +383,34 @@ public final class EntityRoute {
     return shared
         .submitter()
         .submit(group, new Operation.Read(key, level, 0, asked.bound(level)), options)
-        .thenCompose(
-            answer ->
-                level == ReadLevel.STRONG
-                        && answer.clientReply().orElse(null) instanceof ClientReply.Absent
-                    ? shared.submitter().submit(group, scanOf(key), options)
-                    : CompletableFuture.completedFuture(answer))
-        .thenCompose(
-            answer ->
-                shared
-                    .answers()
-                    .headersOfSuccess(request, answer)
-                    .map(
-                        served ->
-                            state(
-                                request,
-                                entity,
-                                answer.clientReply().orElseThrow(),
-                                served,
-                                // Both meanings of a migration agree on the states of version 1.
-                                (version, then) ->
-                                    version > 1
-                                        ? history.respond(
-                                            request, group, entity.type(), level, options, then)
-                                        : history
-                                            .steps(group, entity.type(), options)
-                                            .thenCompose(
-                                                steps ->
-                                                    then.apply(new TypeHistory(false, steps)))))
-                    .orElseGet(
-                        () ->
-                            CompletableFuture.completedFuture(
-                                shared.answers().failure(request, answer))))
-        .thenApply(
-            response ->
-                new Regions(shared.behind().store().keyspaces()).told(asked.region(), response));
+        .thenCompose(answer ->
+            level == ReadLevel.STRONG
+                    && answer.clientReply().orElse(null) instanceof ClientReply.Absent
+                ? shared.submitter().submit(group, scanOf(key), options)
+                : CompletableFuture.completedFuture(answer))
+        .thenCompose(answer ->
+            shared
+                .answers()
+                .headersOfSuccess(request, answer)
+                .map(served ->
+                    state(
+                        request,
+                        entity,
+                        answer.clientReply().orElseThrow(),
+                        served,
+                        // Both meanings of a migration agree on the states of version 1.
+                        (version, then) ->
+                            version > 1
+                                ? history.respond(
+                                    request, group, entity.type(), level, options, then)
+                                : history
+                                    .steps(group, entity.type(), options)
+                                    .thenCompose(
+                                        steps -> then.apply(new TypeHistory(false, steps)))))
+                .orElseGet(() ->
+                    CompletableFuture.completedFuture(shared.answers().failure(request, answer))))
+        .thenApply(response ->
+            new Regions(shared.behind().store().keyspaces()).told(asked.region(), response));
   }
 
   /** Only a scan tells up to which version a key was absent, and a watcher must know that. */
@@ -490,13 +481,12 @@ public final class EntityRoute {
       String type, Map<String, OfferedCode> byNode, Keyspace keyspace) {
     List<JsonWriter> nodes = new ArrayList<>();
     List<String> stuck = new ArrayList<>();
-    byNode.forEach(
-        (id, code) -> {
-          JsonWriter node = new JsonWriter(48).field("id", id).field("version", code.version());
-          if (code.code().admitsOlder()) node.field("compatibleWith", code.code().compatibleWith());
-          if (code.version() == HostRule.STUCK) stuck.add(id);
-          else nodes.add(node);
-        });
+    byNode.forEach((id, code) -> {
+      JsonWriter node = new JsonWriter(48).field("id", id).field("version", code.version());
+      if (code.code().admitsOlder()) node.field("compatibleWith", code.code().compatibleWith());
+      if (code.version() == HostRule.STUCK) stuck.add(id);
+      else nodes.add(node);
+    });
     JsonWriter json =
         new JsonWriter(160).field("name", type).objects("nodes", nodes).list("stuck", stuck);
     VersionPin pin = keyspace.pins().get(type);

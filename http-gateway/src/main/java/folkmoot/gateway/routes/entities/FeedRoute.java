@@ -58,12 +58,11 @@ record FeedRoute(ControlRequest request, EntityFeed feed) {
   }
 
   private void answer(EntityFeed.Page page, EntityFeed.Token token) {
-    request.succeedWith(
-        () ->
-            written(page)
-                .field("token", token.text())
-                .field("advances", token.advances())
-                .field("partitions", request.keyspace.groups().size()));
+    request.succeedWith(() ->
+        written(page)
+            .field("token", token.text())
+            .field("advances", token.advances())
+            .field("partitions", request.keyspace.groups().size()));
   }
 
   private CompletionStage<HttpResponse> reset(String name, Body body) throws BadRequest {

@@ -47,15 +47,14 @@ final class IndexHistory {
       RequestOptions options,
       Function<TypeHistory, CompletionStage<HttpResponse>> then) {
     return steps(group, type, options)
-        .thenCompose(
-            steps ->
-                withIndex(
-                    request,
-                    group,
-                    type,
-                    level,
-                    options,
-                    hadIndex -> then.apply(new TypeHistory(hadIndex, steps))));
+        .thenCompose(steps ->
+            withIndex(
+                request,
+                group,
+                type,
+                level,
+                options,
+                hadIndex -> then.apply(new TypeHistory(hadIndex, steps))));
   }
 
   /** Any copy knows them, since they are a deployment older than code that lacks one. */
@@ -68,16 +67,15 @@ final class IndexHistory {
     return shared
         .submitter()
         .submit(group, new Operation.Read(StepList.key(type), ReadLevel.EVENTUAL, 0), options)
-        .thenApply(
-            answer -> {
-              StepList steps =
-                  answer.clientReply().orElse(null) instanceof ClientReply.Found found
-                      ? StepList.decode(found.value())
-                      : StepList.NONE;
-              if (knownSteps.size() >= MAX_TYPES) knownSteps.clear();
-              knownSteps.put(subject, new KnownSteps(steps, now));
-              return steps;
-            });
+        .thenApply(answer -> {
+          StepList steps =
+              answer.clientReply().orElse(null) instanceof ClientReply.Found found
+                  ? StepList.decode(found.value())
+                  : StepList.NONE;
+          if (knownSteps.size() >= MAX_TYPES) knownSteps.clear();
+          knownSteps.put(subject, new KnownSteps(steps, now));
+          return steps;
+        });
   }
 
   private CompletionStage<HttpResponse> withIndex(
@@ -97,14 +95,13 @@ final class IndexHistory {
     return shared
         .submitter()
         .submit(group, new Operation.Read(IndexKeys.list(type), ofList, 0), options)
-        .thenCompose(
-            answer -> {
-              ClientReply reply = answer.clientReply().orElse(null);
-              if (!(reply instanceof ClientReply.Found || reply instanceof ClientReply.Absent))
-                return CompletableFuture.completedFuture(shared.answers().failure(request, answer));
-              if (known.size() >= MAX_TYPES) known.clear();
-              known.put(subject, new Known(reply instanceof ClientReply.Found, now));
-              return then.apply(reply instanceof ClientReply.Found);
-            });
+        .thenCompose(answer -> {
+          ClientReply reply = answer.clientReply().orElse(null);
+          if (!(reply instanceof ClientReply.Found || reply instanceof ClientReply.Absent))
+            return CompletableFuture.completedFuture(shared.answers().failure(request, answer));
+          if (known.size() >= MAX_TYPES) known.clear();
+          known.put(subject, new Known(reply instanceof ClientReply.Found, now));
+          return then.apply(reply instanceof ClientReply.Found);
+        });
   }
 }

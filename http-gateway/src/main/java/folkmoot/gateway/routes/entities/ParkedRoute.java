@@ -60,9 +60,8 @@ record ParkedRoute(RouteDependencies shared) {
     query.allow("cursor", "limit");
     Place after =
         Place.parse(info, query.text("cursor").orElse("0-0"))
-            .orElseThrow(
-                () ->
-                    BadRequest.bad("cursor is not one that this list has told", "invalid_cursor"));
+            .orElseThrow(() ->
+                BadRequest.bad("cursor is not one that this list has told", "invalid_cursor"));
     int limit = query.limit(shared.settings().limits().scans());
     QueueRequest request = new QueueRequest(shared, info, query);
     return request.respond(list(request, after, limit));
@@ -75,27 +74,26 @@ record ParkedRoute(RouteDependencies shared) {
     return request
         .submit(
             after.partition(), new Operation.Scan(range, ReadLevel.STRONG), ClientReply.Page.class)
-        .thenCompose(
-            page -> {
-              Optional<Place> following =
-                  Optional.of(new Place(after.partition() + 1, 0))
-                      .filter(place -> place.partition() < request.groups().size());
-              if (page.items().isEmpty() && following.isPresent())
-                return list(request, following.get(), limit);
-              List<StreamEvent> events = page.items().stream().map(StreamEvent::of).toList();
-              Optional<Place> next =
-                  page.more()
-                      ? Optional.of(
-                          new Place(after.partition(), events.get(events.size() - 1).version()))
-                      : following;
-              JsonWriter body =
-                  new JsonWriter(1024)
-                      .objects(
-                          "parked",
-                          events.stream().map(event -> written(after.partition(), event)).toList())
-                      .field("cursor", next.map(Place::toString).orElse(null));
-              return request.answer(200, body);
-            });
+        .thenCompose(page -> {
+          Optional<Place> following =
+              Optional.of(new Place(after.partition() + 1, 0))
+                  .filter(place -> place.partition() < request.groups().size());
+          if (page.items().isEmpty() && following.isPresent())
+            return list(request, following.get(), limit);
+          List<StreamEvent> events = page.items().stream().map(StreamEvent::of).toList();
+          Optional<Place> next =
+              page.more()
+                  ? Optional.of(
+                      new Place(after.partition(), events.get(events.size() - 1).version()))
+                  : following;
+          JsonWriter body =
+              new JsonWriter(1024)
+                  .objects(
+                      "parked",
+                      events.stream().map(event -> written(after.partition(), event)).toList())
+                  .field("cursor", next.map(Place::toString).orElse(null));
+          return request.answer(200, body);
+        });
   }
 
   static JsonWriter written(int partition, StreamEvent event) {
@@ -127,16 +125,15 @@ record ParkedRoute(RouteDependencies shared) {
     return request.respond(
         request
             .read(place.partition(), StreamKeys.event(EntityKeys.PARKED, place.number()))
-            .thenCompose(
-                item -> {
-                  if (item.isEmpty()) return request.refusal(notFound());
-                  Parked parked = Parked.decode(StreamEvent.of(item.get()).data());
-                  Due due = Due.ofEvent(item.get(), data -> parked.message());
-                  Removal removal = new Removal(request, place.partition(), due);
-                  return isRetry
-                      ? retry(removal, parked)
-                      : commit(removal, onDeletion(removal, parked), false);
-                }));
+            .thenCompose(item -> {
+              if (item.isEmpty()) return request.refusal(notFound());
+              Parked parked = Parked.decode(StreamEvent.of(item.get()).data());
+              Due due = Due.ofEvent(item.get(), data -> parked.message());
+              Removal removal = new Removal(request, place.partition(), due);
+              return isRetry
+                  ? retry(removal, parked)
+                  : commit(removal, onDeletion(removal, parked), false);
+            }));
   }
 
   private record Removal(QueueRequest request, int partition, Due due) {}
@@ -147,14 +144,11 @@ record ParkedRoute(RouteDependencies shared) {
     String group = keyspace.groups().get(removal.partition()).id();
     return parked
         .onDeletion()
-        .filter(
-            notice ->
-                notice.attached(Attachment.ParkedTimer.class).isEmpty()
-                    || shared.behind().entityTypes().get().containsKey(notice.to().type()))
-        .map(
-            notice ->
-                TurnBuilder.append(
-                    EntityKeys.streamTo(notice.to(), keyspace, group), notice.encode()));
+        .filter(notice ->
+            notice.attached(Attachment.ParkedTimer.class).isEmpty()
+                || shared.behind().entityTypes().get().containsKey(notice.to().type()))
+        .map(notice ->
+            TurnBuilder.append(EntityKeys.streamTo(notice.to(), keyspace, group), notice.encode()));
   }
 
   /** A timer that was cancelled or replaced is dropped. The host checks that again. */
@@ -165,15 +159,13 @@ record ParkedRoute(RouteDependencies shared) {
     return removal
         .request()
         .read(removal.partition(), EntityKeys.record(message.to()))
-        .thenCompose(
-            record -> {
-              boolean isWanted =
-                  record.isPresent()
-                      && StoredEntity.decode(record.get().value())
-                          .hasParked(timer.get().name(), message.nonce());
-              return commit(
-                  removal, Optional.of(parked.retry()).filter(any -> isWanted), !isWanted);
-            });
+        .thenCompose(record -> {
+          boolean isWanted =
+              record.isPresent()
+                  && StoredEntity.decode(record.get().value())
+                      .hasParked(timer.get().name(), message.nonce());
+          return commit(removal, Optional.of(parked.retry()).filter(any -> isWanted), !isWanted);
+        });
   }
 
   private static CompletionStage<HttpResponse> commit(

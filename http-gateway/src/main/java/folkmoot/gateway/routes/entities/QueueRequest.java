@@ -105,12 +105,11 @@ final class QueueRequest extends RouteRequest {
     return shared
         .submitter()
         .submit(groups().get(partition).id(), new Operation.Read(key, ReadLevel.STRONG, 0), options)
-        .thenApply(
-            answer ->
-                answer.clientReply().orElse(null) instanceof ClientReply.Absent
-                    ? Optional.empty()
-                    : Optional.of(reply(answer, ClientReply.Found.class))
-                        .map(found -> new ScanRange.Item(key, found.version(), found.value())));
+        .thenApply(answer ->
+            answer.clientReply().orElse(null) instanceof ClientReply.Absent
+                ? Optional.empty()
+                : Optional.of(reply(answer, ClientReply.Found.class))
+                    .map(found -> new ScanRange.Item(key, found.version(), found.value())));
   }
 
   CompletionStage<Page> search(Search search, Place from) {
@@ -156,10 +155,9 @@ final class QueueRequest extends RouteRequest {
 
   /** Returns the response, or the usual error if a partition has not served. */
   CompletionStage<HttpResponse> respond(CompletionStage<HttpResponse> response) {
-    return response.exceptionallyCompose(
-        thrown ->
-            thrown.getCause() instanceof Unserved unserved
-                ? failure(unserved.answer)
-                : CompletableFuture.failedFuture(thrown));
+    return response.exceptionallyCompose(thrown ->
+        thrown.getCause() instanceof Unserved unserved
+            ? failure(unserved.answer)
+            : CompletableFuture.failedFuture(thrown));
   }
 }

@@ -111,11 +111,8 @@ public final class StateAnswer {
       SortedMap<String, SortedMap<String, OfferedCode>> code,
       Optional<OfferedCode> ofHosts) {
     JsonWriter answer = of(type, page, new TypeHistory(true, steps), code);
-    ofHosts.ifPresent(
-        host ->
-            answer
-                .field("typeVersion", host.version())
-                .field("migratedVersion", host.lastMigrated()));
+    ofHosts.ifPresent(host ->
+        answer.field("typeVersion", host.version()).field("migratedVersion", host.lastMigrated()));
     return answer;
   }
 }

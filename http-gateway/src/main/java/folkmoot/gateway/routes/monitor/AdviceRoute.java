@@ -54,14 +54,13 @@ public final class AdviceRoute {
     Advice advice = Advisor.advise(needs(body.bytes(MAX_BYTES, "Body")));
     return monitor
         .assessIfPossible(request)
-        .thenCompose(
-            now ->
-                monitor.ok(
-                    request,
-                    new AdviceBody(
-                        advice,
-                        now.flatMap(known -> measured(known.seen(), advice, false)),
-                        now.flatMap(known -> measured(known.seen(), advice, true)))));
+        .thenCompose(now ->
+            monitor.ok(
+                request,
+                new AdviceBody(
+                    advice,
+                    now.flatMap(known -> measured(known.seen(), advice, false)),
+                    now.flatMap(known -> measured(known.seen(), advice, true)))));
   }
 
   /**
@@ -76,11 +75,10 @@ public final class AdviceRoute {
             .toList();
     String level = write ? advice.w() : advice.level();
     Latencies all =
-        seen.latencies(
-            series ->
-                series.write() == write
-                    && series.level().equals(level)
-                    && keyspaces.contains(series.keyspace()));
+        seen.latencies(series ->
+            series.write() == write
+                && series.level().equals(level)
+                && keyspaces.contains(series.keyspace()));
     return all.count() == 0
         ? Optional.empty()
         : Optional.of(

@@ -96,13 +96,12 @@ final class CopyReader {
     ScanRange range = new ScanRange("", after, isDeep ? DEEP_PAGE_KEYS : SAMPLE_KEYS, PAGE_BYTES);
     return page(group, type, range)
         .thenCompose(first -> confirm(group, type, range, first))
-        .thenCompose(
-            page -> {
-              CopyComparison sum = before.and(page.comparison());
-              return isDeep && page.lastKey().isPresent()
-                  ? compare(group, type, page.lastKey(), sum)
-                  : CompletableFuture.completedFuture(sum);
-            });
+        .thenCompose(page -> {
+          CopyComparison sum = before.and(page.comparison());
+          return isDeep && page.lastKey().isPresent()
+              ? compare(group, type, page.lastKey(), sum)
+              : CompletableFuture.completedFuture(sum);
+        });
   }
 
   private CompletionStage<PageResult> confirm(
@@ -110,10 +109,9 @@ final class CopyReader {
     CompletionStage<PageResult> done = CompletableFuture.completedFuture(first);
     if (type.hasLeaders() || first.comparison().differences().isEmpty()) return done;
     return done.thenComposeAsync(earlier -> page(group, type, range), LATER)
-        .thenApply(
-            second ->
-                new PageResult(
-                    second.comparison().unchangedSince(first.comparison()), second.lastKey()));
+        .thenApply(second ->
+            new PageResult(
+                second.comparison().unchangedSince(first.comparison()), second.lastKey()));
   }
 
   private CompletionStage<PageResult> page(Keyspace.Group group, EngineType type, ScanRange range) {
@@ -129,13 +127,12 @@ final class CopyReader {
     // The answers arrive on the thread of the gateway actor, which must not spend its time on
     // hashes.
     return CompletableFuture.allOf(answers.values().toArray(CompletableFuture<?>[]::new))
-        .thenApplyAsync(
-            all -> {
-              List<Listing> listings = new ArrayList<>();
-              answers.forEach(
-                  (node, answer) -> listing(node, answer.join(), type).ifPresent(listings::add));
-              return compareCommonRange(group, listings);
-            });
+        .thenApplyAsync(all -> {
+          List<Listing> listings = new ArrayList<>();
+          answers.forEach(
+              (node, answer) -> listing(node, answer.join(), type).ifPresent(listings::add));
+          return compareCommonRange(group, listings);
+        });
   }
 
   private static PageResult compareCommonRange(Keyspace.Group group, List<Listing> listings) {
@@ -152,15 +149,14 @@ final class CopyReader {
     List<Page> pages =
         listings.stream()
             .map(Listing::page)
-            .map(
-                page ->
-                    new Page(
-                        page.node(),
-                        page.index(),
-                        new TreeMap<>(
-                            lastKey
-                                .map(key -> page.copies().headMap(key + '\0'))
-                                .orElse(page.copies()))))
+            .map(page ->
+                new Page(
+                    page.node(),
+                    page.index(),
+                    new TreeMap<>(
+                        lastKey
+                            .map(key -> page.copies().headMap(key + '\0'))
+                            .orElse(page.copies()))))
             .toList();
     return new PageResult(CopyComparison.of(group.id(), pages).skipping(silent), lastKey);
   }

@@ -72,12 +72,11 @@ public final class EventsRoute {
         Source.unfoldAsync(
                 new StreamPosition(true, Long.parseLong(lastId)),
                 position -> Unanswered.orElse(step(request, position), Optional::empty))
-            .watchTermination(
-                (started, done) -> {
-                  viewersGauge.set(viewers.incrementAndGet());
-                  return done.whenComplete(
-                      (ended, failure) -> viewersGauge.set(viewers.decrementAndGet()));
-                });
+            .watchTermination((started, done) -> {
+              viewersGauge.set(viewers.incrementAndGet());
+              return done.whenComplete(
+                  (ended, failure) -> viewersGauge.set(viewers.decrementAndGet()));
+            });
     return shared
         .responses()
         .streamed(
@@ -94,11 +93,10 @@ public final class EventsRoute {
     if (leaving.get().isPresent() || position.isFirst() && viewers.get() > MAX_VIEWERS)
       return CompletableFuture.completedFuture(Optional.empty());
     return (position.isFirst() ? monitor.current(true).thenApply(this::snapshot) : next())
-        .thenApply(
-            all ->
-                request.clearance().mayRead(AccessGrant.ALL)
-                    ? all
-                    : snapshot(MonitorClient.visibleTo(request, all.assessment())))
+        .thenApply(all ->
+            request.clearance().mayRead(AccessGrant.ALL)
+                ? all
+                : snapshot(MonitorClient.visibleTo(request, all.assessment())))
         .thenApply(snapshot -> Optional.of(chunk(snapshot, position.lastEventId())));
   }
 

@@ -77,10 +77,9 @@ public final class MetricsRoute {
   /** Asks for the readiness last, so that the gauges do not count this question as waiting. */
   public CompletionStage<HttpResponse> serve(RequestInfo request) {
     return scrape()
-        .thenCompose(
-            scraped ->
-                node.whyNotReady(request)
-                    .thenApply(against -> answer(request, scraped, against.isEmpty())));
+        .thenCompose(scraped ->
+            node.whyNotReady(request)
+                .thenApply(against -> answer(request, scraped, against.isEmpty())));
   }
 
   /**

@@ -56,14 +56,13 @@ public final class MonitorClient {
       throws BadRequest {
     requireEnabled();
     return current(watching)
-        .thenCompose(
-            assessment -> {
-              try {
-                return handler.respond(visibleTo(request, assessment));
-              } catch (BadRequest refusal) {
-                return CompletableFuture.completedFuture(responses.refusal(request, refusal));
-              }
-            });
+        .thenCompose(assessment -> {
+          try {
+            return handler.respond(visibleTo(request, assessment));
+          } catch (BadRequest refusal) {
+            return CompletableFuture.completedFuture(responses.refusal(request, refusal));
+          }
+        });
   }
 
   /** Returns the present assessment; none if the monitor is turned off or silent. */

@@ -55,10 +55,9 @@ public final class MonitorRoutes {
   private static ChecksBody checks(Assessment now) {
     List<NodeChecks> nodes =
         now.seen().nodes().values().stream()
-            .map(
-                node ->
-                    new NodeChecks(
-                        node.id(), node.reportAgeMs(), node.report().map(NodeReport::checks)))
+            .map(node ->
+                new NodeChecks(
+                    node.id(), node.reportAgeMs(), node.report().map(NodeReport::checks)))
             .toList();
     return new ChecksBody(
         now.seen().observer(), now.alerts().state(AlertType.ORDER_VIOLATION), nodes);

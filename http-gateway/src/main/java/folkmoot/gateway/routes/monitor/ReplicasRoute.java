@@ -64,12 +64,10 @@ public final class ReplicasRoute {
     Operation read = new Operation.Read(key, ReadLevel.EVENTUAL, 0);
     return gateway
         .describe(request, group(request, key), true, 0, timeout)
-        .thenCompose(
-            answer ->
-                answer instanceof Answer.Replied replied
-                        && replied.reply() instanceof NodeStatus status
-                    ? ask(request, key, status.replicas(), read, timeout)
-                    : CompletableFuture.completedFuture(answers.failure(request, answer)));
+        .thenCompose(answer ->
+            answer instanceof Answer.Replied replied && replied.reply() instanceof NodeStatus status
+                ? ask(request, key, status.replicas(), read, timeout)
+                : CompletableFuture.completedFuture(answers.failure(request, answer)));
   }
 
   /**
@@ -113,13 +111,12 @@ public final class ReplicasRoute {
                 return replicas;
               });
     }
-    return all.thenApply(
-        replicas ->
-            responses.json(
-                request,
-                200,
-                new JsonWriter(512).field("key", key).objects("replicas", replicas),
-                List.of(header("X-Served-By", responses.self()))));
+    return all.thenApply(replicas ->
+        responses.json(
+            request,
+            200,
+            new JsonWriter(512).field("key", key).objects("replicas", replicas),
+            List.of(header("X-Served-By", responses.self()))));
   }
 
   private static String group(RequestInfo request, String key) {

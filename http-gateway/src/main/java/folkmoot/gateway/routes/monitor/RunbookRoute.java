@@ -60,12 +60,11 @@ public final class RunbookRoute {
   public CompletionStage<HttpResponse> run(RequestInfo request, String name) throws BadRequest {
     Runbook runbook =
         Runbook.named(name)
-            .orElseThrow(
-                () ->
-                    new BadRequest(
-                        404,
-                        "Runbook not found; there are " + String.join(", ", Runbook.labels()),
-                        "runbook_not_found"));
+            .orElseThrow(() ->
+                new BadRequest(
+                    404,
+                    "Runbook not found; there are " + String.join(", ", Runbook.labels()),
+                    "runbook_not_found"));
     Map<String, String> parameters = request.target().parameters();
     for (String each : parameters.keySet())
       Parameters.requireKnown(each, runbook.comparesCopies() ? List.of(DEEP, KEYSPACE) : List.of());

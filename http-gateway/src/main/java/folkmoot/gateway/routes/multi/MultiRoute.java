@@ -82,12 +82,11 @@ public final class MultiRoute {
     CompletionStage<Void> due = AnswerParts.due(shared.system(), run.finished());
     run.start();
     List<HttpHeader> served = List.of(Responses.header("X-Served-By", shared.responses().self()));
-    return due.thenApply(
-        ready -> {
-          // Admission control counts a request only until the head of its response.
-          run.countWaitingLines(admission);
-          return shared.responses().streamed(request, answers(run), served);
-        });
+    return due.thenApply(ready -> {
+      // Admission control counts a request only until the head of its response.
+      run.countWaitingLines(admission);
+      return shared.responses().streamed(request, answers(run), served);
+    });
   }
 
   /** Released nodes refuse an unknown header in a line, so the outer request lists the stamps. */
@@ -136,9 +135,8 @@ public final class MultiRoute {
     headers.replaceAll(header -> older(header, beganNanos));
     outer
         .sessionToken()
-        .ifPresent(
-            token ->
-                inherit(headers, SessionTokens.HEADER, token, shared.submitter().tokens()::join));
+        .ifPresent(token ->
+            inherit(headers, SessionTokens.HEADER, token, shared.submitter().tokens()::join));
     outer.forward().ifPresent(value -> inherit(headers, "X-Forward", value, (all, own) -> own));
     return InnerRequests.of(sender, line.method(), line.path(), headers, line.body());
   }

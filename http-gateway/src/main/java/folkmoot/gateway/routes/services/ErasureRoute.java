@@ -71,11 +71,10 @@ record ErasureRoute(GatewaySettings.Scans scans, Counter erasures) {
     /** An error would hide what has been deleted, so the next request gets it. */
     CompletionStage<HttpResponse> deletePage(Optional<String> after) throws BadRequest {
       return (prefixes.isEmpty() ? end() : scan(after))
-          .thenCompose(
-              rest ->
-                  rest.status().isSuccess() || deleted == 0
-                      ? CompletableFuture.completedFuture(rest)
-                      : answer(true));
+          .thenCompose(rest ->
+              rest.status().isSuccess() || deleted == 0
+                  ? CompletableFuture.completedFuture(rest)
+                  : answer(true));
     }
 
     private CompletionStage<HttpResponse> scan(Optional<String> after) throws BadRequest {

@@ -81,14 +81,11 @@ final class LockList {
               keys.stream()
                   .map(byLock::get)
                   .filter(items -> byLock.containsKey(items.get(0).key()))
-                  .map(
-                      items ->
-                          written(
-                              request.wallMillis(),
-                              items.get(0),
-                              items.stream()
-                                  .filter(item -> QueueRule.isWaiter(item.key()))
-                                  .count()))
+                  .map(items ->
+                      written(
+                          request.wallMillis(),
+                          items.get(0),
+                          items.stream().filter(item -> QueueRule.isWaiter(item.key())).count()))
                   .toList();
           return request.answer(
               200,

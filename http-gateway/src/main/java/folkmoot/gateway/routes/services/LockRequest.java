@@ -147,10 +147,9 @@ final class LockRequest {
         409,
         holder
             .map(known -> known.writeTo(Responses.error("The lock is held", "lock_held")))
-            .orElseGet(
-                () ->
-                    Responses.error("The lock is kept for a waiter that came earlier", "lock_held")
-                        .field("owner", null)
-                        .field("data", null)));
+            .orElseGet(() ->
+                Responses.error("The lock is kept for a waiter that came earlier", "lock_held")
+                    .field("owner", null)
+                    .field("data", null)));
   }
 }

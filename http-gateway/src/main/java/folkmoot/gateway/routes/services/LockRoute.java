@@ -131,11 +131,10 @@ public final class LockRoute {
             LockWaiter.create(client, rule, waiting, index, last::complete),
             "lock-waiter-" + UUID.randomUUID(),
             Props.empty());
-    return last.whenComplete(
-        (answer, failure) -> {
-          countWaiters(-1);
-          waits.record(System.nanoTime() - began);
-        });
+    return last.whenComplete((answer, failure) -> {
+      countWaiters(-1);
+      waits.record(System.nanoTime() - began);
+    });
   }
 
   private synchronized void countWaiters(int change) {

@@ -61,11 +61,10 @@ record NameList(String prefix, Optional<String> after, int limit, int mostBytes)
               page(
                   field,
                   items.stream()
-                      .map(
-                          item ->
-                              new JsonWriter(80)
-                                  .field(name, item.key().substring(keys.length()))
-                                  .field(number, Counters.decode(item.value())))
+                      .map(item ->
+                          new JsonWriter(80)
+                              .field(name, item.key().substring(keys.length()))
+                              .field(number, Counters.decode(item.value())))
                       .toList(),
                   found
                       .filter(ClientReply.Page::more)

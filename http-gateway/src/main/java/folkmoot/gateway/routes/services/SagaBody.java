@@ -192,9 +192,8 @@ record SagaBody(GatewaySettings settings, KeyspaceCache keyspaces, Clearance cle
   private Keyspace find(String name) throws BadRequest {
     return keyspaces
         .find(name)
-        .orElseThrow(
-            () ->
-                BadRequest.bad(
-                    "There is no keyspace \"" + name + "\": create it first", UNKNOWN_KEYSPACE));
+        .orElseThrow(() ->
+            BadRequest.bad(
+                "There is no keyspace \"" + name + "\": create it first", UNKNOWN_KEYSPACE));
   }
 }

@@ -103,9 +103,8 @@ record SagaChange(
                     SagaRule.STANDARD.resolve(stored.saga(), isDone, note, request.wallMillis()))
             .run();
     return isDone && step.isEmpty()
-        ? answer.thenApply(
-            response ->
-                response.status().isSuccess() ? Warning.add(response, WITHOUT_STEP) : response)
+        ? answer.thenApply(response ->
+            response.status().isSuccess() ? Warning.add(response, WITHOUT_STEP) : response)
         : answer;
   }
 

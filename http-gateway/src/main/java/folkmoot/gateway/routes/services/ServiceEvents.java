@@ -126,20 +126,17 @@ final class ServiceEvents {
             .takeWhile(rendered -> rendered.reasonToEnd().isEmpty(), true)
             .merge(silenceUntilCutOff(client), true)
             .merge(silenceUntilStop(client), true)
-            .map(
-                rendered -> {
-                  ofFeed.set(rendered.reasonToEnd());
-                  return rendered.batch();
-                })
-            .watchTermination(
-                (started, done) -> {
-                  done.whenComplete(
-                      (ended, failure) -> {
-                        places.release();
-                        actor.tell(feed.close());
-                      });
-                  return started;
-                });
+            .map(rendered -> {
+              ofFeed.set(rendered.reasonToEnd());
+              return rendered.batch();
+            })
+            .watchTermination((started, done) -> {
+              done.whenComplete((ended, failure) -> {
+                places.release();
+                actor.tell(feed.close());
+              });
+              return started;
+            });
     return unsent
         .releasing(batches)
         .concatLazy(

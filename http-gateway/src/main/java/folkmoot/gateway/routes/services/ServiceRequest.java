@@ -181,33 +181,31 @@ final class ServiceRequest extends RouteRequest {
   CompletionStage<HttpResponse> tryWrite(Transaction transaction, Continuation<Answer> then)
       throws BadRequest {
     Operation.Write write = new Operation.Transact(transaction, MAJORITY);
-    return withServices(
-        services ->
-            shared
-                .submitter()
-                .write(
-                    info.in(services),
-                    write,
-                    Parameters.awaiting(MAJORITY, timeout.dividedBy(4)),
-                    Optional.empty())
-                .thenCompose(answer -> then.respond(answer, info, shared.responses())));
+    return withServices(services ->
+        shared
+            .submitter()
+            .write(
+                info.in(services),
+                write,
+                Parameters.awaiting(MAJORITY, timeout.dividedBy(4)),
+                Optional.empty())
+            .thenCompose(answer -> then.respond(answer, info, shared.responses())));
   }
 
   /** Runs a transaction, and awaits a majority. */
   CompletionStage<HttpResponse> write(
       Transaction transaction, Optional<IdempotencyKey> key, Continuation<ClientReply.Ran> then)
       throws BadRequest {
-    return withServices(
-        services ->
-            replied(
-                shared
-                    .submitter()
-                    .write(
-                        info.in(services),
-                        new Operation.Transact(transaction, MAJORITY),
-                        Parameters.awaiting(MAJORITY, timeout),
-                        key),
-                reply -> then.apply((ClientReply.Ran) reply)));
+    return withServices(services ->
+        replied(
+            shared
+                .submitter()
+                .write(
+                    info.in(services),
+                    new Operation.Transact(transaction, MAJORITY),
+                    Parameters.awaiting(MAJORITY, timeout),
+                    key),
+            reply -> then.apply((ClientReply.Ran) reply)));
   }
 
   CompletionStage<HttpResponse> replied(

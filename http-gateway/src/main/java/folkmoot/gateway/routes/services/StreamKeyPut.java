@@ -122,12 +122,11 @@ final class StreamKeyPut {
             .ttlMillis()
             .<Step>map(ttl -> new Step.PutFor(stored, value, ttl))
             .orElse(new Step.Put(stored, value)));
-    change.ifPresent(
-        json ->
-            steps.add(
-                new Step.Append(
-                    StreamKeys.changesOf(stream),
-                    List.of(StreamEvent.proposed(CHANGE, json.getBytes(UTF_8))))));
+    change.ifPresent(json ->
+        steps.add(
+            new Step.Append(
+                StreamKeys.changesOf(stream),
+                List.of(StreamEvent.proposed(CHANGE, json.getBytes(UTF_8))))));
     Transaction put =
         new Transaction(
             comparisons(matched),
@@ -188,18 +187,17 @@ final class StreamKeyPut {
                   ErasureRoute.refusal().field("outcome", Responses.NOT_APPLIED),
                   shared.answers().headersOfSuccess(request, answer).orElseThrow()));
     // A step that reads the version would store the whole value with the idempotency key.
-    return withVersion(
-        present ->
-            response(
-                new Answer.Replied(
-                    new ClientReply.Undone(
-                        ran.requestId(),
-                        ClientReply.Undone.Why.NOT_MATCHED,
-                        present,
-                        ran.at(),
-                        ran.served(),
-                        ran.firstLeader().isPresent()),
-                    replied.seen())));
+    return withVersion(present ->
+        response(
+            new Answer.Replied(
+                new ClientReply.Undone(
+                    ran.requestId(),
+                    ClientReply.Undone.Why.NOT_MATCHED,
+                    present,
+                    ran.at(),
+                    ran.served(),
+                    ran.firstLeader().isPresent()),
+                replied.seen())));
   }
 
   private CompletionStage<HttpResponse> response(Answer answer) {
@@ -216,14 +214,13 @@ final class StreamKeyPut {
             new Operation.Read(stored, ReadLevel.STRONG, 0),
             Optional.empty(),
             asked.timeout())
-        .thenCompose(
-            answer -> {
-              ClientReply reply = answer.clientReply().orElse(null);
-              if (reply instanceof ClientReply.Absent)
-                return then.respond(0L, request, shared.responses());
-              return reply instanceof ClientReply.Found found
-                  ? then.respond(found.version(), request, shared.responses())
-                  : response(answer);
-            });
+        .thenCompose(answer -> {
+          ClientReply reply = answer.clientReply().orElse(null);
+          if (reply instanceof ClientReply.Absent)
+            return then.respond(0L, request, shared.responses());
+          return reply instanceof ClientReply.Found found
+              ? then.respond(found.version(), request, shared.responses())
+              : response(answer);
+        });
   }
 }

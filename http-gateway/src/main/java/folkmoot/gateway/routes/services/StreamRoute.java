@@ -163,11 +163,10 @@ final class StreamRoute {
                 if (!hasMore || request.isOverdue()) return trimmed(request, sum, hasMore);
                 // The error of a later page would say that nothing was applied.
                 return trim(request, stream, before, last, sum)
-                    .thenCompose(
-                        rest ->
-                            rest.status().isSuccess()
-                                ? CompletableFuture.completedFuture(rest)
-                                : trimmed(request, sum, true));
+                    .thenCompose(rest ->
+                        rest.status().isSuccess()
+                            ? CompletableFuture.completedFuture(rest)
+                            : trimmed(request, sum, true));
               });
         });
   }

@@ -46,15 +46,12 @@ record SubscriptionRoute(ServiceEvents events, Counter sentEvents) {
 
   private static ByteString written(String name, LockWatch.States states) {
     return states.holders().stream()
-        .map(
-            holder -> {
-              JsonWriter lock = new JsonWriter(100).field("name", name);
-              return holder
-                  .map(
-                      value ->
-                          EventStream.written("", "held", LockHolder.decode(value).writeTo(lock)))
-                  .orElseGet(() -> EventStream.written("", "free", lock));
-            })
+        .map(holder -> {
+          JsonWriter lock = new JsonWriter(100).field("name", name);
+          return holder
+              .map(value -> EventStream.written("", "held", LockHolder.decode(value).writeTo(lock)))
+              .orElseGet(() -> EventStream.written("", "free", lock));
+        })
         .reduce(ByteString::concat)
         .orElseGet(() -> EventStream.written("", "progress", new JsonWriter(2)));
   }

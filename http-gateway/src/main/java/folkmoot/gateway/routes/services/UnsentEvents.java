@@ -65,11 +65,10 @@ final class UnsentEvents {
         .mapConcat(this::withRelease)
         .map(Supplier::get)
         .via(connection.flow())
-        .watchTermination(
-            (started, done) -> {
-              done.whenComplete((ended, failure) -> add(-bytes.get()));
-              return started;
-            });
+        .watchTermination((started, done) -> {
+          done.whenComplete((ended, failure) -> add(-bytes.get()));
+          return started;
+        });
   }
 
   private List<Supplier<ByteString>> withRelease(ByteString batch) {

@@ -140,11 +140,10 @@ final class UploadClient implements SdkHttpClient {
       var built =
           HttpRequest.newBuilder(head.getUri())
               .method(head.method().name(), HttpRequest.BodyPublishers.fromPublisher(body, bytes));
-      head.forEachHeader(
-          (name, values) -> {
-            if (!OWN_HEADERS.contains(name.toLowerCase(Locale.ROOT)))
-              values.forEach(value -> built.header(name, value));
-          });
+      head.forEachHeader((name, values) -> {
+        if (!OWN_HEADERS.contains(name.toLowerCase(Locale.ROOT)))
+          values.forEach(value -> built.header(name, value));
+      });
       request = built.build();
     }
 

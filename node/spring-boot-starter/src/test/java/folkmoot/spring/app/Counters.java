@@ -54,12 +54,11 @@ public class Counters {
 
   @Bean
   ActivityWorker<?, ?> store(KeyspaceClient keys) {
-    return STORE.with(
-        (attempt, count) -> {
-          keys.put("count", count).join();
-          keys.put("counts", Map.of("one", count)).join();
-          return keys.get("count", Count.class).join().orElseThrow().value();
-        });
+    return STORE.with((attempt, count) -> {
+      keys.put("count", count).join();
+      keys.put("counts", Map.of("one", count)).join();
+      return keys.get("count", Count.class).join().orElseThrow().value();
+    });
   }
 
   /** This class has taken the name of the keyspace. */

@@ -201,15 +201,14 @@ final class RocksStateStore extends RecordStateStore {
     writeToMemtable(new LinkedHashMap<>());
     stores.damage().requireRoomToWait();
     try {
-      calls.write(
-          () ->
-              stores
-                  .sortedFiles()
-                  .ingest(
-                      family,
-                      buffer.sortedWith(changed),
-                      (key, record) -> record,
-                      stagedFiles.files()));
+      calls.write(() ->
+          stores
+              .sortedFiles()
+              .ingest(
+                  family,
+                  buffer.sortedWith(changed),
+                  (key, record) -> record,
+                  stagedFiles.files()));
     } catch (RocksDBException failed) {
       if (RocksFailure.of("cannot adopt", failed).isForDamage()) stagedFiles.requireAgain(content);
       throw failed;

@@ -126,18 +126,15 @@ final class Archives implements Workload {
   }
 
   private void execute(Runnable call, Moment begin, Moment end) {
-    target.execute(
-        () -> {
-          target.onStored =
-              file -> {
-                run.log.check(
-                    !file.endsWith("-fork"), "archive: %s marks a fork of one cluster", file);
-                pointOf(file)
-                    .ifPresent(
-                        name -> world.after(Duration.ZERO, () -> onStored(name, begin, end)));
-              };
-          call.run();
-        });
+    target.execute(() -> {
+      target.onStored =
+          file -> {
+            run.log.check(!file.endsWith("-fork"), "archive: %s marks a fork of one cluster", file);
+            pointOf(file)
+                .ifPresent(name -> world.after(Duration.ZERO, () -> onStored(name, begin, end)));
+          };
+      call.run();
+    });
   }
 
   private static Optional<PointName> pointOf(String path) {
@@ -159,11 +156,10 @@ final class Archives implements Workload {
     run.cluster.members().forEach(each -> now.put(each, each.disk().files().segmentNames()));
     hasShortJournal =
         before.entrySet().stream()
-            .anyMatch(
-                was ->
-                    !was.getValue().isEmpty()
-                        && Collections.disjoint(
-                            was.getValue(), now.getOrDefault(was.getKey(), was.getValue())));
+            .anyMatch(was ->
+                !was.getValue().isEmpty()
+                    && Collections.disjoint(
+                        was.getValue(), now.getOrDefault(was.getKey(), was.getValue())));
     world.after(SHORTEST_JOURNAL, () -> followJournals(now));
   }
 
@@ -248,11 +244,10 @@ final class Archives implements Workload {
             || work.runAll(run.cluster.memberDisks());
     return mayBegin
         && !hasShortJournal
-        && work.haveAllMajorities(
-            (group, copy) ->
-                Optional.ofNullable(run.invariants.all().get(group))
-                    .filter(of -> of.diskWaitOf(copy).compareTo(SLOWEST_COMMIT) > 0)
-                    .isEmpty());
+        && work.haveAllMajorities((group, copy) ->
+            Optional.ofNullable(run.invariants.all().get(group))
+                .filter(of -> of.diskWaitOf(copy).compareTo(SLOWEST_COMMIT) > 0)
+                .isEmpty());
   }
 
   /**
@@ -291,30 +286,27 @@ final class Archives implements Workload {
     }
     boolean hasTime = name.timeMillis() >= end.wallMillis() || run.late.isPresent();
     run.log.check(hasTime, "archive: %s is dated before its reads", name.file());
-    read(
-        () -> {
-          ArchivePoint point = target.files.read(name);
-          for (Keyspace.Group group : point.catalog().groups()) {
-            String id = group.id();
-            if (run.cluster.hasLostMajority() || !point.whole().contains(Keyspace.nameOf(id)))
-              continue;
-            long index = point.partitions().get(id).last().index();
-            boolean isInRound =
-                begin.committed().getOrDefault(id, 0) <= index && index <= end.committed().get(id);
-            run.log.check(isInRound, "archive: %s has %s as of another time", name.file(), id);
-          }
-          boolean followsSplit =
-              point.partitions().entrySet().stream()
-                  .anyMatch(
-                      each ->
-                          each.getValue().buildsOnParent()
-                              && point.whole().contains(Keyspace.nameOf(each.getKey())));
-          if (followsSplit) world.count("point_after_split");
-          else if (world.chance().nextInt(world.isHealed() ? 30 : 3) > 0) return;
-          new PointJudge(run, point).judge(target.files);
-          if (!world.isHealed() && !point.whole().isEmpty()) world.count("point_replayed");
-          reader().check(done -> {});
-        });
+    read(() -> {
+      ArchivePoint point = target.files.read(name);
+      for (Keyspace.Group group : point.catalog().groups()) {
+        String id = group.id();
+        if (run.cluster.hasLostMajority() || !point.whole().contains(Keyspace.nameOf(id))) continue;
+        long index = point.partitions().get(id).last().index();
+        boolean isInRound =
+            begin.committed().getOrDefault(id, 0) <= index && index <= end.committed().get(id);
+        run.log.check(isInRound, "archive: %s has %s as of another time", name.file(), id);
+      }
+      boolean followsSplit =
+          point.partitions().entrySet().stream()
+              .anyMatch(each ->
+                  each.getValue().buildsOnParent()
+                      && point.whole().contains(Keyspace.nameOf(each.getKey())));
+      if (followsSplit) world.count("point_after_split");
+      else if (world.chance().nextInt(world.isHealed() ? 30 : 3) > 0) return;
+      new PointJudge(run, point).judge(target.files);
+      if (!world.isHealed() && !point.whole().isEmpty()) world.count("point_replayed");
+      reader().check(done -> {});
+    });
   }
 
   private interface Reading {
@@ -345,10 +337,9 @@ final class Archives implements Workload {
   public void judge() {
     run.await(this::largeJournals, SimulationDriver.SETTLE_SECONDS);
     target.health = Health.SOUND;
-    read(
-        () -> {
-          if (!reader().points().isEmpty()) replay(any(reader().points()));
-        });
+    read(() -> {
+      if (!reader().points().isEmpty()) replay(any(reader().points()));
+    });
     long healed = world.nowMillis() + 1000;
 
     for (int second = 0; run.log.none() && !hasPointAfter(healed); second++) {
@@ -366,9 +357,8 @@ final class Archives implements Workload {
   private boolean hasPointAfter(long millis) {
     return storedMillis.keySet().stream()
         .max(Comparator.comparing(PointName::id))
-        .filter(
-            last ->
-                last.isComplete() && storedMillis.get(last) > millis && read(() -> replay(last)))
+        .filter(last ->
+            last.isComplete() && storedMillis.get(last) > millis && read(() -> replay(last)))
         .isPresent();
   }
 

@@ -83,11 +83,9 @@ final class BackgroundWork {
   /** Tells whether all groups can commit, with only the copies that pass a test. */
   boolean haveAllMajorities(BiPredicate<String, Voter> counts) {
     return cluster.latestCatalog().groups().stream()
-        .allMatch(
-            group ->
-                Stream.of(group.settled(), group.members())
-                    .allMatch(
-                        copies -> hasMajority(copies, copy -> counts.test(group.id(), copy))));
+        .allMatch(group ->
+            Stream.of(group.settled(), group.members())
+                .allMatch(copies -> hasMajority(copies, copy -> counts.test(group.id(), copy))));
   }
 
   boolean runAll(Collection<Voter> disks) {
@@ -152,13 +150,12 @@ final class BackgroundWork {
     return cluster
         .node(cluster.member(copy))
         .filter(node -> exists(copy))
-        .flatMap(
-            node ->
-                group.id().equals(Keyspace.SYSTEM)
-                    ? Optional.ofNullable(node.environment.storesOfCopies.get(Keyspace.SYSTEM))
-                        .filter(SortedMapStateStore::isOpen)
-                        .map(StateStore.class::cast)
-                    : node.openStore(group.id()))
+        .flatMap(node ->
+            group.id().equals(Keyspace.SYSTEM)
+                ? Optional.ofNullable(node.environment.storesOfCopies.get(Keyspace.SYSTEM))
+                    .filter(SortedMapStateStore::isOpen)
+                    .map(StateStore.class::cast)
+                : node.openStore(group.id()))
         .map(StateStore::appliedIndex)
         .orElse(0L);
   }
@@ -202,9 +199,8 @@ final class BackgroundWork {
   private boolean hasMajority(SortedSet<Voter> copies, Predicate<Voter> counts) {
     return !copies.isEmpty()
         && Configuration.of(copies)
-            .isQuorum(
-                copy ->
-                    runs(copy) && !cluster.member(copy).disk().isDamaged() && counts.test(copy));
+            .isQuorum(copy ->
+                runs(copy) && !cluster.member(copy).disk().isDamaged() && counts.test(copy));
   }
 
   private boolean runs(Voter copy) {

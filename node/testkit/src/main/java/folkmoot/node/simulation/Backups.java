@@ -296,10 +296,9 @@ final class Backups implements Workload {
       if (hasEntities)
         found
             .keySet()
-            .removeIf(
-                key ->
-                    KeyKind.of(key).equals(Optional.of(KeyKind.MIGRATIONS))
-                        && backup.stream().noneMatch(record -> record.key().equals(key)));
+            .removeIf(key ->
+                KeyKind.of(key).equals(Optional.of(KeyKind.MIGRATIONS))
+                    && backup.stream().noneMatch(record -> record.key().equals(key)));
       for (BackupRecord record : backup) {
         byte[] value = found.remove(record.key());
         if (value == null ? !mayHaveExpired(record) : !Arrays.equals(value, record.value()))

@@ -117,14 +117,12 @@ final class Bank {
     for (String account : accounts()) balances.put(account, OPENING);
     timeline
         .changesOf(accounts())
-        .forEach(
-            (index, changes) -> {
-              changes.forEach(
-                  (account, value) ->
-                      balances.put(account, value.map(Bank::balance).orElse(OPENING)));
-              if (!isSound(balances))
-                wrong.add(String.format(Locale.ROOT, "conservation: after %d %s", index, balances));
-            });
+        .forEach((index, changes) -> {
+          changes.forEach(
+              (account, value) -> balances.put(account, value.map(Bank::balance).orElse(OPENING)));
+          if (!isSound(balances))
+            wrong.add(String.format(Locale.ROOT, "conservation: after %d %s", index, balances));
+        });
     for (Judges.Ended each : ended) told(each).ifPresent(wrong::add);
     return wrong;
   }

@@ -199,12 +199,11 @@ final class BankWorkload implements Workload {
     faults = driver.setup().faults();
     nodes.createKeyspace();
     if (!log.none()) return;
-    driver.late.ifPresent(
-        late -> {
-          nodes.raiseFormat(Format.STAMPS);
-          nodes.delaySomeCommits(late);
-          calls.stampWith(late.newClient(), late::holdsBack);
-        });
+    driver.late.ifPresent(late -> {
+      nodes.raiseFormat(Format.STAMPS);
+      nodes.delaySomeCommits(late);
+      calls.stampWith(late.newClient(), late::holdsBack);
+    });
     for (int client = 1; client <= 5; client++)
       driver.start(new Customer("customer-" + client, !isPbft && client > 3));
     driver.start(new Finder());
@@ -332,36 +331,33 @@ final class BankWorkload implements Workload {
     String outbox = EntityKeys.outbox(chance.nextInt(partitions));
     nodes
         .stored(StreamKeys.version(outbox))
-        .forEach(
-            (group, counters) ->
-                counters.forEach(
-                    counter -> {
-                      long last = Counters.decode(counter.value());
-                      Transaction rewind =
-                          new Transaction(
-                              List.of(
-                                  Comparison.ofVersion(
-                                      counter.key(), Comparison.Relation.EQ, counter.version()),
-                                  Comparison.of(
-                                      StreamKeys.event(outbox, last), Comparison.Relation.ABSENT)),
-                              List.of(
-                                  new Step.Put(
-                                      counter.key(),
-                                      Counters.encode(Math.max(0, last - 1 - chance.nextInt(3))))),
-                              List.of(),
-                              0);
-                      faults.count("outbox_rewound");
-                      nodes
-                          .cluster
-                          .node(chance.nextInt(nodes.cluster.members().size()))
-                          .ifPresent(
-                              node ->
-                                  node.actors.client.submit(
-                                      group,
-                                      ServiceClient.write(rewind),
-                                      RequestOptions.of(Duration.ofSeconds(1)),
-                                      answer -> {}));
-                    }));
+        .forEach((group, counters) ->
+            counters.forEach(counter -> {
+              long last = Counters.decode(counter.value());
+              Transaction rewind =
+                  new Transaction(
+                      List.of(
+                          Comparison.ofVersion(
+                              counter.key(), Comparison.Relation.EQ, counter.version()),
+                          Comparison.of(
+                              StreamKeys.event(outbox, last), Comparison.Relation.ABSENT)),
+                      List.of(
+                          new Step.Put(
+                              counter.key(),
+                              Counters.encode(Math.max(0, last - 1 - chance.nextInt(3))))),
+                      List.of(),
+                      0);
+              faults.count("outbox_rewound");
+              nodes
+                  .cluster
+                  .node(chance.nextInt(nodes.cluster.members().size()))
+                  .ifPresent(node ->
+                      node.actors.client.submit(
+                          group,
+                          ServiceClient.write(rewind),
+                          RequestOptions.of(Duration.ofSeconds(1)),
+                          answer -> {}));
+            }));
   }
 
   private void repair() {

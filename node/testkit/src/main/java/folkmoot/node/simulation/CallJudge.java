@@ -128,13 +128,12 @@ final class CallJudge {
     List<String> reruns =
         stored.apply(RERUNS).stream().map(ScanRange.Item::key).distinct().toList();
     Set<String> strangers = new TreeSet<>(seen.attempted());
-    calls.forEach(
-        (nonce, call) -> {
-          strangers.remove(call.idempotencyKey());
-          if (nonce != call.onFailure().nonce()) return;
-          String witnesses = reruns(call.onFailure());
-          judge(call, reruns.stream().filter(key -> key.startsWith(witnesses)).count());
-        });
+    calls.forEach((nonce, call) -> {
+      strangers.remove(call.idempotencyKey());
+      if (nonce != call.onFailure().nonce()) return;
+      String witnesses = reruns(call.onFailure());
+      judge(call, reruns.stream().filter(key -> key.startsWith(witnesses)).count());
+    });
     log.check(strangers.isEmpty(), "call: no committed turn has made %s", strangers);
     Set<Long> awaited = new HashSet<>(timers);
     for (Attachment.Question ask : asks.values()) {

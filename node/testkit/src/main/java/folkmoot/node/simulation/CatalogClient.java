@@ -41,10 +41,8 @@ final class CatalogClient extends ClientLoop {
             cluster.machines().count("keyspace_dropped");
           end(
               reply
-                  .filter(
-                      told ->
-                          told instanceof CatalogReply.Created
-                              || told instanceof CatalogReply.Exists)
+                  .filter(told ->
+                      told instanceof CatalogReply.Created || told instanceof CatalogReply.Exists)
                   .isPresent());
         });
   }

@@ -118,11 +118,10 @@ final class CatalogJudge {
         boolean isSame =
             before
                 .group(group.id())
-                .filter(
-                    old ->
-                        old.equals(group)
-                            || old.revision() < group.revision()
-                                && old.founders().equals(group.founders()))
+                .filter(old ->
+                    old.equals(group)
+                        || old.revision() < group.revision()
+                            && old.founders().equals(group.founders()))
                 .isPresent();
         log.check(
             isSame

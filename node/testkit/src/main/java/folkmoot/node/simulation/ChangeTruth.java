@@ -105,11 +105,10 @@ final class ChangeTruth {
                 .thenComparing(Map.Entry::getKey))
         .map(Map.Entry::getKey)
         .toList()
-        .forEach(
-            key -> {
-              there.remove(key);
-              add(Kind.EXPIRE, key, ChangeEvent.NOTHING);
-            });
+        .forEach(key -> {
+          there.remove(key);
+          add(Kind.EXPIRE, key, ChangeEvent.NOTHING);
+        });
   }
 
   private void add(Kind kind, String key, byte[] value) {

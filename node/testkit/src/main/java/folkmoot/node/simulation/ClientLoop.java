@@ -78,12 +78,11 @@ abstract class ClientLoop {
         cluster
             .system()
             .spawn(
-                Behaviors.receiveMessage(
-                    reply -> {
-                      guarded(() -> onEngineReply(reply));
-                      answer(reply.requestId(), Optional.of(reply));
-                      return Behaviors.same();
-                    }),
+                Behaviors.receiveMessage(reply -> {
+                  guarded(() -> onEngineReply(reply));
+                  answer(reply.requestId(), Optional.of(reply));
+                  return Behaviors.same();
+                }),
                 name);
     end(false);
   }

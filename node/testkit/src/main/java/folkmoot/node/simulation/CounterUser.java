@@ -120,11 +120,8 @@ final class CounterUser {
           transact(
               List.of(),
               chosen.subList(0, 2 + world.chance().nextInt(3)).stream()
-                  .<Step>map(
-                      key ->
-                          world.chance().nextBoolean()
-                              ? new Step.Increment(key, 1)
-                              : new Step.Get(key))
+                  .<Step>map(key ->
+                      world.chance().nextBoolean() ? new Step.Increment(key, 1) : new Step.Get(key))
                   .toList(),
               this::next);
     }
@@ -152,9 +149,8 @@ final class CounterUser {
           ClientReply.Ran ran = (ClientReply.Ran) answer.reply();
           List<Access> accesses = new ArrayList<>();
           if (ran.succeeded())
-            compare.forEach(
-                each ->
-                    accesses.add(new Access(each.key(), false, sum(each.value().orElseThrow()))));
+            compare.forEach(each ->
+                accesses.add(new Access(each.key(), false, sum(each.value().orElseThrow()))));
           Iterator<StepResult> results = ran.results().iterator();
           for (Step step : transaction.steps(ran.succeeded())) {
             StepResult result = results.next();
@@ -180,11 +176,8 @@ final class CounterUser {
         CrossWorld.OPTIONS.withToken(token),
         answer ->
             found(answer.clientReply().orElse(null))
-                .ifPresent(
-                    sum ->
-                        world
-                            .log()
-                            .check(sum >= seen.sum(), "session: %s is read as %d", seen, sum)));
+                .ifPresent(sum ->
+                    world.log().check(sum >= seen.sum(), "session: %s is read as %d", seen, sum)));
   }
 
   private void incrementAlone(String counter, Runnable then) {

@@ -40,19 +40,18 @@ final class DirectTransport {
   }
 
   Behavior<Transport.Command> behavior() {
-    return Behaviors.receiveMessage(
-        command -> {
-          if (command instanceof Transport.Send send)
-            route
-                .apply(send.toNode())
-                .forEach(to -> send(SimulatedMachine.addressOf(to), send.message()));
-          if (command instanceof Transport.SendTo send) send(send.toAddress(), send.message());
-          if (command instanceof Transport.Register register)
-            recipients.put(register.channel(), register.recipient());
-          if (command instanceof Transport.Unregister gone)
-            recipients.keySet().removeAll(gone.channels());
-          return Behaviors.same();
-        });
+    return Behaviors.receiveMessage(command -> {
+      if (command instanceof Transport.Send send)
+        route
+            .apply(send.toNode())
+            .forEach(to -> send(SimulatedMachine.addressOf(to), send.message()));
+      if (command instanceof Transport.SendTo send) send(send.toAddress(), send.message());
+      if (command instanceof Transport.Register register)
+        recipients.put(register.channel(), register.recipient());
+      if (command instanceof Transport.Unregister gone)
+        recipients.keySet().removeAll(gone.channels());
+      return Behaviors.same();
+    });
   }
 
   private void send(String to, WireMessage message) {

@@ -96,9 +96,8 @@ final class DiskLosses implements Workload {
     return founders.contains(disk)
         || cluster
             .node(machines.member(disk))
-            .filter(
-                node ->
-                    node.actors.keyspaces.isKnown() && node.actors.repair.notCounting().isEmpty())
+            .filter(node ->
+                node.actors.keyspaces.isKnown() && node.actors.repair.notCounting().isEmpty())
             .isPresent();
   }
 

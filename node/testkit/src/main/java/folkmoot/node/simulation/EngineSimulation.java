@@ -263,11 +263,9 @@ public final class EngineSimulation extends SimulationDriver {
                 scenario.options()),
             sites);
     type.check(settings, sites)
-        .ifPresent(
-            invalid ->
-                log.violated(
-                    "settings: with %s nodes, %s %s",
-                    nodes.size(), invalid.field(), invalid.reason()));
+        .ifPresent(invalid ->
+            log.violated(
+                "settings: with %s nodes, %s %s", nodes.size(), invalid.field(), invalid.reason()));
     log.check(
         settings.replicas() == nodes.size(),
         "settings: the strategy keeps %s copies, so simulate that many nodes",

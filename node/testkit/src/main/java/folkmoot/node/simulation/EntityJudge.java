@@ -216,11 +216,10 @@ final class EntityJudge {
     return witnesses.stream()
         .filter(witness -> witness.version() > record.version())
         .map(this::turnOf)
-        .anyMatch(
-            later ->
-                later.nanos() <= byNanos
-                    && EntityKeys.record(later.turn().entity()).equals(record.key())
-                    && !Arrays.equals(later.turn().before().state(), later.turn().after().state()));
+        .anyMatch(later ->
+            later.nanos() <= byNanos
+                && EntityKeys.record(later.turn().entity()).equals(record.key())
+                && !Arrays.equals(later.turn().before().state(), later.turn().after().state()));
   }
 
   /** Judges a cluster in which no message and no call waits, by its keys with each prefix. */
@@ -241,16 +240,14 @@ final class EntityJudge {
     told.forEach(
         command -> byKey.computeIfAbsent(command.key(), first -> new ArrayList<>()).add(command));
     SortedMap<String, SortedMap<Long, Told>> byEntity = new TreeMap<>();
-    byKey.forEach(
-        (key, asks) -> {
-          List<Commit> own = commits.getOrDefault(key, List.of());
-          judgeCommand(key.replace('\1', '/'), asks, own);
-          if (asks.size() == 1 && own.size() == 1)
-            byEntity
-                .computeIfAbsent(
-                    own.get(0).asked().message().to().toString(), first -> new TreeMap<>())
-                .put(own.get(0).place(), asks.get(0));
-        });
+    byKey.forEach((key, asks) -> {
+      List<Commit> own = commits.getOrDefault(key, List.of());
+      judgeCommand(key.replace('\1', '/'), asks, own);
+      if (asks.size() == 1 && own.size() == 1)
+        byEntity
+            .computeIfAbsent(own.get(0).asked().message().to().toString(), first -> new TreeMap<>())
+            .put(own.get(0).place(), asks.get(0));
+    });
     byEntity.forEach(this::judgeOrder);
   }
 
@@ -287,18 +284,16 @@ final class EntityJudge {
               "cut: %s has come to %s, but was not sent",
               message.command(),
               message.to());
-    sent.forEach(
-        (nonce, message) ->
-            log.check(
-                received.contains(nonce)
-                    || values.indexOf(
-                            new String(
-                                new ByteWriter().bits(nonce).toBytes(),
-                                StandardCharsets.ISO_8859_1))
-                        >= 0,
-                "cut: %s to %s is lost",
-                message.command(),
-                message.to()));
+    sent.forEach((nonce, message) ->
+        log.check(
+            received.contains(nonce)
+                || values.indexOf(
+                        new String(
+                            new ByteWriter().bits(nonce).toBytes(), StandardCharsets.ISO_8859_1))
+                    >= 0,
+            "cut: %s to %s is lost",
+            message.command(),
+            message.to()));
   }
 
   /** Returns what the turns in a cut have taken. */
@@ -329,15 +324,13 @@ final class EntityJudge {
         name);
     for (Told ask : asks)
       ask.answer()
-          .ifPresent(
-              answer ->
-                  log.check(
-                      commits.stream()
-                          .anyMatch(
-                              commit -> Arrays.equals(commit.effects().json(), answer.json())),
-                      "answer: the command %s was told %s, which no committed turn says",
-                      name,
-                      new String(answer.json(), StandardCharsets.UTF_8)));
+          .ifPresent(answer ->
+              log.check(
+                  commits.stream()
+                      .anyMatch(commit -> Arrays.equals(commit.effects().json(), answer.json())),
+                  "answer: the command %s was told %s, which no committed turn says",
+                  name,
+                  new String(answer.json(), StandardCharsets.UTF_8)));
   }
 
   private void judgeOrder(String entity, SortedMap<Long, Told> inOrderOfCommits) {

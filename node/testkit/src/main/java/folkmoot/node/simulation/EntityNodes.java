@@ -374,25 +374,20 @@ final class EntityNodes {
   /** Returns a node that takes itself for the host of an entity. */
   Optional<SimulatedMachine> hostOf(EntityId entity) {
     return keyspace()
-        .flatMap(
-            keyspace ->
-                cluster.members().stream()
-                    .filter(
-                        machine ->
-                            cluster
-                                .node(machine)
-                                .flatMap(
-                                    node ->
-                                        node.actors
-                                            .entities()
-                                            .orElseThrow()
-                                            .table()
-                                            .host(
-                                                keyspace.groupOf(entity.toString()).id(),
-                                                entity.type()))
-                                .filter(machine.voter.nodeId()::equals)
-                                .isPresent())
-                    .findFirst());
+        .flatMap(keyspace ->
+            cluster.members().stream()
+                .filter(machine ->
+                    cluster
+                        .node(machine)
+                        .flatMap(node ->
+                            node.actors
+                                .entities()
+                                .orElseThrow()
+                                .table()
+                                .host(keyspace.groupOf(entity.toString()).id(), entity.type()))
+                        .filter(machine.voter.nodeId()::equals)
+                        .isPresent())
+                .findFirst());
   }
 
   /**

@@ -113,10 +113,9 @@ final class EntityOperator {
         TIMEOUT,
         reply ->
             then.accept(
-                reply.filter(
-                    told ->
-                        !(told instanceof CatalogReply.Unknown
-                            || told instanceof CatalogReply.Unavailable))));
+                reply.filter(told ->
+                    !(told instanceof CatalogReply.Unknown
+                        || told instanceof CatalogReply.Unavailable))));
   }
 
   List<EntityEvent> events(EntityType<?, ?, ?> type, EntityFeed.Page page) {

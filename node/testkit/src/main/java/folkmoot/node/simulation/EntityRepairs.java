@@ -135,12 +135,11 @@ final class EntityRepairs {
         .node(chance.nextInt(nodes.cluster.members().size()))
         .map(node -> node.actors)
         .filter(actors -> actors.keyspaces.level() >= Format.ASK_AND_INDEX.level())
-        .ifPresent(
-            actors ->
-                actors.client.submit(
-                    nodes.groupOf(entity),
-                    operation,
-                    OPTIONS,
-                    answer -> nodes.world.after(1, () -> then.accept(answer))));
+        .ifPresent(actors ->
+            actors.client.submit(
+                nodes.groupOf(entity),
+                operation,
+                OPTIONS,
+                answer -> nodes.world.after(1, () -> then.accept(answer))));
   }
 }

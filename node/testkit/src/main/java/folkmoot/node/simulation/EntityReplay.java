@@ -81,18 +81,16 @@ final class EntityReplay {
       Effects effects = taken.effects();
       stored
           .timers()
-          .forEach(
-              (name, dueMillis) -> {
-                if (!dueMillis.equals(effects.next().timers().get(name)))
-                  timers.remove(EntityKeys.timer(entity, name, dueMillis));
-              });
+          .forEach((name, dueMillis) -> {
+            if (!dueMillis.equals(effects.next().timers().get(name)))
+              timers.remove(EntityKeys.timer(entity, name, dueMillis));
+          });
       effects
           .scheduled()
-          .forEach(
-              (name, message) ->
-                  timers.put(
-                      EntityKeys.timer(entity, name, effects.next().timers().get(name)),
-                      message.nonce()));
+          .forEach((name, message) ->
+              timers.put(
+                  EntityKeys.timer(entity, name, effects.next().timers().get(name)),
+                  message.nonce()));
       effects
           .sent()
           .forEach(message -> sent.put(message.nonce(), new Sent(message, entity, sent.size())));
@@ -112,10 +110,9 @@ final class EntityReplay {
     List<Long> given = new ArrayList<>();
     effects
         .scheduled()
-        .forEach(
-            (name, timer) -> {
-              if (!EntityKeys.isDeadline(name)) given.add(timer.nonce());
-            });
+        .forEach((name, timer) -> {
+          if (!EntityKeys.isDeadline(name)) given.add(timer.nonce());
+        });
     effects.sent().forEach(message -> given.add(message.nonce()));
     effects.events().forEach(event -> given.add(event.id().high()));
     for (Call call : effects.calls())
@@ -139,10 +136,9 @@ final class EntityReplay {
         // No turn sends this answer, so it has no place among the messages of the entity.
         item.attached(Attachment.Question.class)
             .map(Attachment.Question::onFailure)
-            .ifPresent(
-                answer ->
-                    sent.put(
-                        answer.nonce(), new Sent(answer, new EntityId("erasure", entity.id()), 0)));
+            .ifPresent(answer ->
+                sent.put(
+                    answer.nonce(), new Sent(answer, new EntityId("erasure", entity.id()), 0)));
   }
 
   /** A question whose command is parked has no answer yet. */
@@ -212,14 +208,13 @@ final class EntityReplay {
 
   private void judgeEntries(List<ScanRange.Item> entries) {
     SortedSet<String> wanted = new TreeSet<>();
-    records.forEach(
-        (key, record) -> {
-          EntityId entity =
-              new EntityId(key.substring(2, key.indexOf('|')), key.substring(key.indexOf('|') + 1));
-          record
-              .indexValues()
-              .forEach((name, value) -> wanted.add(IndexKeys.entry(entity, name, value)));
-        });
+    records.forEach((key, record) -> {
+      EntityId entity =
+          new EntityId(key.substring(2, key.indexOf('|')), key.substring(key.indexOf('|') + 1));
+      record
+          .indexValues()
+          .forEach((name, value) -> wanted.add(IndexKeys.entry(entity, name, value)));
+    });
     for (ScanRange.Item entry : entries)
       log.check(wanted.remove(entry.key()), "index: the entry %s has stayed", entry.key());
     log.check(wanted.isEmpty(), "index: the entries %s are missing", wanted);

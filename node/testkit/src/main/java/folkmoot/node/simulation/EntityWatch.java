@@ -61,21 +61,20 @@ final class EntityWatch {
     nodes
         .cluster
         .node(chance.nextInt(nodes.cluster.members().size()))
-        .ifPresent(
-            node -> {
-              SortedMap<String, SortedSet<String>> groups = new TreeMap<>();
-              nodes
-                  .keyspace()
-                  .orElseThrow()
-                  .groups()
-                  .forEach(group -> groups.put(group.id(), group.nodes()));
-              ActorRef<WatchReply> replies =
-                  nodes.cluster.system().spawn(receiving(own), name + "-" + own);
-              node.actors.watches.tell(
-                  new Watches.Asked(
-                      new WatchRequest.Open(
-                          groups, prefix, seen, Duration.ofMillis(SILENCE_MILLIS / 2), replies)));
-            });
+        .ifPresent(node -> {
+          SortedMap<String, SortedSet<String>> groups = new TreeMap<>();
+          nodes
+              .keyspace()
+              .orElseThrow()
+              .groups()
+              .forEach(group -> groups.put(group.id(), group.nodes()));
+          ActorRef<WatchReply> replies =
+              nodes.cluster.system().spawn(receiving(own), name + "-" + own);
+          node.actors.watches.tell(
+              new Watches.Asked(
+                  new WatchRequest.Open(
+                      groups, prefix, seen, Duration.ofMillis(SILENCE_MILLIS / 2), replies)));
+        });
   }
 
   private void awaitReply() {
@@ -88,13 +87,12 @@ final class EntityWatch {
   }
 
   private Behavior<WatchReply> receiving(int ofAttempt) {
-    return Behaviors.receive(
-        (context, reply) -> {
-          if (ofAttempt != attempt || !take(reply)) return Behaviors.stopped();
-          open.orElseThrow().tell(new WatchRequest.Next(context.getSelf()));
-          awaitReply();
-          return Behaviors.same();
-        });
+    return Behaviors.receive((context, reply) -> {
+      if (ofAttempt != attempt || !take(reply)) return Behaviors.stopped();
+      open.orElseThrow().tell(new WatchRequest.Next(context.getSelf()));
+      awaitReply();
+      return Behaviors.same();
+    });
   }
 
   /** Returns false if the watch is over at this node. */

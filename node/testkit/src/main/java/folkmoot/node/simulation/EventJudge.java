@@ -64,18 +64,16 @@ final class EventJudge {
       String reader, Map<EntityId, ? extends Collection<String>> read, Set<String> owed) {
     List<String> gaps = new ArrayList<>();
     read.keySet().forEach(entity -> emitted.putIfAbsent(entity, List.of()));
-    emitted.forEach(
-        (entity, all) -> {
-          Collection<String> has = read.containsKey(entity) ? read.get(entity) : List.of();
-          List<String> wanted =
-              all.stream()
-                  .dropWhile(id -> !has.contains(id) && !owed.contains(id))
-                  .filter(id -> !erased.contains(id) || has.contains(id))
-                  .toList();
-          if (!wanted.equals(List.copyOf(has)))
-            gaps.add(
-                "events: of " + entity + ", " + reader + " has " + has + " instead of " + wanted);
-        });
+    emitted.forEach((entity, all) -> {
+      Collection<String> has = read.containsKey(entity) ? read.get(entity) : List.of();
+      List<String> wanted =
+          all.stream()
+              .dropWhile(id -> !has.contains(id) && !owed.contains(id))
+              .filter(id -> !erased.contains(id) || has.contains(id))
+              .toList();
+      if (!wanted.equals(List.copyOf(has)))
+        gaps.add("events: of " + entity + ", " + reader + " has " + has + " instead of " + wanted);
+    });
     return gaps;
   }
 }

@@ -72,25 +72,23 @@ final class FieldHistory {
     SortedMap<String, JsonValue> shown = ((JsonValue.Fields) value).values();
     fields
         .subMap(key + ".", key + "/")
-        .forEach(
-            (name, writes) -> {
-              JsonValue field = shown.get(name.substring(key.length() + 1));
-              int number = field == null ? ABSENT : Integer.parseInt(field.text());
-              long replacedUntil =
-                  writes.stream()
-                      .filter(write -> write.acknowledgedNanos < beganNanos)
-                      .mapToLong(write -> write.readNanos)
-                      .max()
-                      .orElseThrow();
-              log.check(
-                  writes.stream()
-                      .anyMatch(
-                          write ->
-                              write.acknowledgedNanos >= replacedUntil
-                                  && write.mayShow(number, beganNanos, log.nowNanos())),
-                  "fields: %s is %s, which was replaced, has expired, or was never written",
-                  name,
-                  field == null ? "absent" : number);
-            });
+        .forEach((name, writes) -> {
+          JsonValue field = shown.get(name.substring(key.length() + 1));
+          int number = field == null ? ABSENT : Integer.parseInt(field.text());
+          long replacedUntil =
+              writes.stream()
+                  .filter(write -> write.acknowledgedNanos < beganNanos)
+                  .mapToLong(write -> write.readNanos)
+                  .max()
+                  .orElseThrow();
+          log.check(
+              writes.stream()
+                  .anyMatch(write ->
+                      write.acknowledgedNanos >= replacedUntil
+                          && write.mayShow(number, beganNanos, log.nowNanos())),
+              "fields: %s is %s, which was replaced, has expired, or was never written",
+              name,
+              field == null ? "absent" : number);
+        });
   }
 }

@@ -102,14 +102,13 @@ final class FullDisks implements Workload {
       return;
     }
     world.within(200, this::look);
-    spare.ifPresent(
-        disk ->
-            world
-                .log()
-                .check(
-                    !cluster.memberDisks().contains(disk),
-                    "room: the full %s has become a member",
-                    disk));
+    spare.ifPresent(disk ->
+        world
+            .log()
+            .check(
+                !cluster.memberDisks().contains(disk),
+                "room: the full %s has become a member",
+                disk));
     if (world.anyNode().filter(node -> !node.actors.disk.use().waiting().isEmpty()).isPresent())
       world.count("copy_waits_for_room");
   }

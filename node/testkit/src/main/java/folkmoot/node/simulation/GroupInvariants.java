@@ -139,8 +139,7 @@ final class GroupInvariants {
    * @param flushed of a group, up to where the disk of the voter has its state
    */
   void crashed(Voter voter, ToLongBiFunction<String, Voter> flushed) {
-    groups.forEach(
-        (group, each) ->
-            each.crashed(each.replicaOn(voter), flushed.applyAsLong(group, each.replicaOn(voter))));
+    groups.forEach((group, each) ->
+        each.crashed(each.replicaOn(voter), flushed.applyAsLong(group, each.replicaOn(voter))));
   }
 }

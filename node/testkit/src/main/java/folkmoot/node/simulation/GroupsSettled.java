@@ -55,17 +55,16 @@ final class GroupsSettled {
     Catalog latest = catalogs.latest();
     catalogs
         .begun()
-        .forEach(
-            (group, configuration) -> {
-              boolean isThere = group.equals(Keyspace.SYSTEM) || latest.group(group).isPresent();
-              if (isThere)
-                groups.put(
-                    group,
-                    latest
-                        .anyGroup(group)
-                        .map(now -> Configuration.of(now.members()))
-                        .orElse(configuration));
-            });
+        .forEach((group, configuration) -> {
+          boolean isThere = group.equals(Keyspace.SYSTEM) || latest.group(group).isPresent();
+          if (isThere)
+            groups.put(
+                group,
+                latest
+                    .anyGroup(group)
+                    .map(now -> Configuration.of(now.members()))
+                    .orElse(configuration));
+        });
     return groups;
   }
 
@@ -123,11 +122,10 @@ final class GroupsSettled {
         .forEach(move -> open.add(move.toString()));
     latest
         .topology()
-        .ifPresent(
-            nodes ->
-                nodes
-                    .disksIn(NodeEntry.State.LEAVING, NodeEntry.State.LOST)
-                    .forEach(node -> open.add(node + " is still leaving")));
+        .ifPresent(nodes ->
+            nodes
+                .disksIn(NodeEntry.State.LEAVING, NodeEntry.State.LOST)
+                .forEach(node -> open.add(node + " is still leaving")));
     return open;
   }
 
@@ -146,18 +144,17 @@ final class GroupsSettled {
   List<String> behind() {
     List<String> open = new ArrayList<>();
     groups()
-        .forEach(
-            (group, configuration) -> {
-              long committed = invariants.find(group).orElseThrow().committed().size();
-              for (Voter copy : configuration.voters())
-                if (!cluster.isGone(copy)
-                    && cluster
-                        .node(cluster.member(copy))
-                        .filter(node -> !node.machine.isClosing())
-                        .map(node -> node.store(group))
-                        .filter(store -> store.appliedIndex() == committed)
-                        .isEmpty()) open.add(copy + " is behind in " + group);
-            });
+        .forEach((group, configuration) -> {
+          long committed = invariants.find(group).orElseThrow().committed().size();
+          for (Voter copy : configuration.voters())
+            if (!cluster.isGone(copy)
+                && cluster
+                    .node(cluster.member(copy))
+                    .filter(node -> !node.machine.isClosing())
+                    .map(node -> node.store(group))
+                    .filter(store -> store.appliedIndex() == committed)
+                    .isEmpty()) open.add(copy + " is behind in " + group);
+        });
     return open;
   }
 
@@ -183,9 +180,8 @@ final class GroupsSettled {
     for (SimulatedMachine machine : cluster.members()) {
       boolean isFar =
           cluster.members().stream()
-              .anyMatch(
-                  other ->
-                      Math.abs(other.wallMillis() - machine.wallMillis()) > ClockRule.MOST_MILLIS);
+              .anyMatch(other ->
+                  Math.abs(other.wallMillis() - machine.wallMillis()) > ClockRule.MOST_MILLIS);
       if (isFar
           && cluster.node(machine).filter(node -> node.actors.health.hasWrongClock()).isPresent())
         nodes.add(machine.voter.nodeId());
@@ -194,20 +190,19 @@ final class GroupsSettled {
   }
 
   private Behavior<Journal.Event> inspector(Voter voter, String group) {
-    return Behaviors.receiveMessage(
-        event -> {
-          if (!(event instanceof Journal.Opened opened)) return Behaviors.same();
-          awaited--;
-          log.check(
-              opened.hardState().equals(HardState.INITIAL)
-                  && opened.log().lastIndex() == 0
-                  && opened.log().base().index() == 0,
-              "forgotten: the journal of %s still has %s, which was dropped: %s",
-              voter,
-              group,
-              opened);
-          return Behaviors.same();
-        });
+    return Behaviors.receiveMessage(event -> {
+      if (!(event instanceof Journal.Opened opened)) return Behaviors.same();
+      awaited--;
+      log.check(
+          opened.hardState().equals(HardState.INITIAL)
+              && opened.log().lastIndex() == 0
+              && opened.log().base().index() == 0,
+          "forgotten: the journal of %s still has %s, which was dropped: %s",
+          voter,
+          group,
+          opened);
+      return Behaviors.same();
+    });
   }
 
   void requireAnswers() {
@@ -300,12 +295,10 @@ final class GroupsSettled {
       StateStore store = store(any, group);
       store
           .get(key)
-          .ifPresent(
-              found ->
-                  content.put(
-                      key,
-                      new StateStore.Versioned(
-                          found.value(), found.version() - store.versionBase())));
+          .ifPresent(found ->
+              content.put(
+                  key,
+                  new StateStore.Versioned(found.value(), found.version() - store.versionBase())));
     }
     return Optional.of(content);
   }

@@ -290,14 +290,13 @@ public final class GroupsSimulation extends SimulationDriver {
     if (plan.has(RANGES))
       workloads.add(() -> new RangeJudge(worldOf("ranges")).begin(growth(RANGES, 2).get(0)));
     if (plan.has(BUNDLES))
-      workloads.add(
-          () ->
-              new BundleJudge(
-                      worldOf("bundles"),
-                      plan.services().bundles(),
-                      plan.nodes().splits().ancestors(),
-                      late)
-                  .begin(growth(BUNDLES, 2).get(0)));
+      workloads.add(() ->
+          new BundleJudge(
+                  worldOf("bundles"),
+                  plan.services().bundles(),
+                  plan.nodes().splits().ancestors(),
+                  late)
+              .begin(growth(BUNDLES, 2).get(0)));
     // Under faults, the keyspaces would often be created only at the end.
     if (plan.isCombined()) workloads.add(() -> go(Duration.ofSeconds(1)));
     if (plan.has(BACKUPS))

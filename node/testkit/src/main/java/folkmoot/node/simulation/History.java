@@ -96,12 +96,9 @@ final class History {
   /** All that was asked, with the ids that a {@link Selection} knows. */
   List<Simulation.Event> events() {
     return asked.stream()
-        .map(
-            each ->
-                new Simulation.Event(
-                    each.id(),
-                    Duration.ofNanos(each.atNanos()),
-                    TraceFormatter.of(each.operation())))
+        .map(each ->
+            new Simulation.Event(
+                each.id(), Duration.ofNanos(each.atNanos()), TraceFormatter.of(each.operation())))
         .toList();
   }
 
@@ -118,13 +115,12 @@ final class History {
   List<Acknowledged> acknowledgedWrites() {
     return done.stream()
         .filter(each -> each.operation() instanceof Operation.Write && each.version() > 0)
-        .map(
-            each ->
-                new Acknowledged(
-                    each.client(),
-                    each.requestId(),
-                    (Operation.Write) each.operation(),
-                    each.version()))
+        .map(each ->
+            new Acknowledged(
+                each.client(),
+                each.requestId(),
+                (Operation.Write) each.operation(),
+                each.version()))
         .toList();
   }
 

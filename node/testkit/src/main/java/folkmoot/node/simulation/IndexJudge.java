@@ -138,10 +138,8 @@ final class IndexJudge {
       StoredEntity stored = StoredEntity.decode(record.value());
       SortedMap<String, String> wanted = new TreeMap<>();
       if (stored.hasState())
-        indexes.forEach(
-            index ->
-                wanted.compute(
-                    index, (name, none) -> SimulatedBank.indexValue(name, stored.state())));
+        indexes.forEach(index ->
+            wanted.compute(index, (name, none) -> SimulatedBank.indexValue(name, stored.state())));
       log.check(
           wanted.equals(stored.indexValues()),
           "index: %s has the values %s instead of %s",

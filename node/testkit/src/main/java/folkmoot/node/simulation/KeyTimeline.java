@@ -179,13 +179,12 @@ final class KeyTimeline {
     List<ScanRange.Item> items = new ArrayList<>();
     changes
         .tailMap(range.from())
-        .forEach(
-            (key, ofKey) -> {
-              Map.Entry<Long, Optional<byte[]>> latest = ofKey.floorEntry(index);
-              boolean there = latest != null && latest.getValue().isPresent();
-              if (there && key.startsWith(range.prefix()) && items.size() < range.limit())
-                items.add(new ScanRange.Item(key, latest.getKey(), latest.getValue().get()));
-            });
+        .forEach((key, ofKey) -> {
+          Map.Entry<Long, Optional<byte[]>> latest = ofKey.floorEntry(index);
+          boolean there = latest != null && latest.getValue().isPresent();
+          if (there && key.startsWith(range.prefix()) && items.size() < range.limit())
+            items.add(new ScanRange.Item(key, latest.getKey(), latest.getValue().get()));
+        });
     return items;
   }
 
@@ -195,9 +194,8 @@ final class KeyTimeline {
     for (String key : keys) {
       changes
           .getOrDefault(key, new TreeMap<>())
-          .forEach(
-              (index, value) ->
-                  byIndex.computeIfAbsent(index, at -> new TreeMap<>()).put(key, value));
+          .forEach((index, value) ->
+              byIndex.computeIfAbsent(index, at -> new TreeMap<>()).put(key, value));
     }
     return byIndex;
   }

@@ -82,10 +82,9 @@ record KeysWorkload(GroupsSimulation run, GroupsWorld groups) implements Workloa
               .map(of -> new KeyTimeline(of.committed(), of::outcome));
       for (History.Acknowledged write : group.getValue().acknowledgedWrites())
         if (timeline
-            .filter(
-                all ->
-                    History.isThere(
-                        all, write.index(), write.client(), write.requestId(), write.operation()))
+            .filter(all ->
+                History.isThere(
+                    all, write.index(), write.client(), write.requestId(), write.operation()))
             .isEmpty()) lost++;
     }
     return lost;

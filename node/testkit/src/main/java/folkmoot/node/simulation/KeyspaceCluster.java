@@ -108,12 +108,11 @@ abstract class KeyspaceCluster extends SimulatedCluster {
     for (int second = 0; second < 30 && !isCreated() && world.findings().none(); second++) {
       node(0)
           .filter(node -> node.actors.keyspaces.find(Keyspace.DEFAULT).isPresent())
-          .ifPresent(
-              node ->
-                  node.actors.tellCatalog(
-                      new Keyspaces.Asked(
-                          new CatalogRequest.Create(
-                              KEYSPACE, settings, Duration.ofSeconds(1), system().nobody()))));
+          .ifPresent(node ->
+              node.actors.tellCatalog(
+                  new Keyspaces.Asked(
+                      new CatalogRequest.Create(
+                          KEYSPACE, settings, Duration.ofSeconds(1), system().nobody()))));
       world.time().runUntil(world.time().nowNanos() + 1_000_000_000L, world.findings()::none);
     }
     if (world.findings().none())
@@ -122,11 +121,10 @@ abstract class KeyspaceCluster extends SimulatedCluster {
 
   private boolean isCreated() {
     return members().stream()
-        .allMatch(
-            machine ->
-                node(machine)
-                    .flatMap(node -> node.actors.keyspaces.group(GROUP))
-                    .equals(Optional.of(group())));
+        .allMatch(machine ->
+            node(machine)
+                .flatMap(node -> node.actors.keyspaces.group(GROUP))
+                .equals(Optional.of(group())));
   }
 
   @Override

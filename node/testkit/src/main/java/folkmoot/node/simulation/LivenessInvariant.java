@@ -92,10 +92,8 @@ final class LivenessInvariant {
     if (since > limit) return;
     long heard =
         cluster.members().stream()
-            .filter(
-                other ->
-                    other == machine
-                        || network.heardNanos(other.address(), machine.address()) >= limit)
+            .filter(other ->
+                other == machine || network.heardNanos(other.address(), machine.address()) >= limit)
             .count();
     findings.check(
         heard >= Configuration.majority(cluster.members().size()),
@@ -196,15 +194,10 @@ final class LivenessInvariant {
     List<Long> terms = invariants.logOf(leader.get());
     KeyTimeline timeline = new KeyTimeline(log(terms), invariants::outcome);
     return history.acknowledgedWrites().stream()
-        .filter(
-            write ->
-                !History.isThere(
-                        timeline,
-                        write.index(),
-                        write.client(),
-                        write.requestId(),
-                        write.operation())
-                    || (healed && !isInStores(write, timeline)))
+        .filter(write ->
+            !History.isThere(
+                    timeline, write.index(), write.client(), write.requestId(), write.operation())
+                || (healed && !isInStores(write, timeline)))
         .count();
   }
 

@@ -275,14 +275,12 @@ final class LostMajority implements Workload {
       run.goUntil(() -> copiesAgree(group), Duration.ofMillis(20), 3000);
       if (run.log.none()) run.log.check(copiesAgree(group), "recovery: copies of %s differ", group);
     }
-    applied.forEach(
-        (group, last) -> {
-          Optional<String> heir = cluster.latestCatalog().heirOf(group);
-          AppliedPoint point = heir.isPresent() ? inherited.get(group) : last;
-          for (StateStore copy : copies(heir.orElse(group)))
-            if (run.log.none())
-              run.log.check(has(copy, point), "recovery: %s lacks %s", group, point);
-        });
+    applied.forEach((group, last) -> {
+      Optional<String> heir = cluster.latestCatalog().heirOf(group);
+      AppliedPoint point = heir.isPresent() ? inherited.get(group) : last;
+      for (StateStore copy : copies(heir.orElse(group)))
+        if (run.log.none()) run.log.check(has(copy, point), "recovery: %s lacks %s", group, point);
+    });
   }
 
   /** Logs with the same term at an index are equal up to it (Raft §5.3). */
@@ -310,16 +308,15 @@ final class LostMajority implements Workload {
     for (String group : List.copyOf(open))
       cluster
           .node(survivor)
-          .ifPresent(
-              node ->
-                  node.actors.client.submit(
-                      group,
-                      put,
-                      CrossWorld.OPTIONS,
-                      answer -> {
-                        if (answer.clientReply().orElse(null) instanceof ClientReply.Written)
-                          open.remove(group);
-                      }));
+          .ifPresent(node ->
+              node.actors.client.submit(
+                  group,
+                  put,
+                  CrossWorld.OPTIONS,
+                  answer -> {
+                    if (answer.clientReply().orElse(null) instanceof ClientReply.Written)
+                      open.remove(group);
+                  }));
     run.goUntil(open::isEmpty, Duration.ofMillis(50), 40);
     return open.stream().map(group -> group + " takes no write").toList();
   }

@@ -40,17 +40,15 @@ final class OverlapInvariant {
       if (cluster.isComplete(machine))
         writes
             .minus(cluster.seen(machine))
-            .forEach(
-                (writer, count) ->
-                    lacking
-                        .computeIfAbsent(new Dot(writer, count), first -> new ArrayList<>())
-                        .add(machine));
-    lacking.forEach(
-        (write, machines) ->
-            log.check(
-                machines.size() < read.least(members.size()),
-                "overlap: a read of %s would miss the acknowledged write %s",
-                machines,
-                write));
+            .forEach((writer, count) ->
+                lacking
+                    .computeIfAbsent(new Dot(writer, count), first -> new ArrayList<>())
+                    .add(machine));
+    lacking.forEach((write, machines) ->
+        log.check(
+            machines.size() < read.least(members.size()),
+            "overlap: a read of %s would miss the acknowledged write %s",
+            machines,
+            write));
   }
 }

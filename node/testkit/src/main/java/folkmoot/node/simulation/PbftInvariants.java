@@ -145,9 +145,8 @@ final class PbftInvariants implements PbftObserver {
     highestView = Math.max(highestView, own.view());
     boolean isView =
         records.stream()
-            .anyMatch(
-                each ->
-                    each instanceof LogRecord.ViewLeft || each instanceof LogRecord.ViewEntered);
+            .anyMatch(each ->
+                each instanceof LogRecord.ViewLeft || each instanceof LogRecord.ViewEntered);
     if (isView) epochs.changedView(self);
   }
 

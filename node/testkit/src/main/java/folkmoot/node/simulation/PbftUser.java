@@ -57,13 +57,12 @@ final class PbftUser extends ClientLoop {
         reply -> {
           reply
               .flatMap(PbftUser::servedBy)
-              .ifPresent(
-                  by ->
-                      log.check(
-                          by.equals("node-" + (node + 1)),
-                          "trust: node-%s has passed on the word of %s alone",
-                          node + 1,
-                          by));
+              .ifPresent(by ->
+                  log.check(
+                      by.equals("node-" + (node + 1)),
+                      "trust: node-%s has passed on the word of %s alone",
+                      node + 1,
+                      by));
           ended.add(new Judges.Ended(name, operation, invoked, nowNanos(), decided(reply)));
           end(reply.filter(ClientReply.Written.class::isInstance).isPresent());
         });

@@ -59,9 +59,8 @@ final class PinnedFormat implements Workload {
 
   private List<SimulatedMachine> pinned() {
     return cluster.members().stream()
-        .filter(
-            machine ->
-                cluster.node(machine).flatMap(node -> node.environment.maxFormat()).isPresent())
+        .filter(machine ->
+            cluster.node(machine).flatMap(node -> node.environment.maxFormat()).isPresent())
         .toList();
   }
 
@@ -78,13 +77,12 @@ final class PinnedFormat implements Workload {
     world.log().check(level <= pin, "format: %s is in use, and %s pin %s", level, pinned(), pin);
     world
         .anyNode()
-        .ifPresent(
-            node ->
-                cluster.askCatalog(
-                    node.machine,
-                    replyTo -> new CatalogRequest.RaiseLevel(pin + 1, TIMEOUT, replyTo),
-                    TIMEOUT,
-                    this::onReply));
+        .ifPresent(node ->
+            cluster.askCatalog(
+                node.machine,
+                replyTo -> new CatalogRequest.RaiseLevel(pin + 1, TIMEOUT, replyTo),
+                TIMEOUT,
+                this::onReply));
   }
 
   private void onReply(Optional<CatalogReply> reply) {

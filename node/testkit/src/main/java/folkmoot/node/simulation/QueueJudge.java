@@ -96,11 +96,10 @@ final class QueueJudge implements Workload {
                             .map(ClientReply.Ran.class::cast)));
         };
     Optional<ServiceClient> client = world.anyClient();
-    client.ifPresent(
-        node ->
-            world
-                .system()
-                .spawn(LockWaiter.create(node, rule, request, index, once), "waiter-" + waiters));
+    client.ifPresent(node ->
+        world
+            .system()
+            .spawn(LockWaiter.create(node, rule, request, index, once), "waiter-" + waiters));
     // The node of a waiter may die.
     world.after(
         client.isEmpty() ? Duration.ofMillis(20) : patience.plus(TIMEOUT.multipliedBy(3)),

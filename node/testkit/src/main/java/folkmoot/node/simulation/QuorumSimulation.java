@@ -308,26 +308,20 @@ public final class QuorumSimulation extends SimulationDriver {
     for (SortedMap<String, KeyState> content : contents)
       log.check(shown(content).equals(shown(first)), "convergence: %s and %s", first, content);
     SortedSet<String> deleted = new TreeSet<>();
-    first.forEach(
-        (key, state) -> {
-          if (state.isDeleted()) deleted.add(key);
-        });
+    first.forEach((key, state) -> {
+      if (state.isDeleted()) deleted.add(key);
+    });
     log.check(deleted.isEmpty(), "collection: the deletions of %s are kept", deleted);
-    first.forEach(
-        (key, state) -> {
-          log.check(
-              state.expiresMicros() == Version.NEVER,
-              "collection: %s has expired and is kept",
-              key);
-          if (plan.hasObjects())
-            state
-                .values()
-                .values()
-                .forEach(
-                    version ->
-                        fields.judge(
-                            key, JsonValue.parse(version.value()).orElseThrow(), nowNanos()));
-        });
+    first.forEach((key, state) -> {
+      log.check(
+          state.expiresMicros() == Version.NEVER, "collection: %s has expired and is kept", key);
+      if (plan.hasObjects())
+        state
+            .values()
+            .values()
+            .forEach(version ->
+                fields.judge(key, JsonValue.parse(version.value()).orElseThrow(), nowNanos()));
+    });
     for (String key : writes.keys()) {
       SortedMap<Dot, Version> versions = versions(first.get(key));
       List<Integer> values = versions.values().stream().map(QuorumSimulation::number).toList();
@@ -351,13 +345,12 @@ public final class QuorumSimulation extends SimulationDriver {
   /** Returns the values that clients see. Members may differ in the deletions that they keep. */
   private static SortedMap<String, Object> shown(SortedMap<String, KeyState> content) {
     SortedMap<String, Object> shown = new TreeMap<>();
-    content.forEach(
-        (key, state) ->
-            shown.put(
-                key,
-                state instanceof Siblings siblings
-                    ? siblings.versions()
-                    : state instanceof KeyState.Fields ? state.values() : state));
+    content.forEach((key, state) ->
+        shown.put(
+            key,
+            state instanceof Siblings siblings
+                ? siblings.versions()
+                : state instanceof KeyState.Fields ? state.values() : state));
     return shown;
   }
 }

@@ -231,11 +231,10 @@ final class RaftCluster extends SimulatedCluster {
     @Override
     public ReplicaObserver raftObserver(Keyspace.Group group) {
       if (hasLostMajority()) return ReplicaObserver.NONE;
-      hosting.ifPresent(
-          parts ->
-              parts
-                  .judge()
-                  .begins(group.replicaOn(self()), group.id(), Configuration.of(group.founders())));
+      hosting.ifPresent(parts ->
+          parts
+              .judge()
+              .begins(group.replicaOn(self()), group.id(), Configuration.of(group.founders())));
       RaftInvariants observer = invariants.find(group.id()).orElseThrow();
       if (hasManyGroups) observer.probes = machines()::count;
       return mayLoseMajority ? untilTheLoss(observer) : observer;

@@ -214,11 +214,10 @@ final class RaftInvariants implements ReplicaObserver {
   void paused(Voter self, Duration span) {
     roleOf(self)
         .filter(view -> view.role() == Role.LEADER)
-        .ifPresent(
-            view -> {
-              pausedLeaderInvariant.paused(self, view.term(), span);
-              changes.ifPresent(each -> each.paused(self, span));
-            });
+        .ifPresent(view -> {
+          pausedLeaderInvariant.paused(self, view.term(), span);
+          changes.ifPresent(each -> each.paused(self, span));
+        });
   }
 
   /** Looks whether a node leads to no purpose; {@code ran}: it was not paused lately. */

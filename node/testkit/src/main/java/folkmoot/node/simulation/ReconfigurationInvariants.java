@@ -137,10 +137,9 @@ final class ReconfigurationInvariants {
   private void checkAlive(Voter leader, SortedSet<Voter> voters) {
     findings.check(
         Configuration.of(voters)
-            .isQuorum(
-                voter ->
-                    voter.equals(leader)
-                        || spokeNanos.getOrDefault(voter, 0L) >= learnedNanos.get(leader)),
+            .isQuorum(voter ->
+                voter.equals(leader)
+                    || spokeNanos.getOrDefault(voter, 0L) >= learnedNanos.get(leader)),
         "step: %s relies on %s, and most of them were silent since the move began",
         leader,
         voters);

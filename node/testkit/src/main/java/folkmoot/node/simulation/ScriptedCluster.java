@@ -136,14 +136,13 @@ public final class ScriptedCluster implements AutoCloseable {
     if (!machine.isAlive()) return Optional.empty();
     return invariants
         .roleOf(machine.voter)
-        .map(
-            told ->
-                new ReplicaView(
-                    told.role(),
-                    told.term(),
-                    told.leaderId(),
-                    invariants.commitOf(machine.voter).orElse(0L),
-                    invariants.logOf(machine.voter).size()));
+        .map(told ->
+            new ReplicaView(
+                told.role(),
+                told.term(),
+                told.leaderId(),
+                invariants.commitOf(machine.voter).orElse(0L),
+                invariants.logOf(machine.voter).size()));
   }
 
   public boolean isUp(int node) {
@@ -313,26 +312,24 @@ public final class ScriptedCluster implements AutoCloseable {
         cluster
             .system()
             .spawn(
-                Behaviors.receiveMessage(
-                    reply -> {
-                      answer(asked, reply, answered);
-                      return Behaviors.stopped();
-                    }),
+                Behaviors.receiveMessage(reply -> {
+                  answer(asked, reply, answered);
+                  return Behaviors.stopped();
+                }),
                 "client-" + clients);
     log.note("%s asks node-%s: %s", client, node, TraceFormatter.lazily(operation));
     cluster
         .node(node - 1)
-        .ifPresent(
-            running ->
-                running.actors.engines.accept(
-                    new ClientRequest(
-                        client,
-                        asked.number(),
-                        Mark.of(token),
-                        "default",
-                        operation,
-                        timeLeft,
-                        replies)));
+        .ifPresent(running ->
+            running.actors.engines.accept(
+                new ClientRequest(
+                    client,
+                    asked.number(),
+                    Mark.of(token),
+                    "default",
+                    operation,
+                    timeLeft,
+                    replies)));
   }
 
   private void answer(StageRecord.Asked asked, ClientReply reply, Consumer<ClientReply> answered) {
@@ -390,13 +387,12 @@ public final class ScriptedCluster implements AutoCloseable {
     return committed > 0
         && leader().isPresent()
         && cluster.members().stream()
-            .allMatch(
-                machine ->
-                    machine.isAlive()
-                        && cluster.running(machine).store() != null
-                        && invariants.commitOf(machine.voter).orElse(0L) == committed
-                        && invariants.logOf(machine.voter).size() == committed
-                        && cluster.running(machine).store().appliedIndex() == committed);
+            .allMatch(machine ->
+                machine.isAlive()
+                    && cluster.running(machine).store() != null
+                    && invariants.commitOf(machine.voter).orElse(0L) == committed
+                    && invariants.logOf(machine.voter).size() == committed
+                    && cluster.running(machine).store().appliedIndex() == committed);
   }
 
   private SortedSet<String> keys() {

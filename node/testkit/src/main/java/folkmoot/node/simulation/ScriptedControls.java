@@ -109,11 +109,10 @@ public final class ScriptedControls {
         .map(item -> EventKeys.ownerOf(item.key()).orElseThrow().id())
         .distinct()
         .sorted()
-        .forEach(
-            id ->
-                this.<String>await(
-                    "a read of events",
-                    told -> events(type, id, 0, found, () -> told.accept(Optional.of(id)))));
+        .forEach(id ->
+            this.<String>await(
+                "a read of events",
+                told -> events(type, id, 0, found, () -> told.accept(Optional.of(id)))));
     return found;
   }
 
@@ -145,23 +144,21 @@ public final class ScriptedControls {
 
   /** The round that is under way may have passed the latest events. */
   void awaitConsumers() {
-    consumers.forEach(
-        (key, consumer) -> {
-          long enough = consumer.rounds + 2;
-          awaitUntil(key, () -> consumer.isClosed || consumer.rounds >= enough);
-        });
+    consumers.forEach((key, consumer) -> {
+      long enough = consumer.rounds + 2;
+      awaitUntil(key, () -> consumer.isClosed || consumer.rounds >= enough);
+    });
   }
 
   public List<String> rejected() {
     return EntityJudge.commands(nodes.committed())
         .filter(Turn.Taken::isRejectedMessage)
-        .map(
-            taken ->
-                taken.input().message().command()
-                    + " of "
-                    + taken.input().message().to()
-                    + ": "
-                    + new String(taken.effects().json(), UTF_8))
+        .map(taken ->
+            taken.input().message().command()
+                + " of "
+                + taken.input().message().to()
+                + ": "
+                + new String(taken.effects().json(), UTF_8))
         .toList();
   }
 

@@ -23,18 +23,13 @@ public record SimulatedBackup(List<List<BackupRecord>> partitions) {
   public static SimulatedBackup of(ScriptedEntities cluster) {
     return new SimulatedBackup(
         cluster.nodes.stored("").values().stream()
-            .map(
-                items ->
-                    items.stream()
-                        .filter(item -> !item.key().startsWith(EntityJudge.WITNESSES))
-                        .map(
-                            item ->
-                                new BackupRecord(
-                                    item.key(),
-                                    "",
-                                    item.value(),
-                                    item.expiresAtMillis().orElse(0L)))
-                        .toList())
+            .map(items ->
+                items.stream()
+                    .filter(item -> !item.key().startsWith(EntityJudge.WITNESSES))
+                    .map(item ->
+                        new BackupRecord(
+                            item.key(), "", item.value(), item.expiresAtMillis().orElse(0L)))
+                    .toList())
             .toList());
   }
 

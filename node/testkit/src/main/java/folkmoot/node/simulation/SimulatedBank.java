@@ -209,13 +209,12 @@ final class SimulatedBank {
   /** Returns a worker that succeeds, rejects and fails by chance. */
   static ActivityWorker<Account, Long> printer(Random chance) {
     return STATEMENT
-        .with(
-            (attempt, account) ->
-                switch (chance.nextInt(6)) {
-                  case 0 -> throw new ActivityRejected("no_paper", "The tray is empty");
-                  case 1, 2 -> throw new IOException("the paper is jammed");
-                  default -> account.balance();
-                })
+        .with((attempt, account) ->
+            switch (chance.nextInt(6)) {
+              case 0 -> throw new ActivityRejected("no_paper", "The tray is empty");
+              case 1, 2 -> throw new IOException("the paper is jammed");
+              default -> account.balance();
+            })
         .concurrency(2);
   }
 

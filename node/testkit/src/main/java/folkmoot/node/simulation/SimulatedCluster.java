@@ -159,12 +159,11 @@ abstract class SimulatedCluster implements Machines.Processes, AutoCloseable {
         };
     ActorRef<CatalogReply> replyTo =
         system.spawn(
-            Behaviors.receiveMessage(
-                told -> {
-                  world.findings().note("the catalog at %s says %s", machine, told);
-                  reply.accept(Optional.of(told));
-                  return Behaviors.stopped();
-                }),
+            Behaviors.receiveMessage(told -> {
+              world.findings().note("the catalog at %s says %s", machine, told);
+              reply.accept(Optional.of(told));
+              return Behaviors.stopped();
+            }),
             "catalog-request-" + ++catalogRequests);
     CatalogRequest asked = request.apply(replyTo);
     world.findings().note("the catalog at %s is asked: %s", machine, asked);

@@ -168,10 +168,9 @@ final class SimulatedOperator implements Workload {
         request,
         TIMEOUT.plusMillis(100),
         told ->
-            told.filter(
-                    reply ->
-                        !(reply instanceof CatalogReply.Unknown
-                            || reply instanceof CatalogReply.Unavailable))
+            told.filter(reply ->
+                    !(reply instanceof CatalogReply.Unknown
+                        || reply instanceof CatalogReply.Unavailable))
                 .ifPresentOrElse(
                     reply -> onAnswer(kind, reply, at, before),
                     () -> world.after(200, () -> ask(kind, request))));
@@ -208,10 +207,8 @@ final class SimulatedOperator implements Workload {
         .findings()
         .check(
             Configuration.of(members())
-                .isQuorum(
-                    disk ->
-                        machines.member(disk).endedNanos() >= since
-                            || machines.member(disk).isAlive()),
+                .isQuorum(disk ->
+                    machines.member(disk).endedNanos() >= since || machines.member(disk).isAlive()),
             "removal: it was accepted, and no majority of %s is alive",
             members());
   }

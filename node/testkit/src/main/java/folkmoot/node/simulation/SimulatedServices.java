@@ -65,11 +65,10 @@ final class SimulatedServices implements Participants, Workload {
 
   @Override
   public void start() {
-    world.whenEnabled(
-        () -> {
-          hasBegun = true;
-          users.forEach(Workload::start);
-        });
+    world.whenEnabled(() -> {
+      hasBegun = true;
+      users.forEach(Workload::start);
+    });
   }
 
   @Override

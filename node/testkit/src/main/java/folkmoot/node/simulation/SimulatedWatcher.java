@@ -79,14 +79,12 @@ final class SimulatedWatcher {
   }
 
   static Behavior<Command> create(World world) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> {
-                  SimulatedWatcher watcher = new SimulatedWatcher(context, timers, world);
-                  watcher.connectLater();
-                  return watcher.watching();
-                }));
+    return Behaviors.setup(context ->
+        Behaviors.withTimers(timers -> {
+          SimulatedWatcher watcher = new SimulatedWatcher(context, timers, world);
+          watcher.connectLater();
+          return watcher.watching();
+        }));
   }
 
   private Behavior<Command> watching() {
@@ -149,11 +147,10 @@ final class SimulatedWatcher {
       answers =
           Optional.of(
               context.spawn(
-                  Behaviors.receiveMessage(
-                      reply -> {
-                        self.tell(new Told(ofAttempt, reply));
-                        return Behaviors.same();
-                      }),
+                  Behaviors.receiveMessage(reply -> {
+                    self.tell(new Told(ofAttempt, reply));
+                    return Behaviors.same();
+                  }),
                   "attempt-" + attempt));
     }
     return answers.get();

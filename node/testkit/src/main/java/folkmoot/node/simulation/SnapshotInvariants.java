@@ -139,16 +139,15 @@ final class SnapshotInvariants {
     bases.put(self, base.index());
     holds
         .getOrDefault(self, new TreeMap<>())
-        .forEach(
-            (follower, from) ->
-                log.check(
-                    base.index() <= from,
-                    "thesis §5.1: %s begins its log after %s, and the snapshot that is on its way"
-                        + " to %s ends with %s",
-                    self,
-                    base,
-                    follower,
-                    from));
+        .forEach((follower, from) ->
+            log.check(
+                base.index() <= from,
+                "thesis §5.1: %s begins its log after %s, and the snapshot that is on its way"
+                    + " to %s ends with %s",
+                self,
+                base,
+                follower,
+                from));
     checkCommitted(self, base, "begins its log after");
     log.check(
         base.index() <= commitIndex,

@@ -110,12 +110,11 @@ final class SplitJudge {
         storeOf(machine, group)
             .map(StateStore::split)
             .filter(now -> now.command().number() == split)
-            .ifPresent(
-                now -> {
-                  String copy = group.id() + " at " + machine;
-                  marks.put(copy, (long) now.percent());
-                  marks.put(copy + " is " + now.command().stage() + " and " + now.fill(), 1L);
-                });
+            .ifPresent(now -> {
+              String copy = group.id() + " at " + machine;
+              marks.put(copy, (long) now.percent());
+              marks.put(copy + " is " + now.command().stage() + " and " + now.fill(), 1L);
+            });
     return marks;
   }
 
@@ -133,13 +132,12 @@ final class SplitJudge {
           .failure()
           .filter(cause -> cause != SplitFailure.CANCELLED)
           .filter(cause -> cause != SplitFailure.MEMBERS || !hasMetRepair)
-          .ifPresent(
-              cause ->
-                  log.check(
-                      faultNanos >= beganNanos - AFTERMATH.toNanos(),
-                      "progress: a split of %s has failed without a fault: %s",
-                      name,
-                      cause.reason()));
+          .ifPresent(cause ->
+              log.check(
+                  faultNanos >= beganNanos - AFTERMATH.toNanos(),
+                  "progress: a split of %s has failed without a fault: %s",
+                  name,
+                  cause.reason()));
     if (running != latest.splits().runningNumber()) beganNanos = now;
     if (running == 0 || running != latest.splits().runningNumber()) hasMetRepair = false;
     running = latest.splits().runningNumber();
@@ -157,11 +155,10 @@ final class SplitJudge {
     return cluster.members().stream()
         .flatMap(machine -> storeOf(machine, group).stream())
         .max(Comparator.comparingLong(StateStore::appliedIndex))
-        .filter(
-            store ->
-                store.split().command().stage() == SplitStage.SEALED
-                    || (group.parentSeal().index() > 0
-                        && store.appliedIndex() <= group.parentSeal().index()))
+        .filter(store ->
+            store.split().command().stage() == SplitStage.SEALED
+                || (group.parentSeal().index() > 0
+                    && store.appliedIndex() <= group.parentSeal().index()))
         .isPresent();
   }
 

@@ -193,10 +193,9 @@ final class SplitOperator implements Workload {
     for (String nodeId : group.nodes())
       cluster
           .node(any())
-          .ifPresent(
-              node ->
-                  node.actors.client.submitAt(
-                      group.id(), nodeId, call, CrossWorld.TIMEOUT, answer -> {}));
+          .ifPresent(node ->
+              node.actors.client.submitAt(
+                  group.id(), nodeId, call, CrossWorld.TIMEOUT, answer -> {}));
   }
 
   /** Returns what must end once all is healed. */

@@ -177,19 +177,16 @@ final class StreamJudge implements Workload {
       open =
           world
               .anyClient()
-              .map(
-                  client ->
-                      world
-                          .system()
-                          .spawn(
-                              StreamSubscription.create(
-                                  inAnyMode(client), subscriptions, stream, last),
-                              "subscription-" + ++names));
-      open.ifPresent(
-          subscription ->
-              subscription.tell(
-                  new StreamSubscription.Next(
-                      world.system().spawn(reader(subscription), "subscriber-" + ++names))));
+              .map(client ->
+                  world
+                      .system()
+                      .spawn(
+                          StreamSubscription.create(inAnyMode(client), subscriptions, stream, last),
+                          "subscription-" + ++names));
+      open.ifPresent(subscription ->
+          subscription.tell(
+              new StreamSubscription.Next(
+                  world.system().spawn(reader(subscription), "subscriber-" + ++names))));
       world.within(3000, this::connect);
     }
 
@@ -205,34 +202,32 @@ final class StreamJudge implements Workload {
 
     private Behavior<StreamSubscription.Batch> reader(
         ActorRef<StreamSubscription.Command> subscription) {
-      return Behaviors.receive(
-          (context, batch) -> {
-            if (!open.equals(Optional.of(subscription))) return Behaviors.same();
-            for (StreamEvent event : batch.events()) {
-              received.add(event.type());
-              long number = stream.isPresent() ? event.version() : event.position();
-              see(event.position(), event.type());
-              boolean skips =
-                  isAfterLoss()
-                      && batch.skipped().stream()
-                          .anyMatch(
-                              range ->
-                                  range.end() == number - 1
-                                      && (range.last() == last || range.isLost(last)));
-              if (skips) world.count("positions_skipped");
-              world
-                  .log()
-                  .check(
-                      number == last + 1 || skips,
-                      "%s: event %s comes as number %s",
-                      isAfterLoss() ? "recovery" : "subscription",
-                      number,
-                      last + 1);
-              last = number;
-            }
-            subscription.tell(new StreamSubscription.Next(context.getSelf()));
-            return Behaviors.same();
-          });
+      return Behaviors.receive((context, batch) -> {
+        if (!open.equals(Optional.of(subscription))) return Behaviors.same();
+        for (StreamEvent event : batch.events()) {
+          received.add(event.type());
+          long number = stream.isPresent() ? event.version() : event.position();
+          see(event.position(), event.type());
+          boolean skips =
+              isAfterLoss()
+                  && batch.skipped().stream()
+                      .anyMatch(range ->
+                          range.end() == number - 1
+                              && (range.last() == last || range.isLost(last)));
+          if (skips) world.count("positions_skipped");
+          world
+              .log()
+              .check(
+                  number == last + 1 || skips,
+                  "%s: event %s comes as number %s",
+                  isAfterLoss() ? "recovery" : "subscription",
+                  number,
+                  last + 1);
+          last = number;
+        }
+        subscription.tell(new StreamSubscription.Next(context.getSelf()));
+        return Behaviors.same();
+      });
     }
   }
 }

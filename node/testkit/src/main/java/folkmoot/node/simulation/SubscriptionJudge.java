@@ -126,14 +126,13 @@ final class SubscriptionJudge implements EntityObserver {
     effects.events().forEach(event -> made.add(Map.entry(event.id().high(), text(event.body()))));
     effects
         .scheduled()
-        .forEach(
-            (name, timer) -> {
-              long due =
-                  SimulatedBank.field(timer.body(), "atMillis") == 0
-                      ? effects.next().timers().get(name)
-                      : 0;
-              made.add(Map.entry(timer.nonce(), text(timer.body()) + due));
-            });
+        .forEach((name, timer) -> {
+          long due =
+              SimulatedBank.field(timer.body(), "atMillis") == 0
+                  ? effects.next().timers().get(name)
+                  : 0;
+          made.add(Map.entry(timer.nonce(), text(timer.body()) + due));
+        });
     int known = nonces.size();
     Map<String, Integer> equal = new HashMap<>();
     for (Map.Entry<Long, String> each : made) {

@@ -71,12 +71,11 @@ final class SubscriptionWorkload implements Workload {
     if (isOlder) older.add(machine);
     else older.remove(machine);
     ActivityWorker<Long, Long> worker =
-        Subscriptions.CHARGE.with(
-            (attempt, item) -> {
-              judge.attempted(attempt, isOlder && types.newer.compatibleWith() > 1 ? 1 : 2);
-              if (chance.nextInt(4) == 0) throw new IOException("the provider is busy");
-              return item;
-            });
+        Subscriptions.CHARGE.with((attempt, item) -> {
+          judge.attempted(attempt, isOlder && types.newer.compatibleWith() > 1 ? 1 : 2);
+          if (chance.nextInt(4) == 0) throw new IOException("the provider is busy");
+          return item;
+        });
     return new EntityNodes.Extension(
         List.of(isOlder ? new EntityCode<>(types.older) : new EntityCode<>(types.newer)),
         List.of(worker.attemptTimeout(Duration.ofSeconds(1)).backoff(STEP.dividedBy(5), STEP)));

@@ -137,11 +137,10 @@ final class TraceFormatter {
 
   private static List<String> steps(List<Transaction.Step> steps) {
     return steps.stream()
-        .map(
-            step ->
-                step instanceof Transaction.Step.Put put
-                    ? put.key() + "=" + text(put.value())
-                    : step.key())
+        .map(step ->
+            step instanceof Transaction.Step.Put put
+                ? put.key() + "=" + text(put.value())
+                : step.key())
         .toList();
   }
 

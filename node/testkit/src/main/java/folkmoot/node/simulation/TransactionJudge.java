@@ -175,9 +175,8 @@ final class TransactionJudge implements Workload {
   private void onCut(long invoked, long returned, List<BackupRecord> records) {
     Map<String, Long> sums = new TreeMap<>();
     counters.forEach(counter -> sums.put(counter, 0L));
-    records.forEach(
-        record ->
-            sums.computeIfPresent(record.key(), (key, none) -> CounterUser.sum(record.value())));
+    records.forEach(record ->
+        sums.computeIfPresent(record.key(), (key, none) -> CounterUser.sum(record.value())));
     order.answered(
         "cut at " + invoked / 1_000_000 + " ms",
         invoked,
@@ -272,11 +271,8 @@ final class TransactionJudge implements Workload {
       List<Voter> targets =
           world.cluster().members().stream()
               .map(machine -> machine.voter)
-              .filter(
-                  voter ->
-                      isAtSender
-                          ? voter.nodeId().equals(entry.clientId())
-                          : group.isAt(voter.nodeId()))
+              .filter(voter ->
+                  isAtSender ? voter.nodeId().equals(entry.clientId()) : group.isAt(voter.nodeId()))
               .toList();
       if (!targets.isEmpty()) hit.accept(targets.get(world.chance().nextInt(targets.size())));
     }

@@ -76,16 +76,14 @@ final class WrongClocks implements Workload {
           .running(machine)
           .environment
           .storesOfCopies
-          .forEach(
-              (copy, store) ->
-                  world
-                      .log()
-                      .check(
-                          !store.isOpen()
-                              || store.logTime() < machine.wallMillis() + TOLERATED_MILLIS,
-                          "clocks: the time of %s at %s has followed a wrong clock",
-                          copy,
-                          machine));
+          .forEach((copy, store) ->
+              world
+                  .log()
+                  .check(
+                      !store.isOpen() || store.logTime() < machine.wallMillis() + TOLERATED_MILLIS,
+                      "clocks: the time of %s at %s has followed a wrong clock",
+                      copy,
+                      machine));
     }
   }
 }

@@ -73,11 +73,10 @@ class BootstrapTest {
 
   /** The links of a house, which write down what they are told, may come a little later. */
   private static void eventually(House house, Runnable assertion) {
-    house.outcomes.awaitAssert(
-        () -> {
-          assertion.run();
-          return null;
-        });
+    house.outcomes.awaitAssert(() -> {
+      assertion.run();
+      return null;
+    });
   }
 
   private void pass(Duration duration) {

@@ -94,13 +94,12 @@ class RaftGroupsTest {
 
   /** Tells what it is told; ends when it is told to sweep once more, or dies of its readings. */
   private Behavior<RaftReplica.Command> replica(String group) {
-    return Behaviors.receiveMessage(
-        command -> {
-          replicas.getRef().tell(group + " " + command.getClass().getSimpleName());
-          if (command instanceof RaftReplica.HeartbeatTick) throw new StateLostException(7);
-          if (command instanceof RaftReplica.RetryReads) throw new IllegalStateException("broken");
-          return command instanceof RaftReplica.Sweep ? Behaviors.stopped() : Behaviors.same();
-        });
+    return Behaviors.receiveMessage(command -> {
+      replicas.getRef().tell(group + " " + command.getClass().getSimpleName());
+      if (command instanceof RaftReplica.HeartbeatTick) throw new StateLostException(7);
+      if (command instanceof RaftReplica.RetryReads) throw new IllegalStateException("broken");
+      return command instanceof RaftReplica.Sweep ? Behaviors.stopped() : Behaviors.same();
+    });
   }
 
   private static Engine.SetGroups keep(String... names) {
@@ -191,11 +190,10 @@ class RaftGroupsTest {
     tell("a", new RaftReplica.HeartbeatTick());
     replicas.expectMessage("a HeartbeatTick");
     String refused =
-        lost.awaitAssert(
-            () -> {
-              ask("a");
-              return lost.expectMessageClass(String.class, Duration.ofMillis(300));
-            });
+        lost.awaitAssert(() -> {
+          ask("a");
+          return lost.expectMessageClass(String.class, Duration.ofMillis(300));
+        });
     assertThat(refused)
         .startsWith(
             "a: The copy on this disk is damaged: the state is lost, the log begins after entry 7");

@@ -147,16 +147,11 @@ final class ArchiveFaultStories {
       SplitStoryCluster cluster, int node, Point after, Point... expected) {
     Operation read = new LogRequest(after, after.index() + 1, List.of(expected)).toCall();
     Answer answer =
-        cluster.await(
-            then ->
-                cluster
-                    .client(0)
-                    .submitAt(
-                        cluster.group(0),
-                        cluster.members().get(node).toString(),
-                        read,
-                        TIMEOUT,
-                        then));
+        cluster.await(then ->
+            cluster
+                .client(0)
+                .submitAt(
+                    cluster.group(0), cluster.members().get(node).toString(), read, TIMEOUT, then));
     return LogRequest.Page.decode(reply(answer, ClientReply.EngineAnswer.class).json()).status();
   }
 

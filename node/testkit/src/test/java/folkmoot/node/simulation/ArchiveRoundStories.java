@@ -80,10 +80,9 @@ final class ArchiveRoundStories {
         archive,
         1,
         () -> {
-          archive.hold(
-              submit ->
-                  submit.operation() instanceof Operation.Holding holding
-                      && holding.command() instanceof HoldCommand.EndHold);
+          archive.hold(submit ->
+              submit.operation() instanceof Operation.Holding holding
+                  && holding.command() instanceof HoldCommand.EndHold);
           transfer(cluster);
           Cut.Result cut =
               cluster.await(
@@ -212,17 +211,16 @@ final class ArchiveRoundStories {
     archive.cluster.start(2);
     archive.restoreNext();
     Set<Long> cuts = new HashSet<>();
-    archive.hold(
-        submit -> {
-          if (submit.operation() instanceof Operation.Holding holding
-              && holding.command() instanceof HoldCommand.Freeze freeze
-              && cuts.add(freeze.nonce()))
-            archive
-                .cluster
-                .members()
-                .forEach(machine -> archive.cluster.machines().hangDisk(machine, 450));
-          return false;
-        });
+    archive.hold(submit -> {
+      if (submit.operation() instanceof Operation.Holding holding
+          && holding.command() instanceof HoldCommand.Freeze freeze
+          && cuts.add(freeze.nonce()))
+        archive
+            .cluster
+            .members()
+            .forEach(machine -> archive.cluster.machines().hangDisk(machine, 450));
+      return false;
+    });
     for (int times = 0; times < 30; times++) transfer(archive.cluster);
     assertThat(cuts.size()).as("the cuts in six seconds").isEqualTo(2);
     archive.put("news", "1");

@@ -119,9 +119,8 @@ final class CatalogWriteStories extends SimulatedCluster {
         () ->
             latestCatalog().groups().stream()
                 .filter(group -> group.members().size() == NODES)
-                .allMatch(
-                    group ->
-                        group.settled().stream().anyMatch(copy -> copy.disk().equals(lost.voter))));
+                .allMatch(group ->
+                    group.settled().stream().anyMatch(copy -> copy.disk().equals(lost.voter))));
     require(
         mostUncommitted <= NODES,
         "each node has one catalog under way, unlike with " + mostUncommitted + " in the log");

@@ -169,12 +169,11 @@ class CombinedSimulationTest {
     for (SimulatedMachine machine : run.cluster.members())
       run.cluster
           .node(machine)
-          .ifPresent(
-              node ->
-                  node.environment
-                      .stores
-                      .values()
-                      .forEach(store -> store.limitTo(DiskBudget.unlimited())));
+          .ifPresent(node ->
+              node.environment
+                  .stores
+                  .values()
+                  .forEach(store -> store.limitTo(DiskBudget.unlimited())));
     run.world.after(10, () -> liftLimitsOfRoom(run));
   }
 

@@ -243,10 +243,8 @@ public final class ControlScripts {
           !IndexList.decode(list.value()).names().contains("bonus"),
           "pin: an index locks its version out");
     log.check(
-        status(
-                told ->
-                    cluster.list(
-                        TYPE, Map.of("index", "items", "value", "n0"), OptionalInt.empty(), told))
+        status(told ->
+            cluster.list(TYPE, Map.of("index", "items", "value", "n0"), OptionalInt.empty(), told))
             == 200,
         "index: find stops during a rollout");
   }
@@ -317,12 +315,9 @@ public final class ControlScripts {
     run(1);
     ask("0", Act.ERASE, 0);
     this.<EntityFeed.Page>feed((feed, told) -> feed.events("0", 0, 100, told))
-        .ifPresent(
-            page ->
-                log.check(
-                    page.events().size() == 1,
-                    "erasure: a read has %s events",
-                    page.events().size()));
+        .ifPresent(page ->
+            log.check(
+                page.events().size() == 1, "erasure: a read has %s events", page.events().size()));
     run(7);
     log.check(nodes.unfinished().isEmpty(), "erasure: it has left %s", nodes.unfinished());
     ask("a", Act.PESTER, 0);
@@ -423,16 +418,9 @@ public final class ControlScripts {
 
   private int ask(String id, Order order) {
     byte[] body = EntityJson.MAPPER.valueToTree(order).toString().getBytes(UTF_8);
-    return status(
-        told ->
-            cluster.ask(
-                new EntityId(TYPE, id),
-                "Order",
-                body,
-                Optional.empty(),
-                0,
-                Optional.empty(),
-                told));
+    return status(told ->
+        cluster.ask(
+            new EntityId(TYPE, id), "Order", body, Optional.empty(), 0, Optional.empty(), told));
   }
 
   private int status(Consumer<Consumer<Response>> call) {

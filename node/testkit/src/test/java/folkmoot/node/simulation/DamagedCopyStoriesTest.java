@@ -78,12 +78,11 @@ class DamagedCopyStoriesTest {
     cluster.machines().stateDamaged(machine, machine.life());
     cluster.pass(10_000);
     Map.of("sum", "11", "missed", "2", "later", "3")
-        .forEach(
-            (key, value) -> {
-              ClientReply.Found found = read(cluster, damaged, key);
-              assertThat(new String(found.value(), UTF_8)).isEqualTo(value);
-              assertThat(found.served().nodeId()).isEqualTo(machine.voter.nodeId());
-            });
+        .forEach((key, value) -> {
+          ClientReply.Found found = read(cluster, damaged, key);
+          assertThat(new String(found.value(), UTF_8)).isEqualTo(value);
+          assertThat(found.served().nodeId()).isEqualTo(machine.voter.nodeId());
+        });
   }
 
   private static ClientReply.Found read(SplitStoryCluster cluster, int node, String key) {

@@ -55,29 +55,26 @@ final class ElectionMutants extends MutantFamily {
         RaftScripts.DOUBLED_VOTES,
         "Raft §5.2",
         "answers are counted, not voters",
-        won(
-            (configuration, answers) ->
-                answers.stream().filter(TallyRule.Answer::granted).count()
-                    >= Configuration.majority(configuration.voters().size())));
+        won((configuration, answers) ->
+            answers.stream().filter(TallyRule.Answer::granted).count()
+                >= Configuration.majority(configuration.voters().size())));
     add(
         RaftScripts.LATE_CANDIDATE,
         "Raft §5.2",
         "whoever answers has voted",
-        won(
-            (configuration, answers) ->
-                configuration.isQuorum(
-                    voter -> answers.stream().anyMatch(each -> each.voter().equals(voter)))));
+        won((configuration, answers) ->
+            configuration.isQuorum(
+                voter -> answers.stream().anyMatch(each -> each.voter().equals(voter)))));
     add(
         "Raft §5.2",
         "one vote fewer than a majority elects",
-        won(
-            (configuration, answers) ->
-                answers.stream()
-                        .filter(TallyRule.Answer::granted)
-                        .map(TallyRule.Answer::voter)
-                        .distinct()
-                        .count()
-                    >= Configuration.majority(configuration.voters().size()) - 1));
+        won((configuration, answers) ->
+            answers.stream()
+                    .filter(TallyRule.Answer::granted)
+                    .map(TallyRule.Answer::voter)
+                    .distinct()
+                    .count()
+                >= Configuration.majority(configuration.voters().size()) - 1));
     add(
         "Raft §5.2",
         "two votes in one term",

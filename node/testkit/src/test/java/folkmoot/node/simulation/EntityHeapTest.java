@@ -185,11 +185,9 @@ class EntityHeapTest {
       else all.forEach(one -> calls.ask(one.entity(), "Act", body, Optional.empty(), one.then()));
       runUntil(() -> results.size() == ENTITIES);
       assertThat(results)
-          .allMatch(
-              result ->
-                  result.last().clientReply().orElse(null)
-                          instanceof ClientReply.EntityAnswer answer
-                      && answer.status() == 200);
+          .allMatch(result ->
+              result.last().clientReply().orElse(null) instanceof ClientReply.EntityAnswer answer
+                  && answer.status() == 200);
     }
 
     void runUntil(BooleanSupplier condition) {

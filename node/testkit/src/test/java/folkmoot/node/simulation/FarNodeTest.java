@@ -99,16 +99,15 @@ class FarNodeTest {
     ArchivedCluster.Story story =
         archive -> {
           start(archive);
-          archive.hold(
-              submit -> {
-                if (submit.operation() instanceof Operation.Holding holding) {
-                  if (holding.command() instanceof HoldCommand.Hold hold)
-                    limits.add(hold.patienceMillis());
-                  if (holding.command() instanceof HoldCommand.Freeze freeze)
-                    limits.add(freeze.limitMillis());
-                }
-                return false;
-              });
+          archive.hold(submit -> {
+            if (submit.operation() instanceof Operation.Holding holding) {
+              if (holding.command() instanceof HoldCommand.Hold hold)
+                limits.add(hold.patienceMillis());
+              if (holding.command() instanceof HoldCommand.Freeze freeze)
+                limits.add(freeze.limitMillis());
+            }
+            return false;
+          });
           reply(archive.cluster.execute(0, batch(), OPTIONS), ClientReply.Ran.class);
           archive.awaitPoint();
         };
@@ -139,12 +138,11 @@ class FarNodeTest {
     start(archive);
     int far = moveAway(cluster, false);
     List<Long> resolved = new ArrayList<>();
-    archive.hold(
-        submit -> {
-          if (submit.operation() instanceof Operation.Holding holding
-              && holding.command() instanceof HoldCommand.Resolve) resolved.add(cluster.millis());
-          return false;
-        });
+    archive.hold(submit -> {
+      if (submit.operation() instanceof Operation.Holding holding
+          && holding.command() instanceof HoldCommand.Resolve) resolved.add(cluster.millis());
+      return false;
+    });
     List<Answer> answers = new ArrayList<>();
     for (int rival = 0; rival < 3; rival++)
       cluster.send(cluster.followerBeside(far), batch(), OPTIONS, answers::add);

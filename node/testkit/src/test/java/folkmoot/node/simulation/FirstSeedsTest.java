@@ -46,9 +46,8 @@ class FirstSeedsTest {
 
   @Test
   void entities() {
-    assertSound(
-        seed ->
-            EntitySimulation.run(seed, EntitySimulation.Plan.USUAL, Optional.empty()).violations());
+    assertSound(seed ->
+        EntitySimulation.run(seed, EntitySimulation.Plan.USUAL, Optional.empty()).violations());
   }
 
   private static void assertGroupsSound(GroupsSimulation.Plan plan) {

@@ -233,11 +233,10 @@ class FounderSimulationTest {
                       NoHeartbeats.turns(),
                       Runnable::run,
                       context.getSelf()))));
-      return Behaviors.receiveMessage(
-          outcome -> {
-            told(id, outcome);
-            return Behaviors.same();
-          });
+      return Behaviors.receiveMessage(outcome -> {
+        told(id, outcome);
+        return Behaviors.same();
+      });
     }
 
     private void told(String id, Bootstrap.Outcome outcome) {

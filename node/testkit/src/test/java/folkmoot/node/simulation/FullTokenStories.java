@@ -136,11 +136,10 @@ final class FullTokenStories {
   private static void requireNoOldValue(
       SplitStoryCluster cluster, Overwritten key, Operation read, SessionToken token) {
     Answer answer =
-        cluster.await(
-            then ->
-                cluster
-                    .client(key.staleNode())
-                    .submit(key.group(), read, BRIEF.withToken(token), then));
+        cluster.await(then ->
+            cluster
+                .client(key.staleNode())
+                .submit(key.group(), read, BRIEF.withToken(token), then));
     ClientReply reply = answer.clientReply().orElse(null);
     if (reply instanceof ClientReply.Found found)
       assertThat(found.value()).asString(UTF_8).as("%s", read).isEqualTo("new");

@@ -22,11 +22,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 class HeartbeatStoriesTest {
   static Stream<Arguments> stories() {
     return Stream.of(HeartbeatStory.values())
-        .flatMap(
-            story ->
-                Stream.of(Scene.values())
-                    .filter(scene -> story.limitIn(scene) >= 0)
-                    .map(scene -> Arguments.of(story, scene)));
+        .flatMap(story ->
+            Stream.of(Scene.values())
+                .filter(scene -> story.limitIn(scene) >= 0)
+                .map(scene -> Arguments.of(story, scene)));
   }
 
   @ParameterizedTest

@@ -26,11 +26,10 @@ final class IdempotencyMutants extends MutantFamily {
     add(
         "thesis §6.3",
         "of the first answer to an idempotency key only that there was one is remembered",
-        repeating(
-            (first, answer, known, asked, index) ->
-                PAPER
-                    .idempotency()
-                    .repeated(Outcome.done(index, first.count()), answer, known, asked, index)));
+        repeating((first, answer, known, asked, index) ->
+            PAPER
+                .idempotency()
+                .repeated(Outcome.done(index, first.count()), answer, known, asked, index)));
     add(
         RaftScripts.EARLIER_CLOCK,
         "thesis §6.3",

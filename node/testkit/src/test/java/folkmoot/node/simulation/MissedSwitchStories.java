@@ -57,10 +57,9 @@ final class MissedSwitchStories {
     assertThat(SplitKeyspaceStories.survivorsOfRecovery(cluster, story.late))
         .filteredOn(each -> story.children().contains(each.group()))
         .hasSize(2)
-        .allSatisfy(
-            child ->
-                assertThat(child.damage().orElseThrow().advice(child.group()))
-                    .contains("missed the switch of a split", "moot backup --data-dir"));
+        .allSatisfy(child ->
+            assertThat(child.damage().orElseThrow().advice(child.group()))
+                .contains("missed the switch of a split", "moot backup --data-dir"));
     cluster.pass(10_000);
     assertThat(story.disk.flushed(story.parent)).as("the state of the parent").isPositive();
   }

@@ -75,11 +75,10 @@ record MutantHunt(
         MutantSeeds.of(mutant)
             .flatMap(this::tryOn)
             .or(() -> seeds(MOST_SEEDS).mapToObj(this::tryOn).flatMap(Optional::stream).findFirst())
-            .orElseThrow(
-                () ->
-                    new AssertionError(
-                        "none of %d seeds finds the mutant \"%s\"; see \"Add a mutant\" in docs/simulator.md"
-                            .formatted(MOST_SEEDS, mutant)));
+            .orElseThrow(() ->
+                new AssertionError(
+                    "none of %d seeds finds the mutant \"%s\"; see \"Add a mutant\" in docs/simulator.md"
+                        .formatted(MOST_SEEDS, mutant)));
     System.out.printf("| %s | %d | %s |%n", mutant, found.seed(), found.violation());
     if (!MutantSeeds.of(mutant).equals(Optional.of(found.seed())))
       MutantSeeds.propose(mutant, found.seed());

@@ -72,14 +72,13 @@ class PbftMemoryTest {
     for (int node = 0; node <= SLOW_NODE; node++) account(node, Share.PBFT_BATCHES).limitTo(1);
     cluster.run(Duration.ofSeconds(1));
     long next = first.at().index() + 1;
-    cluster.sendOnly(
-        (sender, draft) -> {
-          PbftMessage message = draft.message();
-          if (!sender.equals(primary)) return !(message instanceof PbftMessage.CommittedBatch);
-          if (message instanceof PbftMessage.Commit) return draft.nodeId().equals(backups.get(0));
-          if (message instanceof PbftMessage.Prepare proposal) return proposal.sequence() == next;
-          return seemsInnocent(message);
-        });
+    cluster.sendOnly((sender, draft) -> {
+      PbftMessage message = draft.message();
+      if (!sender.equals(primary)) return !(message instanceof PbftMessage.CommittedBatch);
+      if (message instanceof PbftMessage.Commit) return draft.nodeId().equals(backups.get(0));
+      if (message instanceof PbftMessage.Prepare proposal) return proposal.sequence() == next;
+      return seemsInnocent(message);
+    });
     cluster.put("second", 100, isAcknowledged -> {});
     // The absent member will refuse the batch for its age.
     cluster.interruptTheSlowNode(Duration.ofSeconds(12));

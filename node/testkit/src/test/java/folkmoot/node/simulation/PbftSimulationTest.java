@@ -41,11 +41,10 @@ class PbftSimulationTest {
   void noPromiseIsBrokenAndEveryUserIsServed() {
     assertThat(reports).hasSize(SEEDS);
     assertThat(reports.values())
-        .allSatisfy(
-            report ->
-                assertThat(report.violations())
-                    .as("deploy/moot simulate --strategy pbft --seeds %d --trace", report.seed())
-                    .isEmpty());
+        .allSatisfy(report ->
+            assertThat(report.violations())
+                .as("deploy/moot simulate --strategy pbft --seeds %d --trace", report.seed())
+                .isEmpty());
   }
 
   /** A gateway that heard too few members has sent writes to the primary, and has repeated them. */

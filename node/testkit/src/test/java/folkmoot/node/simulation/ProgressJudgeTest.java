@@ -53,11 +53,10 @@ class ProgressJudgeTest {
   @Test
   void aJobMayWaitOnlyWhileAnotherAdvances() {
     assertThat(
-            verdict(
-                at ->
-                    at < 100
-                        ? List.of(job("a", State.WAITING, 0), job("b", State.RUNNING, at))
-                        : List.of(job("a", State.WAITING, 0))))
+            verdict(at ->
+                at < 100
+                    ? List.of(job("a", State.WAITING, 0), job("b", State.RUNNING, at))
+                    : List.of(job("a", State.WAITING, 0))))
         .startsWith("131 progress: a has not advanced");
   }
 

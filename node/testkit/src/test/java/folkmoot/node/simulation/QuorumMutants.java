@@ -125,11 +125,10 @@ final class QuorumMutants {
     return (deleted, reports) -> {
       long have =
           reports.latest().values().stream()
-              .filter(
-                  report ->
-                      deleted instanceof Latest latest
-                          ? report.seen().has(latest.dot())
-                          : report.seen().prefix().covers(((Siblings) deleted).past()))
+              .filter(report ->
+                  deleted instanceof Latest latest
+                      ? report.seen().has(latest.dot())
+                      : report.seen().prefix().covers(((Siblings) deleted).past()))
               .count();
       return have > reports.roster().members().size() / 2;
     };

@@ -114,11 +114,10 @@ final class QuorumNodes implements AutoCloseable {
     client =
         system.spawn(
             Behaviors.receive(ClientReply.class)
-                .onAnyMessage(
-                    reply -> {
-                      replies.add(reply);
-                      return Behaviors.same();
-                    })
+                .onAnyMessage(reply -> {
+                  replies.add(reply);
+                  return Behaviors.same();
+                })
                 .build(),
             "client");
     go(Duration.ofSeconds(3));

@@ -33,11 +33,10 @@ class QuorumSimulationTest {
   void noWriteIsLostAndNothingComesBack() {
     assertThat(reports).hasSize(SEEDS);
     assertThat(reports.values())
-        .allSatisfy(
-            report ->
-                assertThat(report.violations())
-                    .as("deploy/moot simulate --strategy quorum --seeds %d --trace", report.seed())
-                    .isEmpty());
+        .allSatisfy(report ->
+            assertThat(report.violations())
+                .as("deploy/moot simulate --strategy quorum --seeds %d --trace", report.seed())
+                .isEmpty());
   }
 
   @Test

@@ -20,12 +20,11 @@ class RealTimeOrderJudgeTest {
         Simulation.Plan.small().by(RaftRules.paper().with(ReadMutants.rounds(-1_000_000)));
     assertThat(
             LongStream.rangeClosed(1, 200)
-                .anyMatch(
-                    seed ->
-                        Simulation.run(seed, broken)
-                            .violations()
-                            .toString()
-                            .contains(RealTimeOrderJudge.NAME + ": ")))
+                .anyMatch(seed ->
+                    Simulation.run(seed, broken)
+                        .violations()
+                        .toString()
+                        .contains(RealTimeOrderJudge.NAME + ": ")))
         .isTrue();
   }
 }

@@ -332,9 +332,8 @@ final class RepairStories extends SimulatedCluster {
     until("the groups have moved", () -> catalog.topology().isPresent() && pending.isEmpty());
     SimulatedMachine lost =
         followers().stream()
-            .filter(
-                each ->
-                    catalog.groups().stream().noneMatch(group -> group.isAt(each.voter.nodeId())))
+            .filter(each ->
+                catalog.groups().stream().noneMatch(group -> group.isAt(each.voter.nodeId())))
             .findFirst()
             .orElseThrow();
     machines().wipe(lost);

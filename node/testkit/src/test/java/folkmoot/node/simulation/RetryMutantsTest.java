@@ -19,18 +19,16 @@ class RetryMutantsTest {
   private static final RetryRule SOUND = RetryRule.STANDARD;
 
   static final RetryRule TAKES_NEW_STAMP =
-      deciding(
-          (call, result, newStamp) ->
-              SOUND.after(
-                  result.refusesStamp() ? call.withMayBeApplied(false) : call, result, newStamp));
+      deciding((call, result, newStamp) ->
+          SOUND.after(
+              result.refusesStamp() ? call.withMayBeApplied(false) : call, result, newStamp));
 
   private static final RetryRule TRUSTS_SILENCE =
-      deciding(
-          (call, result, newStamp) ->
-              SOUND.after(
-                  call,
-                  result.equals(AttemptResult.NO_ANSWER) ? AttemptResult.NOT_SENT : result,
-                  newStamp));
+      deciding((call, result, newStamp) ->
+          SOUND.after(
+              call,
+              result.equals(AttemptResult.NO_ANSWER) ? AttemptResult.NOT_SENT : result,
+              newStamp));
 
   private interface Decision {
     CallState after(CallState call, AttemptResult result, long newStamp);
@@ -73,25 +71,22 @@ class RetryMutantsTest {
             .hunt("retry: a write that may be applied takes a new stamp", TAKES_NEW_STAMP),
         counters.hunt(
             "retry: each attempt has a new idempotency key",
-            deciding(
-                (call, result, newStamp) ->
-                    SOUND.after(
-                        call.key().isEmpty() ? call : with(call, call.repeat(), call.key() + "+"),
-                        result,
-                        newStamp))),
+            deciding((call, result, newStamp) ->
+                SOUND.after(
+                    call.key().isEmpty() ? call : with(call, call.repeat(), call.key() + "+"),
+                    result,
+                    newStamp))),
         counters.hunt(
             "retry: a write without a key is sent again after a lost answer",
-            deciding(
-                (call, result, newStamp) ->
-                    SOUND.after(
-                        call.repeat() == Repeat.NEVER ? with(call, Repeat.FREELY, "") : call,
-                        result,
-                        newStamp))),
+            deciding((call, result, newStamp) ->
+                SOUND.after(
+                    call.repeat() == Repeat.NEVER ? with(call, Repeat.FREELY, "") : call,
+                    result,
+                    newStamp))),
         bundles.hunt(
             "retry: only the last attempt counts for the outcome",
-            deciding(
-                (call, result, newStamp) ->
-                    SOUND.after(call.withMayBeApplied(false), result, newStamp))),
+            deciding((call, result, newStamp) ->
+                SOUND.after(call.withMayBeApplied(false), result, newStamp))),
         bundles.hunt(
             "retry: any error holds for all attempts",
             new RetryRule() {
@@ -104,11 +99,10 @@ class RetryMutantsTest {
             .on(RetryMutantsTest::hasStamps)
             .hunt(
                 "retry: a call that may be applied leaves its bundle",
-                deciding(
-                    (call, result, newStamp) ->
-                        result.refusesStamp()
-                            ? call.then(Next.ALONE)
-                            : SOUND.after(call, result, newStamp))),
+                deciding((call, result, newStamp) ->
+                    result.refusesStamp()
+                        ? call.then(Next.ALONE)
+                        : SOUND.after(call, result, newStamp))),
         bundles
             .on(seed -> !hasStamps(seed))
             .hunt(
@@ -121,9 +115,8 @@ class RetryMutantsTest {
                 }),
         bundles.hunt(
             "retry: each error leaves the outcome unknown",
-            deciding(
-                (call, result, newStamp) ->
-                    SOUND.after(call.withMayBeApplied(true), result, newStamp))));
+            deciding((call, result, newStamp) ->
+                SOUND.after(call.withMayBeApplied(true), result, newStamp))));
   }
 
   @ParameterizedTest(name = "{0}")

@@ -90,11 +90,10 @@ class SharedCommitsTest {
                 100_000,
                 EntityRules.STANDARD,
                 false));
-    nodes.installWorkers(
-        job -> {
-          if (withholds.getAsBoolean()) withheld.add(job);
-          else Workers.INLINE.submit(job);
-        });
+    nodes.installWorkers(job -> {
+      if (withholds.getAsBoolean()) withheld.add(job);
+      else Workers.INLINE.submit(job);
+    });
     calls = new EntityCalls(nodes);
     nodes.startAll();
   }

@@ -27,11 +27,10 @@ class SmallLinksTest {
             GroupsSimulation.run(SEED, GroupsSimulation.Plan.usual()));
 
     assertThat(reports)
-        .allSatisfy(
-            report -> {
-              assertThat(report.violations()).isEmpty();
-              assertThat(report.faults()).containsKeys("narrow_link", "full_link");
-            });
+        .allSatisfy(report -> {
+          assertThat(report.violations()).isEmpty();
+          assertThat(report.faults()).containsKeys("narrow_link", "full_link");
+        });
   }
 
   @Test

@@ -107,11 +107,10 @@ final class SplitEntityStories {
     for (int partitions : List.of(2, 4)) {
       cluster.split(partitions);
       Map<Integer, String> again = askTogether(cluster, ids, once);
-      first.forEach(
-          (position, answer) ->
-              assertThat(again.get(position))
-                  .as("the answer to command %d", position)
-                  .isEqualTo(answer));
+      first.forEach((position, answer) ->
+          assertThat(again.get(position))
+              .as("the answer to command %d", position)
+              .isEqualTo(answer));
     }
   }
 

@@ -180,11 +180,10 @@ final class SplitKeyspaceStories {
         .nodes()
         .filter(node -> node != survivor)
         .mapToObj(cluster.members()::get)
-        .forEach(
-            machine -> {
-              cluster.machines().crash(machine);
-              lost.add(machine.voter.nodeId());
-            });
+        .forEach(machine -> {
+          cluster.machines().crash(machine);
+          lost.add(machine.voter.nodeId());
+        });
     cluster.pass(3000);
     cluster.heal();
     Supplier<CatalogReply> recover =

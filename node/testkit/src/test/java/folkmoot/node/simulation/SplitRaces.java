@@ -154,10 +154,9 @@ final class SplitRaces {
   }
 
   private void followersLagByTurns() {
-    writeUntilTheSwap(
-        round -> {
-          if (round % 4 == 0) allBut(leader(PARENT)).get(round / 4 % 2).disk().hang(400);
-        });
+    writeUntilTheSwap(round -> {
+      if (round % 4 == 0) allBut(leader(PARENT)).get(round / 4 % 2).disk().hang(400);
+    });
   }
 
   private void writeUntilTheSwap(IntConsumer beforeRound) {

@@ -61,10 +61,9 @@ final class SplitServiceStories {
     cluster.until("all wait", () -> cluster.openCalls.size() == 3);
     cluster.split(2);
     cluster.split(4);
-    cluster.openCalls.forEach(
-        (path, result) ->
-            result.accept(
-                path.endsWith(paid) ? new CallResult.Succeeded() : new CallResult.Rejected("no")));
+    cluster.openCalls.forEach((path, result) ->
+        result.accept(
+            path.endsWith(paid) ? new CallResult.Succeeded() : new CallResult.Rejected("no")));
     cluster.poll(
         "the sagas end", () -> states(cluster).values().stream().noneMatch(Saga.State::isActive));
     assertThat(cluster.content())

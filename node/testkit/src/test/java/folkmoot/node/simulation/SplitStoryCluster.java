@@ -402,10 +402,9 @@ class SplitStoryCluster extends SimulatedCluster {
         && losesRequest.test(request.operation())) return false;
     return !(command instanceof Transport.Send send)
         || deaf.stream()
-            .noneMatch(
-                each ->
-                    each.nodeId().equals(send.toNode())
-                        && send.message().channel().endsWith(each.group()));
+            .noneMatch(each ->
+                each.nodeId().equals(send.toNode())
+                    && send.message().channel().endsWith(each.group()));
   }
 
   private RaftSettings.Limits limits() {

@@ -181,11 +181,9 @@ final class SplitWriteStories {
 
   private static long deleteAll(SplitStoryCluster cluster, IdempotencyKey once) {
     RangeDeletion.Result result =
-        cluster.await(
-            then ->
-                new RangeDeletion(
-                        cluster.client(0), MAJORITY, OPTIONS.withKey(Optional.of(once)), then)
-                    .start(cluster.keyspace(), "", ScanRange.Bounds.NONE));
+        cluster.await(then ->
+            new RangeDeletion(cluster.client(0), MAJORITY, OPTIONS.withKey(Optional.of(once)), then)
+                .start(cluster.keyspace(), "", ScanRange.Bounds.NONE));
     assertThat(result.failure()).isEmpty();
     return result.deleted();
   }

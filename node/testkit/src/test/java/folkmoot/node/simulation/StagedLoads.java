@@ -289,11 +289,10 @@ final class StagedLoads {
   private CompletableFuture<LoadSteps.Result> open() {
     return steps()
         .open(7)
-        .thenApply(
-            result -> {
-              if (result instanceof LoadSteps.Done opened) content = contentOf(opened.number());
-              return result;
-            });
+        .thenApply(result -> {
+          if (result instanceof LoadSteps.Done opened) content = contentOf(opened.number());
+          return result;
+        });
   }
 
   private static StagedContent contentOf(long load) {
@@ -350,12 +349,10 @@ final class StagedLoads {
         && hasNoStagedFiles()
         && group().members().stream()
             .map(voter -> cluster.node(cluster.member(voter)).map(node -> node.store(GROUP)))
-            .allMatch(
-                store ->
-                    store.isPresent()
-                        && store.get().appliedIndex() == committed
-                        && store.get().contentHash()
-                            == raft().snapshots().model().hashAt(committed));
+            .allMatch(store ->
+                store.isPresent()
+                    && store.get().appliedIndex() == committed
+                    && store.get().contentHash() == raft().snapshots().model().hashAt(committed));
   }
 
   private boolean hasNoStagedFiles() {

@@ -215,23 +215,21 @@ class StoreWorkloadsTest {
     if (!(own.orElse(null) instanceof Fields mine && joined.orElse(null) instanceof Fields both))
       return joined;
     SortedMap<String, Siblings> fields = new TreeMap<>(both.fields());
-    fields.replaceAll(
-        (name, field) ->
-            field.versions().size() > 1
-                ? new Siblings(mine.field(name).versions(), field.past())
-                : field);
+    fields.replaceAll((name, field) ->
+        field.versions().size() > 1
+            ? new Siblings(mine.field(name).versions(), field.past())
+            : field);
     return Optional.of(new Fields(fields, both.past()));
   }
 
   private static KeyState withoutEnd(KeyState state) {
     if (!(state instanceof Fields object)) return state;
     SortedMap<String, Siblings> fields = new TreeMap<>(object.fields());
-    fields.replaceAll(
-        (name, field) -> {
-          SortedMap<Dot, Version> versions = new TreeMap<>(field.versions());
-          versions.replaceAll((dot, version) -> new Version(version.timeMicros(), version.value()));
-          return new Siblings(versions, field.past());
-        });
+    fields.replaceAll((name, field) -> {
+      SortedMap<Dot, Version> versions = new TreeMap<>(field.versions());
+      versions.replaceAll((dot, version) -> new Version(version.timeMicros(), version.value()));
+      return new Siblings(versions, field.past());
+    });
     return new Fields(fields, object.past());
   }
 

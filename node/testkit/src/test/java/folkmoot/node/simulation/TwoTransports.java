@@ -58,11 +58,10 @@ final class TwoTransports implements AutoCloseable {
       network().listen(address(), frame -> transport.tell((Frame) frame));
       ActorRef<Transport.Received> recipient =
           system.spawn(
-              Behaviors.receiveMessage(
-                  arrived -> {
-                    received.add(((EngineMessage) arrived.message()).group());
-                    return Behaviors.same();
-                  }),
+              Behaviors.receiveMessage(arrived -> {
+                received.add(((EngineMessage) arrived.message()).group());
+                return Behaviors.same();
+              }),
               "recipient-at-" + nodeId);
       transport.tell(new Transport.Join("simulated"));
       for (String group : List.of(BULK, CATALOG))

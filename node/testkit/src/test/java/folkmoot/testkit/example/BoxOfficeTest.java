@@ -66,10 +66,8 @@ class BoxOfficeTest {
       assertThat(second.cursor()).isEmpty();
       assertThat(days(cluster.await(cluster.entitiesPage(SORTED, Range.from("s7"), 5, null))))
           .containsExactly(7, 8);
-      assertThatThrownBy(
-              () ->
-                  cluster.await(
-                      cluster.findPage(SORTED, "by-date", latestFirst.reverse(), 5, cursor)))
+      assertThatThrownBy(() ->
+              cluster.await(cluster.findPage(SORTED, "by-date", latestFirst.reverse(), 5, cursor)))
           .hasMessageContaining("descending");
       assertThatThrownBy(
               () -> cluster.await(cluster.findPage(SORTED, "by-date", latestFirst, 0, null)))

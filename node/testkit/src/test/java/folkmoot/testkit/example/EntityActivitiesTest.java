@@ -86,11 +86,10 @@ class EntityActivitiesTest {
     return EntityCluster.of(1)
         .types(TYPE)
         .activities(
-            CHARGE.with(
-                (attempt, cents) -> {
-                  attempts.add(attempt);
-                  return code.run(attempt, cents);
-                }));
+            CHARGE.with((attempt, cents) -> {
+              attempts.add(attempt);
+              return code.run(attempt, cents);
+            }));
   }
 
   private static String send(EntityCluster cluster, String what, Duration deadline) {

@@ -138,12 +138,11 @@ class EntityClusterTest {
       cluster.run(Duration.ofMillis(700));
       assertThat(
               seconds.stream()
-                  .map(
-                      id ->
-                          cluster
-                              .await(cluster.entity(FIRST, id).state())
-                              .map(Old::log)
-                              .orElse("none")))
+                  .map(id ->
+                      cluster
+                          .await(cluster.entity(FIRST, id).state())
+                          .map(Old::log)
+                          .orElse("none")))
           .containsExactly("set set fired ", "set cancel ", "none");
       cluster.verify();
     }

@@ -95,11 +95,10 @@ class EntityRollbackTest {
           .partitions(2)
           .types(Old.TYPE)
           .activities(
-              CHARGE.with(
-                  (attempt, amount) -> {
-                    charges.add(amount + " of version " + attempt.typeVersion());
-                    return null;
-                  }))
+              CHARGE.with((attempt, amount) -> {
+                charges.add(amount + " of version " + attempt.typeVersion());
+                return null;
+              }))
           .start();
 
   @AfterEach

@@ -64,14 +64,13 @@ class HistoryRecorderTest {
     for (int t = 0; t < 8; t++) {
       String client = "c" + t;
       threads.add(
-          new Thread(
-              () -> {
-                for (long i = 0; i < 1_000; i++) {
-                  recorder
-                      .invoke(client, key, Action.READ, 2 * i)
-                      .ok(2 * i + 1, Outcome.ABSENT, Served.UNSAID);
-                }
-              }));
+          new Thread(() -> {
+            for (long i = 0; i < 1_000; i++) {
+              recorder
+                  .invoke(client, key, Action.READ, 2 * i)
+                  .ok(2 * i + 1, Outcome.ABSENT, Served.UNSAID);
+            }
+          }));
     }
     threads.forEach(Thread::start);
     for (Thread thread : threads) thread.join();

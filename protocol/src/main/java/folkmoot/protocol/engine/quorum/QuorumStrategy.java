@@ -355,10 +355,9 @@ public enum QuorumStrategy implements EngineType {
           reach.places().containsValue(reach.here())
               ? Stream.of(reach.here())
               : reach.members().stream().map(reach.places()::get);
-      return coordinators.anyMatch(
-          place ->
-              CountRule.members()
-                  .isEnough(level, reach.members(), new Placement(reach.places(), place)));
+      return coordinators.anyMatch(place ->
+          CountRule.members()
+              .isEnough(level, reach.members(), new Placement(reach.places(), place)));
     };
   }
 

@@ -84,13 +84,11 @@ public final class SimulatedSystem implements AutoCloseable {
   }
 
   private static Behavior<Order> guardian() {
-    return Behaviors.setup(
-        context ->
-            Behaviors.receiveMessage(
-                order -> {
-                  order.result()[0] = order.order().apply(context);
-                  return Behaviors.same();
-                }));
+    return Behaviors.setup(context ->
+        Behaviors.receiveMessage(order -> {
+          order.result()[0] = order.order().apply(context);
+          return Behaviors.same();
+        }));
   }
 
   /** Parsed once: reading all the references takes longer than simulating a second. */

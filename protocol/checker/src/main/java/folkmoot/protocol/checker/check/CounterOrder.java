@@ -66,12 +66,11 @@ public final class CounterOrder {
     List<List<Integer>> before = new ArrayList<>();
     answered.forEach(each -> before.add(new ArrayList<>()));
     List<String> wrong = new ArrayList<>();
-    byCounter.forEach(
-        (counter, uses) -> {
-          uses.sort(BY_SUM);
-          wrongSums(counter, uses).ifPresent(wrong::add);
-          order(uses, before);
-        });
+    byCounter.forEach((counter, uses) -> {
+      uses.sort(BY_SUM);
+      wrongSums(counter, uses).ifPresent(wrong::add);
+      order(uses, before);
+    });
     orderByTime(before);
     cycle(before).ifPresent(wrong::add);
     return wrong;
@@ -167,9 +166,8 @@ public final class CounterOrder {
   private String name(int operation) {
     Answered done = answered.get(operation);
     return done.accesses().stream()
-        .map(
-            access ->
-                access.counter() + (access.increments() ? " becomes " : " is ") + access.sum())
+        .map(access ->
+            access.counter() + (access.increments() ? " becomes " : " is ") + access.sum())
         .collect(Collectors.joining(", ", done.name() + " (", ")"));
   }
 }

@@ -147,14 +147,13 @@ final class SessionByValue {
     for (Edge edge : circle) atFault.addAll(edge.shown());
     String words =
         circle.stream()
-            .map(
-                edge ->
-                    String.format(
-                        Locale.ROOT,
-                        "%s before %s, since %s",
-                        name(edge.from()),
-                        name(edge.to()),
-                        edge.reason()))
+            .map(edge ->
+                String.format(
+                    Locale.ROOT,
+                    "%s before %s, since %s",
+                    name(edge.from()),
+                    name(edge.to()),
+                    edge.reason()))
             .collect(Collectors.joining("; "));
     return new Finding("no order of the writes: " + words, atFault);
   }

@@ -53,16 +53,14 @@ final class WriteOrder {
   /** The nodes that have something before them which has something before it, and so on. */
   private List<Integer> withoutSources() {
     SortedMap<Integer, Integer> incoming = new TreeMap<>();
-    edges.forEach(
-        (node, out) -> {
-          incoming.merge(node, 0, Integer::sum);
-          for (Edge edge : out) incoming.merge(edge.to(), 1, Integer::sum);
-        });
+    edges.forEach((node, out) -> {
+      incoming.merge(node, 0, Integer::sum);
+      for (Edge edge : out) incoming.merge(edge.to(), 1, Integer::sum);
+    });
     Deque<Integer> sources = new ArrayDeque<>();
-    incoming.forEach(
-        (node, count) -> {
-          if (count == 0) sources.add(node);
-        });
+    incoming.forEach((node, count) -> {
+      if (count == 0) sources.add(node);
+    });
     while (!sources.isEmpty()) {
       int node = sources.poll();
       incoming.remove(node);

@@ -224,14 +224,13 @@ final class EdnEvents {
 
   /** All that was read. */
   History history() {
-    asked.forEach(
-        (client, began) -> {
-          Outcome unknown =
-              new Outcome.Unknown(
-                  began.event().containsKey("error") ? error(began.event()) : "no answer");
-          Action action = action(began.event());
-          end(began, client, action, Operation.NEVER, unknown, new TreeMap<>());
-        });
+    asked.forEach((client, began) -> {
+      Outcome unknown =
+          new Outcome.Unknown(
+              began.event().containsKey("error") ? error(began.event()) : "no answer");
+      Action action = action(began.event());
+      end(began, client, action, Operation.NEVER, unknown, new TreeMap<>());
+    });
     asked.clear();
     open.values().forEach(began -> close(began, Operation.NEVER));
     open.clear();

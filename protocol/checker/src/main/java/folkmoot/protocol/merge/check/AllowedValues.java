@@ -52,8 +52,7 @@ public final class AllowedValues {
     return asked.stream()
         .filter(Asked::isMade)
         .findFirst()
-        .map(
-            made ->
-                String.format(Locale.ROOT, "there is no such key, and %s was made", made.update()));
+        .map(made ->
+            String.format(Locale.ROOT, "there is no such key, and %s was made", made.update()));
   }
 }

@@ -140,17 +140,16 @@ public final class KnownWrites {
     return of(key).stream()
         .filter(write -> write.safe < invoked && isMissed(key, write, values, version, now))
         .findFirst()
-        .map(
-            write ->
-                new Violation(
-                    write.number,
-                    String.format(
-                        Locale.ROOT,
-                        "a read of %s shows %s at %d, and not the write %d that was there before",
-                        key,
-                        values,
-                        version,
-                        write.number)));
+        .map(write ->
+            new Violation(
+                write.number,
+                String.format(
+                    Locale.ROOT,
+                    "a read of %s shows %s at %d, and not the write %d that was there before",
+                    key,
+                    values,
+                    version,
+                    write.number)));
   }
 
   private boolean isMissed(String key, Write write, List<Integer> values, long version, long now) {
@@ -168,12 +167,11 @@ public final class KnownWrites {
   /** Whether a client may have deleted the key at this time or later. */
   private boolean mayBeDeleted(String key, long version, long now) {
     return of(key).stream()
-        .anyMatch(
-            write ->
-                write.deletes
-                    && !write.isRefused
-                    && write.invoked < now
-                    && (write.version == 0 || write.version >= version));
+        .anyMatch(write ->
+            write.deletes
+                && !write.isRefused
+                && write.invoked < now
+                && (write.version == 0 || write.version >= version));
   }
 
   // ---- the end

@@ -77,17 +77,16 @@ class CausalityAgainstClosureTest {
         .filter(o -> Words.written(o).isPresent())
         .filter(o -> Words.written(o).equals(Words.found(read)))
         .findFirst()
-        .map(
-            writer ->
-                new Operation(
-                    read.index(),
-                    read.client(),
-                    writer.target(),
-                    Action.READ,
-                    read.invoked(),
-                    read.returned(),
-                    read.outcome(),
-                    read.served()))
+        .map(writer ->
+            new Operation(
+                read.index(),
+                read.client(),
+                writer.target(),
+                Action.READ,
+                read.invoked(),
+                read.returned(),
+                read.outcome(),
+                read.served()))
         .orElse(read);
   }
 

@@ -24,12 +24,11 @@ class CounterOrderTest {
             Long.parseLong(words.get(1)),
             words.stream()
                 .skip(2)
-                .map(
-                    word ->
-                        new Access(
-                            word.substring(0, 1),
-                            word.charAt(1) == '+',
-                            Long.parseLong(word.substring(2))))
+                .map(word ->
+                    new Access(
+                        word.substring(0, 1),
+                        word.charAt(1) == '+',
+                        Long.parseLong(word.substring(2))))
                 .toList());
     }
     return order;

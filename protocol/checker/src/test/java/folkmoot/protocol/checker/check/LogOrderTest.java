@@ -107,17 +107,16 @@ class LogOrderTest {
       History bare =
           History.of(
               history.operations().stream()
-                  .map(
-                      each ->
-                          new folkmoot.protocol.checker.Operation(
-                              each.index(),
-                              each.client(),
-                              each.target(),
-                              each.action(),
-                              each.invoked(),
-                              each.returned(),
-                              each.outcome(),
-                              Served.UNSAID))
+                  .map(each ->
+                      new folkmoot.protocol.checker.Operation(
+                          each.index(),
+                          each.client(),
+                          each.target(),
+                          each.action(),
+                          each.invoked(),
+                          each.returned(),
+                          each.outcome(),
+                          Served.UNSAID))
                   .toList(),
               List.of());
       Verdict searched = sequential.check(bare, Budget.ofSteps(1_000_000));
