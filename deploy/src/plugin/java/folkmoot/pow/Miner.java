@@ -61,9 +61,13 @@ final class Miner {
   }
 
   private Behavior<Command> onCommand(Command command) {
-    if (command instanceof Mine job) jobs.put(job.group(), job);
-    else if (command instanceof Cancel cancel) jobs.remove(cancel.group());
-    else if (!jobs.isEmpty()) round();
+    switch (command) {
+      case Mine job -> jobs.put(job.group(), job);
+      case Cancel cancel -> jobs.remove(cancel.group());
+      case Round _ -> {
+        if (!jobs.isEmpty()) round();
+      }
+    }
     if (budget.mines() && !jobs.isEmpty() && !timers.isTimerActive(Round.ROUND))
       timers.startSingleTimer(Round.ROUND, budget.rest());
     return Behaviors.same();

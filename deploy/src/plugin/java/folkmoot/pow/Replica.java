@@ -100,15 +100,16 @@ final class Replica {
   private Behavior<Command> start() {
     member.engine().observer().opened(chain);
     onTick();
-    return Behaviors.receive(Command.class)
-        .onMessage(Execute.class, execute -> onExecute(execute.request()))
-        .onMessage(Found.class, each -> onFound(each.block()))
-        .onMessage(Received.class, this::onReceived)
-        .onMessage(Describe.class, this::onDescribe)
-        .onMessage(Close.class, close -> onClose())
-        .onMessageEquals(Timer.TICK, this::onTick)
-        .onMessageEquals(Timer.GATHERED, this::mine)
-        .build();
+    return Behaviors.receiveMessage(command ->
+        switch (command) {
+          case Execute execute -> onExecute(execute.request());
+          case Found each -> onFound(each.block());
+          case Received received -> onReceived(received);
+          case Describe describe -> onDescribe(describe);
+          case Close _ -> onClose();
+          case Timer.TICK -> onTick();
+          case Timer.GATHERED -> mine();
+        });
   }
 
   private Behavior<Command> onExecute(ClientRequest request) {
@@ -133,19 +134,19 @@ final class Replica {
   }
 
   private void onGossip(String from, Gossip gossip) {
-    if (gossip instanceof Gossip.Writes some) {
-      some.writes().forEach(pool::offer);
-      mineSoon();
-    } else if (gossip instanceof Gossip.Mined mined) {
+    switch (gossip) {
+      case Gossip.Writes some -> {
+        some.writes().forEach(pool::offer);
+        mineSoon();
+      }
       // If its parent is missing, the next status of the sender starts a fetch.
-      store(List.of(mined.block()), last -> {});
-    } else if (gossip instanceof Gossip.Status status) {
-      peers.heard(from, status);
-      catchUp.fetchIfBehind();
-    } else if (gossip instanceof Gossip.Fetch fetch) {
-      catchUp.answer(from, fetch);
-    } else if (gossip instanceof Gossip.Fetched part) {
-      store(part.blocks(), last -> catchUp.stored(from, part, last));
+      case Gossip.Mined mined -> store(List.of(mined.block()), last -> {});
+      case Gossip.Status status -> {
+        peers.heard(from, status);
+        catchUp.fetchIfBehind();
+      }
+      case Gossip.Fetch fetch -> catchUp.answer(from, fetch);
+      case Gossip.Fetched part -> store(part.blocks(), last -> catchUp.stored(from, part, last));
     }
   }
 

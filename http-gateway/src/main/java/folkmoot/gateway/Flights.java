@@ -278,25 +278,27 @@ final class Flights {
   }
 
   private void take(NextAction action, PendingRequest.Client client, long now) {
-    if (action instanceof NextAction.Finish finish) {
-      forgetUnanswered(client);
-      finish(client.answer(), finish.answer());
-    } else if (action instanceof NextAction.SendLocal ask) {
-      ask(ask.journey(), client, Optional.empty(), now);
-    } else if (action instanceof NextAction.SendRemote ask) {
-      ask(ask.journey(), client, Optional.of(ask.nodeId()), now);
-    } else if (action instanceof NextAction.Backoff backoff) {
-      meters.paused();
-      if (client.group().wasSplit()) endAfterSplit(backoff.journey(), client);
-      else keep(backoff.journey(), client, Optional.empty());
-    } else if (action instanceof NextAction.NewSession newSession) {
-      forgetUnanswered(client);
-      RequestState.Request again = newSession.journey().request();
-      owner.enterAgain(
-          RequestState.begin(
-              again.operation(), again.defaultConcern(), again.mayForward(), again.deadline()),
-          client,
-          now);
+    switch (action) {
+      case NextAction.Finish finish -> {
+        forgetUnanswered(client);
+        finish(client.answer(), finish.answer());
+      }
+      case NextAction.SendLocal ask -> ask(ask.journey(), client, Optional.empty(), now);
+      case NextAction.SendRemote ask -> ask(ask.journey(), client, Optional.of(ask.nodeId()), now);
+      case NextAction.Backoff backoff -> {
+        meters.paused();
+        if (client.group().wasSplit()) endAfterSplit(backoff.journey(), client);
+        else keep(backoff.journey(), client, Optional.empty());
+      }
+      case NextAction.NewSession newSession -> {
+        forgetUnanswered(client);
+        RequestState.Request again = newSession.journey().request();
+        owner.enterAgain(
+            RequestState.begin(
+                again.operation(), again.defaultConcern(), again.mayForward(), again.deadline()),
+            client,
+            now);
+      }
     }
   }
 

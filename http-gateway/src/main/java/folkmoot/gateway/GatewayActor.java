@@ -77,19 +77,22 @@ final class GatewayActor implements Flights.Owner {
 
   Behavior<Command> serving() {
     return Behaviors.receive(Command.class)
-        .onMessage(Submit.class, this::onSubmit)
-        .onMessage(SubmitAt.class, this::onSubmitAt)
-        .onMessage(Replied.class, this::onReplied)
-        .onMessage(Run.class, GatewayActor::onRun)
-        .onMessage(Gateway.RunLater.class, this::onRunLater)
-        .onMessage(LeaderIs.class, this::onLeader)
-        .onMessage(LeaderUnknown.class, this::onLeaderUnknown)
-        .onMessage(PeerDown.class, this::onPeerDown)
-        .onMessage(GroupIsGone.class, this::onGone)
-        .onMessage(Gateway.GroupWasSplit.class, this::onSplit)
-        .onMessage(Tick.class, this::onTick)
-        .onMessage(TakeSample.class, this::onTakeSample)
-        .onMessage(AcknowledgedElsewhere.class, this::onAcknowledgedElsewhere)
+        .onAnyMessage(command ->
+            switch (command) {
+              case Submit submit -> onSubmit(submit);
+              case SubmitAt submitAt -> onSubmitAt(submitAt);
+              case Replied replied -> onReplied(replied);
+              case Run run -> onRun(run);
+              case Gateway.RunLater later -> onRunLater(later);
+              case LeaderIs leaderIs -> onLeader(leaderIs);
+              case LeaderUnknown unknown -> onLeaderUnknown(unknown);
+              case PeerDown down -> onPeerDown(down);
+              case GroupIsGone gone -> onGone(gone);
+              case Gateway.GroupWasSplit split -> onSplit(split);
+              case Tick tick -> onTick(tick);
+              case TakeSample sample -> onTakeSample(sample);
+              case AcknowledgedElsewhere elsewhere -> onAcknowledgedElsewhere(elsewhere);
+            })
         .onSignal(PostStop.class, this::onStop)
         .build();
   }

@@ -1,6 +1,7 @@
 package folkmoot.gateway;
 
 import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.client.NodeStatus;
 import folkmoot.protocol.metrics.Counter;
 import folkmoot.protocol.metrics.Gauge;
 import folkmoot.protocol.metrics.Meters;
@@ -63,21 +64,42 @@ final class GatewayMeters {
 
   /** An operation has ended. */
   void ended(Answer answer) {
-    if (answer instanceof Answer.Replied replied) replied(replied.reply());
-    else if (answer instanceof Answer.NotTheLeader) count(Reason.NOT_LEADER);
-    else if (answer instanceof Answer.NoLeader) count(Reason.NO_LEADER);
-    else if (answer instanceof Answer.CannotServe) count(Reason.UNAVAILABLE);
-    else if (answer instanceof Answer.TooMany) count(Reason.TOO_MANY_IN_FLIGHT);
-    else if (answer instanceof Answer.Timeout) count(Reason.TIMEOUT);
-    else count(Reason.STOPPED);
+    switch (answer) {
+      case Answer.Replied replied -> replied(replied.reply());
+      case Answer.NotTheLeader _ -> count(Reason.NOT_LEADER);
+      case Answer.NoLeader _ -> count(Reason.NO_LEADER);
+      case Answer.CannotServe _ -> count(Reason.UNAVAILABLE);
+      case Answer.TooMany _ -> count(Reason.TOO_MANY_IN_FLIGHT);
+      case Answer.Timeout _ -> count(Reason.TIMEOUT);
+      case Answer.Merged _, Answer.SessionUnconfirmed _, Answer.Stopped _ -> count(Reason.STOPPED);
+    }
   }
 
   private void replied(ClientReply reply) {
-    if (reply instanceof ClientReply.Overloaded) count(Reason.OVERLOADED);
-    else if (reply instanceof ClientReply.Refused) count(Reason.INVALID);
-    else if (reply instanceof ClientReply.Conflict) count(Reason.CONFLICT);
-    else if (reply instanceof ClientReply.Unknown) count(Reason.UNKNOWN);
-    else if (reply instanceof ClientReply.SessionLost) count(Reason.UNKNOWN);
+    switch (reply) {
+      case ClientReply.Overloaded _ -> count(Reason.OVERLOADED);
+      case ClientReply.Refused _ -> count(Reason.INVALID);
+      case ClientReply.Conflict _ -> count(Reason.CONFLICT);
+      case ClientReply.Unknown _ -> count(Reason.UNKNOWN);
+      case ClientReply.SessionLost _ -> count(Reason.UNKNOWN);
+      case ClientReply.Found _,
+          ClientReply.Page _,
+          ClientReply.Absent _,
+          ClientReply.Written _,
+          ClientReply.Counted _,
+          ClientReply.Ran _,
+          ClientReply.Undone _,
+          ClientReply.Merged _,
+          ClientReply.MergedPage _,
+          ClientReply.Inspected _,
+          ClientReply.EngineAnswer _,
+          ClientReply.EntityAnswer _,
+          ClientReply.NotLeader _,
+          ClientReply.Unavailable _,
+          ClientReply.DiskFull _,
+          ClientReply.SeenLost _,
+          NodeStatus _ -> {}
+    }
   }
 
   private void count(Reason reason) {

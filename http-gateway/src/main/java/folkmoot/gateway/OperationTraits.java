@@ -36,21 +36,23 @@ final class OperationTraits {
 
   /** Returns the read level or the write concern, never as text that a client chose. */
   static String level(Operation operation, Answer answer) {
-    if (operation instanceof Operation.Write write)
-      return write.concern() instanceof WriteConcern.UpTo some
-          ? Integer.toString(some.count())
-          : new QuorumSize(write.concern()).label();
-    if (operation instanceof Operation.Ask)
-      return new QuorumSize(new WriteConcern.Majority()).label();
-    if (operation instanceof Operation.Query query) return query.level().label();
-    if (operation instanceof Operation.Merge merge) return merge.breadth().label();
-    if (operation instanceof Operation.DeleteMerged delete) return delete.breadth().label();
-    if (operation instanceof Operation.ReadMerged read) return read.breadth().label();
-    if (operation instanceof Operation.ScanMerged) return new Breadth.Local().label();
-    return answer instanceof Answer.Replied replied
-            && replied.reply() instanceof ClientReply.EngineAnswer told
-        ? told.headers().getOrDefault("X-Effective-Consistency", "any")
-        : "any";
+    return switch (operation) {
+      case Operation.Write write ->
+          write.concern() instanceof WriteConcern.UpTo some
+              ? Integer.toString(some.count())
+              : new QuorumSize(write.concern()).label();
+      case Operation.Ask _ -> new QuorumSize(new WriteConcern.Majority()).label();
+      case Operation.Query query -> query.level().label();
+      case Operation.Merge merge -> merge.breadth().label();
+      case Operation.DeleteMerged delete -> delete.breadth().label();
+      case Operation.ReadMerged read -> read.breadth().label();
+      case Operation.ScanMerged _ -> new Breadth.Local().label();
+      case Operation.Inspect _, Operation.EngineCall _, Operation.Describe _ ->
+          answer instanceof Answer.Replied replied
+                  && replied.reply() instanceof ClientReply.EngineAnswer told
+              ? told.headers().getOrDefault("X-Effective-Consistency", "any")
+              : "any";
+    };
   }
 
   /**
@@ -58,20 +60,62 @@ final class OperationTraits {
    * single key.
    */
   static Optional<String> contendedKey(Operation write) {
-    if (write instanceof Operation.Single single) return Optional.of(single.key());
-    if (write instanceof Operation.Conditional conditional)
-      return Optional.of(conditional.write().key());
-    if (write instanceof Operation.Increment increment) return Optional.of(increment.key());
-    if (write instanceof Operation.Transact transact)
-      return transact.transaction().compare().stream().findFirst().map(Comparison::key);
-    return write instanceof Operation.EngineCall call ? Optional.of(call.key()) : Optional.empty();
+    return switch (write) {
+      case Operation.Single single -> Optional.of(single.key());
+      case Operation.Conditional conditional -> Optional.of(conditional.write().key());
+      case Operation.Increment increment -> Optional.of(increment.key());
+      case Operation.Transact transact ->
+          transact.transaction().compare().stream().findFirst().map(Comparison::key);
+      case Operation.EngineCall call -> Optional.of(call.key());
+      case Operation.Query _,
+          Operation.PutAll _,
+          Operation.Load _,
+          Operation.Loading _,
+          Operation.Bundle _,
+          Operation.Holding _,
+          Operation.OpenSession _,
+          Operation.Rebase _,
+          Operation.SkipPositions _,
+          Operation.Checkpoint _,
+          Operation.Merge _,
+          Operation.DeleteMerged _,
+          Operation.ReadMerged _,
+          Operation.ScanMerged _,
+          Operation.Inspect _,
+          Operation.Ask _,
+          Operation.Describe _ ->
+          Optional.empty();
+    };
   }
 
   /** Returns the value that a write puts; no bytes if it puts none, or several. */
   static byte[] value(Operation write) {
-    if (write instanceof Operation.Put put) return put.value();
-    if (write instanceof Operation.PutFor put) return put.value();
-    if (write instanceof Operation.Conditional conditional) return value(conditional.write());
-    return write instanceof Operation.EngineCall call ? call.body() : NO_VALUE;
+    return switch (write) {
+      case Operation.Put put -> put.value();
+      case Operation.PutFor put -> put.value();
+      case Operation.Conditional conditional -> value(conditional.write());
+      case Operation.EngineCall call -> call.body();
+      case Operation.Query _,
+          Operation.Delete _,
+          Operation.PutAll _,
+          Operation.Load _,
+          Operation.Loading _,
+          Operation.Increment _,
+          Operation.Transact _,
+          Operation.Bundle _,
+          Operation.Holding _,
+          Operation.OpenSession _,
+          Operation.Rebase _,
+          Operation.SkipPositions _,
+          Operation.Checkpoint _,
+          Operation.Merge _,
+          Operation.DeleteMerged _,
+          Operation.ReadMerged _,
+          Operation.ScanMerged _,
+          Operation.Inspect _,
+          Operation.Ask _,
+          Operation.Describe _ ->
+          NO_VALUE;
+    };
   }
 }

@@ -14,6 +14,7 @@ import folkmoot.protocol.client.ClientReply.SessionLost;
 import folkmoot.protocol.client.ClientReply.Unavailable;
 import folkmoot.protocol.client.ClientReply.Unknown;
 import folkmoot.protocol.client.HangingDisk;
+import folkmoot.protocol.client.NodeStatus;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.Role;
 import folkmoot.protocol.client.WriteConcern;
@@ -87,34 +88,66 @@ final class RetryPolicy {
   /** After the answer to the attempt that is out. */
   NextAction onReply(RequestState state, ClientReply reply, long now) {
     Invariants.check(state.asked(), "an answer meets an attempt that is out: %s", reply);
-    if (reply instanceof NotLeader no) return turnedAway(state, no.served(), null, false, now);
-    if (reply instanceof Unavailable no)
-      return turnedAway(state, no.served(), no.reason(), false, now);
-    if (reply instanceof DiskFull full)
-      return turnedAway(state, full.served(), DiskFull.REASON, false, now);
-    // Nobody knows more of it in the time that is left.
-    if (reply instanceof Unknown no && !no.copies().isEmpty())
-      return new NextAction.Finish(new Answer.Replied(no));
-    // A read cannot be half applied, whatever the engine calls it.
-    if (reply instanceof Unknown no && state.isRepeatable())
-      return turnedAway(state, no.served(), no.reason(), state.isWrite(), now);
-    if (reply instanceof SessionLost && !state.uncertain()) return new NextAction.NewSession(state);
-    if (reply instanceof Overloaded over && state.uncertain())
-      return turnedAway(state, nobody(), "Limit reached: " + over.limit(), false, now);
-    if (reply instanceof SeenLost && state.uncertain())
-      return new NextAction.Finish(new Answer.Timeout());
-    // The format may rise, and the host of an earlier try may then run the command.
-    if (reply instanceof ClientReply.Conflict conflict
-        && conflict.code().equals(EntityRefusals.NOT_ALL_UPDATED)
-        && state.uncertain()) return new NextAction.Finish(new Answer.Timeout());
-    // The leader may not have heard yet of a type that this node has just begun to run.
-    if (reply instanceof Refused no
-        && no.code().equals(EntityRefusals.UNKNOWN_TYPE)
-        && state.tries().hops() == 1) return askHere(state, now);
-    if (reply instanceof Refused) {
-      Optional<Operation.Write> stronger = raised(state);
-      if (stronger.isPresent()) return askHere(state.raised(stronger.get()), now);
-      if (state.uncertain()) return new NextAction.Finish(new Answer.Timeout());
+    switch (reply) {
+      case NotLeader no -> {
+        return turnedAway(state, no.served(), null, false, now);
+      }
+      case Unavailable no -> {
+        return turnedAway(state, no.served(), no.reason(), false, now);
+      }
+      case DiskFull full -> {
+        return turnedAway(state, full.served(), DiskFull.REASON, false, now);
+      }
+      // Nobody knows more of it in the time that is left.
+      case Unknown no when !no.copies().isEmpty() -> {
+        return new NextAction.Finish(new Answer.Replied(no));
+      }
+      // A read cannot be half applied, whatever the engine calls it.
+      case Unknown no when state.isRepeatable() -> {
+        return turnedAway(state, no.served(), no.reason(), state.isWrite(), now);
+      }
+      case SessionLost _ when !state.uncertain() -> {
+        return new NextAction.NewSession(state);
+      }
+      case Overloaded over when state.uncertain() -> {
+        return turnedAway(state, nobody(), "Limit reached: " + over.limit(), false, now);
+      }
+      case SeenLost _ when state.uncertain() -> {
+        return new NextAction.Finish(new Answer.Timeout());
+      }
+      // The format may rise, and the host of an earlier try may then run the command.
+      case ClientReply.Conflict conflict
+          when conflict.code().equals(EntityRefusals.NOT_ALL_UPDATED) && state.uncertain() -> {
+        return new NextAction.Finish(new Answer.Timeout());
+      }
+      // The leader may not have heard yet of a type that this node has just begun to run.
+      case Refused no
+          when no.code().equals(EntityRefusals.UNKNOWN_TYPE) && state.tries().hops() == 1 -> {
+        return askHere(state, now);
+      }
+      case Refused _ -> {
+        Optional<Operation.Write> stronger = raised(state);
+        if (stronger.isPresent()) return askHere(state.raised(stronger.get()), now);
+        if (state.uncertain()) return new NextAction.Finish(new Answer.Timeout());
+      }
+      case ClientReply.Found _,
+          ClientReply.Page _,
+          ClientReply.Absent _,
+          ClientReply.Written _,
+          ClientReply.Counted _,
+          ClientReply.Ran _,
+          ClientReply.Undone _,
+          ClientReply.Merged _,
+          ClientReply.MergedPage _,
+          ClientReply.Inspected _,
+          ClientReply.EngineAnswer _,
+          ClientReply.EntityAnswer _,
+          Unknown _,
+          Overloaded _,
+          ClientReply.Conflict _,
+          SessionLost _,
+          SeenLost _,
+          NodeStatus _ -> {}
     }
     return new NextAction.Finish(new Answer.Replied(reply));
   }

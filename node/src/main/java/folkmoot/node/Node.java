@@ -163,22 +163,25 @@ final class Node {
 
   private Behavior<Command> running() {
     return Behaviors.receive(Command.class)
-        .onMessage(AskedFaultInjector.class, this::onAskedOfLab)
-        .onMessage(AskedToWatch.class, this::onAskedToWatch)
-        .onMessage(AskedOfCatalog.class, this::onAskedOfCatalog)
-        .onMessage(Bootstrapped.class, told -> onBootstrapped(told.outcome()))
-        .onMessage(HeardLevel.class, peers::onLevel)
-        .onMessage(RaftNotice.class, actors::onRaftNotice)
-        .onMessage(Requested.class, requested -> onRequest(requested.request()))
-        .onMessage(Look.class, look -> onLook())
-        .onMessage(Repair.class, shutdown::plan)
-        .onMessage(Disconnected.class, peers::onDisconnected)
-        .onMessage(Counted.class, counted -> onCounted(counted.count()))
-        .onMessage(FromEngine.class, this::onFromEngine)
-        .onMessage(LastRound.class, this::onLastRound)
-        .onMessage(PrepareStop.class, shutdown::prepare)
-        .onMessage(EngineReady.class, shutdown::onEngineReady)
-        .onMessage(Stop.class, stop -> close(new ExitReason.Stopped()))
+        .onAnyMessage(command ->
+            switch (command) {
+              case AskedFaultInjector asked -> onAskedOfLab(asked);
+              case AskedToWatch asked -> onAskedToWatch(asked);
+              case AskedOfCatalog asked -> onAskedOfCatalog(asked);
+              case Bootstrapped told -> onBootstrapped(told.outcome());
+              case HeardLevel level -> peers.onLevel(level);
+              case RaftNotice notice -> actors.onRaftNotice(notice);
+              case Requested requested -> onRequest(requested.request());
+              case Look _ -> onLook();
+              case Repair repair -> shutdown.plan(repair);
+              case Disconnected disconnected -> peers.onDisconnected(disconnected);
+              case Counted counted -> onCounted(counted.count());
+              case FromEngine told -> onFromEngine(told);
+              case LastRound round -> onLastRound(round);
+              case PrepareStop stop -> shutdown.prepare(stop);
+              case EngineReady ready -> shutdown.onEngineReady(ready);
+              case Stop _ -> close(new ExitReason.Stopped());
+            })
         .onSignal(ChildFailed.class, shutdown::onChildFailed)
         .onSignal(Terminated.class, shutdown::onChildStopped)
         .build();
@@ -206,24 +209,21 @@ final class Node {
   }
 
   private Behavior<Command> onBootstrapped(Bootstrap.Outcome outcome) {
-    if (outcome instanceof Bootstrap.Waiting waiting) {
-      starting = new UnavailableEngine(environment.self(), waiting.reason());
-    } else if (outcome instanceof Bootstrap.Founded founded) {
-      belongTo(founded.founding());
-    } else if (outcome instanceof Bootstrap.Joined joined) {
-      belongTo(joined.founding());
-    } else if (outcome instanceof Bootstrap.PeerSeen seen) {
-      peers.onPeerSeen(seen.hello());
-    } else if (outcome instanceof Bootstrap.PeerRefused refused) {
-      peers.onPeerRefused(refused.hello());
-    } else if (outcome instanceof Bootstrap.PeerGone gone) {
-      peers.onPeerGone(gone.nodeId());
-    } else if (outcome instanceof Bootstrap.MembersChanged changed) {
-      peers.onMembers(changed.roster());
-    } else if (outcome instanceof Bootstrap.BelongsElsewhere elsewhere) {
-      return shutdown.end(new ExitReason.RestartJoining(elsewhere.addresses()));
-    } else if (outcome instanceof Bootstrap.NotTheDisk not) {
-      return shutdown.end(new ExitReason.WrongDisk(not.reason()));
+    switch (outcome) {
+      case Bootstrap.Waiting waiting ->
+          starting = new UnavailableEngine(environment.self(), waiting.reason());
+      case Bootstrap.Founded founded -> belongTo(founded.founding());
+      case Bootstrap.Joined joined -> belongTo(joined.founding());
+      case Bootstrap.PeerSeen seen -> peers.onPeerSeen(seen.hello());
+      case Bootstrap.PeerRefused refused -> peers.onPeerRefused(refused.hello());
+      case Bootstrap.PeerGone gone -> peers.onPeerGone(gone.nodeId());
+      case Bootstrap.MembersChanged changed -> peers.onMembers(changed.roster());
+      case Bootstrap.BelongsElsewhere elsewhere -> {
+        return shutdown.end(new ExitReason.RestartJoining(elsewhere.addresses()));
+      }
+      case Bootstrap.NotTheDisk not -> {
+        return shutdown.end(new ExitReason.WrongDisk(not.reason()));
+      }
     }
     return Behaviors.same();
   }
@@ -250,23 +250,26 @@ final class Node {
   }
 
   private Behavior<Command> onRequest(Membership.Request request) {
-    if (request instanceof Membership.Propose propose) {
-      actors
-          .node
-          .engines
-          .all()
-          .get(0)
-          .actor()
-          .tell(new RaftGroups.Propose(Keyspace.SYSTEM, propose.command()));
-      return Behaviors.same();
-    }
-    if (request instanceof Membership.Joined joined) {
-      actors.node.peers.joined(joined.reason());
-      return Behaviors.same();
-    }
-    Membership.RestartSystem restart = (Membership.RestartSystem) request;
-    context.getLog().warn("the actor system starts again: {}", restart.reason());
-    return close(new ExitReason.Restart(restart.reason()));
+    return switch (request) {
+      case Membership.Propose propose -> {
+        actors
+            .node
+            .engines
+            .all()
+            .get(0)
+            .actor()
+            .tell(new RaftGroups.Propose(Keyspace.SYSTEM, propose.command()));
+        yield Behaviors.same();
+      }
+      case Membership.Joined joined -> {
+        actors.node.peers.joined(joined.reason());
+        yield Behaviors.same();
+      }
+      case Membership.RestartSystem restart -> {
+        context.getLog().warn("the actor system starts again: {}", restart.reason());
+        yield close(new ExitReason.Restart(restart.reason()));
+      }
+    };
   }
 
   private Behavior<Command> onLook() {

@@ -535,28 +535,33 @@ public final class NodeActors {
     if (archive.isPresent() && leadsCatalog(notice).isPresent())
       archive.get().leads(notice instanceof RaftReplica.Leads leads ? leads.term() : 0);
     leadsCatalog(notice).ifPresent(leads -> tellCatalog(new Keyspaces.LeaderIs(leads)));
-    if (notice instanceof RaftReplica.Closed closed) onLeader(closed.group(), Optional.empty());
-    if (notice instanceof RaftReplica.RoleChanged changed) {
-      onLeader(changed.group(), changed.view().leaderId());
-      gateway.tell(
-          changed
-              .view()
-              .leaderId()
-              .<Gateway.Command>map(leader -> new Gateway.LeaderIs(changed.group(), leader))
-              .orElseGet(() -> new Gateway.LeaderUnknown(changed.group())));
-    } else if (notice instanceof RaftReplica.Announced announced) {
-      tellCatalog(new Keyspaces.Announced(announced.value()));
-    } else if (notice instanceof RaftReplica.Overdue overdue) {
-      resolver.resolve(overdue.group(), overdue.left());
-    } else if (notice instanceof RaftReplica.CaughtUp) {
-      tellCatalog(new Keyspaces.CaughtUp());
-    } else if (notice instanceof RaftReplica.UpToDate copy
-        && copy.group().equals(Keyspace.SYSTEM)) {
-      tellCatalog(new Keyspaces.UpToDate());
-    } else if (notice instanceof RaftReplica.Flushed flushed) {
-      tellCatalog(new Keyspaces.Flushed(flushed.index()));
-    } else if (notice instanceof RaftReplica.ParentReleased released) {
-      tellCatalog(new Keyspaces.ParentReleased(released.group()));
+    switch (notice) {
+      case RaftReplica.Closed closed -> onLeader(closed.group(), Optional.empty());
+      case RaftReplica.RoleChanged changed -> {
+        onLeader(changed.group(), changed.view().leaderId());
+        gateway.tell(
+            changed
+                .view()
+                .leaderId()
+                .<Gateway.Command>map(leader -> new Gateway.LeaderIs(changed.group(), leader))
+                .orElseGet(() -> new Gateway.LeaderUnknown(changed.group())));
+      }
+      case RaftReplica.Announced announced ->
+          tellCatalog(new Keyspaces.Announced(announced.value()));
+      case RaftReplica.Overdue overdue -> resolver.resolve(overdue.group(), overdue.left());
+      case RaftReplica.CaughtUp _ -> tellCatalog(new Keyspaces.CaughtUp());
+      case RaftReplica.UpToDate copy when copy.group().equals(Keyspace.SYSTEM) ->
+          tellCatalog(new Keyspaces.UpToDate());
+      case RaftReplica.Flushed flushed -> tellCatalog(new Keyspaces.Flushed(flushed.index()));
+      case RaftReplica.ParentReleased released ->
+          tellCatalog(new Keyspaces.ParentReleased(released.group()));
+      case RaftReplica.Leads _,
+          RaftReplica.FitnessChanged _,
+          RaftReplica.FormationApplied _,
+          RaftReplica.UpToDate _,
+          RaftReplica.Moved _,
+          RaftReplica.StateStopped _,
+          RaftReplica.Filled _ -> {}
     }
   }
 

@@ -67,20 +67,26 @@ public final class NodeSupervisor {
     String lastDamage = "";
     while (true) {
       ExitReason how = runOnce();
-      if (how instanceof ExitReason.RestartEmpty empty)
-        startEmpty(settings.dataDir(), empty.reason());
-      else if (how instanceof ExitReason.RestartJoining joining)
-        startJoining(settings, joining.addresses());
-      else if (how instanceof ExitReason.StateDamaged damaged) {
-        Set<String> toRebuild = damaged.toRebuild().get();
-        // A tolerant start has not helped.
-        if (toRebuild.isEmpty() && damaged.reason().equals(lastDamage))
-          return new ExitReason.Failed("store", Optional.of(new IOException(lastDamage)));
-        lastDamage = damaged.reason();
-        DataDirectory.state(settings.dataDir()).putAside(toRebuild);
-      } else if (how instanceof ExitReason.StateDiffers)
-        DataDirectory.state(settings.dataDir()).replace();
-      else if (!(how instanceof ExitReason.Restart)) return how;
+      switch (how) {
+        case ExitReason.RestartEmpty empty -> startEmpty(settings.dataDir(), empty.reason());
+        case ExitReason.RestartJoining joining -> startJoining(settings, joining.addresses());
+        case ExitReason.StateDamaged damaged -> {
+          Set<String> toRebuild = damaged.toRebuild().get();
+          // A tolerant start has not helped.
+          if (toRebuild.isEmpty() && damaged.reason().equals(lastDamage))
+            return new ExitReason.Failed("store", Optional.of(new IOException(lastDamage)));
+          lastDamage = damaged.reason();
+          DataDirectory.state(settings.dataDir()).putAside(toRebuild);
+        }
+        case ExitReason.StateDiffers _ -> DataDirectory.state(settings.dataDir()).replace();
+        case ExitReason.Restart _ -> {}
+        case ExitReason.Stopped _,
+            ExitReason.Planned _,
+            ExitReason.WrongDisk _,
+            ExitReason.Failed _ -> {
+          return how;
+        }
+      }
       if (isStopped) return new ExitReason.Stopped();
     }
   }

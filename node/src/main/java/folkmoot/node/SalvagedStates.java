@@ -200,7 +200,7 @@ final class SalvagedStates implements AutoCloseable {
   }
 
   private RocksStores databaseOf(String storage) {
-    return latest.getOrDefault(storage, databases.get(databases.size() - 1));
+    return latest.getOrDefault(storage, databases.getLast());
   }
 
   /** Gives the records and the gaps of a state, and returns how far it has applied its log. */

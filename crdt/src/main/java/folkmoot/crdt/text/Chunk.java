@@ -101,13 +101,12 @@ final class Chunk {
   private Optional<Chunk> lengthened(Edit run, Edit edit) {
     int room = Edit.LONGEST - run.length();
     if (room <= 0) return Optional.empty();
-    if (run instanceof Insert before && edit instanceof Insert after) {
-      return isContinued(before, after) ? lengthened(before, after, room) : Optional.empty();
-    }
-    if (run instanceof Delete before && edit instanceof Delete after) {
-      return lengthened(before, after, room);
-    }
-    return Optional.empty();
+    return switch (run) {
+      case Insert before when edit instanceof Insert after ->
+          isContinued(before, after) ? lengthened(before, after, room) : Optional.empty();
+      case Delete before when edit instanceof Delete after -> lengthened(before, after, room);
+      case Insert _, Delete _ -> Optional.empty();
+    };
   }
 
   private boolean isContinued(Insert before, Insert after) {
@@ -183,12 +182,13 @@ final class Chunk {
   /** The most that the run takes besides its text, and that the names take that are new here. */
   private static int headOf(Edit edit, SortedSet<ReplicaId> naming) {
     int head = 1 + bytesOf(Edit.LONGEST) + 2;
-    if (edit instanceof Insert insert) {
-      head += insert.parent().map(id -> bytesOf(id, naming)).orElse(0);
-      boolean right = insert.side() == Edit.Side.RIGHT;
-      if (right) head += insert.rightOrigin().map(id -> bytesOf(id, naming)).orElse(0);
-    } else if (edit instanceof Delete delete) {
-      head += bytesOf(delete.target(), naming);
+    switch (edit) {
+      case Insert insert -> {
+        head += insert.parent().map(id -> bytesOf(id, naming)).orElse(0);
+        boolean right = insert.side() == Edit.Side.RIGHT;
+        if (right) head += insert.rightOrigin().map(id -> bytesOf(id, naming)).orElse(0);
+      }
+      case Delete delete -> head += bytesOf(delete.target(), naming);
     }
     return head;
   }

@@ -46,21 +46,27 @@ record Reading(SortedMap<ReplicaId, Integer> read, Sequence sequence) {
 
   /** How many units of this run may be read. */
   private static int ready(Sequence text, Edit edit) {
-    if (edit instanceof Insert insert) {
-      boolean placed =
-          insert.parent().map(text::has).orElse(true)
-              && insert.rightOrigin().map(text::has).orElse(true);
-      return placed ? insert.length() : 0;
-    }
-    Delete delete = (Delete) edit;
-    int ready = 0;
-    while (ready < delete.length() && text.has(delete.target().plus(ready * delete.step()))) {
-      ready++;
-    }
-    return ready;
+    return switch (edit) {
+      case Insert insert -> {
+        boolean placed =
+            insert.parent().map(text::has).orElse(true)
+                && insert.rightOrigin().map(text::has).orElse(true);
+        yield placed ? insert.length() : 0;
+      }
+      case Delete delete -> {
+        int ready = 0;
+        while (ready < delete.length() && text.has(delete.target().plus(ready * delete.step()))) {
+          ready++;
+        }
+        yield ready;
+      }
+    };
   }
 
   private static Sequence with(Sequence text, ReplicaId author, Edit edit) {
-    return edit instanceof Insert insert ? text.with(author, insert) : text.without((Delete) edit);
+    return switch (edit) {
+      case Insert insert -> text.with(author, insert);
+      case Delete delete -> text.without(delete);
+    };
   }
 }

@@ -47,8 +47,10 @@ final class TextCodec extends Codec<TextDocument> {
     List<ReplicaId> named = new ArrayList<>(List.of(chunk.author()));
     ValueWriter runs = new ValueWriter();
     for (Edit edit : chunk.edits()) {
-      if (edit instanceof Insert insert) write(insert, chunk.author(), named, runs);
-      else write((Delete) edit, named, runs);
+      switch (edit) {
+        case Insert insert -> write(insert, chunk.author(), named, runs);
+        case Delete delete -> write(delete, named, runs);
+      }
     }
     into.replica(chunk.author()).number(chunk.first()).number(named.size() - 1);
     named.subList(1, named.size()).forEach(into::replica);

@@ -144,7 +144,7 @@ public final class TextDocument extends AbstractDeltaReplicatedData<TextDocument
   /** The number of this replica's next unit. */
   private int end(ReplicaId by) {
     List<Chain> own = chains.getOrDefault(by, List.of());
-    return own.isEmpty() ? 0 : own.get(own.size() - 1).end();
+    return own.isEmpty() ? 0 : own.getLast().end();
   }
 
   private TextDocument changed(ReplicaId by, Edit edit) {

@@ -62,7 +62,7 @@ public final class ArchivedPoints {
   /** Returns the newest first. It reads the last point, whose name may outlive its file. */
   public List<Period> periods() {
     List<PointName> points = reader.points();
-    if (!points.isEmpty()) OpenArchive.asking(() -> files.read(points.get(points.size() - 1)));
+    if (!points.isEmpty()) OpenArchive.asking(() -> files.read(points.getLast()));
     List<Period> periods = new ArrayList<>();
     for (int first = 0, next = 1; next <= points.size(); next++) {
       PointName last = points.get(next - 1);

@@ -237,7 +237,7 @@ public final class Backup {
       if (parts.size() == 1) partitions = entry.settings().path("partitions").asInt();
       if (entry.settings().path("partitions").asInt() != partitions)
         throw new OpenCut.Lost("the partitions of " + name + " have changed");
-      if (!keyspaceId(parts.get(0)).equals(keyspaceId(parts.get(parts.size() - 1))))
+      if (!keyspaceId(parts.get(0)).equals(keyspaceId(parts.getLast())))
         throw Failure.unavailable(name + " was dropped and created again during the backup");
       if (parts.size() < partitions) continue;
       boolean isConsistent =

@@ -28,7 +28,7 @@ final class ParallelWrites implements AutoCloseable {
   /** Starts a write, or throws the failure of an earlier one. */
   void start(long bytes, Consumer<RetryingClient> write) {
     requireNoFailure();
-    int weight = (int) Math.min(MOST_BYTES, Math.max(bytes, MOST_BYTES / CONNECTIONS));
+    int weight = Math.clamp(bytes, MOST_BYTES / CONNECTIONS, MOST_BYTES);
     room.acquireUninterruptibly(weight);
     threads.execute(() -> {
       RetryingClient client = Objects.requireNonNullElseGet(idle.poll(), cluster::newClient);

@@ -207,9 +207,11 @@ public record CheckReport(History history, List<Verdict> verdicts, int overlappe
 
   /** Why, in a sentence. */
   public static String text(Verdict verdict) {
-    if (verdict instanceof Verdict.Pass pass) return pass.operations() + " operations judged";
-    if (verdict instanceof Verdict.Violation violation) return violation.explanation();
-    return ((Verdict.Unknown) verdict).reason();
+    return switch (verdict) {
+      case Verdict.Pass pass -> pass.operations() + " operations judged";
+      case Verdict.Violation violation -> violation.explanation();
+      case Verdict.Unknown unknown -> unknown.reason();
+    };
   }
 
   /** For a terminal: each promise, and the smallest part of the history that breaks one. */

@@ -92,10 +92,13 @@ final class Page {
   }
 
   private static String kind(Action action) {
-    if (action instanceof Action.Read) return "read";
-    if (action instanceof Action.Write) return "write";
-    if (action instanceof Action.Delete) return "delete";
-    return action instanceof Action.Increment ? "increment" : "compare-and-set";
+    return switch (action) {
+      case Action.Read _ -> "read";
+      case Action.Write _ -> "write";
+      case Action.Delete _ -> "delete";
+      case Action.Increment _ -> "increment";
+      case Action.CompareAndSet _ -> "compare-and-set";
+    };
   }
 
   private static String word(Outcome outcome) {
@@ -104,9 +107,11 @@ final class Page {
   }
 
   private static String answer(Outcome outcome) {
-    if (outcome instanceof Outcome.Saw saw) return saw.value().orElse("nothing there");
-    if (outcome instanceof Outcome.Did did) return did.effect() ? "" : "without effect";
-    if (outcome instanceof Outcome.Failed failed) return failed.reason();
-    return ((Outcome.Unknown) outcome).reason();
+    return switch (outcome) {
+      case Outcome.Saw saw -> saw.value().orElse("nothing there");
+      case Outcome.Did did -> did.effect() ? "" : "without effect";
+      case Outcome.Failed failed -> failed.reason();
+      case Outcome.Unknown unknown -> unknown.reason();
+    };
   }
 }

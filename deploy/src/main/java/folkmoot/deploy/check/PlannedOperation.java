@@ -66,9 +66,12 @@ record PlannedOperation(
   }
 
   String method() {
-    if (action instanceof Action.Read) return isTransaction ? "POST" : "GET";
-    if (action instanceof Action.Delete) return "DELETE";
-    return pair.isPresent() ? "POST" : "PUT";
+    return switch (action) {
+      case Action.Read _ -> isTransaction ? "POST" : "GET";
+      case Action.Delete _ -> "DELETE";
+      case Action.Write _, Action.CompareAndSet _, Action.Increment _ ->
+          pair.isPresent() ? "POST" : "PUT";
+    };
   }
 
   /** Empty for none. */

@@ -99,7 +99,7 @@ final class DemoCommand extends MootCommand {
     List<String> lines = out.lines().toList();
     if (lines.isEmpty()) return object();
     try {
-      return JSON.readTree(lines.get(lines.size() - 1));
+      return JSON.readTree(lines.getLast());
     } catch (IOException notJson) {
       throw new UncheckedIOException(out, notJson);
     }

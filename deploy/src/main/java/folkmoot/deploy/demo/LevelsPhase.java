@@ -70,7 +70,7 @@ final class LevelsPhase implements Phase {
   private static void reads(Scene scene) {
     ClusterNode leader = scene.awaitLeader(scene.nodes());
     List<ClusterNode> others = scene.without(List.of(leader));
-    ClusterNode reader = others.get(others.size() - 1);
+    ClusterNode reader = others.getLast();
     scene
         .narrator()
         .say(

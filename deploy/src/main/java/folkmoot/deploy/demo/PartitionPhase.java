@@ -35,7 +35,7 @@ final class PartitionPhase implements Phase {
     }
 
     ClusterNode oneOfFew() {
-      return few.get(few.size() - 1);
+      return few.getLast();
     }
   }
 

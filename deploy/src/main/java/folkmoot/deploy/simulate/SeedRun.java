@@ -249,7 +249,7 @@ public final class SeedRun {
 
   private EngineSimulation.Plan planOfPlugin() {
     List<String> names = new ArrayList<>(builtIn().keySet());
-    String last = names.remove(names.size() - 1);
+    String last = names.removeLast();
     List<String> hints = new ArrayList<>(List.of(String.join(", ", names) + " or " + last));
     hints.add("all runs each of them");
     List<Plugin> plugins = Plugins.find(ConfigFiles.load(), hints::add).all();

@@ -144,7 +144,7 @@ final class Attempts implements Cluster.Open {
 
   /** The node gives up first, since it may know that nothing was applied. */
   static long timeoutOfNode(Duration patience) {
-    return Math.max(1, Math.min(MAX_NODE_TIMEOUT_MILLIS, patience.toMillis() * 9 / 10));
+    return Math.clamp(patience.toMillis() * 9 / 10, 1, MAX_NODE_TIMEOUT_MILLIS);
   }
 
   /** Tells whether there is time for a pause, and for an attempt after it. */

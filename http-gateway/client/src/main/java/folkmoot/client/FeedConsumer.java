@@ -207,7 +207,7 @@ final class FeedConsumer implements AutoCloseable, Cluster.Open {
     }
     long count = page.requiredNumber("partitions");
     while (partitions.size() < count) partitions.add(new Partition());
-    while (partitions.size() > Math.max(1, count)) partitions.remove(partitions.size() - 1);
+    while (partitions.size() > Math.max(1, count)) partitions.removeLast();
     return page;
   }
 

@@ -169,9 +169,7 @@ public interface FolkmootClient extends AutoCloseable {
     /** Released programs work with these, for example with one configuration for all stages. */
     private void warnOfUnusedValues() {
       if (tokenSources.contains("token") && tokenSources.contains("tokenFile"))
-        Log.warn(
-            "The client has token and tokenFile, and uses only "
-                + tokenSources.get(tokenSources.size() - 1));
+        Log.warn("The client has token and tokenFile, and uses only " + tokenSources.getLast());
       if (ca.isPresent() && urls.stream().noneMatch(url -> url.getScheme().equals("https")))
         Log.warn("The client does not use its ca, since no URL begins with https://");
       if (hasUserInUrl)

@@ -34,8 +34,8 @@ final class HttpNodes implements Transport {
   private final Supplier<String> token;
   private final Set<CompletableFuture<?>> open = ConcurrentHashMap.newKeySet();
 
-  /** Before Java 21, its thread ends only when nothing refers to it. */
-  private volatile HttpClient http;
+  private final HttpClient http;
+  private volatile boolean isClosed;
 
   HttpNodes(
       List<URI> urls,
@@ -132,8 +132,7 @@ final class HttpNodes implements Transport {
 
   private <T> CompletableFuture<HttpResponse<T>> start(
       int node, Request request, HttpResponse.BodyHandler<T> body) {
-    HttpClient client = http;
-    if (client == null)
+    if (isClosed)
       return CompletableFuture.failedFuture(new NotSent("the client is closed", null));
     try {
       HttpRequest.Builder builder =
@@ -146,7 +145,7 @@ final class HttpNodes implements Transport {
       request.headers().forEach(builder::header);
       String bearer = token.get();
       if (!bearer.isEmpty()) builder.header("Authorization", "Bearer " + bearer);
-      return client.sendAsync(builder.build(), body);
+      return http.sendAsync(builder.build(), body);
     } catch (RuntimeException refused) {
       return CompletableFuture.failedFuture(new NotSent(refused.toString(), refused));
     }
@@ -163,7 +162,9 @@ final class HttpNodes implements Transport {
 
   @Override
   public void close() {
-    http = null;
+    isClosed = true;
     open.forEach(exchange -> exchange.cancel(true));
+    // Its method close would wait for open watches.
+    http.shutdownNow();
   }
 }

@@ -117,7 +117,7 @@ record RemoteEntity<C, S, R>(Calls calls, String keyspace, EntityType<C, S, R> t
   private Optional<Call> following(Fields page) {
     if (!page.flag("more")) return Optional.empty();
     List<Fields> events = page.objects("events");
-    return Optional.of(eventsAfter(events.get(events.size() - 1).requiredNumber("number")));
+    return Optional.of(eventsAfter(events.getLast().requiredNumber("number")));
   }
 
   static String watchPath(String keyspace, EntityType<?, ?, ?> type) {

@@ -39,7 +39,7 @@ record CopiedStreams(
       List<PersistentRepr> events =
           page.stream().filter(event -> !EventCodec.isFiller(event)).map(this::withTags).toList();
       if (page.isEmpty() || !events.isEmpty()) return events;
-      next = page.get(page.size() - 1).version() + 1;
+      next = page.getLast().version() + 1;
     }
   }
 

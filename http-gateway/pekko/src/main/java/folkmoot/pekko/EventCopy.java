@@ -104,7 +104,7 @@ record EventCopy(
       List<PersistentRepr> page = source.read(id, written + 1, CopiedJournal.PAGE_EVENTS);
       if (page.isEmpty()) break;
       target.write(id, written, page);
-      written = page.get(page.size() - 1).sequenceNr();
+      written = page.getLast().sequenceNr();
       counter.accept(page.size());
     }
     if (!hadEvents && written == highest) return;

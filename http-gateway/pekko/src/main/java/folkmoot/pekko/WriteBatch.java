@@ -65,7 +65,7 @@ final class WriteBatch {
   }
 
   private void add(long firstNumber, List<NewEvent> events, long bytes) {
-    Append last = appends.isEmpty() ? null : appends.get(appends.size() - 1);
+    Append last = appends.isEmpty() ? null : appends.getLast();
     if (last != null
         && last.expectedVersion() + last.events().size() + 1 == firstNumber
         && last.events().size() + events.size() <= MAX_EVENTS

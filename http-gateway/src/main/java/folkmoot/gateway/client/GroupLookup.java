@@ -31,16 +31,32 @@ public final class GroupLookup {
   }
 
   private static Collection<String> keys(Operation operation) {
-    if (operation instanceof Operation.Read read) return List.of(read.key());
-    if (operation instanceof Operation.Single single) return List.of(single.key());
-    if (operation instanceof Operation.Conditional under) return List.of(under.write().key());
-    if (operation instanceof Operation.Increment add) return List.of(add.key());
-    if (operation instanceof Operation.Merge merge) return List.of(merge.key());
-    if (operation instanceof Operation.DeleteMerged delete) return List.of(delete.key());
-    if (operation instanceof Operation.ReadMerged read) return List.of(read.key());
-    if (operation instanceof Operation.EngineCall call) return List.of(call.key());
-    if (operation instanceof Operation.PutAll all) return all.updates().keySet();
-    if (operation instanceof Operation.Transact transact) return transact.transaction().keys();
-    throw new IllegalArgumentException("an operation of no key: " + operation);
+    return switch (operation) {
+      case Operation.Read read -> List.of(read.key());
+      case Operation.Single single -> List.of(single.key());
+      case Operation.Conditional under -> List.of(under.write().key());
+      case Operation.Increment add -> List.of(add.key());
+      case Operation.Merge merge -> List.of(merge.key());
+      case Operation.DeleteMerged delete -> List.of(delete.key());
+      case Operation.ReadMerged read -> List.of(read.key());
+      case Operation.EngineCall call -> List.of(call.key());
+      case Operation.PutAll all -> all.updates().keySet();
+      case Operation.Transact transact -> transact.transaction().keys();
+      case Operation.ReadMany _,
+          Operation.Scan _,
+          Operation.Load _,
+          Operation.Loading _,
+          Operation.Bundle _,
+          Operation.Holding _,
+          Operation.OpenSession _,
+          Operation.Rebase _,
+          Operation.SkipPositions _,
+          Operation.Checkpoint _,
+          Operation.ScanMerged _,
+          Operation.Inspect _,
+          Operation.Ask _,
+          Operation.Describe _ ->
+          throw new IllegalArgumentException("an operation of no key: " + operation);
+    };
   }
 }

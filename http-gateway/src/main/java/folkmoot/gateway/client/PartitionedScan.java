@@ -112,7 +112,7 @@ final class PartitionedScan {
             : page.items());
     nodes.add(page.served().nodeId());
     isCutOff |= LostLeader.shows(page.served(), page.given());
-    if (page.more()) ends.add(items.get(items.size() - 1).key());
+    if (page.more()) ends.add(items.getLast().key());
     stalenessMillis =
         stalenessMillis.flatMap(
             oldest -> page.given().stalenessMillis().map(age -> Math.max(oldest, age)));
@@ -128,9 +128,7 @@ final class PartitionedScan {
       if (item.key().startsWith(scan.range().prefix()))
         joined.add(new ScanRange.Item(item.key(), 0, new byte[0]));
       else if (!joined.isEmpty())
-        joined.add(
-            new ScanRange.Item(
-                joined.remove(joined.size() - 1).key(), item.version(), item.value()));
+        joined.add(new ScanRange.Item(joined.removeLast().key(), item.version(), item.value()));
     }
     return joined;
   }

@@ -184,12 +184,11 @@ public record StoreClient(
   }
 
   private static Operation strong(Operation.Query query) {
-    if (query instanceof Operation.Read read)
-      return new Operation.Read(read.key(), ReadLevel.STRONG, 0);
-    if (query instanceof Operation.Scan scan)
-      return new Operation.Scan(scan.range(), ReadLevel.STRONG);
-    Operation.ReadMany many = (Operation.ReadMany) query;
-    return new Operation.ReadMany(many.keys(), many.mostBytes());
+    return switch (query) {
+      case Operation.Read read -> new Operation.Read(read.key(), ReadLevel.STRONG, 0);
+      case Operation.Scan scan -> new Operation.Scan(scan.range(), ReadLevel.STRONG);
+      case Operation.ReadMany many -> new Operation.ReadMany(many.keys(), many.mostBytes());
+    };
   }
 
   public Inheritance inheritance() {

@@ -47,9 +47,11 @@ public final class EntitySpans {
 
   /** Ends the span of an attempt. The texts of a result may quote a state, so they are left out. */
   public static void end(Tracing.Span span, CallResult result) {
-    if (result instanceof CallResult.Failed failed)
-      span.fail(failed.cause().name().toLowerCase(Locale.ROOT));
-    else if (result instanceof CallResult.Rejected) span.set("folkmoot.rejected", "true");
+    switch (result) {
+      case CallResult.Failed failed -> span.fail(failed.cause().name().toLowerCase(Locale.ROOT));
+      case CallResult.Rejected _ -> span.set("folkmoot.rejected", "true");
+      case CallResult.Succeeded _, CallResult.Waits _ -> {}
+    }
     span.end();
   }
 }

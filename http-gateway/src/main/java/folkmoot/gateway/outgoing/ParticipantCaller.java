@@ -77,11 +77,12 @@ final class ParticipantCaller {
   }
 
   private Behavior<Command> behavior() {
-    return Behaviors.receive(Command.class)
-        .onMessage(Call.class, this::onCall)
-        .onMessage(Ended.class, this::onEnded)
-        .onMessage(Expire.class, expire -> serveQueues())
-        .build();
+    return Behaviors.receiveMessage(command ->
+        switch (command) {
+          case Call call -> onCall(call);
+          case Ended ended -> onEnded(ended);
+          case Expire _ -> serveQueues();
+        });
   }
 
   private Behavior<Command> onCall(Call call) {

@@ -39,9 +39,11 @@ final class ParticipantMeters {
   }
 
   void ended(CallResult result, long nanos) {
-    if (result instanceof CallResult.Succeeded) succeeded.add(1);
-    else if (result instanceof CallResult.Rejected) rejected.add(1);
-    else failed.add(1);
+    switch (result) {
+      case CallResult.Succeeded _ -> succeeded.add(1);
+      case CallResult.Rejected _ -> rejected.add(1);
+      case CallResult.Failed _, CallResult.Waits _ -> failed.add(1);
+    }
     latency.record(nanos);
   }
 }

@@ -57,9 +57,11 @@ public final class PathRule {
    */
   public static Optional<String> segment(JsonValue value) {
     String text =
-        value instanceof JsonValue.Text string
-            ? string.value()
-            : value instanceof JsonValue.Number ? value.plainText() : "";
+        switch (value) {
+          case JsonValue.Text string -> string.value();
+          case JsonValue.Number _ -> value.plainText();
+          case JsonValue.Null _, JsonValue.Bool _, JsonValue.Items _, JsonValue.Fields _ -> "";
+        };
     String escaped =
         URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20").replace("*", "%2A");
     return text.isEmpty() || objection("/" + escaped).isPresent()

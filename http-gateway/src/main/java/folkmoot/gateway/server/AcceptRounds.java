@@ -37,6 +37,6 @@ final class AcceptRounds {
     if (--starting > 0) return;
     acceptedWithoutBreak = acceptedInRound < SMALLEST ? 0 : acceptedWithoutBreak + acceptedInRound;
     acceptedInRound = 0;
-    size = (int) Math.max(SMALLEST, Math.min(LARGEST, acceptedWithoutBreak / GROWTH));
+    size = Math.clamp(acceptedWithoutBreak / GROWTH, SMALLEST, LARGEST);
   }
 }

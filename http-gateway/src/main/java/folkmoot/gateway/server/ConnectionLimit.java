@@ -39,7 +39,7 @@ public final class ConnectionLimit {
 
   /** Returns the number of connections beyond the limit. They use reserved descriptors. */
   static int spare(long descriptors) {
-    return (int) Math.max(4, Math.min(128, descriptors / 32));
+    return Math.clamp(descriptors / 32, 4, 128);
   }
 
   /** How many descriptors this process may have open ({@code ulimit -n}). */

@@ -84,18 +84,20 @@ public final class ChangeSignal {
 
   private Behavior<WatchReply> onReply(WatchReply reply) {
     isAnswered = true;
-    if (reply instanceof WatchReply.Opened opened) {
-      watch = Optional.of(opened.watch());
-      opened.watch().tell(new WatchRequest.Next(context.getSelf()));
-      return Behaviors.same();
-    }
-    if (reply instanceof WatchReply.Events told) {
-      List<ChangeEvent> events = told.events().stream().map(WatchReply.Told::event).toList();
-      parent.tell(new Changes(events, Optional.of(events.get(events.size() - 1).position())));
-    } else if (reply instanceof WatchReply.Progress progress) {
-      parent.tell(new Changes(List.of(), Optional.of(progress.seen().groups().get(group))));
-    } else {
-      context.scheduleOnce(PAUSE, parent, new Changes(List.of(), Optional.empty()));
+    switch (reply) {
+      case WatchReply.Opened opened -> {
+        watch = Optional.of(opened.watch());
+        opened.watch().tell(new WatchRequest.Next(context.getSelf()));
+        return Behaviors.same();
+      }
+      case WatchReply.Events told -> {
+        List<ChangeEvent> events = told.events().stream().map(WatchReply.Told::event).toList();
+        parent.tell(new Changes(events, Optional.of(events.getLast().position())));
+      }
+      case WatchReply.Progress progress ->
+          parent.tell(new Changes(List.of(), Optional.of(progress.seen().groups().get(group))));
+      case WatchReply.Refused _, WatchReply.Values _, WatchReply.Ended _ ->
+          context.scheduleOnce(PAUSE, parent, new Changes(List.of(), Optional.empty()));
     }
     return Behaviors.stopped();
   }

@@ -142,11 +142,13 @@ public final class LockWaiter {
   private Behavior<Command> onMessage(Command command) {
     isLate |= command == Timer.DEADLINE;
     isRenewalDue |= command == Timer.RENEW;
-    if (command instanceof Replied replied) {
-      isBusy = false;
-      replied.then().accept(replied.answer());
-    } else if (command instanceof Woken woken && !isBusy && awaited.isPresent()) {
-      onChanges(woken.changes());
+    switch (command) {
+      case Replied replied -> {
+        isBusy = false;
+        replied.then().accept(replied.answer());
+      }
+      case Woken woken when !isBusy && awaited.isPresent() -> onChanges(woken.changes());
+      case Woken _, Timer _ -> {}
     }
     if (!isBusy && !isDone && (isLate || request.isAbandoned().getAsBoolean())) leave();
     else if (!isBusy && !isDone && isRenewalDue) join();

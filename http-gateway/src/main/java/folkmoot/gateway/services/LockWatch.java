@@ -70,18 +70,24 @@ public final class LockWatch {
   }
 
   private Behavior<Command> onMessage(Command command) {
-    if (command instanceof Close) return Behaviors.stopped();
-    if (command instanceof Next next) {
-      subscriber = Optional.of(next.replyTo());
-      timers.startSingleTimer(new Heartbeat(), StreamSubscription.HEARTBEAT);
-    } else if (command instanceof Read read) {
-      onRead(read.reply());
-    } else if (command instanceof Woken woken) {
-      isBusy = false;
-      seen = woken.changes().through();
-      for (ChangeEvent event : woken.changes().events())
-        if (event.key().equals(key))
-          note(event.kind() == ChangeEvent.Kind.PUT ? event.position().index() : 0, event.value());
+    switch (command) {
+      case Close _ -> {
+        return Behaviors.stopped();
+      }
+      case Next next -> {
+        subscriber = Optional.of(next.replyTo());
+        timers.startSingleTimer(new Heartbeat(), StreamSubscription.HEARTBEAT);
+      }
+      case Read read -> onRead(read.reply());
+      case Woken woken -> {
+        isBusy = false;
+        seen = woken.changes().through();
+        for (ChangeEvent event : woken.changes().events())
+          if (event.key().equals(key))
+            note(
+                event.kind() == ChangeEvent.Kind.PUT ? event.position().index() : 0, event.value());
+      }
+      case Heartbeat _ -> {}
     }
     if (subscriber.isPresent() && (!unsent.isEmpty() || command instanceof Heartbeat)) {
       timers.cancel(new Heartbeat());

@@ -125,17 +125,20 @@ public final class StreamSubscription {
   }
 
   private Behavior<Command> onMessage(Command command) {
-    if (command instanceof Close) return Behaviors.stopped();
-    if (command instanceof Next next) {
-      subscriber = Optional.of(next.replyTo());
-      timers.startSingleTimer(new Heartbeat(), HEARTBEAT);
-    } else if (command instanceof Scanned scanned) {
-      onScanned(scanned);
-    } else if (command instanceof Woken woken) {
-      delivered = rule.scanAfter(delivered, woken.changes().events());
-      isBusy = false;
-    } else {
-      deliver(List.of());
+    switch (command) {
+      case Close _ -> {
+        return Behaviors.stopped();
+      }
+      case Next next -> {
+        subscriber = Optional.of(next.replyTo());
+        timers.startSingleTimer(new Heartbeat(), HEARTBEAT);
+      }
+      case Scanned scanned -> onScanned(scanned);
+      case Woken woken -> {
+        delivered = rule.scanAfter(delivered, woken.changes().events());
+        isBusy = false;
+      }
+      case Heartbeat _ -> deliver(List.of());
     }
     if (subscriber.isPresent() && !isBusy) read();
     return Behaviors.same();
@@ -155,7 +158,7 @@ public final class StreamSubscription {
     String events = StreamKeys.events(StreamKeys.streamOf(first));
     List<ScanRange.Item> run =
         positions.stream().takeWhile(each -> eventKey(each).startsWith(events)).toList();
-    long last = StreamKeys.numberOf(run.get(run.size() - 1).key());
+    long last = StreamKeys.numberOf(run.getLast().key());
     scan(
         StreamKeys.after(events, StreamKeys.numberOf(first) - 1, run.size(), PAGE_BYTES),
         page -> onRun(page, last));
@@ -234,7 +237,7 @@ public final class StreamSubscription {
       positions.addAll(page.items());
     } else {
       List<StreamEvent> events = page.items().stream().map(StreamEvent::of).toList();
-      delivered = events.get(events.size() - 1).version();
+      delivered = events.getLast().version();
       deliver(events);
     }
   }
@@ -246,7 +249,7 @@ public final class StreamSubscription {
             .map(StreamEvent::of)
             .filter(event -> event.position() <= lastPosition)
             .toList();
-    delivered = events.isEmpty() ? lastPosition : events.get(events.size() - 1).position();
+    delivered = events.isEmpty() ? lastPosition : events.getLast().position();
     while (!positions.isEmpty() && StreamKeys.numberOf(positions.peek().key()) <= delivered)
       positions.poll();
     if (!events.isEmpty()) deliver(events);

@@ -145,13 +145,14 @@ public final class GroupVerification {
             : new Operation.Checkpoint(request.id(), new WriteConcern.Majority()),
         request.options(),
         answer -> self.tell(new Opened(answer)));
-    return Behaviors.receive(Command.class)
-        .onMessage(Opened.class, opened -> onOpened(opened.answer()))
-        .onMessage(Next.class, this::onNext)
-        .onMessage(Hashed.class, this::onHashed)
-        .onMessage(KeepOpen.class, due -> onKeepOpen())
-        .onMessage(Decided.class, decided -> end(decided.rebuilding()))
-        .build();
+    return Behaviors.receiveMessage(command ->
+        switch (command) {
+          case Opened opened -> onOpened(opened.answer());
+          case Next next -> onNext(next);
+          case Hashed hashed -> onHashed(hashed);
+          case KeepOpen _ -> onKeepOpen();
+          case Decided decided -> end(decided.rebuilding());
+        });
   }
 
   private Behavior<Command> onOpened(Answer answer) {

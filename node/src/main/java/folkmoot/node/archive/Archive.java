@@ -144,11 +144,12 @@ public final class Archive {
 
   private Behavior<Command> start(ActorContext<Command> context, TimerScheduler<Command> timers) {
     timers.startTimerWithFixedDelay(new Tick(), settings.tick());
-    return Behaviors.receive(Command.class)
-        .onMessage(Leads.class, leads -> onLeads(context, leads.term()))
-        .onMessage(RoundWanted.class, wanted -> onRoundWanted(wanted.then()))
-        .onMessage(Tick.class, tick -> onTick())
-        .build();
+    return Behaviors.receiveMessage(command ->
+        switch (command) {
+          case Leads leads -> onLeads(context, leads.term());
+          case RoundWanted wanted -> onRoundWanted(wanted.then());
+          case Tick _ -> onTick();
+        });
   }
 
   /** Names the folder of this cluster. A server calls it before it starts the catalog. */

@@ -170,7 +170,7 @@ public final class ArchiveReader {
 
   /** An archiver names a point just after it has stored it, so the name may be one behind. */
   private boolean isLastNamed() throws IOException {
-    LogPosition last = points.get(points.size() - 1).id();
+    LogPosition last = points.getLast().id();
     if (points.size() < 2 || points.get(points.size() - 2).id().term() != last.term()) return true;
     try {
       return namedIn(ArchiveFiles.latestOf(last.term()))

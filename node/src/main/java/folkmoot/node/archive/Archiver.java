@@ -141,18 +141,20 @@ final class Archiver {
   }
 
   void handle(Command command) {
-    if (command instanceof Announce) announce();
-    else if (command instanceof FormatAnswered answered) onFormatAnswered.accept(answered.reply());
-    else if (command instanceof RoundScheduler.Command own) rounds.handle(own);
-    else if (command instanceof ForkWatch.Command own) forks.handle(own);
-    else if (command instanceof Takeover.Command own) takeover.handle(own);
-    else if (command instanceof Round.Command own) rounds.running().handle(own);
-    else if (command instanceof LogCopy.Command own) own.copy().handle(own);
-    else if (command instanceof PointWriter.Command own) points.handle(own);
-    else if (command instanceof ImageCopy.Command own) images.handle(own);
-    else if (command instanceof RetentionScheduler.Command own) retention.handle(own);
-    else if (command instanceof TargetCalls.Command own) target.handle(own);
-    else if (command instanceof AsyncLoop.StepEnded ended) ended.loop().beginStep();
+    switch (command) {
+      case Announce _ -> announce();
+      case FormatAnswered answered -> onFormatAnswered.accept(answered.reply());
+      case RoundScheduler.Command own -> rounds.handle(own);
+      case ForkWatch.Command own -> forks.handle(own);
+      case Takeover.Command own -> takeover.handle(own);
+      case Round.Command own -> rounds.running().handle(own);
+      case LogCopy.Command own -> own.copy().handle(own);
+      case PointWriter.Command own -> points.handle(own);
+      case ImageCopy.Command own -> images.handle(own);
+      case RetentionScheduler.Command own -> retention.handle(own);
+      case TargetCalls.Command own -> target.handle(own);
+      case AsyncLoop.StepEnded ended -> ended.loop().beginStep();
+    }
   }
 
   void onTakenOver() {

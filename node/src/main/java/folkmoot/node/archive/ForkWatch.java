@@ -58,12 +58,14 @@ final class ForkWatch {
   }
 
   void handle(Command command) {
-    if (command instanceof Look) begin();
-    else if (command instanceof LookLater) lookLater();
-    else if (command instanceof ClaimedAgain) onClaimedAgain();
-    else if (command instanceof Listed listed) onListed(listed.claims());
-    else if (command instanceof Confirmed confirmed) onConfirmed(confirmed);
-    else if (command instanceof Marked marked) onMarked(marked.then());
+    switch (command) {
+      case Look _ -> begin();
+      case LookLater _ -> lookLater();
+      case ClaimedAgain _ -> onClaimedAgain();
+      case Listed listed -> onListed(listed.claims());
+      case Confirmed confirmed -> onConfirmed(confirmed);
+      case Marked marked -> onMarked(marked.then());
+    }
   }
 
   private void onListed(Claims claims) {

@@ -81,7 +81,7 @@ public final class Histories {
   /** Tells whether a later history has the last point of a term. */
   private boolean isContinued(long term) {
     List<PointName> ofTerm = byTerm.get(term);
-    PointName last = ofTerm.get(ofTerm.size() - 1);
+    PointName last = ofTerm.getLast();
     return all.stream().anyMatch(history -> history.points().contains(last));
   }
 
@@ -105,7 +105,7 @@ public final class Histories {
         + " (points of its own from "
         + own.iterator().next().time()
         + " to "
-        + history.points().get(history.points().size() - 1).time()
+        + history.points().getLast().time()
         + (history.host().isEmpty() ? ")" : ", last written by " + history.host() + ")");
   }
 

@@ -72,10 +72,12 @@ final class ImageCopy {
   }
 
   void handle(Command command) {
-    if (command instanceof SnapshotOpened opened) onOpened(opened.answer());
-    else if (command instanceof ReadPage next) ask(next.from());
-    else if (command instanceof PageRead read) onPageRead(read);
-    else if (command instanceof PartStored stored) onPartStored(stored);
+    switch (command) {
+      case SnapshotOpened opened -> onOpened(opened.answer());
+      case ReadPage next -> ask(next.from());
+      case PageRead read -> onPageRead(read);
+      case PartStored stored -> onPartStored(stored);
+    }
   }
 
   private void onPartStored(PartStored stored) {

@@ -89,10 +89,11 @@ final class LogCopy {
   }
 
   void handle(Command command) {
-    if (command instanceof PageFetched fetched)
-      fetched.fetch().onAnswer(fetched.range(), fetched.answer());
-    else if (command instanceof FetchAgain) waitsForCommit = false;
-    else if (command instanceof FullFileStored) isStoring = false;
+    switch (command) {
+      case PageFetched fetched -> fetched.fetch().onAnswer(fetched.range(), fetched.answer());
+      case FetchAgain _ -> waitsForCommit = false;
+      case FullFileStored _ -> isStoring = false;
+    }
     advance();
   }
 

@@ -81,12 +81,14 @@ final class ParentLogs {
   }
 
   private void handle(Command command) {
-    if (command instanceof Offer offer) onOffer(offer.hasEnded());
-    else if (command instanceof Delete delete) onDelete(delete.isDropped());
-    else if (command instanceof Look) releaseUnneeded();
-    else if (command instanceof Read read) onRead(read);
-    else if (command instanceof Spared spared) open(spared.storage());
-    else if (command instanceof FromJournal told) onEvent(told.event());
+    switch (command) {
+      case Offer offer -> onOffer(offer.hasEnded());
+      case Delete delete -> onDelete(delete.isDropped());
+      case Look _ -> releaseUnneeded();
+      case Read read -> onRead(read);
+      case Spared spared -> open(spared.storage());
+      case FromJournal told -> onEvent(told.event());
+    }
   }
 
   private void onOffer(Predicate<String> next) {
@@ -146,16 +148,18 @@ final class ParentLogs {
   }
 
   private void onEvent(Journal.Event event) {
-    if (event instanceof Journal.Opened opened)
-      logs.replace(opened.group(), Optional.of(opened.log()));
-    else if (event instanceof Journal.ArchiveLimitReached limit) release(limit.group());
-    else if (event instanceof Journal.Entries read) {
-      Read asked = reads.remove(read.token());
-      List<LogEntry> wanted =
-          read.entries().stream()
-              .filter(entry -> entry.index() <= asked.request().through())
-              .toList();
-      asked.then().accept(Page.of(wanted, archive.rule()));
+    switch (event) {
+      case Journal.Opened opened -> logs.replace(opened.group(), Optional.of(opened.log()));
+      case Journal.ArchiveLimitReached limit -> release(limit.group());
+      case Journal.Entries read -> {
+        Read asked = reads.remove(read.token());
+        List<LogEntry> wanted =
+            read.entries().stream()
+                .filter(entry -> entry.index() <= asked.request().through())
+                .toList();
+        asked.then().accept(Page.of(wanted, archive.rule()));
+      }
+      case Journal.MadeWhole _, Journal.Persisted _, Journal.Pins _, Journal.RoomLeft _ -> {}
     }
   }
 

@@ -50,7 +50,7 @@ final class ParentTracks {
 
   private Track update(
       String group, List<Ancestor> ancestors, boolean mayBuildOnParent, Set<Ancestor> needed) {
-    Ancestor parent = ancestors.isEmpty() ? null : ancestors.get(ancestors.size() - 1);
+    Ancestor parent = ancestors.isEmpty() ? null : ancestors.getLast();
     ArchivedPartition start =
         parent != null && mayBuildOnParent
             ? ArchivedPartition.after(sealOf(parent))

@@ -173,9 +173,11 @@ final class PointWriter {
   }
 
   void handle(Command command) {
-    if (command instanceof NameRecorded name) onNameRecorded(name.pending(), name.answer());
-    else if (command instanceof PointStored stored) onStored(stored.pending(), stored.bytes());
-    else if (command instanceof LastPointLost lost) onLastPointLost(lost.pending());
+    switch (command) {
+      case NameRecorded name -> onNameRecorded(name.pending(), name.answer());
+      case PointStored stored -> onStored(stored.pending(), stored.bytes());
+      case LastPointLost lost -> onLastPointLost(lost.pending());
+    }
   }
 
   private void onNameRecorded(Pending pending, Answer answer) {

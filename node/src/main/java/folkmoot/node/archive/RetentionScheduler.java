@@ -45,12 +45,13 @@ final class RetentionScheduler {
   }
 
   void handle(Command command) {
-    if (command instanceof Begin) begin();
-    else if (command instanceof FilesChecked checked) onFilesChecked(checked);
-    else if (command instanceof Delete delete) delete(delete.runningImage());
-    else if (command instanceof ExpiredDeleted) end("");
-    else if (command instanceof DeletionFailed failed)
-      end("expired files are not deleted: " + failed.cause());
+    switch (command) {
+      case Begin _ -> begin();
+      case FilesChecked checked -> onFilesChecked(checked);
+      case Delete delete -> delete(delete.runningImage());
+      case ExpiredDeleted _ -> end("");
+      case DeletionFailed failed -> end("expired files are not deleted: " + failed.cause());
+    }
   }
 
   private void onFilesChecked(FilesChecked checked) {

@@ -113,13 +113,14 @@ final class Round {
   }
 
   void handle(Command command) {
-    if (command instanceof CatalogRead read) withCatalog(read.answer(), this::begin);
-    else if (command instanceof PartitionRead read) onPartitionRead(read);
-    else if (command instanceof CutEnded ended) onCutEnded(ended);
-    else if (command instanceof CatalogReadAgain read)
-      withCatalog(read.answer(), later -> copy(read.first(), later));
-    else if (command instanceof LogsCopied copied) store(copied);
-    else if (command instanceof End end) end(end.problem());
+    switch (command) {
+      case CatalogRead read -> withCatalog(read.answer(), this::begin);
+      case PartitionRead read -> onPartitionRead(read);
+      case CutEnded ended -> onCutEnded(ended);
+      case CatalogReadAgain read -> withCatalog(read.answer(), later -> copy(read.first(), later));
+      case LogsCopied copied -> store(copied);
+      case End end -> end(end.problem());
+    }
   }
 
   private void readCatalog(Operation read, Function<Answer, Archiver.Command> reply) {

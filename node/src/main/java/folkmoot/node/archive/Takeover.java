@@ -68,17 +68,19 @@ final class Takeover {
   }
 
   void handle(Command command) {
-    if (command instanceof Begin) start();
-    else if (command instanceof NamesRead read)
-      RecordedPoints.names(read.answer()).ifPresentOrElse(this::readOffset, this::beginAgain);
-    else if (command instanceof OffsetRead read)
-      RecordedPoints.offset(read.answer())
-          .ifPresentOrElse(offset -> claim(read.recorded(), offset), this::beginAgain);
-    else if (command instanceof TermTaken taken)
-      archiver.forks.prove(new ForkMarked(taken.highestTerm()), new Begin());
-    else if (command instanceof ForkMarked marked) leaveTerm(marked.highestTerm());
-    else if (command instanceof OffsetWritten written) onOffsetWritten(written.answer());
-    else if (command instanceof HeadFound head) resume(head);
+    switch (command) {
+      case Begin _ -> start();
+      case NamesRead read ->
+          RecordedPoints.names(read.answer()).ifPresentOrElse(this::readOffset, this::beginAgain);
+      case OffsetRead read ->
+          RecordedPoints.offset(read.answer())
+              .ifPresentOrElse(offset -> claim(read.recorded(), offset), this::beginAgain);
+      case TermTaken taken ->
+          archiver.forks.prove(new ForkMarked(taken.highestTerm()), new Begin());
+      case ForkMarked marked -> leaveTerm(marked.highestTerm());
+      case OffsetWritten written -> onOffsetWritten(written.answer());
+      case HeadFound head -> resume(head);
+    }
   }
 
   private void beginAgain() {

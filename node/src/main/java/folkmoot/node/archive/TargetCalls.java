@@ -51,10 +51,12 @@ final class TargetCalls {
   }
 
   void handle(Command command) {
-    if (command instanceof Succeeded succeeded) onSucceeded(succeeded);
-    else if (command instanceof Failed failed) onFailed(failed);
-    else if (command instanceof Repeat repeat) call(repeat.task(), repeat.call());
-    else if (command instanceof FileStored stored) onFileStored(stored);
+    switch (command) {
+      case Succeeded succeeded -> onSucceeded(succeeded);
+      case Failed failed -> onFailed(failed);
+      case Repeat repeat -> call(repeat.task(), repeat.call());
+      case FileStored stored -> onFileStored(stored);
+    }
   }
 
   private void onSucceeded(Succeeded succeeded) {

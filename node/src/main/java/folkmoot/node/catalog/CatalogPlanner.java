@@ -106,31 +106,32 @@ record CatalogPlanner(
    * @param catalog as it is now
    */
   Plan plan(CatalogRequest request, Catalog catalog) {
-    if (request instanceof CatalogRequest.Drop drop) return drop(drop.name(), catalog);
-    if (request instanceof CatalogRequest.Pin pin) return pin(pin, catalog);
-    if (request instanceof CatalogRequest.Alter alter)
-      return new AlterPlanner(this, catalog).plan(alter.name(), alter.change());
-    if (request instanceof CatalogRequest.Split split)
-      return new SplitPlanner(this, catalog).plan(split.name(), split.partitions());
-    if (request instanceof CatalogRequest.AdvanceSplit advance)
-      return new SplitPlanner(this, catalog).advance(advance.name(), advance.step());
-    if (request instanceof CatalogRequest.Replace replace)
-      return membership.replace(replace, catalog);
-    if (request instanceof CatalogRequest.AddNode add) return membership.add(add.nodeId(), catalog);
-    if (request instanceof CatalogRequest.RemoveNode remove)
-      return membership.remove(remove.nodeId(), catalog, hasListened);
-    if (request instanceof CatalogRequest.Advance advance)
-      return membership.advance(advance.steps(), catalog);
-    if (request instanceof CatalogRequest.Repair repair)
-      return NodePlanner.planOf(repair.step().apply(catalog), catalog);
-    if (request instanceof CatalogRequest.RecordRecovery recovery)
-      return new RecoveryPlanner(membership, recovery.lost(), catalog).plan(recovery.survivors());
-    if (request instanceof CatalogRequest.EnableSteps enable)
-      return enableSteps(enable.withServices(), catalog);
-    if (request instanceof CatalogRequest.RaiseLevel raise) return raise(raise.level(), catalog);
-    if (request instanceof CatalogRequest.ShowNodes) return new Unchanged();
-    if (request instanceof CatalogRequest.RecordKeys) return recordKeys(catalog);
-    return create((CatalogRequest.Create) request, catalog);
+    return switch (request) {
+      case CatalogRequest.Drop drop -> drop(drop.name(), catalog);
+      case CatalogRequest.Pin pin -> pin(pin, catalog);
+      case CatalogRequest.Alter alter ->
+          new AlterPlanner(this, catalog).plan(alter.name(), alter.change());
+      case CatalogRequest.Split split ->
+          new SplitPlanner(this, catalog).plan(split.name(), split.partitions());
+      case CatalogRequest.AdvanceSplit advance ->
+          new SplitPlanner(this, catalog).advance(advance.name(), advance.step());
+      case CatalogRequest.Replace replace -> membership.replace(replace, catalog);
+      case CatalogRequest.AddNode add -> membership.add(add.nodeId(), catalog);
+      case CatalogRequest.RemoveNode remove ->
+          membership.remove(remove.nodeId(), catalog, hasListened);
+      case CatalogRequest.Advance advance -> membership.advance(advance.steps(), catalog);
+      case CatalogRequest.Repair repair ->
+          NodePlanner.planOf(repair.step().apply(catalog), catalog);
+      case CatalogRequest.RecordRecovery recovery ->
+          new RecoveryPlanner(membership, recovery.lost(), catalog).plan(recovery.survivors());
+      case CatalogRequest.EnableSteps enable -> enableSteps(enable.withServices(), catalog);
+      case CatalogRequest.RaiseLevel raise -> raise(raise.level(), catalog);
+      case CatalogRequest.ShowNodes _ -> new Unchanged();
+      case CatalogRequest.RecordKeys _ -> recordKeys(catalog);
+      case CatalogRequest.Create create -> create(create, catalog);
+      case CatalogRequest.Show _, CatalogRequest.Recover _ ->
+          throw new IllegalArgumentException("a request that needs no plan: " + request);
+    };
   }
 
   private static Plan drop(String name, Catalog catalog) {
@@ -152,8 +153,12 @@ record CatalogPlanner(
       return new Refuse(
           new CatalogReply.Refused("pin", "is allowed for at most " + MAX_PINS + " types"));
     Plan raised = raise(Format.ENTITY_CONTROLS.level(), catalog);
-    if (raised instanceof Write write) return new Prepare(write.next());
-    return raised instanceof Refuse ? raised : new Write(catalog.with(keyspace.withPins(pins)));
+    return switch (raised) {
+      case Write write -> new Prepare(write.next());
+      case Refuse _ -> raised;
+      case Prepare _, CountKeys _, Unchanged _, AwaitNews _ ->
+          new Write(catalog.with(keyspace.withPins(pins)));
+    };
   }
 
   private Plan create(CatalogRequest.Create asked, Catalog catalog) {

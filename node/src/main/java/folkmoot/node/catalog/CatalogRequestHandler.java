@@ -150,11 +150,13 @@ final class CatalogRequestHandler {
   private Behavior<Command> decide(Stored read) {
     if (request instanceof CatalogRequest.Show show) return show(show, read.version());
     CatalogPlanner.Plan plan = planner.plan(request, read.catalog(), keyCounts);
-    if (plan instanceof CatalogPlanner.Writing writing) return awaitTurn(writing, read);
-    if (plan instanceof CatalogPlanner.CountKeys count) return countKeys(count, read);
-    if (plan instanceof CatalogPlanner.Unchanged) return await(read.version());
-    if (plan instanceof CatalogPlanner.AwaitNews news) return awaitNews(news.otherwise(), read);
-    return end(((CatalogPlanner.Refuse) plan).reply());
+    return switch (plan) {
+      case CatalogPlanner.Writing writing -> awaitTurn(writing, read);
+      case CatalogPlanner.CountKeys count -> countKeys(count, read);
+      case CatalogPlanner.Unchanged _ -> await(read.version());
+      case CatalogPlanner.AwaitNews news -> awaitNews(news.otherwise(), read);
+      case CatalogPlanner.Refuse refuse -> end(refuse.reply());
+    };
   }
 
   /** Asks one partition after the other, and then decides about their split. */
@@ -243,18 +245,23 @@ final class CatalogRequestHandler {
   }
 
   private CatalogReply lateReply(CatalogWriter.Outcome outcome) {
-    if (outcome instanceof CatalogWriter.Failed failed) return failed.reply();
-    return outcome instanceof CatalogWriter.Written written && !written.isPreparation()
-        ? late()
-        : CatalogWriter.EXPIRED;
+    return switch (outcome) {
+      case CatalogWriter.Failed failed -> failed.reply();
+      case CatalogWriter.Written written when !written.isPreparation() -> late();
+      case CatalogWriter.Written _, CatalogWriter.NothingToWrite _ -> CatalogWriter.EXPIRED;
+    };
   }
 
   private Behavior<Command> onTurnEnded(TurnEnded ended) {
-    if (ended.outcome() instanceof CatalogWriter.Failed failed) return end(failed.reply());
-    if (ended.outcome() instanceof CatalogWriter.Written written)
-      return written.isPreparation() ? read() : await(written.version());
-    planner = ((CatalogWriter.NothingToWrite) ended.outcome()).planner();
-    return read();
+    return switch (ended.outcome()) {
+      case CatalogWriter.Failed failed -> end(failed.reply());
+      case CatalogWriter.Written written ->
+          written.isPreparation() ? read() : await(written.version());
+      case CatalogWriter.NothingToWrite nothingToWrite -> {
+        planner = nothingToWrite.planner();
+        yield read();
+      }
+    };
   }
 
   private Behavior<Command> await(long version) {
@@ -266,34 +273,38 @@ final class CatalogRequestHandler {
   }
 
   private Behavior<Command> onKnown(Known known) {
-    if (request instanceof CatalogRequest.Drop drop)
-      return end(new CatalogReply.Dropped(drop.name()));
-    if (request instanceof CatalogRequest.Replace replace) {
-      String disk = known.catalog().disks().of(replace.nodeId()).orElseThrow();
-      return end(new CatalogReply.Replaced(replace.nodeId(), disk));
-    }
-    if (request instanceof CatalogRequest.Alter alter)
-      return altered(alter.name(), known.catalog());
-    if (request instanceof CatalogRequest.Split split)
-      return altered(split.name(), known.catalog());
-    if (request instanceof CatalogRequest.Pin pin) return altered(pin.name(), known.catalog());
-    if (request instanceof CatalogRequest.RecordKeys) return end(new CatalogReply.KeysRecorded());
-    if (request instanceof CatalogRequest.RecordRecovery recovery)
-      return end(new CatalogReply.Recovered(recovery.survivors()));
-    if (request instanceof CatalogRequest.EnableSteps
-        || request instanceof CatalogRequest.RaiseLevel)
-      return end(new CatalogReply.Shown(List.of()));
-    if (request instanceof CatalogRequest.Advance
-        || request instanceof CatalogRequest.AdvanceSplit
-        || request instanceof CatalogRequest.Repair) return end(new CatalogReply.Advanced());
-    if (!(request instanceof CatalogRequest.Create create))
-      return end(planner.membership().show(known.catalog()));
-    return known
-        .catalog()
-        .find(create.name())
-        .map(this::awaitServing)
-        .orElseGet(() ->
-            end(new CatalogReply.Unknown("The keyspace was created, and has been dropped since")));
+    return switch (request) {
+      case CatalogRequest.Drop drop -> end(new CatalogReply.Dropped(drop.name()));
+      case CatalogRequest.Replace replace -> {
+        String disk = known.catalog().disks().of(replace.nodeId()).orElseThrow();
+        yield end(new CatalogReply.Replaced(replace.nodeId(), disk));
+      }
+      case CatalogRequest.Alter alter -> altered(alter.name(), known.catalog());
+      case CatalogRequest.Split split -> altered(split.name(), known.catalog());
+      case CatalogRequest.Pin pin -> altered(pin.name(), known.catalog());
+      case CatalogRequest.RecordKeys _ -> end(new CatalogReply.KeysRecorded());
+      case CatalogRequest.RecordRecovery recovery ->
+          end(new CatalogReply.Recovered(recovery.survivors()));
+      case CatalogRequest.EnableSteps _, CatalogRequest.RaiseLevel _ ->
+          end(new CatalogReply.Shown(List.of()));
+      case CatalogRequest.Advance _, CatalogRequest.AdvanceSplit _, CatalogRequest.Repair _ ->
+          end(new CatalogReply.Advanced());
+      case CatalogRequest.Show _,
+          CatalogRequest.ShowNodes _,
+          CatalogRequest.AddNode _,
+          CatalogRequest.RemoveNode _,
+          CatalogRequest.Recover _ ->
+          end(planner.membership().show(known.catalog()));
+      case CatalogRequest.Create create ->
+          known
+              .catalog()
+              .find(create.name())
+              .map(this::awaitServing)
+              .orElseGet(() ->
+                  end(
+                      new CatalogReply.Unknown(
+                          "The keyspace was created, and has been dropped since")));
+    };
   }
 
   private Behavior<Command> altered(String name, Catalog catalog) {

@@ -151,15 +151,16 @@ final class CatalogWriter {
   }
 
   private Behavior<Command> serving() {
-    return Behaviors.receive(Command.class)
-        .onMessage(Submit.class, this::onSubmit)
-        .onMessage(Expire.class, this::onExpire)
-        .onMessage(PlannerIs.class, this::onPlanner)
-        .onMessage(Read.class, this::onRead)
-        .onMessage(Wrote.class, this::onWrote)
-        .onMessage(SendEmptyWrite.class, due -> sendEmptyWrite(due.untilNanos()))
-        .onMessage(EmptyWriteEnded.class, this::onEmptyWriteEnded)
-        .build();
+    return Behaviors.receiveMessage(command ->
+        switch (command) {
+          case Submit submit -> onSubmit(submit);
+          case Expire expire -> onExpire(expire);
+          case PlannerIs plannerIs -> onPlanner(plannerIs);
+          case Read read -> onRead(read);
+          case Wrote wrote -> onWrote(wrote);
+          case SendEmptyWrite due -> sendEmptyWrite(due.untilNanos());
+          case EmptyWriteEnded ended -> onEmptyWriteEnded(ended);
+        });
   }
 
   // ---- waiting

@@ -235,25 +235,26 @@ public final class Keyspaces {
     timers.startTimerWithFixedDelay(new Look(), LOOK);
     updateRepairStatus();
     groups.setGroups();
-    return Behaviors.receive(Command.class)
-        .onMessage(Announced.class, this::onAnnounced)
-        .onMessage(CaughtUp.class, caughtUp -> onCaughtUp())
-        .onMessage(UpToDate.class, upToDate -> onUpToDate())
-        .onMessage(Flushed.class, flushed -> onFlushed(flushed.index()))
-        .onMessage(ParentReleased.class, this::onParentReleased)
-        .onMessage(FromEngine.class, told -> onNotice(told.notice()))
-        .onMessage(LeaderIs.class, this::onLeader)
-        .onMessage(Seen.class, this::onSeen)
-        .onMessage(Heard.class, this::onHeard)
-        .onMessage(Silent.class, this::onSilent)
-        .onMessage(Asked.class, this::onAsked)
-        .onMessage(WhenKnown.class, this::onWhenKnown)
-        .onMessage(PlannerNow.class, this::onPlannerNow)
-        .onMessage(Look.class, look -> onLook())
-        .onMessage(Checked.class, this::onChecked)
-        .onMessage(CopyInspected.class, this::onCopyInspected)
-        .onMessage(Replied.class, this::onReplied)
-        .build();
+    return Behaviors.receiveMessage(command ->
+        switch (command) {
+          case Announced announced -> onAnnounced(announced);
+          case CaughtUp _ -> onCaughtUp();
+          case UpToDate _ -> onUpToDate();
+          case Flushed flushed -> onFlushed(flushed.index());
+          case ParentReleased released -> onParentReleased(released);
+          case FromEngine told -> onNotice(told.notice());
+          case LeaderIs leaderIs -> onLeader(leaderIs);
+          case Seen seen -> onSeen(seen);
+          case Heard heard -> onHeard(heard);
+          case Silent silent -> onSilent(silent);
+          case Asked asked -> onAsked(asked);
+          case WhenKnown known -> onWhenKnown(known);
+          case PlannerNow plannerNow -> onPlannerNow(plannerNow);
+          case Look _ -> onLook();
+          case Checked checked -> onChecked(checked);
+          case CopyInspected inspected -> onCopyInspected(inspected);
+          case Replied replied -> onReplied(replied);
+        });
   }
 
   // ---- what the log says
@@ -312,12 +313,16 @@ public final class Keyspaces {
   }
 
   private Behavior<Command> onNotice(Engine.Notice notice) {
-    if (notice instanceof Engine.GroupClosed closed) {
-      groups.onClosed(closed.group());
-      return Behaviors.same();
-    }
-    background.onStep((Engine.StepDone) notice);
-    return askForNext();
+    return switch (notice) {
+      case Engine.GroupClosed closed -> {
+        groups.onClosed(closed.group());
+        yield Behaviors.same();
+      }
+      case Engine.StepDone stepDone -> {
+        background.onStep(stepDone);
+        yield askForNext();
+      }
+    };
   }
 
   private void warnOfMissingEngines(Catalog before) {

@@ -68,12 +68,13 @@ final class RecoveryCheck {
   }
 
   private Behavior<Command> checking() {
-    return Behaviors.receive(Command.class)
-        .onMessage(Ask.class, due -> onAsk())
-        .onMessage(Confirmed.class, this::onConfirmed)
-        .onMessage(RoundEnded.class, this::onRoundEnded)
-        .onMessage(Deadline.class, over -> end())
-        .build();
+    return Behaviors.receiveMessage(command ->
+        switch (command) {
+          case Ask _ -> onAsk();
+          case Confirmed confirmed -> onConfirmed(confirmed);
+          case RoundEnded ended -> onRoundEnded(ended);
+          case Deadline _ -> end();
+        });
   }
 
   private Behavior<Command> onAsk() {

@@ -107,11 +107,12 @@ final class Splitter {
         new Look(), look.plus(LOOK_PER_REPLICA.multipliedBy(survey.copies().size())));
     enter(split.isSwitching() ? SplitStage.CLOSED : SplitStage.FILLING);
     survey.copies().forEach(this::ask);
-    return Behaviors.receive(Command.class)
-        .onMessage(Look.class, due -> onLook())
-        .onMessage(Answered.class, this::onAnswered)
-        .onMessage(Recorded.class, recorded -> onRecorded())
-        .build();
+    return Behaviors.receiveMessage(command ->
+        switch (command) {
+          case Look _ -> onLook();
+          case Answered answered -> onAnswered(answered);
+          case Recorded _ -> onRecorded();
+        });
   }
 
   private void enter(SplitStage next) {

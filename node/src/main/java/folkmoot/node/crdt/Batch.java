@@ -75,14 +75,17 @@ final class Batch {
             key -> joined(type, key, generations.applyAsLong(key), above),
             generations);
     for (BucketWrite write : writes) {
-      if (write.action() instanceof BucketWrite.Clear) {
-        updateResult.add(Optional.of(new UpdateResult.Cleared()));
-        continue;
-      }
-      if (write.action() instanceof BucketWrite.Count count
-          && count.generation() != generations.applyAsLong(write.key())) {
-        updateResult.add(Optional.of(new UpdateResult.Cleared()));
-        continue;
+      switch (write.action()) {
+        case BucketWrite.Clear _ -> {
+          updateResult.add(Optional.of(new UpdateResult.Cleared()));
+          continue;
+        }
+        case BucketWrite.Count count
+            when count.generation() != generations.applyAsLong(write.key()) -> {
+          updateResult.add(Optional.of(new UpdateResult.Cleared()));
+          continue;
+        }
+        case BucketWrite.Apply _, BucketWrite.Count _ -> {}
       }
       Optional<Outcome<T>> outcome;
       if (!belongsHere.test(write)) outcome = Optional.empty();
@@ -114,7 +117,7 @@ final class Batch {
    * Earlier updates of a large set or map show its latest state: a copy for each fills the heap.
    */
   private void shareIfLarge(String key) {
-    Optional<UpdateResult> latest = updateResult.get(updateResult.size() - 1);
+    Optional<UpdateResult> latest = updateResult.getLast();
     if (!(latest.orElse(null) instanceof UpdateResult.Made made)
         || made.value().size() < LARGE_CHARACTERS) return;
     for (int i = 0; i < updateResult.size(); i++)

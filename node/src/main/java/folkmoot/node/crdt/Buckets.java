@@ -374,7 +374,7 @@ final class Buckets {
   BucketState leaf(BucketWrite write) {
     ReplicatedType<?> type = ReplicatedType.named(write.type()).orElseThrow();
     List<BucketName> path = path(write.group(), type, write.key());
-    return bucket(path.get(path.size() - 1));
+    return bucket(path.getLast());
   }
 
   /** Returns false once the group of the bucket was dropped. */

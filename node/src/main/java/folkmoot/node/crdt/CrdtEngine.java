@@ -98,11 +98,14 @@ public final class CrdtEngine implements Engine {
   private static Delivery deliveryOf(WireMessage wire) {
     if (!(wire instanceof CrdtMessage message)) return Delivery.PLAIN;
     Object content;
-    if (message.body() instanceof CrdtMessage.Fetched page) content = page.after();
-    else if (message.body() instanceof CrdtMessage.Write write) content = write.id();
-    else if (message.body() instanceof CrdtMessage.Reply reply)
-      content = List.of(reply.id(), reply.askedIn());
-    else return Delivery.PLAIN;
+    switch (message.body()) {
+      case CrdtMessage.Fetched page -> content = page.after();
+      case CrdtMessage.Write write -> content = write.id();
+      case CrdtMessage.Reply reply -> content = List.of(reply.id(), reply.askedIn());
+      case CrdtMessage.Read _, CrdtMessage.Fetch _, CrdtMessage.Filled _ -> {
+        return Delivery.PLAIN;
+      }
+    }
     return Delivery.once(List.of(message.group(), message.revision(), content));
   }
 

@@ -63,21 +63,28 @@ final class CrdtRequests {
   }
 
   private void dispatch(ClientRequest request) {
-    if (request.operation() instanceof Operation.Merge merge) {
-      begin(request, merge.breadth()).ifPresent(each -> parts.updates.make(each, merge));
-    } else if (request.operation() instanceof Operation.DeleteMerged delete) {
-      int members = groups.rule(request.group()).group().members().size();
-      begin(request, delete.breadth())
-          .ifPresent(each -> parts.deletions.delete(each, delete.key(), members));
-    } else if (request.operation() instanceof Operation.ReadMerged read) {
-      begin(request, read.breadth()).ifPresent(each -> parts.reads.read(each, read.key()));
-    } else if (request.operation() instanceof Operation.ScanMerged scan) {
-      begin(request, new Breadth.Local()).ifPresent(each -> parts.reads.scan(each, scan.range()));
-    } else if (request.operation() instanceof Operation.Inspect inspect) {
-      begin(request, new Breadth.Local())
-          .ifPresent(each -> parts.reads.inspect(each, inspect.key()));
-    } else {
-      refuse(request, "not_offered", "A keyspace of values that merge has no log");
+    switch (request.operation()) {
+      case Operation.Merge merge ->
+          begin(request, merge.breadth()).ifPresent(each -> parts.updates.make(each, merge));
+      case Operation.DeleteMerged delete -> {
+        int members = groups.rule(request.group()).group().members().size();
+        begin(request, delete.breadth())
+            .ifPresent(each -> parts.deletions.delete(each, delete.key(), members));
+      }
+      case Operation.ReadMerged read ->
+          begin(request, read.breadth()).ifPresent(each -> parts.reads.read(each, read.key()));
+      case Operation.ScanMerged scan ->
+          begin(request, new Breadth.Local())
+              .ifPresent(each -> parts.reads.scan(each, scan.range()));
+      case Operation.Inspect inspect ->
+          begin(request, new Breadth.Local())
+              .ifPresent(each -> parts.reads.inspect(each, inspect.key()));
+      case Operation.Query _,
+          Operation.Write _,
+          Operation.EngineCall _,
+          Operation.Ask _,
+          Operation.Describe _ ->
+          refuse(request, "not_offered", "A keyspace of values that merge has no log");
     }
   }
 

@@ -369,15 +369,14 @@ public final class CrdtStore {
   // ---- what watches ask
 
   private Behavior<Engine.Command> onWatch(CrdtFeed.Request request) {
-    if (request instanceof CrdtFeed.Begin begin) {
-      if (groups.has(begin.group())) parts.watches.begin(begin);
-      else begin.replyTo().tell(new CrdtFeed.Unknown(CrdtRequests.NOT_KNOWN));
-    } else if (request instanceof CrdtFeed.Pull pull) {
-      parts.watches.pull(pull);
-    } else if (request instanceof CrdtFeed.FlushNow flushNow) {
-      parts.watches.poke(flushNow);
-    } else {
-      parts.watches.leave(request.watch());
+    switch (request) {
+      case CrdtFeed.Begin begin -> {
+        if (groups.has(begin.group())) parts.watches.begin(begin);
+        else begin.replyTo().tell(new CrdtFeed.Unknown(CrdtRequests.NOT_KNOWN));
+      }
+      case CrdtFeed.Pull pull -> parts.watches.pull(pull);
+      case CrdtFeed.FlushNow flushNow -> parts.watches.poke(flushNow);
+      case CrdtFeed.Leave _ -> parts.watches.leave(request.watch());
     }
     return Behaviors.same();
   }

@@ -172,9 +172,12 @@ final class GroupMove {
 
   void onMessage(CrdtMessage message) {
     if (message.revision() != revision || names.isEmpty()) return;
-    if (message.body() instanceof CrdtMessage.Fetch fetch) onFetch(message.sender(), fetch);
-    else if (message.body() instanceof CrdtMessage.Fetched page) onFetched(message.sender(), page);
-    else if (message.body() instanceof CrdtMessage.Filled) filled.add(message.sender());
+    switch (message.body()) {
+      case CrdtMessage.Fetch fetch -> onFetch(message.sender(), fetch);
+      case CrdtMessage.Fetched page -> onFetched(message.sender(), page);
+      case CrdtMessage.Filled _ -> filled.add(message.sender());
+      case CrdtMessage.Read _, CrdtMessage.Write _, CrdtMessage.Reply _ -> {}
+    }
   }
 
   private void onFetch(Voter member, CrdtMessage.Fetch fetch) {

@@ -73,8 +73,8 @@ final class KeysInOrder {
     while (!queue.isEmpty() && keys.size() < most) {
       Next next = queue.remove();
       // Several buckets may have a key: those of its path, and of its types.
-      if ((keys.isEmpty() || !keys.get(keys.size() - 1).equals(next.key()))
-          && exists.test(next.key())) keys.add(next.key());
+      if ((keys.isEmpty() || !keys.getLast().equals(next.key())) && exists.test(next.key()))
+        keys.add(next.key());
       int at = next.at() + (reverse ? -1 : 1);
       if (at >= 0 && at < next.keys().size()) queue.add(new Next(next.keys(), at));
     }

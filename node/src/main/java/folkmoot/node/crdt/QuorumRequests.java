@@ -224,26 +224,30 @@ final class QuorumRequests {
   }
 
   void onMessage(CrdtMessage message) {
-    if (message.body() instanceof CrdtMessage.Read read) {
-      entries.read(
-          List.of(read.name()),
-          own ->
-              reply(
-                  message,
-                  read.id(),
-                  own.stream()
-                      .filter(entry -> !read.known().equals(Optional.of(entry.digest())))
-                      .findFirst()));
-    } else if (message.body() instanceof CrdtMessage.Write write) {
-      if (entries.merge(write.entry()))
-        entries.whenDurable(() -> reply(message, write.id(), Optional.empty()));
-    } else if (message.body() instanceof CrdtMessage.Reply reply) {
-      Request request = open.get(reply.id());
-      if (request == null
-          || reply.askedIn() != request.revision
-          || message.revision() > request.revision) return;
-      if (reply.entry().map(entries::merge).orElse(true))
-        count(reply.id(), request, message.sender());
+    switch (message.body()) {
+      case CrdtMessage.Read read ->
+          entries.read(
+              List.of(read.name()),
+              own ->
+                  reply(
+                      message,
+                      read.id(),
+                      own.stream()
+                          .filter(entry -> !read.known().equals(Optional.of(entry.digest())))
+                          .findFirst()));
+      case CrdtMessage.Write write -> {
+        if (entries.merge(write.entry()))
+          entries.whenDurable(() -> reply(message, write.id(), Optional.empty()));
+      }
+      case CrdtMessage.Reply reply -> {
+        Request request = open.get(reply.id());
+        if (request == null
+            || reply.askedIn() != request.revision
+            || message.revision() > request.revision) return;
+        if (reply.entry().map(entries::merge).orElse(true))
+          count(reply.id(), request, message.sender());
+      }
+      case CrdtMessage.Fetch _, CrdtMessage.Fetched _, CrdtMessage.Filled _ -> {}
     }
   }
 

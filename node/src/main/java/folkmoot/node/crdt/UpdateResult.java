@@ -19,8 +19,9 @@ sealed interface UpdateResult {
 
   static <T extends AbstractDeltaReplicatedData<T, T> & ReplicatedDelta> UpdateResult of(
       ReplicatedType<T> type, Outcome<T> outcome) {
-    return outcome instanceof Outcome.Made<T> made
-        ? new Made(type.show(made.value()))
-        : new Refused(((Outcome.Refused<T>) outcome).refusal());
+    return switch (outcome) {
+      case Outcome.Made<T> made -> new Made(type.show(made.value()));
+      case Outcome.Refused<T> refused -> new Refused(refused.refusal());
+    };
   }
 }

@@ -100,8 +100,12 @@ final class Updates {
       @Override
       public void done(UpdateResult updateResult) {
         begun.end(asked.group(), merge.key());
-        if (updateResult instanceof UpdateResult.Refused refused) asked.refuse(refused.why());
-        else confirmation.accept(() -> made(asked, merge, (UpdateResult.Made) updateResult));
+        switch (updateResult) {
+          case UpdateResult.Refused refused -> asked.refuse(refused.why());
+          case UpdateResult.Made made -> confirmation.accept(() -> made(asked, merge, made));
+          case UpdateResult.Cleared _ ->
+              throw new IllegalArgumentException("an update cannot clear a key: " + updateResult);
+        }
       }
 
       @Override

@@ -50,21 +50,18 @@ public final class GroupStorage {
    */
   public static Behavior<Command> create(
       ActorRef<Journal.Command> journal, Consumer<Predicate<String>> deleteLogs, States states) {
-    return Behaviors.receive(Command.class)
-        .onMessage(
-            CatalogRecovered.class,
-            recovered -> {
-              journal.tell(new Journal.CatalogRecovered(recovered.groups()));
-              states.settle(recovered.groups());
-              return Behaviors.same();
-            })
-        .onMessage(
-            Delete.class,
-            delete -> {
-              deleteLogs.accept(delete.isDeleted());
-              states.forget(delete.isDeleted().and(delete.keepsState().negate()));
-              return Behaviors.same();
-            })
-        .build();
+    return Behaviors.receiveMessage(command ->
+        switch (command) {
+          case CatalogRecovered recovered -> {
+            journal.tell(new Journal.CatalogRecovered(recovered.groups()));
+            states.settle(recovered.groups());
+            yield Behaviors.same();
+          }
+          case Delete delete -> {
+            deleteLogs.accept(delete.isDeleted());
+            states.forget(delete.isDeleted().and(delete.keepsState().negate()));
+            yield Behaviors.same();
+          }
+        });
   }
 }

@@ -422,25 +422,33 @@ final class ActiveEntity {
   }
 
   private Optional<Verdict> verdict(Input input, EntityStore.Value value) {
-    if (input instanceof Due due) {
-      if (value.version() == due.version()) return Optional.empty();
-      return Optional.of(
-          value.version() == 0 ? new Verdict.Gone() : new Verdict.Held("The command was replaced"));
-    }
-    if (refusedAt.isPresent()) {
-      Optional<Verdict.OutsideWindow> outside =
-          Verdict.OutsideWindow.of(
-              node.setup().rules().turn().window((Asked) input), refusedWindow, refusedAt.get());
-      // The refused turn has extended no receipt, so one counts only if its window is over.
-      if (value.version() == 0 || outside.filter(found -> !found.isTooNew()).isEmpty())
-        return outside.map(Verdict.class::cast);
-    }
-    if (value.version() == 0)
-      return take.task() == Task.LOOK_UP ? Optional.of(new Verdict.Forgotten()) : Optional.empty();
-    return Optional.of(
-        Stored.read(() -> Receipt.decode(value.bytes()))
-            .<Verdict>map(receipt -> new Verdict.Decided(receipt, true, value.at()))
-            .orElseGet(Verdict.Forgotten::new));
+    return switch (input) {
+      case Due due -> {
+        if (value.version() == due.version()) yield Optional.empty();
+        yield Optional.of(
+            value.version() == 0
+                ? new Verdict.Gone()
+                : new Verdict.Held("The command was replaced"));
+      }
+      case Asked asked -> {
+        if (refusedAt.isPresent()) {
+          Optional<Verdict.OutsideWindow> outside =
+              Verdict.OutsideWindow.of(
+                  node.setup().rules().turn().window(asked), refusedWindow, refusedAt.get());
+          // The refused turn has extended no receipt, so one counts only if its window is over.
+          if (value.version() == 0 || outside.filter(found -> !found.isTooNew()).isEmpty())
+            yield outside.map(Verdict.class::cast);
+        }
+        if (value.version() == 0)
+          yield take.task() == Task.LOOK_UP
+              ? Optional.of(new Verdict.Forgotten())
+              : Optional.empty();
+        yield Optional.of(
+            Stored.read(() -> Receipt.decode(value.bytes()))
+                .<Verdict>map(receipt -> new Verdict.Decided(receipt, true, value.at()))
+                .orElseGet(Verdict.Forgotten::new));
+      }
+    };
   }
 
   private String attemptsKey() {

@@ -66,11 +66,13 @@ final class Backlogs {
   }
 
   private Behavior<Command> onMessage(Command command) {
-    if (command instanceof Appended appended) onAppended(appended);
-    else if (command instanceof Probed probed) onProbed(probed);
-    else if (command instanceof Count count) count(count.subject(), 0, Optional.empty());
-    else if (command instanceof Counted counted) onCounted(counted);
-    else busy.remove(((Rested) command).subject());
+    switch (command) {
+      case Appended appended -> onAppended(appended);
+      case Probed probed -> onProbed(probed);
+      case Count count -> count(count.subject(), 0, Optional.empty());
+      case Counted counted -> onCounted(counted);
+      case Rested rested -> busy.remove(rested.subject());
+    }
     return Behaviors.same();
   }
 
@@ -111,7 +113,7 @@ final class Backlogs {
     long count = counted.before() + items.size();
     boolean isFull = count >= node.setup().maxBacklog();
     if (!isFull && counted.page().filter(ClientReply.Page::more).isPresent()) {
-      count(subject, count, Optional.of(items.get(items.size() - 1).key()));
+      count(subject, count, Optional.of(items.getLast().key()));
       return;
     }
     boolean isKnown = counted.page().isPresent() || node.keyspace(subject.group()).isEmpty();

@@ -248,28 +248,31 @@ final class CallAttempt {
 
   private Behavior<Command> onResult(CallResult result) {
     open = Optional.empty();
-    if (result instanceof CallResult.Succeeded success)
-      return answer(
-          Outcome.Kind.SUCCEEDED, success.status(), "", success.answer(), success.whyNotKept());
-    if (result instanceof CallResult.Failed failed) return onFailure(failed, failed.retryAfter());
-    if (result instanceof CallResult.Waits waits)
-      return waits
-          .attempt()
-          .map(failed -> onFailure(failed, waits.retryAfter()))
-          .orElseGet(() -> onPostponed(waits));
-    CallResult.Rejected refusal = (CallResult.Rejected) result;
-    // A conflict may mean that an earlier attempt, perhaps of another host, still runs.
-    if (refusal.isConflict())
-      return onFailure(
-          new CallResult.Failed(CallResult.Cause.ERROR, refusal.detail(), Duration.ZERO),
-          Duration.ZERO);
-    if (!call.hasResultCommands()) log("was rejected, and is parked", refusal.detail());
-    return answer(
-        Outcome.Kind.REJECTED,
-        refusal.status(),
-        refusal.detail(),
-        refusal.answer(),
-        refusal.whyNotKept());
+    return switch (result) {
+      case CallResult.Succeeded success ->
+          answer(
+              Outcome.Kind.SUCCEEDED, success.status(), "", success.answer(), success.whyNotKept());
+      case CallResult.Failed failed -> onFailure(failed, failed.retryAfter());
+      case CallResult.Waits waits ->
+          waits
+              .attempt()
+              .map(failed -> onFailure(failed, waits.retryAfter()))
+              .orElseGet(() -> onPostponed(waits));
+      case CallResult.Rejected refusal -> {
+        // A conflict may mean that an earlier attempt, perhaps of another host, still runs.
+        if (refusal.isConflict())
+          yield onFailure(
+              new CallResult.Failed(CallResult.Cause.ERROR, refusal.detail(), Duration.ZERO),
+              Duration.ZERO);
+        if (!call.hasResultCommands()) log("was rejected, and is parked", refusal.detail());
+        yield answer(
+            Outcome.Kind.REJECTED,
+            refusal.status(),
+            refusal.detail(),
+            refusal.answer(),
+            refusal.whyNotKept());
+      }
+    };
   }
 
   private Behavior<Command> onPostponed(CallResult.Waits waits) {

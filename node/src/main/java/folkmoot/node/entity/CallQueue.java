@@ -172,29 +172,32 @@ final class CallQueue {
     CallLane lane = line.lane;
     line.end(call, share);
     if (!(result instanceof CallAttempt.Result.Answered)) node.targets().countOpen(lane.target, -1);
-    if (result instanceof CallAttempt.Result.NotSent notSent) {
-      line.rest(nowMillis() + notSent.pause().toMillis(), notSent.waitsFor());
-      notSent.alert().ifPresent(why -> noteUnsent(lane, why));
-      lane.add(call, line, call.dueMillis);
-    } else if (result instanceof CallAttempt.Result.Failed failed) {
-      line.resume();
-      failed.alert().ifPresentOrElse(why -> noteUnsent(lane, why), () -> noteSent(lane));
-      call.failures++;
-      call.lastError = kept(failed.error(), lane);
-      Duration backOff =
-          node.targets()
-              .worker(lane.target)
-              .map(worker -> new Backoff(worker.firstPause(), worker.longestPause()))
-              .orElse(Backoff.ACTION)
-              .after(call.failures, node.random().nextDouble());
-      again(call, Math.max(backOff.toMillis(), failed.retryAfter().toMillis()));
-    } else if (result instanceof CallAttempt.Result.Answered answered) {
-      line.resume();
-      if (answered.isFromTarget()) noteSent(lane);
-      call.stage = OpenCall.Stage.ANSWERED;
-      lane.answered++;
-    } else {
-      remove(call);
+    switch (result) {
+      case CallAttempt.Result.NotSent notSent -> {
+        line.rest(nowMillis() + notSent.pause().toMillis(), notSent.waitsFor());
+        notSent.alert().ifPresent(why -> noteUnsent(lane, why));
+        lane.add(call, line, call.dueMillis);
+      }
+      case CallAttempt.Result.Failed failed -> {
+        line.resume();
+        failed.alert().ifPresentOrElse(why -> noteUnsent(lane, why), () -> noteSent(lane));
+        call.failures++;
+        call.lastError = kept(failed.error(), lane);
+        Duration backOff =
+            node.targets()
+                .worker(lane.target)
+                .map(worker -> new Backoff(worker.firstPause(), worker.longestPause()))
+                .orElse(Backoff.ACTION)
+                .after(call.failures, node.random().nextDouble());
+        again(call, Math.max(backOff.toMillis(), failed.retryAfter().toMillis()));
+      }
+      case CallAttempt.Result.Answered answered -> {
+        line.resume();
+        if (answered.isFromTarget()) noteSent(lane);
+        call.stage = OpenCall.Stage.ANSWERED;
+        lane.answered++;
+      }
+      case CallAttempt.Result.Gone _ -> remove(call);
     }
   }
 

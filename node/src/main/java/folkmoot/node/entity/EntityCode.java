@@ -404,24 +404,24 @@ public final class EntityCode<C, S, R> {
       CommandContext<C> context,
       StateCodec.Read<S> before)
       throws IOException {
-    if (effect instanceof Effect.Persist<S, R> persist) {
-      byte[] json = states.write(persist.state(), before, invocation.options().rules().rollout());
-      SortedMap<String, String> values = states.indexValues(persist.state(), invocation.indexes());
-      return replied(
-          invocation,
-          persist.reply(),
-          answer -> context.accepted(before.code(), json, values, answer));
-    }
-    if (effect instanceof Effect.Reply<S, R> reply)
-      return replied(
-          invocation,
-          reply.reply(),
-          answer -> indexed(invocation, context.acceptedWithSameState(answer)));
-    if (effect instanceof Effect.Delete<S, R> delete)
-      return replied(invocation, delete.reply(), context::deleted);
-    return rejected(
-        invocation,
-        (Effect.Reject<S, R>) Objects.requireNonNull(effect, "it has returned no effect"));
+    return switch (Objects.requireNonNull(effect, "it has returned no effect")) {
+      case Effect.Persist<S, R> persist -> {
+        byte[] json = states.write(persist.state(), before, invocation.options().rules().rollout());
+        SortedMap<String, String> values =
+            states.indexValues(persist.state(), invocation.indexes());
+        yield replied(
+            invocation,
+            persist.reply(),
+            answer -> context.accepted(before.code(), json, values, answer));
+      }
+      case Effect.Reply<S, R> reply ->
+          replied(
+              invocation,
+              reply.reply(),
+              answer -> indexed(invocation, context.acceptedWithSameState(answer)));
+      case Effect.Delete<S, R> delete -> replied(invocation, delete.reply(), context::deleted);
+      case Effect.Reject<S, R> reject -> rejected(invocation, reject);
+    };
   }
 
   /**

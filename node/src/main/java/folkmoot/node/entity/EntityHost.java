@@ -153,15 +153,18 @@ final class EntityHost {
   }
 
   private Behavior<Command> onMessage(Command command) {
-    if (command instanceof Ask ask) onAsk(ask.request());
-    else if (command instanceof Continue next) next.task().run();
-    else if (command instanceof Deliver deliver) onDeliver(deliver);
-    else if (command instanceof Work work) host.workers().submit(work.job());
-    else if (command instanceof TurnEnded turn) onEnded(turn.ended());
-    else if (command instanceof JointTurnEnded turn) bundles.onEnded(turn.ended());
-    else if (command instanceof Overran overran) onOverrun(overran.group(), overran.news());
-    else if (command instanceof Resume resume) resume(mailboxes.of(resume.address()));
-    else if (command == Tick.INSTANCE) onTick();
+    switch (command) {
+      case Ask ask -> onAsk(ask.request());
+      case Continue next -> next.task().run();
+      case Deliver deliver -> onDeliver(deliver);
+      case Work work -> host.workers().submit(work.job());
+      case TurnEnded turn -> onEnded(turn.ended());
+      case JointTurnEnded turn -> bundles.onEnded(turn.ended());
+      case Overran overran -> onOverrun(overran.group(), overran.news());
+      case Resume resume -> resume(mailboxes.of(resume.address()));
+      case Tick.INSTANCE -> onTick();
+      case Tick.FOR_BUNDLES -> {}
+    }
     if (concernsBundles(command)) startJointTurns();
     startReady();
     if (!timers.isTimerActive(Tick.INSTANCE)
@@ -187,11 +190,12 @@ final class EntityHost {
 
   /** Most messages are about single entities, and cannot end the wait of a bundle. */
   private boolean concernsBundles(Command command) {
-    if (command instanceof Ask ask) return CommandBundle.isBundle(ask.request().operation());
-    if (command instanceof TurnEnded turn) return bundles.holds(turn.ended().address());
-    return command instanceof JointTurnEnded
-        || command instanceof Overran
-        || command instanceof Tick;
+    return switch (command) {
+      case Ask ask -> CommandBundle.isBundle(ask.request().operation());
+      case TurnEnded turn -> bundles.holds(turn.ended().address());
+      case JointTurnEnded _, Overran _, Tick _ -> true;
+      case Deliver _, Work _, Continue _, Resume _ -> false;
+    };
   }
 
   /** Entities that a joint turn has held back come first, so the two kinds of turns alternate. */
@@ -237,10 +241,13 @@ final class EntityHost {
     Optional<Mailbox> mailbox = mailboxes.find(address);
     Optional<Pending> alone = mailbox.flatMap(found -> found.waitingLike(news.command()));
     if (alone.isEmpty()) return;
-    if (news instanceof JointRun.Overrun.Returned returned)
-      alone.get().earlierRun = Optional.of(returned.run());
-    else if (news instanceof JointRun.Overrun.GivenUp givenUp)
-      mailboxes.settle(mailbox.get(), alone.get(), new Verdict.Failed(givenUp.error()));
+    switch (news) {
+      case JointRun.Overrun.Returned returned ->
+          alone.get().earlierRun = Optional.of(returned.run());
+      case JointRun.Overrun.GivenUp givenUp ->
+          mailboxes.settle(mailbox.get(), alone.get(), new Verdict.Failed(givenUp.error()));
+      case JointRun.Overrun.Began _ -> {}
+    }
   }
 
   private void onDeliver(Deliver deliver) {

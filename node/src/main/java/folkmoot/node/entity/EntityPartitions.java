@@ -149,26 +149,27 @@ final class EntityPartitions {
   }
 
   private Behavior<Command> onMessage(Command command) {
-    if (command instanceof Start start) hosts = start.hosts();
-    else if (command instanceof Offer offer) onOffer(offer);
-    else if (command instanceof CatalogChanged) followCatalog();
-    else if (command instanceof HostsChanged changed) onHostsChanged(changed.group());
-    else if (command instanceof Appended appended) onAppended(appended);
-    else if (command instanceof Scheduled timer) onScheduled(timer);
-    else if (command instanceof Received received)
-      wakeUps.onReceived((EngineMessage) received.received().message());
-    else if (command instanceof IndexTakenOff off) onTakenOff(off);
-    else if (command instanceof Operate operate) onOperate(operate.request());
-    else if (command instanceof AtWork atWork)
-      wakeUps.sendToOthers(atWork.group(), new WakeUp.HostAtWork(atWork.type()));
-    else if (command instanceof Erased erased) onErased(erased);
-    else if (command instanceof Drain drain) onDrain(drain);
-    else if (command instanceof NameFreed freed)
-      wakeUps.sendToHost(freed.group(), new WakeUp.NameFreed(freed.type(), freed.tag()));
-    else if (command instanceof QueuesChanged) onQueuesChanged();
-    else if (command instanceof BeginPolls) beginPolls();
-    else if (command instanceof PollFrom next) pollFrom(next.group());
-    else updateMeters();
+    switch (command) {
+      case Start start -> hosts = start.hosts();
+      case Offer offer -> onOffer(offer);
+      case CatalogChanged _ -> followCatalog();
+      case HostsChanged changed -> onHostsChanged(changed.group());
+      case Appended appended -> onAppended(appended);
+      case Scheduled timer -> onScheduled(timer);
+      case Received received -> wakeUps.onReceived((EngineMessage) received.received().message());
+      case IndexTakenOff off -> onTakenOff(off);
+      case Operate operate -> onOperate(operate.request());
+      case AtWork atWork ->
+          wakeUps.sendToOthers(atWork.group(), new WakeUp.HostAtWork(atWork.type()));
+      case Erased erased -> onErased(erased);
+      case Drain drain -> onDrain(drain);
+      case NameFreed freed ->
+          wakeUps.sendToHost(freed.group(), new WakeUp.NameFreed(freed.type(), freed.tag()));
+      case QueuesChanged _ -> onQueuesChanged();
+      case BeginPolls _ -> beginPolls();
+      case PollFrom next -> pollFrom(next.group());
+      case UpdateMeters _ -> updateMeters();
+    }
     return Behaviors.same();
   }
 

@@ -29,7 +29,17 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  * first command, and step in if that stays. Two that are active do no harm.
  */
 final class EntityScheduler {
-  interface Command {}
+  sealed interface Command
+      permits Wake,
+          Done,
+          Operate,
+          NameFreed,
+          Signal,
+          Scanned,
+          GapScanned,
+          GapFailed,
+          Probed,
+          CallSender.Ended {}
 
   /** There is a new command, which is due at this time; 0 for at once. */
   record Wake(long dueMillis) implements Command {}
@@ -170,23 +180,24 @@ final class EntityScheduler {
   }
 
   private Behavior<Command> onMessage(Command command) {
-    if (command instanceof Wake wake) onWake(wake.dueMillis());
-    else if (command instanceof Done done) onDone(done);
-    else if (command instanceof CallSender.Ended ended) sender.onEnded(ended);
-    else if (command instanceof Operate operate) sender.serve(operate.request());
-    else if (command instanceof NameFreed freed) sender.onNameFreed(freed.tag());
-    else if (command instanceof Scanned scanned) onScanned(scanned.page());
-    else if (command instanceof GapScanned scanned) onGap(scanned.gap(), scanned.page());
-    else if (command instanceof GapFailed failed)
-      calls.read(failed.gap(), failed.gap().first() - 1);
-    else if (command instanceof Probed probed) probed.page().ifPresent(this::onProbed);
-    else if (command == Signal.POLL) onPoll();
-    else if (command == Signal.HOST_CHANGED) setActive(isHost());
-    else if (command == Signal.CALL_DUE) callDueMillis = CallLine.NEVER;
-    else if (command == Signal.HOST_AT_WORK) firstPolls = 0;
-    else {
-      alarmMillis = Long.MAX_VALUE;
-      isWoken = true;
+    switch (command) {
+      case Wake wake -> onWake(wake.dueMillis());
+      case Done done -> onDone(done);
+      case CallSender.Ended ended -> sender.onEnded(ended);
+      case Operate operate -> sender.serve(operate.request());
+      case NameFreed freed -> sender.onNameFreed(freed.tag());
+      case Scanned scanned -> onScanned(scanned.page());
+      case GapScanned scanned -> onGap(scanned.gap(), scanned.page());
+      case GapFailed failed -> calls.read(failed.gap(), failed.gap().first() - 1);
+      case Probed probed -> probed.page().ifPresent(this::onProbed);
+      case Signal.POLL -> onPoll();
+      case Signal.HOST_CHANGED -> setActive(isHost());
+      case Signal.CALL_DUE -> callDueMillis = CallLine.NEVER;
+      case Signal.HOST_AT_WORK -> firstPolls = 0;
+      case Signal.ALARM -> {
+        alarmMillis = Long.MAX_VALUE;
+        isWoken = true;
+      }
     }
     deliveries.flush();
     if (isActive

@@ -110,9 +110,7 @@ final class Erasures implements Cleanup.Job {
   }
 
   private static Optional<String> rest(ClientReply.Page page) {
-    return page.more()
-        ? Optional.of(page.items().get(page.items().size() - 1).key())
-        : Optional.empty();
+    return page.more() ? Optional.of(page.items().getLast().key()) : Optional.empty();
   }
 
   /** The sender of a parked ask gets its answer in the same transaction. */

@@ -87,14 +87,17 @@ final class FormatGate {
       List<Runnable> waiting = new ArrayList<>();
       ActorRef<CatalogReply> replies = context.messageAdapter(CatalogReply.class, Replied::new);
       return Behaviors.receiveMessage(command -> {
-        if (command instanceof Raise raise) {
-          if (waiting.isEmpty())
-            catalog.accept(new CatalogRequest.RaiseLevel(level, store.timeout(TIMEOUT), replies));
-          waiting.add(raise.then());
-        } else {
-          obstacle = Optional.of(obstacleIn(((Replied) command).reply()));
-          waiting.forEach(Runnable::run);
-          waiting.clear();
+        switch (command) {
+          case Raise raise -> {
+            if (waiting.isEmpty())
+              catalog.accept(new CatalogRequest.RaiseLevel(level, store.timeout(TIMEOUT), replies));
+            waiting.add(raise.then());
+          }
+          case Replied replied -> {
+            obstacle = Optional.of(obstacleIn(replied.reply()));
+            waiting.forEach(Runnable::run);
+            waiting.clear();
+          }
         }
         return Behaviors.same();
       });

@@ -371,7 +371,7 @@ final class IndexBuilder {
     unchanged.add(
         Comparison.ofVersion(EntityKeys.PAUSED, Comparison.Relation.EQ, walk.pausedVersion()));
     if (page.more()) {
-      String last = page.items().get(page.items().size() - 1).key();
+      String last = page.items().getLast().key();
       List<Step> mark = List.of(new Step.Put(IndexKeys.walk(code.name()), walk.mark(last)));
       write(
           new Transaction(unchanged, mark, List.of(), 0),

@@ -134,18 +134,22 @@ final class JointTurn {
   }
 
   private Behavior<Command> onMessage(Command command) {
-    if (command instanceof Loaded loaded) return onLoaded(loaded.reply());
-    if (command instanceof Ran ran) return onRan(ran.built());
-    if (command instanceof Committed done) return onCommitted(done.built(), done.reply());
-    if (command instanceof RoomGranted) return load(isFresh);
-    if (command == Tick.LAST) {
-      wasCut = job.orElseThrow().cut();
-    } else {
-      // A handler may be waiting, and the commands behind it need not.
-      job.orElseThrow().addWorker();
-      timers.startSingleTimer(Tick.class, Tick.LAST, TICK);
-    }
-    return Behaviors.same();
+    return switch (command) {
+      case Loaded loaded -> onLoaded(loaded.reply());
+      case Ran ran -> onRan(ran.built());
+      case Committed done -> onCommitted(done.built(), done.reply());
+      case RoomGranted _ -> load(isFresh);
+      case Tick _ -> {
+        if (command == Tick.LAST) {
+          wasCut = job.orElseThrow().cut();
+        } else {
+          // A handler may be waiting, and the commands behind it need not.
+          job.orElseThrow().addWorker();
+          timers.startSingleTimer(Tick.class, Tick.LAST, TICK);
+        }
+        yield Behaviors.same();
+      }
+    };
   }
 
   private boolean isTooOld(PendingBundle bundle) {

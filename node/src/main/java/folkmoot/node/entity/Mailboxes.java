@@ -150,71 +150,90 @@ final class Mailboxes {
 
   /** Acts on what a turn has found out about a command. */
   void settle(Mailbox mailbox, Pending pending, Verdict verdict) {
-    if (verdict instanceof Verdict.Failed failed) {
-      pending.failure = Optional.of(failed.error());
-      givenUp.put(pending.input.key(), failed.error());
-      if (givenUp.size() > MAX_GIVEN_UP) givenUp.remove(givenUp.keySet().iterator().next());
-      pending.trust = Pending.Trust.TRUSTED;
-    } else if (verdict instanceof Verdict.Suspect) {
-      pending.trust = Pending.Trust.SUSPECT;
-    } else if (verdict instanceof Verdict.Counted) {
-      pending.trust = Pending.Trust.TRUSTED;
-    } else if (verdict instanceof Verdict.Held held) {
-      hold(mailbox, pending, held.reason());
-    } else if (verdict instanceof Verdict.NeedsFormat needs && pending.scheduler.isPresent()) {
-      hold(mailbox, pending, needs.reason());
-    } else if (remove(mailbox, pending)) {
-      pending.scheduler.ifPresentOrElse(
-          scheduler -> scheduler.tell(new EntityScheduler.Done((Due) pending.input, false, false)),
-          () -> answer(mailbox, pending, verdict));
+    switch (verdict) {
+      case Verdict.Failed failed -> {
+        pending.failure = Optional.of(failed.error());
+        givenUp.put(pending.input.key(), failed.error());
+        if (givenUp.size() > MAX_GIVEN_UP) givenUp.remove(givenUp.keySet().iterator().next());
+        pending.trust = Pending.Trust.TRUSTED;
+      }
+      case Verdict.Suspect _ -> pending.trust = Pending.Trust.SUSPECT;
+      case Verdict.Counted _ -> pending.trust = Pending.Trust.TRUSTED;
+      case Verdict.Held held -> hold(mailbox, pending, held.reason());
+      case Verdict.NeedsFormat needs when pending.scheduler.isPresent() ->
+          hold(mailbox, pending, needs.reason());
+      case Verdict.Decided _,
+          Verdict.Gone _,
+          Verdict.Invalid _,
+          Verdict.NeedsFormat _,
+          Verdict.Forgotten _,
+          Verdict.OutsideWindow _ -> {
+        if (remove(mailbox, pending)) {
+          pending.scheduler.ifPresentOrElse(
+              scheduler ->
+                  scheduler.tell(new EntityScheduler.Done((Due) pending.input, false, false)),
+              () -> answer(mailbox, pending, verdict));
+        }
+      }
     }
   }
 
   private void answer(Mailbox mailbox, Pending pending, Verdict verdict) {
-    if (verdict instanceof Verdict.Decided decided) {
-      Receipt receipt = decided.receipt();
-      boolean isSame = isSame((Asked) pending.input, receipt.request(), receipt::sorted);
-      pending.answer(id ->
-          isSame
-              ? new ClientReply.EntityAnswer(
-                  id,
-                  receipt.status(),
-                  receipt.json(),
-                  decided.isRepeated() && !pending.isUncertain,
-                  decided.at(),
-                  served(mailbox))
-              : reused(id, mailbox));
-    } else if (verdict instanceof Verdict.NeedsFormat needs) {
-      refuse(
-          mailbox,
-          pending,
-          id ->
-              new ClientReply.Conflict(
-                  id, EntityRefusals.NOT_ALL_UPDATED, needs.reason(), served(mailbox)));
-    } else if (verdict instanceof Verdict.OutsideWindow outside) {
-      boolean passesOn = node.setup().rules().turn().passesOnRefusal(pending.isUncertain);
-      pending.answer(id -> {
-        ClientReply.Conflict refusal = outside.refusal(id, served(mailbox));
-        return passesOn ? refusal : StampRefusals.afterUnknownTry(refusal);
-      });
-    } else if (!(verdict instanceof Verdict.Invalid invalid)) {
-      pending.answer(id -> forgotten(id, served(mailbox)));
-    } else if (node.hosts().hasNewer(mailbox.address.group(), code.name(), code.version())) {
-      refuse(
-          mailbox,
-          pending,
-          id ->
-              new ClientReply.Unavailable(
-                  id,
-                  EntityRefusals.noHost("this node has an older version of " + code.name()),
-                  served(mailbox)));
-    } else {
-      // By this code the gateway knows that the host has understood a repair.
-      String refusal =
-          Repairs.isRepair(pending.input.message().command())
-              ? EntityRefusals.INVALID_STATE
-              : EntityRefusals.INVALID_COMMAND;
-      refuse(mailbox, pending, id -> new ClientReply.Refused(id, refusal, invalid.error()));
+    switch (verdict) {
+      case Verdict.Decided decided -> {
+        Receipt receipt = decided.receipt();
+        boolean isSame = isSame((Asked) pending.input, receipt.request(), receipt::sorted);
+        pending.answer(id ->
+            isSame
+                ? new ClientReply.EntityAnswer(
+                    id,
+                    receipt.status(),
+                    receipt.json(),
+                    decided.isRepeated() && !pending.isUncertain,
+                    decided.at(),
+                    served(mailbox))
+                : reused(id, mailbox));
+      }
+      case Verdict.NeedsFormat needs ->
+          refuse(
+              mailbox,
+              pending,
+              id ->
+                  new ClientReply.Conflict(
+                      id, EntityRefusals.NOT_ALL_UPDATED, needs.reason(), served(mailbox)));
+      case Verdict.OutsideWindow outside -> {
+        boolean passesOn = node.setup().rules().turn().passesOnRefusal(pending.isUncertain);
+        pending.answer(id -> {
+          ClientReply.Conflict refusal = outside.refusal(id, served(mailbox));
+          return passesOn ? refusal : StampRefusals.afterUnknownTry(refusal);
+        });
+      }
+      case Verdict.Gone _,
+          Verdict.Held _,
+          Verdict.Forgotten _,
+          Verdict.Failed _,
+          Verdict.Suspect _,
+          Verdict.Counted _ ->
+          pending.answer(id -> forgotten(id, served(mailbox)));
+      case Verdict.Invalid invalid -> {
+        if (node.hosts().hasNewer(mailbox.address.group(), code.name(), code.version())) {
+          refuse(
+              mailbox,
+              pending,
+              id ->
+                  new ClientReply.Unavailable(
+                      id,
+                      EntityRefusals.noHost("this node has an older version of " + code.name()),
+                      served(mailbox)));
+        } else {
+          // By this code the gateway knows that the host has understood a repair.
+          String refusal =
+              Repairs.isRepair(pending.input.message().command())
+                  ? EntityRefusals.INVALID_STATE
+                  : EntityRefusals.INVALID_COMMAND;
+          refuse(mailbox, pending, id -> new ClientReply.Refused(id, refusal, invalid.error()));
+        }
+      }
     }
   }
 

@@ -69,14 +69,15 @@ final class OutboxRelay {
       OutboxRelay relay = new OutboxRelay(context, node, partitions, source, target);
       context.getSelf().tell(new Begin());
       return Behaviors.receive(Command.class)
-          .onMessage(Begin.class, begin -> relay.readWatermark())
-          .onMessage(
-              WatermarkRead.class,
-              read -> read.values().map(relay::onWatermark).orElseGet(relay::later))
-          .onMessage(
-              Scanned.class, scanned -> scanned.page().map(relay::onPage).orElseGet(relay::later))
-          .onMessage(Copied.class, relay::onCopied)
-          .onMessage(Trimmed.class, relay::onTrimmed)
+          .onAnyMessage(command ->
+              switch (command) {
+                case Begin _ -> relay.readWatermark();
+                case WatermarkRead read ->
+                    read.values().map(relay::onWatermark).orElseGet(relay::later);
+                case Scanned scanned -> scanned.page().map(relay::onPage).orElseGet(relay::later);
+                case Copied copied -> relay.onCopied(copied);
+                case Trimmed trimmed -> relay.onTrimmed(trimmed);
+              })
           .onSignal(PostStop.class, stopped -> relay.onStopped())
           .build();
     });
@@ -165,7 +166,7 @@ final class OutboxRelay {
     watermark =
         new EntityStore.Value(
             ran.get().results().get(0).version(),
-            rule.timedWatermark(copied.page().get(copied.page().size() - 1)),
+            rule.timedWatermark(copied.page().getLast()),
             Point.NONE);
     return trim(copied.page());
   }

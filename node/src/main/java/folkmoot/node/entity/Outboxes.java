@@ -57,9 +57,12 @@ final class Outboxes {
     return Behaviors.setup(context -> {
       Outboxes outboxes = new Outboxes(context, node, group, partitions);
       return Behaviors.receive(Command.class)
-          .onMessage(Wake.class, wake -> outboxes.onWake(wake.target()))
-          .onMessage(Poll.class, poll -> outboxes.onPoll())
-          .onMessage(Surveyed.class, surveyed -> outboxes.onSurveyed(surveyed.queues()))
+          .onAnyMessage(command ->
+              switch (command) {
+                case Wake wake -> outboxes.onWake(wake.target());
+                case Poll _ -> outboxes.onPoll();
+                case Surveyed surveyed -> outboxes.onSurveyed(surveyed.queues());
+              })
           .onSignal(ChildFailed.class, EntityNode::escalate)
           .onSignal(Terminated.class, outboxes::onStopped)
           .onSignal(PostStop.class, stopped -> outboxes.publish(List.of()))

@@ -172,9 +172,11 @@ final class PartitionActors {
   }
 
   private static EntityScheduler.Command commandFor(WakeUp wakeUp) {
-    if (wakeUp instanceof WakeUp.CommandDue due) return new EntityScheduler.Wake(due.dueMillis());
-    if (wakeUp instanceof WakeUp.NameFreed freed) return new EntityScheduler.NameFreed(freed.tag());
-    return EntityScheduler.Signal.HOST_AT_WORK;
+    return switch (wakeUp) {
+      case WakeUp.CommandDue due -> new EntityScheduler.Wake(due.dueMillis());
+      case WakeUp.NameFreed freed -> new EntityScheduler.NameFreed(freed.tag());
+      case WakeUp.HostAtWork _ -> EntityScheduler.Signal.HOST_AT_WORK;
+    };
   }
 
   /** Returns nothing if this node lacks the code of the queue's type. */

@@ -85,22 +85,19 @@ final class QueueSurvey {
     return Behaviors.setup(context -> {
       QueueSurvey survey = new QueueSurvey(context.getSelf(), node, group, then);
       survey.find(EntityKeys.SUSPENDED, Optional.empty());
-      return Behaviors.receive(Command.class)
-          .onMessage(
-              Found.class,
-              found ->
-                  found
-                      .page()
-                      .map(page -> survey.onFound(found.prefix(), page))
-                      .orElseGet(Behaviors::stopped))
-          .onMessage(
-              Counted.class,
-              counted ->
-                  counted
-                      .page()
-                      .map(page -> survey.onCounted(counted.queue(), page))
-                      .orElseGet(Behaviors::stopped))
-          .build();
+      return Behaviors.receiveMessage(command ->
+          switch (command) {
+            case Found found ->
+                found
+                    .page()
+                    .map(page -> survey.onFound(found.prefix(), page))
+                    .orElseGet(Behaviors::stopped);
+            case Counted counted ->
+                counted
+                    .page()
+                    .map(page -> survey.onCounted(counted.queue(), page))
+                    .orElseGet(Behaviors::stopped);
+          });
     });
   }
 
@@ -186,7 +183,7 @@ final class QueueSurvey {
     List<ScanRange.Item> items = page.items();
     Queue queue = new Queue(before.name(), before.length() + items.size(), before.ageMillis());
     if (page.more() && queue.length() < mostOf(queue))
-      return count(queue, Optional.of(items.get(items.size() - 1).key()));
+      return count(queue, Optional.of(items.getLast().key()));
     queues.add(queue);
     return findAfter(queue);
   }

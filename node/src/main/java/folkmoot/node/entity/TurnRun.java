@@ -182,11 +182,13 @@ record TurnRun(
 
   /** Tells whether a parked timer was cancelled or replaced, or an answer is too late. */
   private boolean isDropped(Message message) {
-    Attachment attached = message.attachment().orElse(null);
-    if (attached instanceof Attachment.Awaited answer)
-      return !rules().call().takesAnswer(builder.present(), answer);
-    return attached instanceof Attachment.ParkedTimer timer
-        && (timer.isDeleted() || !builder.present().hasParked(timer.name(), message.nonce()));
+    return switch (message.attachment().orElse(null)) {
+      case null -> false;
+      case Attachment.Awaited answer -> !rules().call().takesAnswer(builder.present(), answer);
+      case Attachment.ParkedTimer timer ->
+          timer.isDeleted() || !builder.present().hasParked(timer.name(), message.nonce());
+      case Attachment.Question _, Attachment.FailedActivity _, Attachment.Outcome _ -> false;
+    };
   }
 
   /** The sender may have undone its part, since it was told that the outcome is unknown. */
@@ -252,25 +254,28 @@ record TurnRun(
 
   /** A receipt gets the sorted digest, and a timer that is parked stays in its record. */
   private Turn.Taken inNewFormat(Input input, Effects effects) {
-    if (input instanceof Asked asked) {
-      boolean mayBeRepeated = !asked.request().equals(Asked.NO_REQUEST);
-      return new Turn.Taken(
-          mayBeRepeated ? asked.withSorted(host.digestOfRetries(asked)) : asked, effects);
-    }
-    Due due = (Due) input;
-    Optional<String> timer =
-        due.timer()
-            .or(() ->
-                due.message()
-                    .attached(Attachment.ParkedTimer.class)
-                    .map(Attachment.ParkedTimer::name));
-    if (effects.status() != Receipt.FAILED
-        || timer.filter(name -> !EntityKeys.isDeadline(name)).isEmpty()
-        || effects.next().parkedTimers().size() >= EntityLimits.TIMERS)
-      return new Turn.Taken(input, effects);
-    return new Turn.Taken(
-        due.with(due.message().with(new Attachment.ParkedTimer(timer.get(), false))),
-        effects.withNext(effects.next().withParked(timer.get(), due.message().nonce())));
+    return switch (input) {
+      case Asked asked -> {
+        boolean mayBeRepeated = !asked.request().equals(Asked.NO_REQUEST);
+        yield new Turn.Taken(
+            mayBeRepeated ? asked.withSorted(host.digestOfRetries(asked)) : asked, effects);
+      }
+      case Due due -> {
+        Optional<String> timer =
+            due.timer()
+                .or(() ->
+                    due.message()
+                        .attached(Attachment.ParkedTimer.class)
+                        .map(Attachment.ParkedTimer::name));
+        if (effects.status() != Receipt.FAILED
+            || timer.filter(name -> !EntityKeys.isDeadline(name)).isEmpty()
+            || effects.next().parkedTimers().size() >= EntityLimits.TIMERS)
+          yield new Turn.Taken(input, effects);
+        yield new Turn.Taken(
+            due.with(due.message().with(new Attachment.ParkedTimer(timer.get(), false))),
+            effects.withNext(effects.next().withParked(timer.get(), due.message().nonce())));
+      }
+    };
   }
 
   /**

@@ -15,10 +15,14 @@ final class TurnSize {
   static long afterRun(long readBytes, Transaction transaction) {
     long written = 0;
     for (Step step : transaction.then()) {
-      if (step instanceof Step.Put put) written += put.value().length;
-      else if (step instanceof Step.PutFor put) written += put.value().length;
-      else if (step instanceof Step.Append append)
-        for (byte[] event : append.events()) written += event.length;
+      switch (step) {
+        case Step.Put put -> written += put.value().length;
+        case Step.PutFor put -> written += put.value().length;
+        case Step.Append append -> {
+          for (byte[] event : append.events()) written += event.length;
+        }
+        case Step.Delete _, Step.Get _, Step.Extend _, Step.Increment _, Step.Marker _ -> {}
+      }
     }
     return 2 * (readBytes + written);
   }

@@ -59,11 +59,13 @@ sealed interface WakeUp {
 
     byte[] encode() {
       ByteWriter to = new ByteWriter();
-      if (wakeUp instanceof CommandDue due)
-        to.text(due.queue()).number(due.dueMillis()).text(due.type()).flag(isGuess);
-      else if (wakeUp instanceof NameFreed freed)
-        to.text(FREED + freed.queue()).number(freed.tag()).text(freed.type()).flag(isGuess);
-      else to.text(AT_WORK).text(wakeUp.type());
+      switch (wakeUp) {
+        case CommandDue due ->
+            to.text(due.queue()).number(due.dueMillis()).text(due.type()).flag(isGuess);
+        case NameFreed freed ->
+            to.text(FREED + freed.queue()).number(freed.tag()).text(freed.type()).flag(isGuess);
+        case HostAtWork _ -> to.text(AT_WORK).text(wakeUp.type());
+      }
       return to.toBytes();
     }
 

@@ -62,21 +62,18 @@ final class AckCollector {
   }
 
   private Behavior<Command> open() {
-    return Behaviors.receive(Command.class)
-        .onMessage(
-            Answered.class,
-            answered -> {
-              silent.remove(answered.address());
-              return next();
-            })
-        .onMessageEquals(
-            Timer.AGAIN,
-            () -> {
-              tell();
-              return Behaviors.same();
-            })
-        .onMessageEquals(Timer.DEADLINE, this::end)
-        .build();
+    return Behaviors.receiveMessage(command ->
+        switch (command) {
+          case Answered answered -> {
+            silent.remove(answered.address());
+            yield next();
+          }
+          case Timer.AGAIN -> {
+            tell();
+            yield Behaviors.same();
+          }
+          case Timer.DEADLINE -> end();
+        });
   }
 
   private Behavior<Command> next() {

@@ -149,29 +149,29 @@ public final class FaultInjector {
             new Transport.Register(
                 FaultMessage.CHANNEL,
                 context.messageAdapter(Transport.Received.class, Received::new)));
-    return Behaviors.receive(Command.class)
-        .onMessage(Execute.class, execute -> then(() -> onAsked(execute.request())))
-        .onMessage(Peers.class, peers -> then(() -> onPeers(peers.idsByAddress())))
-        .onMessage(Received.class, received -> then(() -> onReceived(received.received())))
-        .onMessage(RoundEnded.class, over -> then(() -> onRoundEnded(over.ended())))
-        .onMessage(Begin.class, begin -> then(() -> begin(begin.id())))
-        .onMessage(Announce.class, due -> then(due.answer()))
-        .onMessage(Expired.class, over -> then(() -> end(over.id(), "its time is over")))
-        .onMessage(Forgotten.class, forgotten -> then(() -> staged.remove(forgotten.id())))
-        .build();
-  }
-
-  private static Behavior<Command> then(Runnable done) {
-    done.run();
-    return Behaviors.same();
+    return Behaviors.receiveMessage(command -> {
+      switch (command) {
+        case Execute execute -> onAsked(execute.request());
+        case Peers peers -> onPeers(peers.idsByAddress());
+        case Received received -> onReceived(received.received());
+        case RoundEnded over -> onRoundEnded(over.ended());
+        case Begin begin -> begin(begin.id());
+        case Announce due -> due.answer().run();
+        case Expired over -> end(over.id(), "its time is over");
+        case Forgotten forgotten -> staged.remove(forgotten.id());
+      }
+      return Behaviors.same();
+    });
   }
 
   // ---- asked at this node
 
   private void onAsked(FaultRequest request) {
-    if (request instanceof FaultRequest.Inject inject) inject(inject);
-    else if (request instanceof FaultRequest.Show show) show(show);
-    else heal((FaultRequest.Heal) request);
+    switch (request) {
+      case FaultRequest.Inject inject -> inject(inject);
+      case FaultRequest.Show show -> show(show);
+      case FaultRequest.Heal heal -> heal(heal);
+    }
   }
 
   private void inject(FaultRequest.Inject inject) {
@@ -183,17 +183,19 @@ public final class FaultInjector {
     List<Fault> present = new ArrayList<>(staged.values());
     present.addAll(inForce());
     OrderRule.Verdict verdict = OrderRule.check(inject.order(), id, known(), present);
-    if (verdict instanceof OrderRule.Refused refused) {
-      inject.replyTo().tell(new FaultReply.Refused(refused.field(), refused.reason()));
-      return;
+    switch (verdict) {
+      case OrderRule.Refused refused ->
+          inject.replyTo().tell(new FaultReply.Refused(refused.field(), refused.reason()));
+      case OrderRule.Accepted accepted -> {
+        Fault fault = accepted.fault();
+        stage(fault);
+        round(
+            number -> new FaultMessage.Stage(number, fault),
+            new TreeSet<>(nodes.keySet()),
+            STAGING,
+            ready -> apply(fault, ready, inject.replyTo()));
+      }
     }
-    Fault fault = ((OrderRule.Accepted) verdict).fault();
-    stage(fault);
-    round(
-        number -> new FaultMessage.Stage(number, fault),
-        new TreeSet<>(nodes.keySet()),
-        STAGING,
-        ready -> apply(fault, ready, inject.replyTo()));
   }
 
   /** This node begins last, since a partition here would stop the confirmations that are late. */
@@ -260,16 +262,19 @@ public final class FaultInjector {
 
   /** Harmless if it was carried out before; false if it cannot be. */
   private boolean carryOut(FaultMessage message) {
-    if (message instanceof FaultMessage.Stage told) {
-      if (running.containsKey(told.fault().id())) return true;
-      if (running.size() + staged.size() >= MOST_FAULTS) return false;
-      stage(told.fault());
-    } else if (message instanceof FaultMessage.Apply told) {
-      if (running.containsKey(told.id())) return true;
-      if (!staged.containsKey(told.id())) return false;
-      beginSoon(told.id());
-    } else if (message instanceof FaultMessage.Heal told) {
-      heal(told.id());
+    switch (message) {
+      case FaultMessage.Stage told -> {
+        if (running.containsKey(told.fault().id())) return true;
+        if (running.size() + staged.size() >= MOST_FAULTS) return false;
+        stage(told.fault());
+      }
+      case FaultMessage.Apply told -> {
+        if (running.containsKey(told.id())) return true;
+        if (!staged.containsKey(told.id())) return false;
+        beginSoon(told.id());
+      }
+      case FaultMessage.Heal told -> heal(told.id());
+      case FaultMessage.Done _ -> {}
     }
     return true;
   }

@@ -138,13 +138,14 @@ public final class Forwarder {
     ActorRef<Transport.Received> received =
         context.messageAdapter(Transport.Received.class, Received::new);
     transport.tell(new Transport.Register(Forwarded.CHANNEL, received));
-    return Behaviors.receive(Command.class)
-        .onMessage(Carry.class, this::onCarry)
-        .onMessage(Received.class, this::onReceived)
-        .onMessage(Answered.class, this::onAnswered)
-        .onMessage(Unsent.class, this::onUnsent)
-        .onMessageEquals(Tick.TICK, this::onTick)
-        .build();
+    return Behaviors.receiveMessage(command ->
+        switch (command) {
+          case Carry carry -> onCarry(carry);
+          case Received message -> onReceived(message);
+          case Answered answered -> onAnswered(answered);
+          case Unsent unsent -> onUnsent(unsent);
+          case Tick.TICK -> onTick();
+        });
   }
 
   private Behavior<Command> onCarry(Carry carry) {

@@ -23,21 +23,37 @@ final class RequestSize {
   }
 
   private static long bytes(Operation operation) {
-    if (operation instanceof Operation.Put put) return put.value().length;
-    if (operation instanceof Operation.PutFor put) return put.value().length;
-    if (operation instanceof Operation.Conditional when) return bytes(when.write());
-    if (operation instanceof Operation.PutAll all) return bytes(all.updates());
-    if (operation instanceof Operation.Load load) return bytes(load.updates());
-    if (operation instanceof Operation.Transact transact) return bytes(transact.transaction());
-    if (operation instanceof Operation.EngineCall call) return call.body().length;
-    if (operation instanceof Operation.Ask ask) return ask.body().length;
-    if (operation instanceof Operation.Bundle bundle)
-      return bundle.writes().stream().mapToLong(write -> BYTES_PER_KEY + bytes(write)).sum();
-    // What ends a hold is never refused.
-    return operation instanceof Operation.Holding holding
-            && holding.command() instanceof HoldCommand.Hold hold
-        ? bytes(hold.share())
-        : 0;
+    return switch (operation) {
+      case Operation.Put put -> put.value().length;
+      case Operation.PutFor put -> put.value().length;
+      case Operation.Conditional when -> bytes(when.write());
+      case Operation.PutAll all -> bytes(all.updates());
+      case Operation.Load load -> bytes(load.updates());
+      case Operation.Transact transact -> bytes(transact.transaction());
+      case Operation.EngineCall call -> call.body().length;
+      case Operation.Ask ask -> ask.body().length;
+      case Operation.Bundle bundle ->
+          bundle.writes().stream().mapToLong(write -> BYTES_PER_KEY + bytes(write)).sum();
+      // What ends a hold is never refused.
+      case Operation.Holding holding when holding.command() instanceof HoldCommand.Hold hold ->
+          bytes(hold.share());
+      case Operation.Query _,
+          Operation.Delete _,
+          Operation.Loading _,
+          Operation.Increment _,
+          Operation.Holding _,
+          Operation.OpenSession _,
+          Operation.Rebase _,
+          Operation.SkipPositions _,
+          Operation.Checkpoint _,
+          Operation.Merge _,
+          Operation.DeleteMerged _,
+          Operation.ReadMerged _,
+          Operation.ScanMerged _,
+          Operation.Inspect _,
+          Operation.Describe _ ->
+          0;
+    };
   }
 
   private static long bytes(Map<String, byte[]> updates) {
@@ -51,10 +67,17 @@ final class RequestSize {
   }
 
   private static long bytes(Transaction.Step step) {
-    if (step instanceof Transaction.Step.Put put) return put.value().length;
-    if (step instanceof Transaction.Step.PutFor put) return put.value().length;
-    return step instanceof Transaction.Step.Append append
-        ? append.events().stream().mapToLong(event -> event.length).sum()
-        : 0;
+    return switch (step) {
+      case Transaction.Step.Put put -> put.value().length;
+      case Transaction.Step.PutFor put -> put.value().length;
+      case Transaction.Step.Append append ->
+          append.events().stream().mapToLong(event -> event.length).sum();
+      case Transaction.Step.Delete _,
+          Transaction.Step.Get _,
+          Transaction.Step.Extend _,
+          Transaction.Step.Increment _,
+          Transaction.Step.Marker _ ->
+          0;
+    };
   }
 }

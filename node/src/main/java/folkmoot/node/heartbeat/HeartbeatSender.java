@@ -78,11 +78,12 @@ public final class HeartbeatSender {
     transport.tell(new Transport.Register(NodeHeartbeat.CHANNEL, ear));
     heartbeatTable.setUsualGap(interval.multipliedBy(BEATS_OF_A_SILENCE));
     timers.startTimerWithFixedDelay(new Beat(), interval);
-    return Behaviors.receive(Command.class)
-        .onMessage(Others.class, this::onOthers)
-        .onMessage(Beat.class, beat -> onBeat())
-        .onMessage(Heard.class, heard -> onHeard(heard.received()))
-        .build();
+    return Behaviors.receiveMessage(command ->
+        switch (command) {
+          case Others others -> onOthers(others);
+          case Beat _ -> onBeat();
+          case Heard heard -> onHeard(heard.received());
+        });
   }
 
   private Behavior<Command> onOthers(Others next) {

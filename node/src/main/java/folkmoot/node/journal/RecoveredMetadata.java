@@ -61,7 +61,7 @@ final class RecoveredMetadata {
       Disk disk, List<String> names, HardStateBackup.Found mark, long next) throws IOException {
     RecoveredMetadata recoveredMetadata = new RecoveredMetadata();
     if (names.isEmpty()) return recoveredMetadata;
-    try (Segment last = Segment.open(disk, names.get(names.size() - 1))) {
+    try (Segment last = Segment.open(disk, names.getLast())) {
       long limit = Math.min(last.file().size(), last.header().capacity());
       boolean headerTells = last.header().firstBatch() > next;
       if (!headerTells || !recoveredMetadata.readAll(last, limit, mark)) {

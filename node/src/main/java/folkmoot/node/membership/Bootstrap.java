@@ -199,27 +199,30 @@ public final class Bootstrap {
   }
 
   private Behavior<Command> alone() {
-    return Behaviors.receive(Command.class)
-        .onMessage(Heard.class, this::hearAlone)
-        .onMessage(SayHello.class, this::sayHello)
-        .onMessage(Announce.class, announce -> onAnnounce())
-        .onMessage(InFormation.class, this::enterFormation)
-        .onMessage(Knows.class, this::know)
-        .onMessage(HeardAs.class, this::stopOnAnOldCopy)
-        .build();
+    return Behaviors.receiveMessage(command ->
+        switch (command) {
+          case Heard heard -> hearAlone(heard);
+          case SayHello hello -> sayHello(hello);
+          case Announce _ -> onAnnounce();
+          case InFormation formation -> enterFormation(formation);
+          case Knows knows -> know(knows);
+          case HeardAs heardAs -> stopOnAnOldCopy(heardAs);
+          case Members _, PeerDown _ -> Behaviors.unhandled();
+        });
   }
 
   private Behavior<Command> settled(InitialMembers founding) {
-    return Behaviors.receive(Command.class)
-        .onMessage(Heard.class, heard -> hearSettled(heard, founding))
-        .onMessage(Members.class, this::onMembers)
-        .onMessage(PeerDown.class, this::onPeerDown)
-        .onMessage(SayHello.class, this::sayHello)
-        .onMessage(Announce.class, announce -> onAnnounce())
-        .onMessage(InFormation.class, this::enterFormation)
-        .onMessage(Knows.class, this::know)
-        .onMessage(HeardAs.class, this::stopOnAnOldCopy)
-        .build();
+    return Behaviors.receiveMessage(command ->
+        switch (command) {
+          case Heard heard -> hearSettled(heard, founding);
+          case Members members -> onMembers(members);
+          case PeerDown down -> onPeerDown(down);
+          case SayHello hello -> sayHello(hello);
+          case Announce _ -> onAnnounce();
+          case InFormation formation -> enterFormation(formation);
+          case Knows knows -> know(knows);
+          case HeardAs heardAs -> stopOnAnOldCopy(heardAs);
+        });
   }
 
   private Behavior<Command> hearAlone(Heard heard) {
@@ -368,21 +371,25 @@ public final class Bootstrap {
 
   private Behavior<Command> decide(Behavior<Command> otherwise) {
     BootstrapRule.Decision decision = rule.decide(book.localNode(), knownPeers);
-    if (decision instanceof BootstrapRule.Found found) {
-      settle(found.founding());
-      parent.tell(new Founded(found.founding()));
-      return settled(found.founding());
-    }
-    if (decision instanceof BootstrapRule.Join join) {
-      settle(join.founding());
-      parent.tell(new Joined(join.founding(), join.asVoter()));
-      if (book.roster().isFromCatalog()) parent.tell(new MembersChanged(book.roster()));
-      return settled(join.founding());
-    }
-    // A disk that waits to be admitted has said so, and hears none of its configured peers.
-    if (reason.isEmpty() || book.disks().objectionTo(identity.voter()).isEmpty())
-      await(((BootstrapRule.Wait) decision).reason());
-    return otherwise;
+    return switch (decision) {
+      case BootstrapRule.Found found -> {
+        settle(found.founding());
+        parent.tell(new Founded(found.founding()));
+        yield settled(found.founding());
+      }
+      case BootstrapRule.Join join -> {
+        settle(join.founding());
+        parent.tell(new Joined(join.founding(), join.asVoter()));
+        if (book.roster().isFromCatalog()) parent.tell(new MembersChanged(book.roster()));
+        yield settled(join.founding());
+      }
+      case BootstrapRule.Wait wait -> {
+        // A disk that waits to be admitted has said so, and hears none of its configured peers.
+        if (reason.isEmpty() || book.disks().objectionTo(identity.voter()).isEmpty())
+          await(wait.reason());
+        yield otherwise;
+      }
+    };
   }
 
   /** Durable first; and the links know before anyone is told who might send over them. */

@@ -210,20 +210,23 @@ public final class Membership extends AbstractBehavior<Membership.Command> {
   @Override
   public Receive<Command> createReceive() {
     return newReceiveBuilder()
-        .onMessage(Applied.class, this::apply)
-        .onMessage(LeaderIs.class, this::follow)
-        .onMessage(PeerSeen.class, this::see)
-        .onMessage(Silent.class, silent -> forget(silent.nodeId()))
-        .onMessage(PeerGone.class, gone -> forget(gone.nodeId()))
-        .onMessage(MembersChanged.class, this::onMembers)
-        .onMessage(ListenedLong.class, this::listened)
-        .onMessage(ProposeAgain.class, this::proposeAgain)
-        .onMessage(LookWhetherKnown.class, this::lookWhetherKnown)
-        .onMessage(Heard.class, this::hear)
-        .onMessage(MemberChanged.class, this::change)
-        .onMessage(ReachChanged.class, this::reach)
-        .onMessage(Gone.class, this::gone)
-        .onMessage(Quarantined.class, this::quarantined)
+        .onAnyMessage(command ->
+            switch (command) {
+              case Applied applied -> apply(applied);
+              case LeaderIs leaderIs -> follow(leaderIs);
+              case PeerSeen seen -> see(seen);
+              case Silent silent -> forget(silent.nodeId());
+              case PeerGone gone -> forget(gone.nodeId());
+              case MembersChanged changed -> onMembers(changed);
+              case ListenedLong listenedLong -> listened(listenedLong);
+              case ProposeAgain again -> proposeAgain(again);
+              case LookWhetherKnown known -> lookWhetherKnown(known);
+              case Heard heard -> hear(heard);
+              case MemberChanged changed -> change(changed);
+              case ReachChanged changed -> reach(changed);
+              case Gone gone -> gone(gone);
+              case Quarantined quarantined -> quarantined(quarantined);
+            })
         .build();
   }
 
@@ -398,14 +401,13 @@ public final class Membership extends AbstractBehavior<Membership.Command> {
     FormationRule.Decision decision = rules.formation().decide(facts());
     if (decision.equals(latest)) return this;
     latest = decision;
-    if (decision instanceof FormationRule.JoinSelf self) {
-      join(self.epoch(), cluster.self().address());
-    } else if (decision instanceof FormationRule.JoinVia via) {
-      join(via.epoch(), cluster.at(via.address()));
-    } else if (decision instanceof FormationRule.ProposeFormation proposal) {
-      propose(proposal.formation());
-    } else if (decision instanceof FormationRule.RestartActorSystem outdated) {
-      restartInTurn(outdated.reason(), hello -> hello.formationEpoch() == inEpoch);
+    switch (decision) {
+      case FormationRule.JoinSelf self -> join(self.epoch(), cluster.self().address());
+      case FormationRule.JoinVia via -> join(via.epoch(), cluster.at(via.address()));
+      case FormationRule.ProposeFormation proposal -> propose(proposal.formation());
+      case FormationRule.RestartActorSystem outdated ->
+          restartInTurn(outdated.reason(), hello -> hello.formationEpoch() == inEpoch);
+      case FormationRule.Nothing _ -> {}
     }
     return this;
   }
@@ -426,17 +428,22 @@ public final class Membership extends AbstractBehavior<Membership.Command> {
                     leads));
     if (decision.equals(latestDowning)) return;
     latestDowning = decision;
-    if (decision instanceof DowningRule.ProposeDowning proposal) {
-      propose(proposal.formation());
-    } else if (decision instanceof DowningRule.Report report) {
-      report.addresses().forEach(to -> transport.tell(new Transport.SendTo(to, report.blocked())));
-      timers.startSingleTimer(new ProposeAgain(), settings.presenceTimeout());
-    } else if (decision instanceof DowningRule.Down down) {
-      getContext().getLog().warn("downs {}, as the log says", down.members());
-      down.members()
-          .forEach(member -> cluster.manager().tell(new Down(cluster.at(member.address()))));
-    } else if (decision instanceof DowningRule.RestartActorSystem outside) {
-      parent.tell(new RestartSystem(outside.reason()));
+    switch (decision) {
+      case DowningRule.ProposeDowning proposal -> propose(proposal.formation());
+      case DowningRule.Report report -> {
+        report
+            .addresses()
+            .forEach(to -> transport.tell(new Transport.SendTo(to, report.blocked())));
+        timers.startSingleTimer(new ProposeAgain(), settings.presenceTimeout());
+      }
+      case DowningRule.Down down -> {
+        getContext().getLog().warn("downs {}, as the log says", down.members());
+        down.members()
+            .forEach(member -> cluster.manager().tell(new Down(cluster.at(member.address()))));
+      }
+      case DowningRule.RestartActorSystem outside ->
+          parent.tell(new RestartSystem(outside.reason()));
+      case DowningRule.Nothing _ -> {}
     }
   }
 

@@ -171,19 +171,19 @@ public final class Monitor {
   private Behavior<Command> start() {
     timers.startTimerWithFixedDelay(Timer.TICK, TICK);
     collect();
-    return Behaviors.receive(Command.class)
-        .onMessageEquals(Timer.TICK, () -> same(this::onTick))
-        .onMessage(FromPeer.class, from -> same(() -> onReport(from.received())))
-        .onMessage(Peers.class, peers -> same(() -> nodes.setPeers(peers.all())))
-        .onMessage(FromEngine.class, from -> collected(() -> builder.add(from.report())))
-        .onMessage(FromGateway.class, from -> collected(() -> builder.add(from.sample())))
-        .onMessage(
-            FromFaults.class, from -> collected(() -> builder.add((FaultReply.Shown) from.reply())))
-        .onMessageEquals(Timer.COLLECTION_TIMEOUT, () -> collected(builder::giveUpOnReplicas))
-        .onMessage(Asked.class, asked -> same(() -> onAsked(asked.request())))
-        .onMessage(LeaderChanged.class, changed -> same(() -> onLeaderChanged(changed)))
-        .onMessage(Joined.class, joined -> same(() -> onJoined(joined.founding())))
-        .build();
+    return Behaviors.receiveMessage(command ->
+        switch (command) {
+          case Timer.TICK -> same(this::onTick);
+          case FromPeer from -> same(() -> onReport(from.received()));
+          case Peers peers -> same(() -> nodes.setPeers(peers.all()));
+          case FromEngine from -> collected(() -> builder.add(from.report()));
+          case FromGateway from -> collected(() -> builder.add(from.sample()));
+          case FromFaults from -> collected(() -> builder.add((FaultReply.Shown) from.reply()));
+          case Timer.COLLECTION_TIMEOUT -> collected(builder::giveUpOnReplicas);
+          case Asked asked -> same(() -> onAsked(asked.request()));
+          case LeaderChanged changed -> same(() -> onLeaderChanged(changed));
+          case Joined joined -> same(() -> onJoined(joined.founding()));
+        });
   }
 
   private static Behavior<Command> same(Runnable step) {
@@ -218,18 +218,21 @@ public final class Monitor {
   }
 
   private void onAsked(MonitorRequest request) {
-    if (request instanceof MonitorRequest.Current current) {
-      if (current.watching()) watchedTicks = WATCHED_TICKS;
-      boolean isRecent = !isCollecting && ticksSinceReport == 0 && ticksToReport > 0;
-      if (isRecent) {
-        current.answer().accept(assess());
-        return;
+    switch (request) {
+      case MonitorRequest.Current current -> {
+        if (current.watching()) watchedTicks = WATCHED_TICKS;
+        boolean isRecent = !isCollecting && ticksSinceReport == 0 && ticksToReport > 0;
+        if (isRecent) {
+          current.answer().accept(assess());
+          return;
+        }
+        waiting.add(current.answer());
+        collect();
       }
-      waiting.add(current.answer());
-      collect();
-    } else {
-      watchedTicks = WATCHED_TICKS;
-      waiting.add(((MonitorRequest.Next) request).answer());
+      case MonitorRequest.Next next -> {
+        watchedTicks = WATCHED_TICKS;
+        waiting.add(next.answer());
+      }
     }
   }
 

@@ -79,18 +79,15 @@ final class ReportBuilder {
   }
 
   void add(EngineReport report) {
-    if (report instanceof ReplicaReport replica) {
-      if (awaitedGroups.remove(replica.group())) replicas.put(replica.group(), replica);
-    } else if (report instanceof ConflictReport conflict) {
-      conflicts.put(conflict.keyspace(), conflict);
-    } else if (report instanceof EngineReport.Moving move) {
-      moving.put(move.group(), move);
-    } else if (report instanceof EngineReport.Commits timed) {
-      commits.add(timed.latencies());
-    } else if (report instanceof EngineReport.DiskSpace space) {
-      disk = Optional.of(space.room());
-    } else if (report instanceof EngineReport.CrdtUsage usage) {
-      crdtPercent = Optional.of(usage.percent());
+    switch (report) {
+      case ReplicaReport replica -> {
+        if (awaitedGroups.remove(replica.group())) replicas.put(replica.group(), replica);
+      }
+      case ConflictReport conflict -> conflicts.put(conflict.keyspace(), conflict);
+      case EngineReport.Moving move -> moving.put(move.group(), move);
+      case EngineReport.Commits timed -> commits.add(timed.latencies());
+      case EngineReport.DiskSpace space -> disk = Optional.of(space.room());
+      case EngineReport.CrdtUsage usage -> crdtPercent = Optional.of(usage.percent());
     }
   }
 

@@ -31,14 +31,12 @@ import folkmoot.protocol.pbft.SignedMessage;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
-import org.apache.pekko.japi.function.Function;
 
 /**
  * A replica that takes part in its group. It writes down what it accepts and proves, says it to the
@@ -178,33 +176,35 @@ final class ActiveReplica
     executor.proceed();
     catchUp.say();
     return Behaviors.receive(Command.class)
-        .onMessage(Received.class, then(this::onReceived))
-        .onMessage(PbftReplica.Reported.class, then(reported -> onReport(reported.report())))
-        .onMessage(PbftReplica.CheckpointStable.class, then(stable -> onStable(stable.proof())))
-        .onMessage(PbftReplica.JournalSaid.class, then(said -> onJournal(said.event())))
-        .onMessage(PbftReplica.StateSaid.class, said -> onState(said.event()))
-        .onMessage(
-            PbftReplica.StateFetched.class, then(fetched -> catchUp.fetched(fetched.sequence())))
-        .onMessage(PbftReplica.FetchFailed.class, then(failed -> catchUp.fetchFailed()))
-        .onMessage(PbftReplica.Execute.class, then(execute -> queries.ask(execute.request())))
-        .onMessage(PbftReplica.PeerDown.class, then(down -> views.peerDown(down.nodeId())))
-        .onMessage(PbftReplica.Report.class, then(asked -> reporter.report(asked.replyTo())))
-        .onMessage(PbftReplica.Revised.class, then(this::onRevised))
-        .onMessage(PbftReplica.Tick.class, then(tick -> look()))
-        .onMessage(PbftReplica.Gathered.class, then(gathered -> proposer.propose(true)))
-        .onMessage(PbftReplica.Resign.class, then(resign -> resign()))
-        .onMessage(
-            PbftReplica.Close.class, then(close -> stateMachine.tell(new StateMachine.Close())))
-        .onSignal(PostStop.class, then(stopped -> dependencies.memory().close()))
+        .onAnyMessage(command -> {
+          switch (command) {
+            case Received received -> onReceived(received);
+            case PbftReplica.Reported reported -> onReport(reported.report());
+            case PbftReplica.CheckpointStable stable -> onStable(stable.proof());
+            case PbftReplica.JournalSaid said -> onJournal(said.event());
+            case PbftReplica.StateSaid said -> {
+              return onState(said.event());
+            }
+            case PbftReplica.StateFetched fetched -> catchUp.fetched(fetched.sequence());
+            case PbftReplica.FetchFailed _ -> catchUp.fetchFailed();
+            case PbftReplica.Execute execute -> queries.ask(execute.request());
+            case PbftReplica.PeerDown down -> views.peerDown(down.nodeId());
+            case PbftReplica.Report asked -> reporter.report(asked.replyTo());
+            case PbftReplica.Revised revised -> onRevised(revised);
+            case PbftReplica.Tick _ -> look();
+            case PbftReplica.Gathered _ -> proposer.propose(true);
+            case PbftReplica.Resign _ -> resign();
+            case PbftReplica.Close _ -> stateMachine.tell(new StateMachine.Close());
+          }
+          return Behaviors.same();
+        })
+        .onSignal(
+            PostStop.class,
+            stopped -> {
+              dependencies.memory().close();
+              return Behaviors.same();
+            })
         .build();
-  }
-
-  /** Makes a handler after which the replica goes on. */
-  private static <M> Function<M, Behavior<Command>> then(Consumer<M> handler) {
-    return message -> {
-      handler.accept(message);
-      return Behaviors.same();
-    };
   }
 
   /** Goes on where the log ends. A primary may have proposed more than its log has. */
@@ -267,34 +267,39 @@ final class ActiveReplica
   private void onReceived(Received received) {
     Signed<?> signed = received.signed();
     PbftMessage message = signed.message();
-    if (message instanceof Prepare prepare) {
-      Signed<Prepare> vote = new Signed<>(signed.signer(), prepare, signed.signature());
-      if (isEarly(prepare.view(), received)) return;
-      byte[] batch = received.attachment();
-      if (batch.length > 0 && hasRoomFor(prepare.sequence(), batch))
-        agreement.proposed(vote, batch);
-      else agreement.voted(vote);
-    } else if (message instanceof Commit commit) {
-      if (isEarly(commit.view(), received)) return;
-      agreement.committing(new Signed<>(signed.signer(), commit, signed.signature()));
-    } else if (message instanceof Request request) {
-      onRequest(new Signed<>(signed.signer(), request, signed.signature()));
-    } else if (message instanceof Checkpoint checkpoint) {
-      checkpoints.tell(new Signed<>(signed.signer(), checkpoint, signed.signature()));
-    } else if (message instanceof Status status) {
-      onStatus(signed.signer(), status);
-    } else if (message instanceof StableCheckpoint stable) {
-      onStable(stable.proof());
-    } else if (message instanceof CommittedBatch committed) {
-      onCommitted(committed.proof(), received.attachment());
-    } else if (message instanceof FoundBatch) {
-      onFound(received.attachment());
-    } else if (message instanceof PbftMessage.Stopped) {
-      handover.stopped(signed.signer());
-    } else if (message instanceof Evidence evidence) {
-      convict(evidence);
-    } else if (!views.receive(signed)) {
-      catchUp.transfer(signed, received.attachment());
+    switch (message) {
+      case Prepare prepare -> {
+        Signed<Prepare> vote = new Signed<>(signed.signer(), prepare, signed.signature());
+        if (isEarly(prepare.view(), received)) return;
+        byte[] batch = received.attachment();
+        if (batch.length > 0 && hasRoomFor(prepare.sequence(), batch))
+          agreement.proposed(vote, batch);
+        else agreement.voted(vote);
+      }
+      case Commit commit -> {
+        if (isEarly(commit.view(), received)) return;
+        agreement.committing(new Signed<>(signed.signer(), commit, signed.signature()));
+      }
+      case Request request -> onRequest(new Signed<>(signed.signer(), request, signed.signature()));
+      case Checkpoint checkpoint ->
+          checkpoints.tell(new Signed<>(signed.signer(), checkpoint, signed.signature()));
+      case Status status -> onStatus(signed.signer(), status);
+      case StableCheckpoint stable -> onStable(stable.proof());
+      case CommittedBatch committed -> onCommitted(committed.proof(), received.attachment());
+      case FoundBatch _ -> onFound(received.attachment());
+      case PbftMessage.Stopped _ -> handover.stopped(signed.signer());
+      case Evidence evidence -> convict(evidence);
+      case PbftMessage.ViewChange change ->
+          views.changed(new Signed<>(signed.signer(), change, signed.signature()));
+      case PbftMessage.NewView newView ->
+          views.begun(new Signed<>(signed.signer(), newView, signed.signature()));
+      case Resign resign -> views.resigned(signed.signer(), resign);
+      case PbftMessage.FetchState _,
+          PbftMessage.OfferState _,
+          PbftMessage.FetchChunk _,
+          PbftMessage.StateChunk _ ->
+          catchUp.transfer(signed, received.attachment());
+      case Reply _ -> {} // Only clients take replies.
     }
   }
 
@@ -397,9 +402,11 @@ final class ActiveReplica
   }
 
   private void onReport(ConsensusInstance.Report report) {
-    if (report instanceof ConsensusInstance.Committed committed)
-      onCommitted(committed.proof(), SignedMessage.NOTHING);
-    else agreement.prepared(((ConsensusInstance.Prepared) report).proof());
+    switch (report) {
+      case ConsensusInstance.Committed committed ->
+          onCommitted(committed.proof(), SignedMessage.NOTHING);
+      case ConsensusInstance.Prepared prepared -> agreement.prepared(prepared.proof());
+    }
   }
 
   /**
@@ -490,23 +497,38 @@ final class ActiveReplica
 
   private Behavior<Command> onState(StateMachine.Event event) {
     if (queries.answer(event)) return Behaviors.same();
-    if (event instanceof StateMachine.Applied applied) {
-      executor.applied(applied);
-    } else if (event instanceof StateMachine.KeyRead read) {
-      executor.read(read);
-    } else if (event instanceof StateMachine.RangeScanned scanned) {
-      executor.scanned(scanned);
-    } else if (event instanceof StateMachine.ExpiryKnown known) {
-      nextExpiryMillis = known.atMillis();
-    } else if (event instanceof StateMachine.Flushed done) {
-      executor.flushedThrough(done.flushedIndex());
-      handover.look();
-    } else if (event instanceof StateMachine.SnapshotOpened opened) {
-      catchUp.opened(opened);
-    } else if (event instanceof StateMachine.Installed installed) {
-      onInstalled(installed);
-    } else if (event instanceof StateMachine.Closed) {
-      return Behaviors.stopped();
+    switch (event) {
+      case StateMachine.Applied applied -> executor.applied(applied);
+      case StateMachine.KeyRead read -> executor.read(read);
+      case StateMachine.RangeScanned scanned -> executor.scanned(scanned);
+      case StateMachine.ExpiryKnown known -> nextExpiryMillis = known.atMillis();
+      case StateMachine.Flushed done -> {
+        executor.flushedThrough(done.flushedIndex());
+        handover.look();
+      }
+      case StateMachine.SnapshotOpened opened -> catchUp.opened(opened);
+      case StateMachine.Installed installed -> onInstalled(installed);
+      case StateMachine.Closed _ -> {
+        return Behaviors.stopped();
+      }
+      case StateMachine.Opened _,
+          StateMachine.FormationApplied _,
+          StateMachine.Announced _,
+          StateMachine.HistoryKept _,
+          StateMachine.HoldsKnown _,
+          StateMachine.AnswersSent _,
+          StateMachine.Watched _,
+          StateMachine.ReadDamaged _,
+          StateMachine.ChangesRead _,
+          StateMachine.Summary _,
+          StateMachine.Staged _,
+          StateMachine.Completed _,
+          StateMachine.LoadAnswered _,
+          StateMachine.LoadMissing _,
+          StateMachine.CutNeeded _,
+          StateMachine.ChildrenFilled _,
+          StateMachine.SplitKnown _,
+          StateMachine.ReadSealed _ -> {}
     }
     return Behaviors.same();
   }
@@ -522,11 +544,17 @@ final class ActiveReplica
   }
 
   private void onJournal(Journal.Event event) {
-    if (event instanceof Journal.Persisted persisted) {
-      parts.journal().persisted(persisted.sequence());
-      proposer.propose(false);
-    } else if (event instanceof Journal.Pins) {
-      truncate(true);
+    switch (event) {
+      case Journal.Persisted persisted -> {
+        parts.journal().persisted(persisted.sequence());
+        proposer.propose(false);
+      }
+      case Journal.Pins _ -> truncate(true);
+      case Journal.Opened _,
+          Journal.MadeWhole _,
+          Journal.Entries _,
+          Journal.ArchiveLimitReached _,
+          Journal.RoomLeft _ -> {}
     }
   }
 

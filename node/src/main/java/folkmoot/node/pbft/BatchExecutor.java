@@ -277,12 +277,14 @@ final class BatchExecutor {
   private void ask(Slot slot) {
     reads.put(++readTokens, slot);
     ClientOperation operation = slot.operation();
-    if (operation instanceof ClientOperation.Read read)
-      stateMachine.tell(new StateMachine.ReadKey(readTokens, read.key(), replyTo));
-    else
-      stateMachine.tell(
-          new StateMachine.ScanKeys(
-              readTokens, ((ClientOperation.Scan) operation).range(), replyTo));
+    switch (operation) {
+      case ClientOperation.Read read ->
+          stateMachine.tell(new StateMachine.ReadKey(readTokens, read.key(), replyTo));
+      case ClientOperation.Scan scan ->
+          stateMachine.tell(new StateMachine.ScanKeys(readTokens, scan.range(), replyTo));
+      case ClientOperation.Write _ ->
+          throw new IllegalArgumentException("a write is no read: " + operation);
+    }
   }
 
   private void askWhileThereIsRoom(List<Slot> slots) {

@@ -346,16 +346,31 @@ final class CatchUp {
 
   /** A member wants a snapshot, or answers this one that does. */
   void transfer(Signed<?> signed, byte[] attachment) {
-    if (signed.message() instanceof FetchState fetch) {
-      provide(signed.signer(), fetch);
-    } else if (signed.message() instanceof FetchChunk fetch) {
-      provider.tell(new StateProvider.ChunkAsked(signed.signer(), fetch));
-    } else if (signed.message() instanceof OfferState offer) {
-      Signed<OfferState> offered = new Signed<>(signed.signer(), offer, signed.signature());
-      fetcher.ifPresent(running -> running.tell(new StateFetcher.Offered(offered)));
-    } else if (signed.message() instanceof StateChunk chunk) {
-      Signed<StateChunk> came = new Signed<>(signed.signer(), chunk, signed.signature());
-      fetcher.ifPresent(running -> running.tell(new StateFetcher.ChunkCame(came, attachment)));
+    switch (signed.message()) {
+      case FetchState fetch -> provide(signed.signer(), fetch);
+      case FetchChunk fetch -> provider.tell(new StateProvider.ChunkAsked(signed.signer(), fetch));
+      case OfferState offer -> {
+        Signed<OfferState> offered = new Signed<>(signed.signer(), offer, signed.signature());
+        fetcher.ifPresent(running -> running.tell(new StateFetcher.Offered(offered)));
+      }
+      case StateChunk chunk -> {
+        Signed<StateChunk> came = new Signed<>(signed.signer(), chunk, signed.signature());
+        fetcher.ifPresent(running -> running.tell(new StateFetcher.ChunkCame(came, attachment)));
+      }
+      case PbftMessage.Request _,
+          Prepare _,
+          Commit _,
+          PbftMessage.Reply _,
+          PbftMessage.Checkpoint _,
+          PbftMessage.ViewChange _,
+          PbftMessage.NewView _,
+          PbftMessage.Resign _,
+          PbftMessage.Evidence _,
+          Status _,
+          StableCheckpoint _,
+          CommittedBatch _,
+          FoundBatch _,
+          PbftMessage.Stopped _ -> {}
     }
   }
 

@@ -91,29 +91,27 @@ final class ConsensusInstance {
   }
 
   private Behavior<Command> waiting() {
-    return Behaviors.receive(Command.class)
-        .onMessage(Accepted.class, accepted -> prepare(accepted.digest()))
-        .onMessage(
-            Voted.class,
-            voted -> {
-              count(prepares, voted.vote(), voted.vote().message().digest());
-              return Behaviors.same();
-            })
-        .onMessage(CommitVoted.class, voted -> commit(voted.vote()))
-        .build();
+    return Behaviors.receiveMessage(command ->
+        switch (command) {
+          case Accepted accepted -> prepare(accepted.digest());
+          case Voted voted -> {
+            count(prepares, voted.vote(), voted.vote().message().digest());
+            yield Behaviors.same();
+          }
+          case CommitVoted voted -> commit(voted.vote());
+        });
   }
 
   private Behavior<Command> prePrepared(Hash digest) {
-    return Behaviors.receive(Command.class)
-        .onMessage(Accepted.class, again -> Behaviors.same())
-        .onMessage(
-            Voted.class,
-            voted -> {
-              count(prepares, voted.vote(), voted.vote().message().digest());
-              return prepare(digest);
-            })
-        .onMessage(CommitVoted.class, voted -> commit(voted.vote()))
-        .build();
+    return Behaviors.receiveMessage(command ->
+        switch (command) {
+          case Accepted _ -> Behaviors.same();
+          case Voted voted -> {
+            count(prepares, voted.vote(), voted.vote().message().digest());
+            yield prepare(digest);
+          }
+          case CommitVoted voted -> commit(voted.vote());
+        });
   }
 
   private Behavior<Command> prepared() {

@@ -56,19 +56,31 @@ final class MessageChecks {
    */
   boolean isSound(Signed<?> signed, byte[] attachment) {
     PbftMessage message = signed.message();
-    if (message instanceof Request request) return isSound(signed.signer(), request);
-
-    if (message instanceof Prepare prepare)
-      return attachment.length == 0
-          || members.primary(prepare.view()).equals(signed.signer())
-              && isBatch(prepare.digest(), attachment);
-    if (message instanceof ViewChange change) return isSound(change);
-    if (message instanceof NewView newView)
-      return members.primary(newView.view()).equals(signed.signer()) && isSound(newView);
-    if (message instanceof Evidence evidence) return isSound(evidence);
-    if (message instanceof StableCheckpoint stable) return isStable(stable.proof());
-    if (message instanceof CommittedBatch committed) return isSound(committed.proof(), attachment);
-    return true;
+    return switch (message) {
+      case Request request -> isSound(signed.signer(), request);
+      case Prepare prepare ->
+          attachment.length == 0
+              || members.primary(prepare.view()).equals(signed.signer())
+                  && isBatch(prepare.digest(), attachment);
+      case ViewChange change -> isSound(change);
+      case NewView newView ->
+          members.primary(newView.view()).equals(signed.signer()) && isSound(newView);
+      case Evidence evidence -> isSound(evidence);
+      case StableCheckpoint stable -> isStable(stable.proof());
+      case CommittedBatch committed -> isSound(committed.proof(), attachment);
+      case Commit _,
+          PbftMessage.Reply _,
+          Checkpoint _,
+          PbftMessage.Resign _,
+          PbftMessage.Status _,
+          PbftMessage.FoundBatch _,
+          PbftMessage.FetchState _,
+          PbftMessage.OfferState _,
+          PbftMessage.FetchChunk _,
+          PbftMessage.StateChunk _,
+          PbftMessage.Stopped _ ->
+          true;
+    };
   }
 
   private boolean isSound(String client, Request request) {

@@ -192,12 +192,13 @@ final class PbftClient {
     return Behaviors.setup(context ->
         Behaviors.withTimers(timers -> {
           PbftClient client = new PbftClient(context, timers, dependencies);
-          return Behaviors.receive(Command.class)
-              .onMessage(Ask.class, ask -> client.onAsk(ask.request()))
-              .onMessage(Received.class, came -> client.onReceived(came.message()))
-              .onMessage(Replied.class, client::onReplied)
-              .onMessage(Tick.class, tick -> client.onTick())
-              .build();
+          return Behaviors.receiveMessage(command ->
+              switch (command) {
+                case Ask ask -> client.onAsk(ask.request());
+                case Received came -> client.onReceived(came.message());
+                case Replied replied -> client.onReplied(replied);
+                case Tick _ -> client.onTick();
+              });
         }));
   }
 
@@ -465,20 +466,27 @@ final class PbftClient {
     ClientRequest request = operation.request();
     long id = request.requestId();
     Given strong = new Given(ReadLevel.STRONG, at, Optional.empty());
-    if (result instanceof OperationResult.Found found) {
-      reply(request, new ClientReply.Found(id, found.value(), found.version(), strong, served()));
-    } else if (result instanceof OperationResult.Absent) {
-      reply(request, new ClientReply.Absent(id, strong, served(), false));
-    } else if (result instanceof OperationResult.Page page) {
-      reply(
-          request,
-          new ClientReply.Page(id, page.items(), page.more(), page.index(), strong, served()));
-    } else {
-      Outcome outcome = ((OperationResult.Written) result).outcome();
-      // Of a write without a session nobody knows whether it was applied before: no answer is true.
-      if (session.isLost(operation, outcome)) return;
-      int quorum = epoch.members().quorum();
-      reply(request, new WriteReplies(id, false, quorum, at, served()).reply(outcome));
+    switch (result) {
+      case OperationResult.Found found ->
+          reply(
+              request, new ClientReply.Found(id, found.value(), found.version(), strong, served()));
+      case OperationResult.Absent _ ->
+          reply(request, new ClientReply.Absent(id, strong, served(), false));
+      case OperationResult.Page page ->
+          reply(
+              request,
+              new ClientReply.Page(id, page.items(), page.more(), page.index(), strong, served()));
+      case OperationResult.Written written -> {
+        Outcome outcome = written.outcome();
+        // Of a write without a session nobody knows whether it was applied before: no answer is
+        // true.
+        if (session.isLost(operation, outcome)) return;
+        int quorum = epoch.members().quorum();
+        reply(request, new WriteReplies(id, false, quorum, at, served()).reply(outcome));
+      }
+      case OperationResult.Unread _ ->
+          throw new IllegalArgumentException(
+              "an operation that was not read has no answer: " + result);
     }
   }
 

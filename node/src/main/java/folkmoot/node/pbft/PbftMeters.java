@@ -83,12 +83,17 @@ public final class PbftMeters implements PbftObserver {
   @Override
   public void written(String self, long write, List<LogRecord> records) {
     for (LogRecord record : records) {
-      if (record instanceof LogRecord.ViewLeft left) {
-        isIn(left.view(), false);
-      } else if (record instanceof LogRecord.ViewEntered next) {
-        if (isIn(next.view(), true)) viewChanges.add(1);
-      } else if (record instanceof LogRecord.Accepted accepted) {
-        accepted(self, accepted.proposal());
+      switch (record) {
+        case LogRecord.ViewLeft left -> isIn(left.view(), false);
+        case LogRecord.ViewEntered next -> {
+          if (isIn(next.view(), true)) viewChanges.add(1);
+        }
+        case LogRecord.Accepted accepted -> accepted(self, accepted.proposal());
+        case LogRecord.Stored _,
+            LogRecord.Prepared _,
+            LogRecord.Committed _,
+            LogRecord.Stable _,
+            LogRecord.EpochEntered _ -> {}
       }
     }
   }

@@ -35,10 +35,17 @@ record PendingOperation(ClientRequest request, long deadlineNanos) {
     for (List<Transaction.Step> steps :
         List.of(transact.transaction().then(), transact.transaction().otherwise())) {
       for (Transaction.Step step : steps) {
-        if (step instanceof Transaction.Step.Put put) bytes += put.value().length;
-        if (step instanceof Transaction.Step.PutFor put) bytes += put.value().length;
-        if (step instanceof Transaction.Step.Append append)
-          bytes += append.events().stream().mapToLong(event -> event.length).sum();
+        switch (step) {
+          case Transaction.Step.Put put -> bytes += put.value().length;
+          case Transaction.Step.PutFor put -> bytes += put.value().length;
+          case Transaction.Step.Append append ->
+              bytes += append.events().stream().mapToLong(event -> event.length).sum();
+          case Transaction.Step.Delete _,
+              Transaction.Step.Get _,
+              Transaction.Step.Extend _,
+              Transaction.Step.Increment _,
+              Transaction.Step.Marker _ -> {}
+        }
       }
     }
     return bytes;

@@ -53,28 +53,31 @@ final class Promises {
   }
 
   void apply(LogRecord record) {
-    if (record instanceof LogRecord.EpochEntered next) {
-      if (next.epoch() != epoch) enter(next.epoch());
-    } else if (record instanceof LogRecord.ViewLeft left) {
-      change(left.view(), false, Optional.empty());
-    } else if (record instanceof LogRecord.ViewEntered next) {
-      change(next.view(), true, next.newView());
-      next.newView().ifPresent(begun -> begun.message().prepares().forEach(this::accept));
-    } else if (record instanceof LogRecord.Accepted next) {
-      accept(next.proposal());
-    } else if (record instanceof LogRecord.Stored stored) {
-      SortedMap<Hash, byte[]> known =
-          batches.computeIfAbsent(stored.sequence(), first -> new TreeMap<>());
-      if (known.putIfAbsent(stored.digest(), stored.batch()) == null)
-        batchBytes += stored.batch().length;
-    } else if (record instanceof LogRecord.Prepared next) {
-      prepared.merge(next.proof().message().sequence(), next.proof(), rule::keep);
-    } else if (record instanceof LogRecord.Committed next) {
-      committed.putIfAbsent(next.proof().message().sequence(), next.proof());
-    } else {
-      stable = Optional.of(((LogRecord.Stable) record).proof());
-      accepted.headMap(stable(), true).clear();
-      prepared.headMap(stable(), true).clear();
+    switch (record) {
+      case LogRecord.EpochEntered next -> {
+        if (next.epoch() != epoch) enter(next.epoch());
+      }
+      case LogRecord.ViewLeft left -> change(left.view(), false, Optional.empty());
+      case LogRecord.ViewEntered next -> {
+        change(next.view(), true, next.newView());
+        next.newView().ifPresent(begun -> begun.message().prepares().forEach(this::accept));
+      }
+      case LogRecord.Accepted next -> accept(next.proposal());
+      case LogRecord.Stored stored -> {
+        SortedMap<Hash, byte[]> known =
+            batches.computeIfAbsent(stored.sequence(), first -> new TreeMap<>());
+        if (known.putIfAbsent(stored.digest(), stored.batch()) == null)
+          batchBytes += stored.batch().length;
+      }
+      case LogRecord.Prepared next ->
+          prepared.merge(next.proof().message().sequence(), next.proof(), rule::keep);
+      case LogRecord.Committed next ->
+          committed.putIfAbsent(next.proof().message().sequence(), next.proof());
+      case LogRecord.Stable next -> {
+        stable = Optional.of(next.proof());
+        accepted.headMap(stable(), true).clear();
+        prepared.headMap(stable(), true).clear();
+      }
     }
   }
 

@@ -85,20 +85,27 @@ final class ReplicaOpener {
   }
 
   private Behavior<Command> onJournal(Journal.Event event) {
-    if (event instanceof Journal.Opened opened) {
-      log = opened;
-      readThrough = opened.log().base().index();
-      return readOn();
-    }
-    if (event instanceof Journal.Entries entries) {
-      for (LogEntry entry : entries.entries()) {
-        promises.apply(LogRecordCodec.decode(entry.command()));
-        bytes += entry.command().length;
-        readThrough = entry.index();
+    return switch (event) {
+      case Journal.Opened opened -> {
+        log = opened;
+        readThrough = opened.log().base().index();
+        yield readOn();
       }
-      return readOn();
-    }
-    return Behaviors.same();
+      case Journal.Entries entries -> {
+        for (LogEntry entry : entries.entries()) {
+          promises.apply(LogRecordCodec.decode(entry.command()));
+          bytes += entry.command().length;
+          readThrough = entry.index();
+        }
+        yield readOn();
+      }
+      case Journal.MadeWhole _,
+          Journal.Persisted _,
+          Journal.Pins _,
+          Journal.ArchiveLimitReached _,
+          Journal.RoomLeft _ ->
+          Behaviors.same();
+    };
   }
 
   private Behavior<Command> readOn() {

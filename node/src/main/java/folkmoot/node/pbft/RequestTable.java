@@ -161,10 +161,12 @@ final class RequestTable {
   static long bytes(Reply reply) {
     long bytes = ReplicaMemory.HEAD_BYTES;
     for (OperationResult result : reply.results()) {
-      if (result instanceof OperationResult.Written written)
-        bytes += OutcomeCodec.mostBytes(written.outcome());
-      if (result instanceof OperationResult.Found found) bytes += found.value().length;
-      if (result instanceof OperationResult.Page page) bytes += LargeAnswers.sizeOf(page.items());
+      switch (result) {
+        case OperationResult.Written written -> bytes += OutcomeCodec.mostBytes(written.outcome());
+        case OperationResult.Found found -> bytes += found.value().length;
+        case OperationResult.Page page -> bytes += LargeAnswers.sizeOf(page.items());
+        case OperationResult.Absent _, OperationResult.Unread _ -> {}
+      }
     }
     return bytes;
   }

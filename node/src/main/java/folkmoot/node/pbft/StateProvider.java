@@ -109,11 +109,14 @@ final class StateProvider {
 
   private Behavior<Command> serving() {
     return Behaviors.receive(Command.class)
-        .onMessage(Asked.class, this::onAsked)
-        .onMessage(Opened.class, this::onOpened)
-        .onMessage(ChunkAsked.class, this::onChunkAsked)
-        .onMessage(HashOn.class, next -> hashSlice(next.transfer()))
-        .onMessage(Silent.class, silent -> forget(silent.member()))
+        .onAnyMessage(command ->
+            switch (command) {
+              case Asked asked -> onAsked(asked);
+              case Opened opened -> onOpened(opened);
+              case ChunkAsked asked -> onChunkAsked(asked);
+              case HashOn next -> hashSlice(next.transfer());
+              case Silent silent -> forget(silent.member());
+            })
         .onSignal(PostStop.class, stopped -> closeAll())
         .build();
   }

@@ -168,22 +168,12 @@ final class ViewChanger {
         .filter(own -> !parts.promises().entered());
   }
 
-  /** Handles a message about views, and returns false for any other. */
-  boolean receive(Signed<?> signed) {
-    if (signed.message() instanceof ViewChange change) {
-      changed(new Signed<>(signed.signer(), change, signed.signature()));
-    } else if (signed.message() instanceof NewView newView) {
-      begun(new Signed<>(signed.signer(), newView, signed.signature()));
-    } else if (signed.message() instanceof PbftMessage.Resign resign) {
-      if (isPrimary(signed.signer(), resign.view())) giveUp(resign.view());
-    } else {
-      return false;
-    }
-    return true;
+  void resigned(String signer, PbftMessage.Resign resign) {
+    if (isPrimary(signer, resign.view())) giveUp(resign.view());
   }
 
   /** A member has left the views before this one. */
-  private void changed(Signed<ViewChange> change) {
+  void changed(Signed<ViewChange> change) {
     long view = change.message().view();
     peers.seenIn(change.signer(), view);
     Signed<ViewChange> known = received.get(change.signer());
@@ -217,7 +207,7 @@ final class ViewChanger {
   }
 
   /** The primary of a view begins it. */
-  private void begun(Signed<NewView> begun) {
+  void begun(Signed<NewView> begun) {
     NewView newView = begun.message();
     Promises promises = parts.promises();
     boolean isNews =

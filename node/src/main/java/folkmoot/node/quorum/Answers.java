@@ -99,8 +99,11 @@ final class Answers {
   }
 
   private static VersionVector past(KeyState state) {
-    if (state instanceof Siblings siblings) return siblings.past();
-    return state instanceof KeyState.Nothing nothing ? nothing.seen() : VersionVector.EMPTY;
+    return switch (state) {
+      case Siblings siblings -> siblings.past();
+      case KeyState.Nothing nothing -> nothing.seen();
+      case KeyState.Fields _, KeyState.Latest _ -> VersionVector.EMPTY;
+    };
   }
 
   private static void write(SortedMap<Dot, Version> versions, JsonWriter body) {

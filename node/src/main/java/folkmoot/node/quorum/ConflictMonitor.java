@@ -98,23 +98,20 @@ final class ConflictMonitor {
     return Behaviors.withTimers(timers -> {
       timers.startTimerWithFixedDelay(new Step(), STEP);
       ConflictMonitor monitor = new ConflictMonitor();
-      return Behaviors.receive(Command.class)
-          .onMessage(
-              Seen.class,
-              seen -> {
-                monitor.of(seen.keyspace()).count(seen);
-                return Behaviors.same();
-              })
-          .onMessage(
-              Step.class,
-              step -> {
-                monitor.keyspaces.values().forEach(Keyspace::step);
-                return Behaviors.same();
-              })
-          .onMessage(Ask.class, monitor::onAsk)
-          .onMessage(Report.class, monitor::onReport)
-          .onMessage(Forget.class, monitor::onForget)
-          .build();
+      return Behaviors.receiveMessage(command ->
+          switch (command) {
+            case Seen seen -> {
+              monitor.of(seen.keyspace()).count(seen);
+              yield Behaviors.same();
+            }
+            case Step _ -> {
+              monitor.keyspaces.values().forEach(Keyspace::step);
+              yield Behaviors.same();
+            }
+            case Ask ask -> monitor.onAsk(ask);
+            case Report report -> monitor.onReport(report);
+            case Forget forget -> monitor.onForget(forget);
+          });
     });
   }
 

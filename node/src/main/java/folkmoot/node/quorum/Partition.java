@@ -245,9 +245,12 @@ final class Partition {
     Optional<KeyState> after = rules.merge().merge(before, other, now.seen());
     if (!after.equals(before)) set(key, before, after);
     List<Dot> dots = new ArrayList<>(change.dots());
-    if (other instanceof Siblings siblings) dots.addAll(siblings.versions().keySet());
-    else if (other instanceof Latest latest) dots.add(latest.dot());
-    else if (other instanceof KeyState.Fields fields) dots.addAll(fields.writes().keySet());
+    switch (other) {
+      case Siblings siblings -> dots.addAll(siblings.versions().keySet());
+      case Latest latest -> dots.add(latest.dot());
+      case KeyState.Fields fields -> dots.addAll(fields.writes().keySet());
+      case Nothing _ -> {}
+    }
     passUnlessFarAhead(other.timeMicros());
     List<Dot> unseen = dots.stream().filter(dot -> !now.seen().has(dot)).distinct().toList();
     unseen.forEach(dot -> next.writes.put(dot, key));
@@ -372,7 +375,7 @@ final class Partition {
     List<Rows.Writes> all = new ArrayList<>();
     for (Map.Entry<Dot, String> each : writes.entrySet()) {
       Dot dot = each.getKey();
-      Rows.Writes latest = all.isEmpty() ? null : all.get(all.size() - 1);
+      Rows.Writes latest = all.isEmpty() ? null : all.getLast();
       boolean isNext =
           latest != null
               && latest.writer().equals(dot.writer())
@@ -443,7 +446,7 @@ final class Partition {
       next.old.addAll(reader.oldWrites(writer, all, MOST_OLD));
     if (now.deleted() == 0) return;
     List<String> deleted = reader.deleted(nextDeleted, MOST_OLD);
-    nextDeleted = deleted.size() < MOST_OLD ? "" : deleted.get(deleted.size() - 1) + '\0';
+    nextDeleted = deleted.size() < MOST_OLD ? "" : deleted.getLast() + '\0';
     for (String key : deleted) {
       Optional<KeyState> state = state(key);
       boolean mayGo =

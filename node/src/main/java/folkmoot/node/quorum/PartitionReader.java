@@ -68,8 +68,7 @@ final class PartitionReader {
     List<ScanRange.Item> items = new ArrayList<>();
     boolean[] hasMore = {false};
     int[] room = {range.mostBytes()};
-    long readable =
-        Math.max(LEAST_SCAN_BYTES, Math.min(MOST_SCAN_BYTES, SCAN_FACTOR * range.mostBytes()));
+    long readable = Math.clamp(SCAN_FACTOR * range.mostBytes(), LEAST_SCAN_BYTES, MOST_SCAN_BYTES);
     long[] read = {0};
     Row[] last = {null};
     Predicate<Row> each =
@@ -211,8 +210,7 @@ final class PartitionReader {
           changes.add(new Change(rows.nameIn(row), List.of(), KeyStateCodec.decode(state)));
           return true;
         });
-    return new Page(
-        changes, isCut[0] ? Optional.of(changes.get(changes.size() - 1).key()) : Optional.empty());
+    return new Page(changes, isCut[0] ? Optional.of(changes.getLast().key()) : Optional.empty());
   }
 
   private byte[] from(Optional<String> after) {

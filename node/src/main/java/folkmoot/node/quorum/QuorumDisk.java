@@ -59,12 +59,13 @@ final class QuorumDisk {
   static Behavior<Command> create(Supplier<RowStore> store) {
     return Behaviors.setup(context -> {
       QuorumDisk disk = new QuorumDisk(context, store);
-      return Behaviors.receive(Command.class)
-          .onMessage(Write.class, disk::onWrite)
-          .onMessage(Open.class, disk::onOpen)
-          .onMessage(Delete.class, disk::onDelete)
-          .onMessage(Flush.class, flush -> disk.onFlush())
-          .build();
+      return Behaviors.receiveMessage(command ->
+          switch (command) {
+            case Write write -> disk.onWrite(write);
+            case Open open -> disk.onOpen(open);
+            case Delete delete -> disk.onDelete(delete);
+            case Flush _ -> disk.onFlush();
+          });
     });
   }
 

@@ -239,18 +239,21 @@ final class QuorumReplica {
     onMove();
     flush();
     return Behaviors.receive(Command.class)
-        .onMessage(Execute.class, execute -> onExecute(execute.request()))
-        .onMessage(Received.class, received -> onReceived(received.message()))
-        .onMessage(DiskSaid.class, said -> onDisk(said.event()))
-        .onMessage(Learn.class, this::onLearn)
-        .onMessage(PeerDown.class, down -> onPeerDown(down.nodeId()))
-        .onMessage(Describe.class, this::onDescribe)
-        .onMessage(ResumeScans.class, resume -> onResumeScans())
-        .onMessage(ResumeCatchUp.class, resume -> onResumeCatchUp())
-        .onMessage(Close.class, close -> onClose())
-        .onMessageEquals(Timer.MOVE, this::onMove)
-        .onMessageEquals(Timer.TICK, this::onTick)
-        .onMessageEquals(Timer.LOOK, this::onLook)
+        .onAnyMessage(command ->
+            switch (command) {
+              case Execute execute -> onExecute(execute.request());
+              case Received received -> onReceived(received.message());
+              case DiskSaid said -> onDisk(said.event());
+              case Learn learn -> onLearn(learn);
+              case PeerDown down -> onPeerDown(down.nodeId());
+              case Describe describe -> onDescribe(describe);
+              case ResumeScans _ -> onResumeScans();
+              case ResumeCatchUp _ -> onResumeCatchUp();
+              case Close _ -> onClose();
+              case Timer.MOVE -> onMove();
+              case Timer.TICK -> onTick();
+              case Timer.LOOK -> onLook();
+            })
         .onSignal(PostStop.class, stopped -> onPostStop())
         .build();
   }
@@ -350,16 +353,17 @@ final class QuorumReplica {
       return Behaviors.same();
     }
     Writer sender = wire.sender();
-    if (message instanceof Store store) onStore(sender, store);
-    else if (message instanceof Stored stored) onStored(sender, stored);
-    else if (message instanceof Fetch fetch) onFetch(sender, fetch);
-    else if (message instanceof Fetched fetched)
-      reads.fetched(sender, fetched, dependencies.clock().nanos());
-    else if (message instanceof Have have) onHave(sender, have, wire.leadMicros());
-    else if (message instanceof FetchWrites fetch) catchUp.asked(sender, fetch);
-    else if (message instanceof FetchKeys fetch) catchUp.asked(sender, fetch);
-    else if (message instanceof Writes told) catchUp.told(sender, told);
-    else if (message instanceof Keys told) catchUp.told(sender, told);
+    switch (message) {
+      case Store store -> onStore(sender, store);
+      case Stored stored -> onStored(sender, stored);
+      case Fetch fetch -> onFetch(sender, fetch);
+      case Fetched fetched -> reads.fetched(sender, fetched, dependencies.clock().nanos());
+      case Have have -> onHave(sender, have, wire.leadMicros());
+      case FetchWrites fetch -> catchUp.asked(sender, fetch);
+      case FetchKeys fetch -> catchUp.asked(sender, fetch);
+      case Writes told -> catchUp.told(sender, told);
+      case Keys told -> catchUp.told(sender, told);
+    }
     flush();
     return Behaviors.same();
   }

@@ -251,14 +251,17 @@ final class ReadCoordinator {
 
   /** Whether a member with this state has all that the merged one has. */
   private static boolean isSame(KeyState state, KeyState merged) {
-    if (state instanceof Nothing nothing && merged instanceof Siblings siblings)
-      return siblings.isDeleted() && nothing.seen().covers(siblings.past());
-    if (state instanceof Nothing nothing && merged instanceof KeyState.Fields fields)
-      return fields.isDeleted() && nothing.seen().covers(fields.reach());
-    if (state instanceof Nothing nothing && merged instanceof Latest latest)
-      return latest.isDeleted() && nothing.seen().covers(latest.dot());
-    return merged instanceof Nothing
-        || Arrays.equals(KeyStateCodec.outline(state), KeyStateCodec.outline(merged));
+    return switch (state) {
+      case Nothing nothing when merged instanceof Siblings siblings ->
+          siblings.isDeleted() && nothing.seen().covers(siblings.past());
+      case Nothing nothing when merged instanceof KeyState.Fields fields ->
+          fields.isDeleted() && nothing.seen().covers(fields.reach());
+      case Nothing nothing when merged instanceof Latest latest ->
+          latest.isDeleted() && nothing.seen().covers(latest.dot());
+      case Siblings _, KeyState.Fields _, Latest _, Nothing _ ->
+          merged instanceof Nothing
+              || Arrays.equals(KeyStateCodec.outline(state), KeyStateCodec.outline(merged));
+    };
   }
 
   private void repair(Pending read, Writer member) {

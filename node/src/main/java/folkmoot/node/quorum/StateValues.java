@@ -14,36 +14,39 @@ final class StateValues {
   private StateValues() {}
 
   static int bytes(KeyState state) {
-    if (state instanceof Fields fields)
-      return fields.fields().entrySet().stream()
-          .mapToInt(field -> field.getKey().length() + bytes(field.getValue()))
-          .sum();
-    if (state instanceof Siblings siblings)
-      return siblings.versions().values().stream().mapToInt(each -> each.value().length).sum();
-    return state instanceof Latest latest
-        ? latest.version().map(version -> version.value().length).orElse(0)
-        : 0;
+    return switch (state) {
+      case Fields fields ->
+          fields.fields().entrySet().stream()
+              .mapToInt(field -> field.getKey().length() + bytes(field.getValue()))
+              .sum();
+      case Siblings siblings ->
+          siblings.versions().values().stream().mapToInt(each -> each.value().length).sum();
+      case Latest latest -> latest.version().map(version -> version.value().length).orElse(0);
+      case KeyState.Nothing _ -> 0;
+    };
   }
 
   /** Returns a state of the same outline whose values have no bytes. It must not be merged. */
   static KeyState emptied(KeyState state) {
-    if (state instanceof Fields object) {
-      SortedMap<String, Siblings> fields = new TreeMap<>(object.fields());
-      fields.replaceAll((name, field) -> (Siblings) emptied(field));
-      return new Fields(fields, object.past());
-    }
-    if (state instanceof Siblings siblings) {
-      SortedMap<Dot, Version> versions = new TreeMap<>(siblings.versions());
-      versions.replaceAll((dot, version) -> emptied(version));
-      return new Siblings(versions, siblings.past());
-    }
-    return state instanceof Latest latest
-        ? new Latest(
-            latest.timeMicros(),
-            latest.dot(),
-            latest.replaced(),
-            latest.version().map(StateValues::emptied))
-        : state;
+    return switch (state) {
+      case Fields object -> {
+        SortedMap<String, Siblings> fields = new TreeMap<>(object.fields());
+        fields.replaceAll((name, field) -> (Siblings) emptied(field));
+        yield new Fields(fields, object.past());
+      }
+      case Siblings siblings -> {
+        SortedMap<Dot, Version> versions = new TreeMap<>(siblings.versions());
+        versions.replaceAll((dot, version) -> emptied(version));
+        yield new Siblings(versions, siblings.past());
+      }
+      case Latest latest ->
+          new Latest(
+              latest.timeMicros(),
+              latest.dot(),
+              latest.replaced(),
+              latest.version().map(StateValues::emptied));
+      case KeyState.Nothing _ -> state;
+    };
   }
 
   private static Version emptied(Version version) {

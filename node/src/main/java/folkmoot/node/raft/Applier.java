@@ -149,7 +149,7 @@ final class Applier {
       unapplied.set(handedBytes);
       return;
     }
-    handedIndex = entries.get(entries.size() - 1).index();
+    handedIndex = entries.getLast().index();
     handed.add(new Handed(handedIndex, bytes));
     handedBytes += bytes;
     unapplied.set(handedBytes);

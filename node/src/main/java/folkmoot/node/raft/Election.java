@@ -81,12 +81,11 @@ final class Election {
   }
 
   private Behavior<Command> asking(VoteTally tally) {
-    return Behaviors.receive(Command.class)
-        .onMessage(
-            Answer.class,
-            answer -> counted(tally.add(answer.voter(), answer.term(), answer.granted())))
-        .onMessage(AskAgain.class, tick -> onAskAgain(tally))
-        .build();
+    return Behaviors.receiveMessage(command ->
+        switch (command) {
+          case Answer answer -> counted(tally.add(answer.voter(), answer.term(), answer.granted()));
+          case AskAgain _ -> onAskAgain(tally);
+        });
   }
 
   private Behavior<Command> onAskAgain(VoteTally tally) {

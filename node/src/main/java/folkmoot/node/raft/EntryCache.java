@@ -69,7 +69,7 @@ final class EntryCache {
 
   void truncateFrom(long index) {
     while (entries.size() > dropped && last().index() >= index) {
-      shrinks(entries.remove(entries.size() - 1).encodedBytes());
+      shrinks(entries.removeLast().encodedBytes());
     }
   }
 
@@ -93,7 +93,7 @@ final class EntryCache {
   }
 
   private LogEntry last() {
-    return entries.get(entries.size() - 1);
+    return entries.getLast();
   }
 
   private void dropFirst() {

@@ -89,8 +89,10 @@ final class Follower extends NonLeaderRole {
     electionTimer.notePace(message);
     replica.startCatchUp().heard(message.commitIndex());
     AppendRule.Decision decision = replica.rules().append().decide(replica.log().terms(), message);
-    if (decision instanceof AppendRule.Accept accept) accept(message, accept);
-    else refuse(withFirstEntries(message, 0), (AppendRule.Refuse) decision);
+    switch (decision) {
+      case AppendRule.Accept accept -> accept(message, accept);
+      case AppendRule.Refuse refuse -> refuse(withFirstEntries(message, 0), refuse);
+    }
   }
 
   @Override

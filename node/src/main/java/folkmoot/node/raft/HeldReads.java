@@ -47,11 +47,15 @@ final class HeldReads {
   }
 
   private List<HoldId> of(Operation.Query query) {
-    if (query instanceof Operation.Read one) return known.of(one.key()).stream().toList();
-    if (query instanceof Operation.ReadMany many)
-      return many.keys().stream().flatMap(key -> known.of(key).stream()).toList();
-    ScanRange range = ((Operation.Scan) query).range();
-    return ExportRequest.of(range).isEmpty() ? known.within(range) : List.of();
+    return switch (query) {
+      case Operation.Read one -> known.of(one.key()).stream().toList();
+      case Operation.ReadMany many ->
+          many.keys().stream().flatMap(key -> known.of(key).stream()).toList();
+      case Operation.Scan scan -> {
+        ScanRange range = scan.range();
+        yield ExportRequest.of(range).isEmpty() ? known.within(range) : List.of();
+      }
+    };
   }
 
   /**

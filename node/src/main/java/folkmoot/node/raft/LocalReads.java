@@ -140,9 +140,11 @@ final class LocalReads {
   private void ask(PendingRead read) {
     token++;
     asked.put(token, read);
-    if (read.query() instanceof Operation.Scan scan) stateMachine.scan(token, scan.range());
-    else if (read.query() instanceof Operation.ReadMany many) stateMachine.read(token, many);
-    else stateMachine.read(token, ((Operation.Read) read.query()).key());
+    switch (read.query()) {
+      case Operation.Scan scan -> stateMachine.scan(token, scan.range());
+      case Operation.ReadMany many -> stateMachine.read(token, many);
+      case Operation.Read one -> stateMachine.read(token, one.key());
+    }
   }
 
   /** The holds of the state have changed. */

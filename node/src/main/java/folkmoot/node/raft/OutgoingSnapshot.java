@@ -82,7 +82,7 @@ final class OutgoingSnapshot {
         unconfirmed.stream()
             .filter(chunk -> chunk.number() >= sent && chunk.number() < limit)
             .toList();
-    if (!due.isEmpty()) sent = due.get(due.size() - 1).number() + 1;
+    if (!due.isEmpty()) sent = due.getLast().number() + 1;
     return due;
   }
 

@@ -169,12 +169,15 @@ final class Proposals {
     int voters = replica.configuration().size();
     WriteConcern concern = write.concern();
     boolean local = concern instanceof WriteConcern.LocalMajority;
-    int copies = majority();
-    if (concern instanceof WriteConcern.All) copies = voters;
-    if (concern instanceof WriteConcern.Copies exactly) copies = exactly.count();
-    if (concern instanceof WriteConcern.UpTo most) copies = Math.min(most.count(), voters);
-    if (concern instanceof WriteConcern.ReachableMajority)
-      copies = Configuration.majority(Math.min(heard.getAsInt(), voters));
+    int copies =
+        switch (concern) {
+          case WriteConcern.All _ -> voters;
+          case WriteConcern.Copies exactly -> exactly.count();
+          case WriteConcern.UpTo most -> Math.min(most.count(), voters);
+          case WriteConcern.ReachableMajority _ ->
+              Configuration.majority(Math.min(heard.getAsInt(), voters));
+          case WriteConcern.Majority _, WriteConcern.LocalMajority _ -> majority();
+        };
     if (local) copies = Configuration.majority(replica.peers().localVoters().size());
     if (write instanceof Operation.Bundle && copies >= 1 && copies < majority())
       return AckRequirement.committed(majority());

@@ -333,13 +333,26 @@ public final class RaftGroups {
   }
 
   private Behavior<Engine.Command> onNotice(RaftReplica.Notice notice) {
-    if (notice instanceof RaftReplica.RoleChanged changed) onRole(changed.group(), changed.view());
-    if (notice instanceof RaftReplica.UpToDate copy) dependencies.upToDate().add(copy.group());
-    if (notice instanceof RaftReplica.StateStopped stopped) onStateStopped(stopped.group());
-    if (notice instanceof RaftReplica.Moved moved)
-      engine.node().tell(new Engine.StepDone(moved.group(), moved.revision(), true));
-    if (notice instanceof RaftReplica.Filled filled && !filled.group().equals(Keyspace.SYSTEM))
-      engine.watches().tell(new Watches.Serves(filled.group(), filled.stateMachine()));
+    switch (notice) {
+      case RaftReplica.RoleChanged changed -> onRole(changed.group(), changed.view());
+      case RaftReplica.UpToDate copy -> dependencies.upToDate().add(copy.group());
+      case RaftReplica.StateStopped stopped -> onStateStopped(stopped.group());
+      case RaftReplica.Moved moved ->
+          engine.node().tell(new Engine.StepDone(moved.group(), moved.revision(), true));
+      case RaftReplica.Filled filled when !filled.group().equals(Keyspace.SYSTEM) ->
+          engine.watches().tell(new Watches.Serves(filled.group(), filled.stateMachine()));
+      case RaftReplica.Leads _,
+          RaftReplica.FitnessChanged _,
+          RaftReplica.FormationApplied _,
+          RaftReplica.Announced _,
+          RaftReplica.CaughtUp _,
+          RaftReplica.ParentReleased _,
+          RaftReplica.Flushed _,
+          RaftReplica.Filled _,
+          RaftReplica.Overdue _,
+          RaftReplica.Closed _ -> {}
+    }
+
     dependencies.node().tell(notice);
     return Behaviors.same();
   }

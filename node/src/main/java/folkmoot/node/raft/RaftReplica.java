@@ -274,13 +274,14 @@ public final class RaftReplica {
   public record Flushed(String group, long index) implements Notice {}
 
   /** This replica leads, and the members of this revision are committed as the voters. */
-  record Moved(String group, long revision) implements Notice {}
+  public record Moved(String group, long revision) implements Notice {}
 
   /** Damage has stopped the state machine, and the replica goes on with its log. */
-  record StateStopped(String group) implements Notice {}
+  public record StateStopped(String group) implements Notice {}
 
   /** This copy is no founder, and has the data of its group now. */
-  record Filled(String group, ActorRef<StateMachine.Command> stateMachine) implements Notice {}
+  public record Filled(String group, ActorRef<StateMachine.Command> stateMachine)
+      implements Notice {}
 
   /** This replica leads, and needs other partitions to end these holds and decisions. */
   public record Overdue(String group, HoldState left) implements Notice {}

@@ -120,33 +120,58 @@ final class ReplicaLoader {
   }
 
   private Behavior<Command> onStateMachine(FromStateMachine report) {
-    if (report.event() instanceof StateMachine.Opened opened) {
-      state = opened;
-      opened.formation().map(FormationApplied::new).ifPresent(dependencies.node()::tell);
-    } else if (report.event() instanceof StateMachine.Installed installed) {
-      LogPosition end = installed.end();
-      dependencies.probe().installed(settings.self(), end);
-      state =
-          new StateMachine.Opened(
-              end.index(),
-              end.term(),
-              end.index(),
-              Optional.empty(),
-              installed.formation(),
-              state.rebuilding(),
-              installed.lineage(),
-              installed.logMillis(),
-              installed.lastBatch(),
-              installed.configuration(),
-              state.versionBase());
-      installed.formation().map(FormationApplied::new).ifPresent(dependencies.node()::tell);
-    } else if (report.event() instanceof StateMachine.Announced announced) {
-      catalog = Optional.of(announced.value());
-      return Behaviors.same();
-    } else if (report.event() instanceof StateMachine.HoldsKnown
-        || report.event() instanceof StateMachine.SplitKnown) {
-      earlyReports.add(report.event());
-      return Behaviors.same();
+    switch (report.event()) {
+      case StateMachine.Opened opened -> {
+        state = opened;
+        opened.formation().map(FormationApplied::new).ifPresent(dependencies.node()::tell);
+      }
+      case StateMachine.Installed installed -> {
+        LogPosition end = installed.end();
+        dependencies.probe().installed(settings.self(), end);
+        state =
+            new StateMachine.Opened(
+                end.index(),
+                end.term(),
+                end.index(),
+                Optional.empty(),
+                installed.formation(),
+                state.rebuilding(),
+                installed.lineage(),
+                installed.logMillis(),
+                installed.lastBatch(),
+                installed.configuration(),
+                state.versionBase());
+        installed.formation().map(FormationApplied::new).ifPresent(dependencies.node()::tell);
+      }
+      case StateMachine.Announced announced -> {
+        catalog = Optional.of(announced.value());
+        return Behaviors.same();
+      }
+      case StateMachine.HoldsKnown _, StateMachine.SplitKnown _ -> {
+        earlyReports.add(report.event());
+        return Behaviors.same();
+      }
+      case StateMachine.Applied _,
+          StateMachine.FormationApplied _,
+          StateMachine.ExpiryKnown _,
+          StateMachine.HistoryKept _,
+          StateMachine.Flushed _,
+          StateMachine.KeyRead _,
+          StateMachine.RangeScanned _,
+          StateMachine.AnswersSent _,
+          StateMachine.Watched _,
+          StateMachine.ReadDamaged _,
+          StateMachine.ChangesRead _,
+          StateMachine.Summary _,
+          StateMachine.SnapshotOpened _,
+          StateMachine.Staged _,
+          StateMachine.Completed _,
+          StateMachine.LoadAnswered _,
+          StateMachine.LoadMissing _,
+          StateMachine.CutNeeded _,
+          StateMachine.ChildrenFilled _,
+          StateMachine.ReadSealed _,
+          StateMachine.Closed _ -> {}
     }
     return serveIfOpen();
   }

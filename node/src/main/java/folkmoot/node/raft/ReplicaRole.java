@@ -12,13 +12,11 @@ import folkmoot.protocol.raft.RaftMessage;
 import folkmoot.protocol.split.SplitCommand;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.ChildFailed;
 import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.Terminated;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import org.apache.pekko.japi.function.Function;
 
 /**
  * One role of a replica as a behaviour. It lists every message, so that each role must say what it
@@ -33,51 +31,8 @@ abstract class ReplicaRole {
 
   final Behavior<Command> behavior() {
     return Behaviors.receive(Command.class)
-        .onMessage(
-            RaftReplica.Incoming.class,
-            then((role, incoming) -> role.onIncoming(incoming.message())))
-        .onMessage(
-            RaftReplica.Client.class,
-            then((role, client) -> replica.clients().take(client.request())))
-        .onMessage(
-            RaftReplica.FromJournal.class,
-            then((role, report) -> replica.storageEvents().onJournal(report.event())))
-        .onMessage(
-            RaftReplica.FromStateMachine.class,
-            then((role, report) -> replica.storageEvents().onStateMachine(report.event())))
-        .onMessage(
-            RaftReplica.AppendProposals.class, then((role, tick) -> role.onAppendProposals()))
-        .onMessage(
-            RaftReplica.ApplyDue.class, then((role, due) -> replica.replicatedLog().applyNow()))
-        .onMessage(RaftReplica.QuorumDue.class, then(ReplicaRole::onQuorumDue))
-        .onMessage(RaftReplica.EntriesWanted.class, then(ReplicaRole::onEntriesWanted))
-        .onMessage(RaftReplica.Lags.class, then(ReplicaRole::onLags))
-        .onMessage(
-            RaftReplica.FetchBegun.class, then((role, report) -> replica.snapshots().begun(report)))
-        .onMessage(
-            RaftReplica.FetchEnded.class, then((role, report) -> replica.snapshots().ended(report)))
-        .onMessage(RaftReplica.HeartbeatTick.class, then((role, tick) -> role.onHeartbeatTick()))
-        .onMessage(RaftReplica.Sweep.class, then((role, tick) -> replica.sweepTimer().onSweep()))
-        .onMessage(RaftReplica.Alarm.class, then((role, alarm) -> role.onAlarm()))
-        .onMessage(RaftReplica.RetryReads.class, then((role, tick) -> role.onRetryReads()))
-        .onMessage(RaftReplica.PeerDown.class, then((role, down) -> role.onPeerDown(down.nodeId())))
-        .onMessage(
-            RaftReplica.ElectionTimeout.class, then((role, tick) -> role.onElectionTimeout()))
-        .onMessage(RaftReplica.ElectionEnded.class, then(ReplicaRole::onElectionEnded))
-        .onMessage(
-            RaftReplica.SetLearners.class,
-            then((role, setLearners) -> replica.peers().onObserve(setLearners.observers())))
-        .onMessage(
-            RaftReplica.SetMembers.class,
-            then((role, set) -> replica.peers().onWanted(set.wanted())))
-        .onMessage(
-            RaftReplica.Balance.class, then((role, balance) -> role.onBalance(balance.nodeId())))
-        .onMessage(RaftReplica.Propose.class, then(ReplicaRole::onPropose))
-        .onMessage(RaftReplica.TransferLeadership.class, then(ReplicaRole::onHandOver))
-        .onMessage(
-            RaftReplica.Report.class,
-            then((role, asked) -> replica.stats().report(asked.replyTo())))
         .onMessage(RaftReplica.Close.class, close -> replica.close())
+        .onAnyMessage(this::onCommand)
         .onSignal(ChildFailed.class, replica::onChildFailed)
         .onSignal(Terminated.class, replica.children()::onStopped)
         .onSignal(PostStop.class, stopped -> replica.onStoppedWithoutClose())
@@ -88,18 +43,47 @@ abstract class ReplicaRole {
    * Whatever the handler did: if the replica has another role now, that role goes on. So it is also
    * if it was not running for so long that it lost its role: the new one takes the message.
    */
-  private <M> Function<M, Behavior<Command>> then(BiConsumer<ReplicaRole, M> handler) {
-    return message -> {
-      replica.listing().step();
-      // First of all: what came while this process was not running is not for a leader.
-      replica.role().onWake(replica.health().silentNanos());
-      // Whatever may change the replica is followed by a sweep.
-      if (!(message instanceof RaftReplica.Report || message instanceof RaftReplica.Sweep))
-        replica.sweepTimer().resume();
-      handler.accept(replica.role(), message);
-      replica.listing().step();
-      return replica.role() == this ? Behaviors.same() : replica.role().behavior();
-    };
+  private Behavior<Command> onCommand(Command command) {
+    replica.listing().step();
+    // First of all: what came while this process was not running is not for a leader.
+    replica.role().onWake(replica.health().silentNanos());
+    // Whatever may change the replica is followed by a sweep.
+    if (!(command instanceof RaftReplica.Report || command instanceof RaftReplica.Sweep))
+      replica.sweepTimer().resume();
+    replica.role().handle(command);
+    replica.listing().step();
+    return replica.role() == this ? Behaviors.same() : replica.role().behavior();
+  }
+
+  private void handle(Command command) {
+    switch (command) {
+      case RaftReplica.Incoming incoming -> onIncoming(incoming.message());
+      case RaftReplica.Client client -> replica.clients().take(client.request());
+      case RaftReplica.FromJournal report -> replica.storageEvents().onJournal(report.event());
+      case RaftReplica.FromStateMachine report ->
+          replica.storageEvents().onStateMachine(report.event());
+      case RaftReplica.AppendProposals _ -> onAppendProposals();
+      case RaftReplica.ApplyDue _ -> replica.replicatedLog().applyNow();
+      case RaftReplica.QuorumDue due -> onQuorumDue(due);
+      case RaftReplica.EntriesWanted wanted -> onEntriesWanted(wanted);
+      case RaftReplica.Lags lags -> onLags(lags);
+      case RaftReplica.FetchBegun report -> replica.snapshots().begun(report);
+      case RaftReplica.FetchEnded report -> replica.snapshots().ended(report);
+      case RaftReplica.HeartbeatTick _ -> onHeartbeatTick();
+      case RaftReplica.Sweep _ -> replica.sweepTimer().onSweep();
+      case RaftReplica.Alarm _ -> onAlarm();
+      case RaftReplica.RetryReads _ -> onRetryReads();
+      case RaftReplica.PeerDown down -> onPeerDown(down.nodeId());
+      case RaftReplica.ElectionTimeout _ -> onElectionTimeout();
+      case RaftReplica.ElectionEnded ended -> onElectionEnded(ended);
+      case RaftReplica.SetLearners set -> replica.peers().onObserve(set.observers());
+      case RaftReplica.SetMembers set -> replica.peers().onWanted(set.wanted());
+      case RaftReplica.Balance balance -> onBalance(balance.nodeId());
+      case RaftReplica.Propose propose -> onPropose(propose);
+      case RaftReplica.TransferLeadership transfer -> onHandOver(transfer);
+      case RaftReplica.Report asked -> replica.stats().report(asked.replyTo());
+      case RaftReplica.Close _ -> {} // The behavior takes it before any role does.
+    }
   }
 
   /**
@@ -134,22 +118,22 @@ abstract class ReplicaRole {
   }
 
   private void onCurrent(RaftMessage message) {
-    if (message instanceof RaftMessage.AppendEntries append) onAppendEntries(append);
-    else if (message instanceof RaftMessage.AppendEntriesReply reply) onAppendEntriesReply(reply);
-    else if (message instanceof RaftMessage.VoteReply
-        || message instanceof RaftMessage.AddressedVote)
-      replica.votes().ownVote(message).ifPresent(this::onVoteReply);
-    else if (message instanceof RaftMessage.LiftThrottle lift)
-      replica.snapshots().liftThrottle(lift.heldBytes());
-    else if (message instanceof RaftMessage.PreVoteReply reply) onPreVoteReply(reply);
-    else if (message instanceof RaftMessage.RequestReadIndex ask) onRequestReadIndex(ask);
-    else if (message instanceof RaftMessage.ReadIndexReply reply) onReadIndexReply(reply);
-    else if (message instanceof RaftMessage.InstallSnapshot install) onInstallSnapshot(install);
-    else if (message instanceof RaftMessage.InstallSnapshotReply reply)
-      onInstallSnapshotReply(reply);
-    else if (message instanceof RaftMessage.TimeoutNow now) onTimeoutNow(now);
-    else if (message instanceof RaftMessage.Recovering lost) onRecovering(lost);
-    else throw new IllegalStateException("a message for the ballot: " + message);
+    switch (message) {
+      case RaftMessage.AppendEntries append -> onAppendEntries(append);
+      case RaftMessage.AppendEntriesReply reply -> onAppendEntriesReply(reply);
+      case RaftMessage.VoteReply _, RaftMessage.AddressedVote _ ->
+          replica.votes().ownVote(message).ifPresent(this::onVoteReply);
+      case RaftMessage.LiftThrottle lift -> replica.snapshots().liftThrottle(lift.heldBytes());
+      case RaftMessage.PreVoteReply reply -> onPreVoteReply(reply);
+      case RaftMessage.RequestReadIndex ask -> onRequestReadIndex(ask);
+      case RaftMessage.ReadIndexReply reply -> onReadIndexReply(reply);
+      case RaftMessage.InstallSnapshot install -> onInstallSnapshot(install);
+      case RaftMessage.InstallSnapshotReply reply -> onInstallSnapshotReply(reply);
+      case RaftMessage.TimeoutNow now -> onTimeoutNow(now);
+      case RaftMessage.Recovering lost -> onRecovering(lost);
+      case RaftMessage.RequestPreVote _, RaftMessage.RequestVote _ ->
+          throw new IllegalStateException("a message for the ballot: " + message);
+    }
   }
 
   /** How it shows itself to clients. */

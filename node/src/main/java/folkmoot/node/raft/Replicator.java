@@ -135,16 +135,17 @@ final class Replicator {
   }
 
   private Behavior<Command> replicating() {
-    return Behaviors.receive(Command.class)
-        .onMessage(Appended.class, this::onAppended)
-        .onMessage(Beat.class, beat -> onBeat(beat, false))
-        .onMessage(OptionalBeat.class, optional -> onBeat(optional.beat(), hasSentEntries))
-        .onMessage(Committed.class, this::onCommitted)
-        .onMessage(Replied.class, this::onReplied)
-        .onMessage(Found.class, this::onFound)
-        .onMessage(Forgotten.class, this::onForgotten)
-        .onMessage(Refused.class, this::onRefused)
-        .build();
+    return Behaviors.receiveMessage(command ->
+        switch (command) {
+          case Appended appended -> onAppended(appended);
+          case Beat beat -> onBeat(beat, false);
+          case OptionalBeat optional -> onBeat(optional.beat(), hasSentEntries);
+          case Committed committed -> onCommitted(committed);
+          case Replied replied -> onReplied(replied);
+          case Found found -> onFound(found);
+          case Forgotten forgotten -> onForgotten(forgotten);
+          case Refused refused -> onRefused(refused);
+        });
   }
 
   private Behavior<Command> onAppended(Appended appended) {
@@ -172,7 +173,7 @@ final class Replicator {
    */
   private void adaptReadSize(List<LogEntry> read) {
     int bytes = read.stream().mapToInt(LogEntry::encodedBytes).sum();
-    if (progress.next() <= read.get(read.size() - 1).index())
+    if (progress.next() <= read.getLast().index())
       readBytes = Math.max(readBytes / 2, settings.limits().messageBytes());
     else if (log.lastIndex() - lastIndexBeforeRead >= read.size())
       readBytes = Math.max(readBytes, Math.min(2 * bytes, MOST_READ_BYTES));
@@ -285,7 +286,7 @@ final class Replicator {
       List<LogEntry> cut = entries.subList(from, to);
       speak(cut);
       hasSentEntries = true;
-      progress = progress.sent(cut.get(cut.size() - 1).index(), bytes);
+      progress = progress.sent(cut.getLast().index(), bytes);
       from = to;
     }
   }

@@ -41,31 +41,34 @@ final class RequestHandler {
       return;
     }
     replica.sweepTimer().speedUp();
-    if (request.operation() instanceof Operation.Query query) {
-      replica.candidacy().demand(true);
-      takeRead(request, query, false);
-    } else if (request.operation() instanceof Operation.Write write) {
-      replica.candidacy().demand(true);
-      takeWrite(request, write);
-    } else if (request.operation() instanceof Operation.Describe describe) {
-      replica.stats().describe(request, describe.keys());
-    } else if (request.operation() instanceof Operation.EngineCall call
-        && TakeOverHandler.takes(call)) {
-      new TakeOverHandler(replica).answer(request, call);
-    } else if (request.operation() instanceof Operation.EngineCall call
-        && call.verb().equals(Renewal.VERB)) {
-      replica.role().onRenewal(request, Renewal.of(call));
-    } else if (request.operation() instanceof Operation.EngineCall call
-        && LoadCall.of(call).isPresent()) {
-      replica.loads().take(request, call);
-    } else if (request.operation() instanceof Operation.EngineCall call
-        && call.verb().equals(SplitCall.VERB)) {
-      replica.split().answer(request, SplitCall.of(call));
-    } else if (request.operation() instanceof Operation.EngineCall call
-        && call.verb().equals(LogRequest.VERB)) {
-      new LogRequestHandler(replica, request).answer(LogRequest.of(call));
-    } else {
-      request.replyTo().tell(notOffered(request));
+    switch (request.operation()) {
+      case Operation.Query query -> {
+        replica.candidacy().demand(true);
+        takeRead(request, query, false);
+      }
+      case Operation.Write write -> {
+        replica.candidacy().demand(true);
+        takeWrite(request, write);
+      }
+      case Operation.Describe describe -> replica.stats().describe(request, describe.keys());
+      case Operation.EngineCall call when TakeOverHandler.takes(call) ->
+          new TakeOverHandler(replica).answer(request, call);
+      case Operation.EngineCall call when call.verb().equals(Renewal.VERB) ->
+          replica.role().onRenewal(request, Renewal.of(call));
+      case Operation.EngineCall call when LoadCall.of(call).isPresent() ->
+          replica.loads().take(request, call);
+      case Operation.EngineCall call when call.verb().equals(SplitCall.VERB) ->
+          replica.split().answer(request, SplitCall.of(call));
+      case Operation.EngineCall call when call.verb().equals(LogRequest.VERB) ->
+          new LogRequestHandler(replica, request).answer(LogRequest.of(call));
+      case Operation.Merge _,
+          Operation.DeleteMerged _,
+          Operation.ReadMerged _,
+          Operation.ScanMerged _,
+          Operation.Inspect _,
+          Operation.EngineCall _,
+          Operation.Ask _ ->
+          request.replyTo().tell(notOffered(request));
     }
   }
 

@@ -145,12 +145,15 @@ final class SnapshotFetch {
     transport.tell(new Transport.Register(channel, heard));
     ask(false);
     return Behaviors.receive(Command.class)
-        .onMessage(Heard.class, report -> onHeard(report.message()))
-        .onMessage(Taken.class, report -> onTaken(report.staged()))
-        .onMessage(Completed.class, report -> onCompleted(report.completed()))
-        .onMessage(AskAgain.class, due -> onAskAgain())
-        .onMessage(AskNext.class, due -> onAskNext())
-        .onMessage(Throttle.class, this::onThrottle)
+        .onAnyMessage(command ->
+            switch (command) {
+              case Heard report -> onHeard(report.message());
+              case Taken report -> onTaken(report.staged());
+              case Completed report -> onCompleted(report.completed());
+              case AskAgain _ -> onAskAgain();
+              case AskNext _ -> onAskNext();
+              case Throttle throttle -> onThrottle(throttle);
+            })
         .onSignal(PostStop.class, stopped -> onPostStop())
         .build();
   }
@@ -223,27 +226,33 @@ final class SnapshotFetch {
 
   private Behavior<Command> onHeard(SnapshotMessage message) {
     if (message.transfer() != order.number()) return Behaviors.same();
-    if (message instanceof SnapshotMessage.SnapshotRefused refused) return end(refused.reason());
-    if (message instanceof SnapshotMessage.SnapshotDelayed delayed) return onDelayed(delayed);
-    SnapshotChunk chunk = (SnapshotChunk) message;
-    if (chunk.number() != came || !chunk.isIntact()) return Behaviors.same();
-    // The disk of this node is behind. The chunk is asked for again, as if it were lost.
-    if (!unstaged.hasRoom(chunk.bytes().length)) return Behaviors.same();
-    if (end.isEmpty()) {
-      end = Optional.of(chunk.position());
-      replica.tell(new RaftReplica.FetchBegun(order.number(), chunk.lastIndex()));
-    }
-    came++;
-    window.onChunk(nanos.getAsLong());
-    countUnstaged();
-    askedInVain = 0;
-    meters.fetchedBytes.add(chunk.bytes().length);
-    whole.update(chunk.bytes(), 0, chunk.bytes().length);
-    if ((int) whole.getValue() != chunk.wholeChecksum()) return end("its checksum is wrong");
-    allCame = chunk.last();
-    long storedBytes = chunk.storedBytes().orElse(0L);
-    stateMachine.tell(new StateMachine.Stage(order.number(), chunk.bytes(), taken, storedBytes));
-    return Behaviors.same();
+    return switch (message) {
+      case SnapshotMessage.SnapshotRefused refused -> end(refused.reason());
+      case SnapshotMessage.SnapshotDelayed delayed -> onDelayed(delayed);
+      case SnapshotChunk chunk -> {
+        if (chunk.number() != came || !chunk.isIntact()) yield Behaviors.same();
+        // The disk of this node is behind. The chunk is asked for again, as if it were lost.
+        if (!unstaged.hasRoom(chunk.bytes().length)) yield Behaviors.same();
+        if (end.isEmpty()) {
+          end = Optional.of(chunk.position());
+          replica.tell(new RaftReplica.FetchBegun(order.number(), chunk.lastIndex()));
+        }
+        came++;
+        window.onChunk(nanos.getAsLong());
+        countUnstaged();
+        askedInVain = 0;
+        meters.fetchedBytes.add(chunk.bytes().length);
+        whole.update(chunk.bytes(), 0, chunk.bytes().length);
+        if ((int) whole.getValue() != chunk.wholeChecksum()) yield end("its checksum is wrong");
+        allCame = chunk.last();
+        long storedBytes = chunk.storedBytes().orElse(0L);
+        stateMachine.tell(
+            new StateMachine.Stage(order.number(), chunk.bytes(), taken, storedBytes));
+        yield Behaviors.same();
+      }
+      case SnapshotMessage.FetchSnapshot _ ->
+          throw new IllegalArgumentException("a message for the sender of a snapshot: " + message);
+    };
   }
 
   /**

@@ -119,12 +119,15 @@ final class SnapshotSender {
 
   private Behavior<Command> serving() {
     return Behaviors.receive(Command.class)
-        .onMessage(Asked.class, asked -> onAsked(asked.request()))
-        .onMessage(Opened.class, report -> onOpened(report.opened()))
-        .onMessage(Unsent.class, this::onUnsent)
-        .onMessage(Woken.class, this::onWoken)
-        .onMessage(StateStopped.class, stopped -> onStateStopped())
-        .onMessage(Look.class, look -> onLook())
+        .onAnyMessage(command ->
+            switch (command) {
+              case Asked asked -> onAsked(asked.request());
+              case Opened report -> onOpened(report.opened());
+              case Unsent unsent -> onUnsent(unsent);
+              case Woken woken -> onWoken(woken);
+              case StateStopped _ -> onStateStopped();
+              case Look _ -> onLook();
+            })
         .onSignal(PostStop.class, stopped -> onPostStop())
         .build();
   }

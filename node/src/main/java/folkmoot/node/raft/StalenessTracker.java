@@ -28,9 +28,9 @@ final class StalenessTracker {
   void confirmed(long index, long askedNanos, long nowNanos) {
     Confirmed next = new Confirmed(index, rule.since(askedNanos, nowNanos));
     if (!known.isEmpty()) {
-      Confirmed latest = known.get(known.size() - 1);
+      Confirmed latest = known.getLast();
       if (next.sinceNanos() - latest.sinceNanos() <= 0 || index < latest.index()) return;
-      if (index == latest.index()) known.remove(known.size() - 1);
+      if (index == latest.index()) known.removeLast();
     }
     known.add(next);
     if (known.size() > MOST) known.remove(0);

@@ -30,26 +30,30 @@ final class StorageEventHandler {
   }
 
   void onJournal(Journal.Event event) {
-    if (event instanceof Journal.Persisted persisted) {
-      replica.lag().onPersisted();
-      replica.log().persisted(persisted.sequence());
-      replica.role().onDurable();
-      replica.replicatedLog().apply();
-    } else if (event instanceof Journal.Entries entries) {
-      replica.log().entriesRead(entries);
-      replica.replicatedLog().apply();
-    } else if (event instanceof Journal.MadeWhole) {
-      replica.recovery().madeWhole();
-    } else if (event instanceof Journal.RoomLeft left) {
-      replica.health().hasRoom(left.room());
-      // A listed leader may sleep, and hands over at a sweep.
-      if (replica.listing().isOn()) replica.sweepTimer().onSweep();
-    } else if (event instanceof Journal.Pins pins) {
-      cutThrough(pins.throughIndex());
-    } else if (event instanceof Journal.ArchiveLimitReached limit) {
-      boolean wasKept = limit.throughIndex() > compaction.archived();
-      compaction.ignoresArchive(limit.throughIndex());
-      if (wasKept) cutThrough(limit.throughIndex());
+    switch (event) {
+      case Journal.Persisted persisted -> {
+        replica.lag().onPersisted();
+        replica.log().persisted(persisted.sequence());
+        replica.role().onDurable();
+        replica.replicatedLog().apply();
+      }
+      case Journal.Entries entries -> {
+        replica.log().entriesRead(entries);
+        replica.replicatedLog().apply();
+      }
+      case Journal.MadeWhole _ -> replica.recovery().madeWhole();
+      case Journal.RoomLeft left -> {
+        replica.health().hasRoom(left.room());
+        // A listed leader may sleep, and hands over at a sweep.
+        if (replica.listing().isOn()) replica.sweepTimer().onSweep();
+      }
+      case Journal.Pins pins -> cutThrough(pins.throughIndex());
+      case Journal.ArchiveLimitReached limit -> {
+        boolean wasKept = limit.throughIndex() > compaction.archived();
+        compaction.ignoresArchive(limit.throughIndex());
+        if (wasKept) cutThrough(limit.throughIndex());
+      }
+      case Journal.Opened _ -> {}
     }
   }
 
@@ -60,55 +64,58 @@ final class StorageEventHandler {
   }
 
   void onStateMachine(StateMachine.Event event) {
-    if (event instanceof StateMachine.Applied applied) {
-      applied(applied);
-    } else if (event instanceof StateMachine.KeyRead read) {
-      replica.observer().read(replica.self(), read.appliedIndex());
-      replica.reads().answered(read);
-    } else if (event instanceof StateMachine.RangeScanned scanned) {
-      replica.observer().read(replica.self(), scanned.appliedIndex());
-      replica.reads().answered(scanned);
-    } else if (event instanceof StateMachine.ReadDamaged damaged) {
-      replica.reads().unserved(damaged.token(), DamagedCopy.OF_A_READ);
-    } else if (event instanceof StateMachine.ReadSealed sealed) {
-      replica.reads().unserved(sealed.token(), SplitStage.REFUSAL);
-    } else if (event instanceof StateMachine.SplitKnown known) {
-      replica.split().onProgress(known.progress());
-    } else if (event instanceof StateMachine.ChildrenFilled) {
-      replica.split().onFilled();
-    } else if (event instanceof StateMachine.Watched) {
-      replica.role().onWatched();
-    } else if (event instanceof StateMachine.AnswersSent) {
-      stateMachine.actor().tell(new StateMachine.AnswersPassedOn());
-    } else if (event instanceof StateMachine.ExpiryKnown known) {
-      nextExpiryMillis = known.atMillis();
-    } else if (event instanceof StateMachine.HistoryKept kept) {
-      historyKept = kept.bounds();
-    } else if (event instanceof StateMachine.HoldsKnown known) {
-      replica.holds().become(known.state(), replica.staleness());
-      replica.meters().holds.set(known.state().holds().size());
-      replica.reads().onHolds();
-      replica.role().onHolds();
-    } else if (event instanceof StateMachine.Summary summary) {
-      replica.stats().summarized(summary);
-    } else if (event instanceof StateMachine.Flushed flushed) {
-      compaction.flushed(flushed.flushedIndex());
-      replica.catalogCatchUp().flushed(flushed.flushedIndex());
-      compaction.compact();
-    } else if (event instanceof StateMachine.Installed installed) {
-      installed(installed);
-    } else if (event instanceof StateMachine.LoadAnswered answered) {
-      replica.loads().answered(answered.answer());
-    } else if (event instanceof StateMachine.LoadMissing missing) {
-      applier.suspend();
-      replica.rebuild().lacksLoad(missing.index());
-    } else if (event instanceof StateMachine.CutNeeded cut) {
-      compaction.ignoresArchive(cut.throughIndex());
-      cutThrough(cut.throughIndex());
-    } else if (event instanceof StateMachine.FormationApplied formed) {
-      replica.notice(new RaftReplica.FormationApplied(formed.formation()));
-    } else if (event instanceof StateMachine.Announced announced) {
-      replica.catalogCatchUp().announce(announced.value());
+    switch (event) {
+      case StateMachine.Applied applied -> applied(applied);
+      case StateMachine.KeyRead read -> {
+        replica.observer().read(replica.self(), read.appliedIndex());
+        replica.reads().answered(read);
+      }
+      case StateMachine.RangeScanned scanned -> {
+        replica.observer().read(replica.self(), scanned.appliedIndex());
+        replica.reads().answered(scanned);
+      }
+      case StateMachine.ReadDamaged damaged ->
+          replica.reads().unserved(damaged.token(), DamagedCopy.OF_A_READ);
+      case StateMachine.ReadSealed sealed ->
+          replica.reads().unserved(sealed.token(), SplitStage.REFUSAL);
+      case StateMachine.SplitKnown known -> replica.split().onProgress(known.progress());
+      case StateMachine.ChildrenFilled _ -> replica.split().onFilled();
+      case StateMachine.Watched _ -> replica.role().onWatched();
+      case StateMachine.AnswersSent _ ->
+          stateMachine.actor().tell(new StateMachine.AnswersPassedOn());
+      case StateMachine.ExpiryKnown known -> nextExpiryMillis = known.atMillis();
+      case StateMachine.HistoryKept kept -> historyKept = kept.bounds();
+      case StateMachine.HoldsKnown known -> {
+        replica.holds().become(known.state(), replica.staleness());
+        replica.meters().holds.set(known.state().holds().size());
+        replica.reads().onHolds();
+        replica.role().onHolds();
+      }
+      case StateMachine.Summary summary -> replica.stats().summarized(summary);
+      case StateMachine.Flushed flushed -> {
+        compaction.flushed(flushed.flushedIndex());
+        replica.catalogCatchUp().flushed(flushed.flushedIndex());
+        compaction.compact();
+      }
+      case StateMachine.Installed installed -> installed(installed);
+      case StateMachine.LoadAnswered answered -> replica.loads().answered(answered.answer());
+      case StateMachine.LoadMissing missing -> {
+        applier.suspend();
+        replica.rebuild().lacksLoad(missing.index());
+      }
+      case StateMachine.CutNeeded cut -> {
+        compaction.ignoresArchive(cut.throughIndex());
+        cutThrough(cut.throughIndex());
+      }
+      case StateMachine.FormationApplied formed ->
+          replica.notice(new RaftReplica.FormationApplied(formed.formation()));
+      case StateMachine.Announced announced -> replica.catalogCatchUp().announce(announced.value());
+      case StateMachine.Opened _,
+          StateMachine.ChangesRead _,
+          StateMachine.SnapshotOpened _,
+          StateMachine.Staged _,
+          StateMachine.Completed _,
+          StateMachine.Closed _ -> {}
     }
   }
 

@@ -182,22 +182,28 @@ final class SagaExecution {
     attempts = attempts.after(told);
     if (result instanceof CallResult.Rejected && saga.state() == Saga.State.RUNNING)
       rejectedStep = saga.step();
-    if (result instanceof CallResult.Succeeded && saga.state() == Saga.State.COMPENSATING)
-      return nextAttempt()
-          .warning(rejectedStep == saga.step())
-          .map(warning -> warn(next, warning))
-          .orElseGet(() -> write(next, this::attempt));
-    if (result instanceof CallResult.Succeeded success
-        && step.keepsResult()
-        && saga.state() == Saga.State.RUNNING) {
-      // If this write fails, the steps are read again with the record.
-      steps = new ArrayList<>(steps);
-      steps.set(saga.step(), step.withResult(StepInputs.resultOf(success).orElseThrow()));
-      return write(dependencies.rules().store().update(next, version, steps), next, this::attempt);
-    }
-    if (next.state() != saga.state() || next.step() != saga.step())
-      return write(next, this::attempt);
-    return next.equals(saga) ? waitAfter(result) : write(next, () -> waitAfter(result));
+    return switch (result) {
+      case CallResult.Succeeded _ when saga.state() == Saga.State.COMPENSATING ->
+          nextAttempt()
+              .warning(rejectedStep == saga.step())
+              .map(warning -> warn(next, warning))
+              .orElseGet(() -> write(next, this::attempt));
+      case CallResult.Succeeded success
+          when step.keepsResult() && saga.state() == Saga.State.RUNNING -> {
+        // If this write fails, the steps are read again with the record.
+        steps = new ArrayList<>(steps);
+        steps.set(saga.step(), step.withResult(StepInputs.resultOf(success).orElseThrow()));
+        yield write(dependencies.rules().store().update(next, version, steps), next, this::attempt);
+      }
+      case CallResult.Succeeded _,
+          CallResult.Rejected _,
+          CallResult.Failed _,
+          CallResult.Waits _ -> {
+        if (next.state() != saga.state() || next.step() != saga.step())
+          yield write(next, this::attempt);
+        yield next.equals(saga) ? waitAfter(result) : write(next, () -> waitAfter(result));
+      }
+    };
   }
 
   /** Only the log has the warning if the format cannot rise. */

@@ -121,13 +121,17 @@ final class SagaScheduler {
   }
 
   private Behavior<Command> onMessage(Command command) {
-    if (command instanceof Stop) return stop();
-    if (command instanceof Scan) scanAll();
-    if (command instanceof Scanned scanned) onScanned(scanned.reply());
-    if (command instanceof Changed changed) onChanged(changed.changes());
-    if (command instanceof Paused paused) onPaused(paused);
-    if (command instanceof Calling call) onCalling(call);
-    if (command instanceof Due saga) dueAgain.add(saga.id());
+    switch (command) {
+      case Stop _ -> {
+        return stop();
+      }
+      case Scan _ -> scanAll();
+      case Scanned scanned -> onScanned(scanned.reply());
+      case Changed changed -> onChanged(changed.changes());
+      case Paused paused -> onPaused(paused);
+      case Calling call -> onCalling(call);
+      case Due saga -> dueAgain.add(saga.id());
+    }
     while (!dueAgain.isEmpty() && hasRoom() && runningAgain.size() < MAX_EXECUTIONS / 2)
       runningAgain.add(startFirst(dueAgain));
     while (!due.isEmpty() && hasRoom()) startFirst(due);
@@ -173,7 +177,7 @@ final class SagaScheduler {
       Saga saga = SagaCodec.saga(item.value());
       learn(saga, item.version(), Attempts.inherited(saga));
     }
-    if (page.more()) scan(Optional.of(page.items().get(page.items().size() - 1).key()));
+    if (page.more()) scan(Optional.of(page.items().getLast().key()));
     else watch(Position.behind(scanIndex));
   }
 

@@ -10,6 +10,7 @@ import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.CatalogReply;
 import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.client.NodeStatus;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.WriteConcern;
 import folkmoot.protocol.data.Transaction;
@@ -244,12 +245,37 @@ record StepAttempt(
   }
 
   private CallResult resultOf(SagaStep.Txn txn, ClientReply reply) {
-    if (reply instanceof ClientReply.Ran ran)
-      return dependencies.rules().markers().result(saga, ran.succeeded(), ran.results());
-    if (reply instanceof ClientReply.Undone undone)
-      return new CallResult.Rejected(undone.why().name().toLowerCase(Locale.ROOT));
-    if (reply instanceof ClientReply.Refused refused)
-      return new CallResult.Rejected(refused.reason());
+    return switch (reply) {
+      case null -> unanswered(txn);
+      case ClientReply.Ran ran ->
+          dependencies.rules().markers().result(saga, ran.succeeded(), ran.results());
+      case ClientReply.Undone undone ->
+          new CallResult.Rejected(undone.why().name().toLowerCase(Locale.ROOT));
+      case ClientReply.Refused refused -> new CallResult.Rejected(refused.reason());
+      case ClientReply.Found _,
+          ClientReply.Page _,
+          ClientReply.Absent _,
+          ClientReply.Written _,
+          ClientReply.Counted _,
+          ClientReply.Merged _,
+          ClientReply.MergedPage _,
+          ClientReply.Inspected _,
+          ClientReply.EngineAnswer _,
+          ClientReply.EntityAnswer _,
+          ClientReply.NotLeader _,
+          ClientReply.Unavailable _,
+          ClientReply.DiskFull _,
+          ClientReply.Unknown _,
+          ClientReply.Overloaded _,
+          ClientReply.Conflict _,
+          ClientReply.SessionLost _,
+          ClientReply.SeenLost _,
+          NodeStatus _ ->
+          unanswered(txn);
+    };
+  }
+
+  private static CallResult unanswered(SagaStep.Txn txn) {
     return new CallResult.Waits(
         Keyspace.nameOf(txn.group()), "the keyspace does not answer", Duration.ZERO);
   }

@@ -88,12 +88,13 @@ public final class CopyVerifier {
         .getSystem()
         .eventStream()
         .tell(new EventStream.Subscribe<>(type, context.messageAdapter(type, Published::new)));
-    return Behaviors.receive(Command.class)
-        .onMessage(Round.class, round -> add(share()))
-        .onMessage(Recheck.class, recheck -> add(differing))
-        .onMessage(Published.class, published -> onCompared(published.compared()))
-        .onMessage(Ended.class, ended -> onEnded(ended.result()))
-        .build();
+    return Behaviors.receiveMessage(command ->
+        switch (command) {
+          case Round _ -> add(share());
+          case Recheck _ -> add(differing);
+          case Published published -> onCompared(published.compared());
+          case Ended ended -> onEnded(ended.result());
+        });
   }
 
   /** Each group with several copies belongs to one of its members. */

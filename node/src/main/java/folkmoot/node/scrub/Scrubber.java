@@ -105,14 +105,15 @@ public final class Scrubber {
     timers.startTimerWithFixedDelay(Timer.LOOK, Timer.LOOK, Duration.ZERO, LOOK);
     if (node.damagedStates().hadDamage()) timers.startSingleTimer(Timer.ROUND, Duration.ZERO);
     else node.settings().pause().ifPresent(this::planRound);
-    return Behaviors.receive(Command.class)
-        .onMessageEquals(Timer.ROUND, this::onRound)
-        .onMessage(ReadLog.class, read -> readLog(read.from()))
-        .onMessage(LogRead.class, read -> onLogRead(read.result()))
-        .onMessageEquals(Timer.READ_TABLE, this::readTable)
-        .onMessage(Checked.class, this::onChecked)
-        .onMessageEquals(Timer.LOOK, this::onLook)
-        .build();
+    return Behaviors.receiveMessage(command ->
+        switch (command) {
+          case Timer.ROUND -> onRound();
+          case ReadLog read -> readLog(read.from());
+          case LogRead read -> onLogRead(read.result());
+          case Timer.READ_TABLE -> readTable();
+          case Checked checked -> onChecked(checked);
+          case Timer.LOOK -> onLook();
+        });
   }
 
   private void planRound(Duration notBefore) {

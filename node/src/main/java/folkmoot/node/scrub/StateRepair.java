@@ -86,11 +86,12 @@ public final class StateRepair {
     node.stores().awaitOnly(this::mayBeOnlyCopy);
     ActorRef<Command> self = context.getSelf();
     node.journal().tell(JournalScrub.logStarts(starts -> self.tell(new LogsListed(starts))));
-    return Behaviors.receive(Command.class)
-        .onMessage(LogsListed.class, this::onLogsListed)
-        .onMessage(Look.class, look -> onLook())
-        .onMessage(Checked.class, this::onChecked)
-        .build();
+    return Behaviors.receiveMessage(command ->
+        switch (command) {
+          case LogsListed listed -> onLogsListed(listed);
+          case Look _ -> onLook();
+          case Checked checked -> onChecked(checked);
+        });
   }
 
   private Behavior<Command> onLogsListed(LogsListed listed) {

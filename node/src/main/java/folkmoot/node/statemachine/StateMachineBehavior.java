@@ -157,34 +157,49 @@ final class StateMachineBehavior {
   /** The phase in which there is room on the disk. */
   private Behavior<Command> serving() {
     return Behaviors.receive(Command.class)
-        .onMessage(Apply.class, this::apply)
-        .onMessage(ReadKey.class, asked -> read(asked.token(), () -> reader.read(asked)))
-        .onMessage(ReadKeys.class, asked -> read(asked.token(), () -> reader.read(asked)))
-        .onMessage(ScanKeys.class, asked -> read(asked.token(), () -> reader.scan(asked)))
-        .onMessage(
-            StateMachine.AnswersPassedOn.class,
-            then(passed -> reads.ifPresent(ReadQueue::onPassedOn)))
-        .onMessage(
-            StateMachine.RoomForReads.class, then(room -> reads.ifPresent(ReadQueue::onRoom)))
-        .onMessage(ReadChanges.class, then(this::onReadChanges))
-        .onMessage(Summarize.class, then(reader::summarize))
-        .onMessage(FlushDue.class, then(due -> flusher.flush()))
-        .onMessage(FlushNow.class, then(now -> flusher.flush()))
-        .onMessage(StateMachine.ReportFlushed.class, then(asked -> flusher.reportProgress()))
-        .onMessage(OpenSnapshot.class, then(reader::openSnapshot))
-        .onMessage(StateMachine.ExportIdle.class, then(idle -> exports.close(idle.id())))
-        .onMessage(Stage.class, then(snapshots::stage))
-        .onMessage(Complete.class, then(snapshots::complete))
-        .onMessage(StateMachine.Load.class, then(this::load))
-        .onMessage(StateMachine.FillChildren.class, then(this::fillChildren))
-        .onMessage(
-            StateMachine.CountIdempotencyKeys.class,
-            then(count -> count.replyTo().accept(store.idempotencyKeys())))
-        .onMessage(Install.class, this::install)
-        .onMessage(Unstage.class, then(unstage -> snapshots.unstage()))
-        .onMessage(Rebuilt.class, this::rebuilt)
-        .onMessage(Close.class, close -> close())
-        // TryAgain is sent only in the other phase, and leaves it.
+        .onAnyMessage(command -> {
+          switch (command) {
+            case Apply apply -> {
+              return apply(apply);
+            }
+            case ReadKey asked -> {
+              return read(asked.token(), () -> reader.read(asked));
+            }
+            case ReadKeys asked -> {
+              return read(asked.token(), () -> reader.read(asked));
+            }
+            case ScanKeys asked -> {
+              return read(asked.token(), () -> reader.scan(asked));
+            }
+            case StateMachine.AnswersPassedOn _ -> reads.ifPresent(ReadQueue::onPassedOn);
+            case StateMachine.RoomForReads _ -> reads.ifPresent(ReadQueue::onRoom);
+            case ReadChanges changes -> onReadChanges(changes);
+            case Summarize summarize -> reader.summarize(summarize);
+            case FlushDue _ -> flusher.flush();
+            case FlushNow _ -> flusher.flush();
+            case StateMachine.ReportFlushed _ -> flusher.reportProgress();
+            case OpenSnapshot snapshot -> reader.openSnapshot(snapshot);
+            case StateMachine.ExportIdle idle -> exports.close(idle.id());
+            case Stage stage -> snapshots.stage(stage);
+            case Complete complete -> snapshots.complete(complete);
+            case StateMachine.Load load -> load(load);
+            case StateMachine.FillChildren children -> fillChildren(children);
+            case StateMachine.CountIdempotencyKeys count ->
+                count.replyTo().accept(store.idempotencyKeys());
+            case Install install -> {
+              return install(install);
+            }
+            case Unstage _ -> snapshots.unstage();
+            case Rebuilt rebuilt -> {
+              return rebuilt(rebuilt);
+            }
+            case Close _ -> {
+              return close();
+            }
+            case TryAgain _ -> {} // It is sent only in the other phase, and leaves it.
+          }
+          return Behaviors.same();
+        })
         .onSignal(PostStop.class, stopped -> letGo())
         .build();
   }
@@ -268,9 +283,8 @@ final class StateMachineBehavior {
     reporter.changed(formedBefore);
     store.afterApply();
     snapshots.onApplied();
-    if (!entries.isEmpty() && outcomes.get(outcomes.size() - 1).kind() != Outcome.Kind.ABORTED)
-      StoreCommandCodec.checkpoint(entries.get(entries.size() - 1).command())
-          .ifPresent(exports::open);
+    if (!entries.isEmpty() && outcomes.getLast().kind() != Outcome.Kind.ABORTED)
+      StoreCommandCodec.checkpoint(entries.getLast().command()).ifPresent(exports::open);
     flusher.applied(entries, announced);
     return Behaviors.same();
   }

@@ -46,27 +46,25 @@ public record WriteCommands(
 
   /** Returns what a write does to the keys; it must not be the opening of a session. */
   public static StoreCommand.Change change(Operation.Write write) {
-    if (write instanceof Operation.Put put) return new StoreCommand.Put(put.key(), put.value());
-    if (write instanceof Operation.Bundle bundle)
-      return new StoreCommand.Bundle(bundle.writes().stream().map(WriteCommands::change).toList());
-    if (write instanceof Operation.PutFor put)
-      return new StoreCommand.PutFor(put.key(), put.value(), put.ttlMillis());
-    if (write instanceof Operation.Delete delete) return new StoreCommand.Delete(delete.key());
-    if (write instanceof Operation.PutAll all) return new StoreCommand.PutAll(all.updates());
-    if (write instanceof Operation.Load load)
-      return new StoreCommand.Load(new StoreCommand.PutAll(load.updates()));
-    if (write instanceof Operation.Conditional when)
-      return new StoreCommand.When(when.condition(), (StoreCommand.Single) change(when.write()));
-    if (write instanceof Operation.Checkpoint checkpoint)
-      return new StoreCommand.Checkpoint(checkpoint.id());
-    if (write instanceof Operation.Holding holding)
-      return new StoreCommand.Holding(holding.command());
-    if (write instanceof Operation.Loading loading) return new StoreCommand.Loading(loading.step());
-    if (write instanceof Operation.Rebase rebase) return new StoreCommand.Rebase(rebase.base());
-    if (write instanceof Operation.SkipPositions skip)
-      return new StoreCommand.SkipPositions(skip.above());
-    if (write instanceof Operation.Increment add)
-      return new StoreCommand.Increment(add.key(), add.by());
-    return new StoreCommand.Transact(((Operation.Transact) write).transaction());
+    return switch (write) {
+      case Operation.Put put -> new StoreCommand.Put(put.key(), put.value());
+      case Operation.Bundle bundle ->
+          new StoreCommand.Bundle(bundle.writes().stream().map(WriteCommands::change).toList());
+      case Operation.PutFor put -> new StoreCommand.PutFor(put.key(), put.value(), put.ttlMillis());
+      case Operation.Delete delete -> new StoreCommand.Delete(delete.key());
+      case Operation.PutAll all -> new StoreCommand.PutAll(all.updates());
+      case Operation.Load load -> new StoreCommand.Load(new StoreCommand.PutAll(load.updates()));
+      case Operation.Conditional when ->
+          new StoreCommand.When(when.condition(), (StoreCommand.Single) change(when.write()));
+      case Operation.Checkpoint checkpoint -> new StoreCommand.Checkpoint(checkpoint.id());
+      case Operation.Holding holding -> new StoreCommand.Holding(holding.command());
+      case Operation.Loading loading -> new StoreCommand.Loading(loading.step());
+      case Operation.Rebase rebase -> new StoreCommand.Rebase(rebase.base());
+      case Operation.SkipPositions skip -> new StoreCommand.SkipPositions(skip.above());
+      case Operation.Increment add -> new StoreCommand.Increment(add.key(), add.by());
+      case Operation.Transact transact -> new StoreCommand.Transact(transact.transaction());
+      case Operation.OpenSession _ ->
+          throw new IllegalArgumentException("the opening of a session changes no key: " + write);
+    };
   }
 }

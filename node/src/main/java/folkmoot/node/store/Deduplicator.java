@@ -58,16 +58,24 @@ final class Deduplicator {
   /** Applies an entry that time has come to, once. */
   Outcome apply(Change entry, StateBatch records) {
     long index = entry.index();
-    StoreCommand command = entry.command().orElse(null);
-    if (command instanceof StoreCommand.Change change) return applyChange(change, entry, records);
-    if (command instanceof StoreCommand.Once once) return apply(once, entry, records);
-    if (command instanceof StoreCommand.OpenSession asked)
-      return sessions.open(index, asked, logTime);
-    if (command instanceof StoreCommand.Split step) split.apply(step.command(), entry, records);
-    if (command instanceof StoreCommand.FormCluster form) records.form(form);
-    if (command instanceof StoreCommand.KeepHistory keep) records.keep(keep.bounds());
-    if (command instanceof StoreCommand.Configure configure)
-      records.set(RecordLayout.CONFIGURATION, configure.configuration());
+    switch (entry.command().orElse(null)) {
+      case null -> {}
+      case StoreCommand.Change change -> {
+        return applyChange(change, entry, records);
+      }
+      case StoreCommand.Once once -> {
+        return apply(once, entry, records);
+      }
+      case StoreCommand.OpenSession asked -> {
+        return sessions.open(index, asked, logTime);
+      }
+      case StoreCommand.Split step -> split.apply(step.command(), entry, records);
+      case StoreCommand.FormCluster form -> records.form(form);
+      case StoreCommand.KeepHistory keep -> records.keep(keep.bounds());
+      case StoreCommand.Configure configure ->
+          records.set(RecordLayout.CONFIGURATION, configure.configuration());
+      case StoreCommand.EndBatch _ -> {}
+    }
     return Outcome.nothing(index);
   }
 

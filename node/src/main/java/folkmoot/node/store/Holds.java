@@ -75,17 +75,28 @@ final class Holds {
 
   private Outcome apply(HoldCommand command, Change entry, StateBatch records) {
     long index = entry.index();
-    if (command instanceof HoldCommand.Hold hold)
-      return hold(
-          new HoldId(entry.term(), rules.hold().indexOfHold(index), hold.nonce()), hold, records);
-    if (command instanceof HoldCommand.Decide decide) return decide(decide, index, records);
-    if (command instanceof HoldCommand.Resolve resolve) return resolve(resolve, index, records);
-    if (command instanceof HoldCommand.Freeze freeze)
-      return freeze(new HoldId(entry.term(), index, freeze.nonce()), freeze, records);
-    if (command instanceof HoldCommand.Thaw thaw) return thaw(thaw, index, records);
-    if (command instanceof HoldCommand.EndHold end) end(end.id(), end.branch(), index, records);
-    if (command instanceof HoldCommand.Forget forget)
-      forget.finished().forEach(home -> table.forget(home, records));
+    switch (command) {
+      case HoldCommand.Hold hold -> {
+        return hold(
+            new HoldId(entry.term(), rules.hold().indexOfHold(index), hold.nonce()), hold, records);
+      }
+      case HoldCommand.Decide decide -> {
+        return decide(decide, index, records);
+      }
+      case HoldCommand.Resolve resolve -> {
+        return resolve(resolve, index, records);
+      }
+      case HoldCommand.Freeze freeze -> {
+        return freeze(new HoldId(entry.term(), index, freeze.nonce()), freeze, records);
+      }
+      case HoldCommand.Thaw thaw -> {
+        return thaw(thaw, index, records);
+      }
+      case HoldCommand.EndHold end -> end(end.id(), end.branch(), index, records);
+      case HoldCommand.Forget forget ->
+          forget.finished().forEach(home -> table.forget(home, records));
+      case HoldCommand.Probe _ -> {}
+    }
     return Outcome.nothing(index);
   }
 

@@ -69,13 +69,17 @@ final class ShareRehearsal {
 
   /** Appends do not cross partitions. */
   private Optional<byte[]> valueAfter(Step step) {
-    if (step instanceof Step.Delete) return Optional.empty();
-    if (step instanceof Step.PutFor put) return Optional.of(put.value());
-    if (step instanceof Step.Increment add) {
-      IncrementRule.Sum sum = rules.increment().add(value(add.key()), add.by());
-      return Optional.of(Counters.encode(((IncrementRule.Sum.Is) sum).value()));
-    }
-    return Optional.of(((Step.Put) step).value());
+    return switch (step) {
+      case Step.Delete _ -> Optional.empty();
+      case Step.PutFor put -> Optional.of(put.value());
+      case Step.Increment add -> {
+        IncrementRule.Sum sum = rules.increment().add(value(add.key()), add.by());
+        yield Optional.of(Counters.encode(((IncrementRule.Sum.Is) sum).value()));
+      }
+      case Step.Put put -> Optional.of(put.value());
+      case Step.Get _, Step.Extend _, Step.Append _, Step.Marker _ ->
+          throw new IllegalArgumentException("a step that sets no value: " + step);
+    };
   }
 
   private long version(String key) {

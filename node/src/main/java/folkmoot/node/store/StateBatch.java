@@ -183,31 +183,39 @@ public final class StateBatch {
 
   /** Adds a change of keys that {@link Holds} has let through. */
   Outcome add(StoreCommand.Change change, long index) {
-    if (change instanceof StoreCommand.Put put) {
-      put(put.key(), put.value(), index);
-      return Outcome.done(index, 1);
-    }
-    if (change instanceof StoreCommand.PutFor put) {
-      put(put.key(), put.value(), index, logTime + put.ttlMillis());
-      return Outcome.done(index, 1);
-    }
-    if (change instanceof StoreCommand.Delete delete)
-      return delete(delete.key()) ? Outcome.done(index, 1) : Outcome.absent(index);
-    if (change instanceof StoreCommand.PutAll all) {
-      all.updates().forEach((key, value) -> put(key, value, index));
-      return Outcome.done(index, all.updates().size());
-    }
-    if (change instanceof StoreCommand.Load load) return load(load.keys().updates(), index);
-    if (change instanceof StoreCommand.When when) return add(when, index);
-    if (change instanceof StoreCommand.Increment add) return add(add, index);
-    if (change instanceof StoreCommand.Checkpoint) return Outcome.nothing(index);
-    if (change instanceof StoreCommand.Rebase rebase) return add(rebase, index);
-    if (change instanceof StoreCommand.SkipPositions skip) {
-      new StreamPositions(this).skip(skip.above());
-      return Outcome.nothing(index);
-    }
-    return new TransactionRun(rules, this, index)
-        .run(((StoreCommand.Transact) change).transaction());
+    return switch (change) {
+      case StoreCommand.Put put -> {
+        put(put.key(), put.value(), index);
+        yield Outcome.done(index, 1);
+      }
+      case StoreCommand.PutFor put -> {
+        put(put.key(), put.value(), index, logTime + put.ttlMillis());
+        yield Outcome.done(index, 1);
+      }
+      case StoreCommand.Delete delete ->
+          delete(delete.key()) ? Outcome.done(index, 1) : Outcome.absent(index);
+      case StoreCommand.PutAll all -> {
+        all.updates().forEach((key, value) -> put(key, value, index));
+        yield Outcome.done(index, all.updates().size());
+      }
+      case StoreCommand.Load load -> load(load.keys().updates(), index);
+      case StoreCommand.When when -> add(when, index);
+      case StoreCommand.Increment add -> add(add, index);
+      case StoreCommand.Checkpoint _ -> Outcome.nothing(index);
+      case StoreCommand.Rebase rebase -> add(rebase, index);
+      case StoreCommand.SkipPositions skip -> {
+        new StreamPositions(this).skip(skip.above());
+        yield Outcome.nothing(index);
+      }
+      case StoreCommand.Transact transact ->
+          new TransactionRun(rules, this, index).run(transact.transaction());
+      case StoreCommand.Bundle _,
+          StoreCommand.Holding _,
+          StoreCommand.Loading _,
+          StoreCommand.After _ ->
+          throw new IllegalArgumentException(
+              "a change that the batch does not apply itself: " + change);
+    };
   }
 
   /** One search of the store mostly shows that all keys are new. */

@@ -21,7 +21,7 @@ final class TermStarts {
 
   /** An entry comes to be applied. */
   void pass(StateStore.Change entry, StateBatch into) {
-    if (!starts.isEmpty() && starts.get(starts.size() - 1).term() == entry.term()) return;
+    if (!starts.isEmpty() && starts.getLast().term() == entry.term()) return;
     AppliedPoint start = new AppliedPoint(entry.index(), entry.term());
     starts.add(start);
     into.set(RecordLayout.termKey(start), RecordLayout.termValue(start));

@@ -105,17 +105,20 @@ final class TransactionRun {
     for (Step step : steps) {
       if (step instanceof Step.Get && bytes <= mostResultBytes)
         bytes += value.apply(step.key()).map(read -> read.length).orElse(0);
-      if (step instanceof Step.Put put) overlay.put(put.key(), Optional.of(put.value()));
-      if (step instanceof Step.PutFor put) overlay.put(put.key(), Optional.of(put.value()));
-      if (step instanceof Step.Delete) overlay.put(step.key(), Optional.empty());
-      if (step instanceof Step.Increment add) {
-        IncrementRule.Sum sum = rules.increment().add(value.apply(add.key()), add.by());
-        if (!(sum instanceof IncrementRule.Sum.Is is))
-          return Optional.of(
-              sum == IncrementRule.Sum.None.NOT_AN_INTEGER
-                  ? Outcome.Kind.NOT_AN_INTEGER
-                  : Outcome.Kind.OUT_OF_RANGE);
-        overlay.put(add.key(), Optional.of(Counters.encode(is.value())));
+      switch (step) {
+        case Step.Put put -> overlay.put(put.key(), Optional.of(put.value()));
+        case Step.PutFor put -> overlay.put(put.key(), Optional.of(put.value()));
+        case Step.Delete _ -> overlay.put(step.key(), Optional.empty());
+        case Step.Increment add -> {
+          IncrementRule.Sum sum = rules.increment().add(value.apply(add.key()), add.by());
+          if (!(sum instanceof IncrementRule.Sum.Is is))
+            return Optional.of(
+                sum == IncrementRule.Sum.None.NOT_AN_INTEGER
+                    ? Outcome.Kind.NOT_AN_INTEGER
+                    : Outcome.Kind.OUT_OF_RANGE);
+          overlay.put(add.key(), Optional.of(Counters.encode(is.value())));
+        }
+        case Step.Get _, Step.Extend _, Step.Append _, Step.Marker _ -> {}
       }
     }
     return bytes > mostResultBytes ? Optional.of(Outcome.Kind.RESULTS_TOO_LARGE) : Optional.empty();
@@ -149,35 +152,38 @@ final class TransactionRun {
   }
 
   private StepResult take(Step step) {
-    if (step instanceof Step.Put put) {
-      boolean found = records.version(put.key()) != 0;
-      records.put(put.key(), put.value(), index);
-      return StepResult.of(found, version(index));
-    }
-    if (step instanceof Step.PutFor put) {
-      boolean found = records.version(put.key()) != 0;
-      records.putFor(put.key(), put.value(), index, put.ttlMillis());
-      return StepResult.of(found, version(index));
-    }
-    if (step instanceof Step.Extend extend) {
-      long version = records.extend(extend.key(), extend.ttlMillis());
-      return StepResult.of(version != 0, version);
-    }
-    if (step instanceof Step.Increment add) {
-      boolean found = records.version(add.key()) != 0;
-      records.add(new StoreCommand.Increment(add.key(), add.by()), index);
-      return new StepResult(found, version(index), value(add.key()).orElseThrow());
-    }
-    if (step instanceof Step.Marker marker) {
-      records.mark(marker.key(), marker.next(), marker.ttlMillis());
-      return StepResult.of(true, marker.next());
-    }
-    if (step instanceof Step.Append append) return append(append);
-    if (step instanceof Step.Delete delete) return StepResult.of(records.delete(delete.key()), 0);
-    return records
-        .user(step.key())
-        .map(found -> new StepResult(true, version(found.version()), found.value()))
-        .orElseGet(() -> StepResult.of(false, 0));
+    return switch (step) {
+      case Step.Put put -> {
+        boolean found = records.version(put.key()) != 0;
+        records.put(put.key(), put.value(), index);
+        yield StepResult.of(found, version(index));
+      }
+      case Step.PutFor put -> {
+        boolean found = records.version(put.key()) != 0;
+        records.putFor(put.key(), put.value(), index, put.ttlMillis());
+        yield StepResult.of(found, version(index));
+      }
+      case Step.Extend extend -> {
+        long version = records.extend(extend.key(), extend.ttlMillis());
+        yield StepResult.of(version != 0, version);
+      }
+      case Step.Increment add -> {
+        boolean found = records.version(add.key()) != 0;
+        records.add(new StoreCommand.Increment(add.key(), add.by()), index);
+        yield new StepResult(found, version(index), value(add.key()).orElseThrow());
+      }
+      case Step.Marker marker -> {
+        records.mark(marker.key(), marker.next(), marker.ttlMillis());
+        yield StepResult.of(true, marker.next());
+      }
+      case Step.Append append -> append(append);
+      case Step.Delete delete -> StepResult.of(records.delete(delete.key()), 0);
+      case Step.Get _ ->
+          records
+              .user(step.key())
+              .map(found -> new StepResult(true, version(found.version()), found.value()))
+              .orElseGet(() -> StepResult.of(false, 0));
+    };
   }
 
   private long version(long writtenAt) {

@@ -165,16 +165,19 @@ final class PeerConnection {
 
   private Behavior<Command> open() {
     return Behaviors.receive(Command.class)
-        .onMessage(Send.class, this::onSend)
-        .onMessage(Receive.class, this::onArrived)
-        .onMessage(Flush.class, this::onFlush)
-        .onMessage(Subscriptions.class, this::onWiring)
-        .onMessage(Subscribe.class, this::onSubscribe)
-        .onMessage(Unsubscribe.class, this::onUnsubscribe)
-        .onMessage(Cut.class, cut -> onCut())
-        .onMessage(Impaired.class, this::onImpaired)
-        .onMessage(Due.class, this::onDue)
-        .onMessage(Repeat.class, due -> onRepeat())
+        .onAnyMessage(command ->
+            switch (command) {
+              case Send send -> onSend(send);
+              case Receive receive -> onArrived(receive);
+              case Flush flush -> onFlush(flush);
+              case Subscriptions subscriptions -> onWiring(subscriptions);
+              case Subscribe subscribe -> onSubscribe(subscribe);
+              case Unsubscribe unsubscribe -> onUnsubscribe(unsubscribe);
+              case Cut _ -> onCut();
+              case Impaired impaired -> onImpaired(impaired);
+              case Due due -> onDue(due);
+              case Repeat _ -> onRepeat();
+            })
         .onSignal(PostStop.class, stopped -> onStopped())
         .build();
   }
@@ -375,10 +378,10 @@ final class PeerConnection {
   }
 
   private void take(Payload.Item item, Receive receive) {
-    if (item instanceof Payload.Whole whole) {
-      deliver(whole.message(), receive);
-    } else {
-      reassembly.add((Payload.Chunk) item).ifPresent(message -> deliver(message, receive));
+    switch (item) {
+      case Payload.Whole whole -> deliver(whole.message(), receive);
+      case Payload.Chunk chunk ->
+          reassembly.add(chunk).ifPresent(message -> deliver(message, receive));
     }
   }
 
@@ -414,9 +417,10 @@ final class PeerConnection {
   }
 
   private void onLinkMessage(LinkMessage message) {
-    if (message instanceof LinkMessage.Confirmation confirmation)
-      flow.onConfirmation(confirmation.bytes());
-    else if (message instanceof LinkMessage.Position position) confirm(position);
+    switch (message) {
+      case LinkMessage.Confirmation confirmation -> flow.onConfirmation(confirmation.bytes());
+      case LinkMessage.Position position -> confirm(position);
+    }
   }
 
   private void confirm(LinkMessage.Position position) {

@@ -86,9 +86,12 @@ public final class ProcessMonitor {
       ProcessMonitor connections =
           new ProcessMonitor(context, listener, transport, retry, clock, meters);
       return Behaviors.receive(Command.class)
-          .onMessage(Watch.class, connections::onWatch)
-          .onMessage(Forget.class, connections::onForget)
-          .onMessage(Cut.class, connections::onCut)
+          .onAnyMessage(command ->
+              switch (command) {
+                case Watch watch -> connections.onWatch(watch);
+                case Forget forget -> connections.onForget(forget);
+                case Cut cut -> connections.onCut(cut);
+              })
           .onSignal(PostStop.class, stopped -> connections.onStopped())
           .build();
     });

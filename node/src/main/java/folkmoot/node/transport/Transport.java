@@ -207,22 +207,23 @@ public final class Transport {
   }
 
   private Behavior<Command> open() {
-    return Behaviors.receive(Command.class)
-        .onMessage(Send.class, this::onSend)
-        .onMessage(Frame.class, this::onFrame)
-        .onMessage(SendTo.class, this::onSendTo)
-        .onMessage(Bind.class, this::onBind)
-        .onMessage(Close.class, this::onClose)
-        .onMessage(Cut.class, this::onCut)
-        .onMessage(Admit.class, this::onAdmit)
-        .onMessage(Join.class, this::onJoin)
-        .onMessage(Register.class, this::onRegister)
-        .onMessage(Unregister.class, this::onUnregister)
-        .onMessage(Impair.class, this::onImpair)
-        .onMessage(CountErrors.class, this::onCountErrors)
-        .onMessage(Unreadable.class, this::onUnreadable)
-        .onMessage(Failed.class, this::onFailed)
-        .build();
+    return Behaviors.receiveMessage(command ->
+        switch (command) {
+          case Send send -> onSend(send);
+          case Frame frame -> onFrame(frame);
+          case SendTo sendTo -> onSendTo(sendTo);
+          case Bind bind -> onBind(bind);
+          case Close close -> onClose(close);
+          case Cut cut -> onCut(cut);
+          case Admit admit -> onAdmit(admit);
+          case Join join -> onJoin(join);
+          case Register register -> onRegister(register);
+          case Unregister unregister -> onUnregister(unregister);
+          case Impair impair -> onImpair(impair);
+          case CountErrors errors -> onCountErrors(errors);
+          case Unreadable unreadable -> onUnreadable(unreadable);
+          case Failed failed -> onFailed(failed);
+        });
   }
 
   private Behavior<Command> onSend(Send send) {

@@ -93,12 +93,15 @@ final class ChangeFeed {
 
   private Behavior<Command> feeding() {
     return Behaviors.receive(Command.class)
-        .onMessage(Feed.Begin.class, this::onBegin)
-        .onMessage(Feed.Pull.class, this::onPull)
-        .onMessage(Feed.Poke.class, this::onPoke)
-        .onMessage(Feed.Leave.class, this::onLeave)
-        .onMessage(Read.class, this::onRead)
-        .onMessage(Rest.class, rest -> onRest())
+        .onAnyMessage(command ->
+            switch (command) {
+              case Feed.Begin begin -> onBegin(begin);
+              case Feed.Pull pull -> onPull(pull);
+              case Feed.Poke poke -> onPoke(poke);
+              case Feed.Leave leave -> onLeave(leave);
+              case Read read -> onRead(read);
+              case Rest _ -> onRest();
+            })
         .onSignal(PostStop.class, stopped -> onStopped())
         .build();
   }
@@ -258,9 +261,9 @@ final class ChangeFeed {
   /** The last change that was read, if there are more behind it. */
   private static Optional<Position> cut(StateStore.Changes changes) {
     if (!changes.more()) return Optional.empty();
-    StateStore.ChangePage last = changes.pages().get(changes.pages().size() - 1);
+    StateStore.ChangePage last = changes.pages().getLast();
     List<ChangeEvent> events = HistoryPage.decode(last.first(), last.changes());
-    return Optional.of(events.get(events.size() - 1).position());
+    return Optional.of(events.getLast().position());
   }
 
   /** Nobody has watched for a while: what they had last is not kept for them. */

@@ -133,24 +133,27 @@ final class RaftWatch extends Watch<Feed.Answer> {
 
   @Override
   Behavior<Command> onTold(Feed.Answer answer) {
-    if (answer instanceof Lost lost)
-      return end(Reason.LET_GO, seen.with(lost.group(), lost.oldest()));
-    if (answer instanceof Feed.Passed passed) {
-      see(passed.group(), passed.through());
-      return Behaviors.same();
-    }
-    Pulled found = (Pulled) answer;
-    pulled.remove(found.group());
-    if (found.batch().isEmpty()) {
-      see(found.group(), found.batch().through());
-      if (pulled.isEmpty() && isAwaited()) tellProgress();
-    } else if (take(turns.get(found.group()), found.batch().size())) {
-      if (isAwaited()) tell(found.group(), found.batch());
-      else held.put(found.group(), found.batch());
-    } else if (!isAwaited()) {
-      stepAside();
-    }
-    return Behaviors.same();
+    return switch (answer) {
+      case Lost lost -> end(Reason.LET_GO, seen.with(lost.group(), lost.oldest()));
+      case Feed.Passed passed -> {
+        see(passed.group(), passed.through());
+        yield Behaviors.same();
+      }
+      case Pulled found -> {
+        pulled.remove(found.group());
+        if (found.batch().isEmpty()) {
+          see(found.group(), found.batch().through());
+          if (pulled.isEmpty() && isAwaited()) tellProgress();
+        } else if (take(turns.get(found.group()), found.batch().size())) {
+          if (isAwaited()) tell(found.group(), found.batch());
+          else held.put(found.group(), found.batch());
+        } else if (!isAwaited()) {
+          stepAside();
+        }
+        yield Behaviors.same();
+      }
+      case Begun _ -> throw new IllegalArgumentException("the watch has begun already: " + answer);
+    };
   }
 
   /** Each event gets an id of all groups. Those whose ids have no room are told the next time. */

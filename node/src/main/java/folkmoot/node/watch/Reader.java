@@ -63,11 +63,12 @@ final class Reader {
     } else {
       asked.feed().tell(new Feed.Begin(asked.number(), Optional.empty(), answers));
     }
-    return Behaviors.receive(Command.class)
-        .onMessage(Told.class, told -> onTold(told.answer()))
-        .onMessage(Poke.class, poke -> onPoke())
-        .onMessage(TooLate.class, late -> leave())
-        .build();
+    return Behaviors.receiveMessage(command ->
+        switch (command) {
+          case Told told -> onTold(told.answer());
+          case Poke _ -> onPoke();
+          case TooLate _ -> leave();
+        });
   }
 
   private static Duration wait(WatchMessage.Next next) {
@@ -89,17 +90,18 @@ final class Reader {
   private WatchMessage.Answer message(Feed.Answer answer) {
     String group = asked.question().group();
     long number = asked.question().number();
-    if (answer instanceof Feed.Pulled pulled)
-      return new WatchMessage.Changes(
-          group, number, pulled.batch().events(), pulled.batch().through());
-    if (answer instanceof Feed.Passed passed)
-      return new WatchMessage.Changes(group, number, List.of(), passed.through());
-    if (answer instanceof Feed.Lost lost)
-      return new WatchMessage.Gone(group, number, lost.oldest());
-    Feed.Begun begun = (Feed.Begun) answer;
-    return begun.verdict() instanceof ResumeRule.From from
-        ? new WatchMessage.There(group, number, begun.oldest(), from.after())
-        : new WatchMessage.Refused(group, number);
+    return switch (answer) {
+      case Feed.Pulled pulled ->
+          new WatchMessage.Changes(
+              group, number, pulled.batch().events(), pulled.batch().through());
+      case Feed.Passed passed ->
+          new WatchMessage.Changes(group, number, List.of(), passed.through());
+      case Feed.Lost lost -> new WatchMessage.Gone(group, number, lost.oldest());
+      case Feed.Begun begun ->
+          begun.verdict() instanceof ResumeRule.From from
+              ? new WatchMessage.There(group, number, begun.oldest(), from.after())
+              : new WatchMessage.Refused(group, number);
+    };
   }
 
   private Behavior<Command> leave() {

@@ -100,15 +100,16 @@ final class RemoteFeed {
   }
 
   private Behavior<Command> feeding() {
-    return Behaviors.receive(Command.class)
-        .onMessage(Feed.Begin.class, this::ask)
-        .onMessage(Feed.Pull.class, this::onPull)
-        .onMessage(Feed.Poke.class, this::onPoke)
-        .onMessage(Feed.Leave.class, this::onLeave)
-        .onMessage(Heard.class, heard -> onHeard(heard.answer()))
-        .onMessage(Late.class, this::onLate)
-        .onMessage(Moved.class, this::onMoved)
-        .build();
+    return Behaviors.receiveMessage(command ->
+        switch (command) {
+          case Feed.Begin begin -> ask(begin);
+          case Feed.Pull pull -> onPull(pull);
+          case Feed.Poke poke -> onPoke(poke);
+          case Feed.Leave leave -> onLeave(leave);
+          case Heard heard -> onHeard(heard.answer());
+          case Late late -> onLate(late);
+          case Moved moved -> onMoved(moved);
+        });
   }
 
   private Behavior<Command> onMoved(Moved moved) {
@@ -199,24 +200,31 @@ final class RemoteFeed {
   private Behavior<Command> onHeard(WatchMessage.Answer answer) {
     long number = answer instanceof WatchMessage.Changes ? presentNumber(answer) : answer.number();
     Feed.Request request = asked.get(number);
-    if (answer instanceof WatchMessage.Refused && request != null) {
-      timers.startSingleTimer(number, new Late(number), PAUSE);
-    } else if (answer instanceof WatchMessage.There there && request instanceof Feed.Begin begin) {
-      take(number);
-      begin.replyTo().tell(judged(begin, there));
-    } else if (answer instanceof WatchMessage.Changes changes
-        && request instanceof Feed.Pull pull) {
-      boolean nobodyWaits = poked.contains(number);
-      take(number);
-      if (changes.events().isEmpty())
-        pull.replyTo()
-            .tell(new Feed.Passed(dependencies.group(), changes.through().orLater(pull.seen())));
-      if (nobodyWaits) note(pull, changes);
-      else tell(pull, changes);
-    } else if (answer instanceof WatchMessage.Gone gone && request instanceof Feed.Pull pull) {
-      boolean nobodyWaits = poked.contains(number);
-      take(number);
-      if (!nobodyWaits) pull.replyTo().tell(new Feed.Lost(dependencies.group(), gone.oldest()));
+    switch (answer) {
+      case WatchMessage.Refused _ when request != null ->
+          timers.startSingleTimer(number, new Late(number), PAUSE);
+      case WatchMessage.There there when request instanceof Feed.Begin begin -> {
+        take(number);
+        begin.replyTo().tell(judged(begin, there));
+      }
+      case WatchMessage.Changes changes when request instanceof Feed.Pull pull -> {
+        boolean nobodyWaits = poked.contains(number);
+        take(number);
+        if (changes.events().isEmpty())
+          pull.replyTo()
+              .tell(new Feed.Passed(dependencies.group(), changes.through().orLater(pull.seen())));
+        if (nobodyWaits) note(pull, changes);
+        else tell(pull, changes);
+      }
+      case WatchMessage.Gone gone when request instanceof Feed.Pull pull -> {
+        boolean nobodyWaits = poked.contains(number);
+        take(number);
+        if (!nobodyWaits) pull.replyTo().tell(new Feed.Lost(dependencies.group(), gone.oldest()));
+      }
+      case WatchMessage.There _,
+          WatchMessage.Changes _,
+          WatchMessage.Gone _,
+          WatchMessage.Refused _ -> {}
     }
     return Behaviors.same();
   }

@@ -73,9 +73,12 @@ final class WatchMeters {
   }
 
   private static String reason(WatchReply.Refused refusal) {
-    if (refusal instanceof WatchReply.LetGo) return "let_go";
-    if (refusal instanceof WatchReply.NotReached) return "not_reached";
-    if (refusal instanceof WatchReply.OfAnother) return "of_another";
-    return refusal instanceof WatchReply.TooMany ? "limit" : "unavailable";
+    return switch (refusal) {
+      case WatchReply.LetGo _ -> "let_go";
+      case WatchReply.NotReached _ -> "not_reached";
+      case WatchReply.OfAnother _ -> "of_another";
+      case WatchReply.TooMany _ -> "limit";
+      case WatchReply.Unavailable _ -> "unavailable";
+    };
   }
 }

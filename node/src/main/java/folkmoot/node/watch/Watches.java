@@ -160,35 +160,41 @@ public final class Watches {
     ActorRef<Transport.Received> ear = context.messageAdapter(Transport.Received.class, Heard::new);
     dependencies.transport().tell(new Transport.Register(WatchMessage.CHANNEL, ear));
     return Behaviors.receive(Command.class)
-        .onMessage(Asked.class, this::onAsked)
-        .onMessage(Serves.class, this::onServes)
-        .onMessage(ServesMerging.class, this::onServesMerging)
-        .onMessage(GroupMoved.class, this::onMoved)
-        .onMessage(GroupIsGone.class, this::onGone)
-        .onMessage(DiskHangs.class, this::onDiskHangs)
-        .onMessage(Heard.class, heard -> onHeard(heard.received()))
-        .onMessage(StateMachineEnded.class, this::onStateMachineEnded)
+        .onAnyMessage(command ->
+            switch (command) {
+              case Asked asked -> onAsked(asked);
+              case Serves serves -> onServes(serves);
+              case ServesMerging merging -> onServesMerging(merging);
+              case GroupMoved moved -> onMoved(moved);
+              case GroupIsGone gone -> onGone(gone);
+              case DiskHangs hangs -> onDiskHangs(hangs);
+              case Heard heard -> onHeard(heard.received());
+              case StateMachineEnded ended -> onStateMachineEnded(ended);
+            })
         .onSignal(ChildFailed.class, Watches::onFailed)
         .onSignal(Terminated.class, this::onEnded)
         .build();
   }
 
   private Behavior<Command> onAsked(Asked asked) {
-    if (asked.request() instanceof WatchRequest.Open open) {
-      outOfService()
-          .or(() -> refusal(open))
-          .ifPresentOrElse(why -> refuse(open.replyTo(), why), () -> begin(open));
-    } else if (asked.request() instanceof WatchRequest.OpenMerging open) {
-      outOfService()
-          .or(this::refusal)
-          .ifPresentOrElse(why -> refuse(open.replyTo(), why), () -> begin(open));
-    } else if (asked.request() instanceof WatchRequest.Abandon abandon) {
-      for (Begun begun : watches.values())
-        if (begun.client().equals(abandon.replyTo()))
-          begun.watch().tell(new Watch.Asked(new WatchRequest.Close()));
-    } else {
-      isStopping = true;
-      watches.values().forEach(begun -> begun.end(Reason.STOPPING));
+    switch (asked.request()) {
+      case WatchRequest.Open open ->
+          outOfService()
+              .or(() -> refusal(open))
+              .ifPresentOrElse(why -> refuse(open.replyTo(), why), () -> begin(open));
+      case WatchRequest.OpenMerging open ->
+          outOfService()
+              .or(this::refusal)
+              .ifPresentOrElse(why -> refuse(open.replyTo(), why), () -> begin(open));
+      case WatchRequest.Abandon abandon -> {
+        for (Begun begun : watches.values())
+          if (begun.client().equals(abandon.replyTo()))
+            begun.watch().tell(new Watch.Asked(new WatchRequest.Close()));
+      }
+      case WatchRequest.EndAll _ -> {
+        isStopping = true;
+        watches.values().forEach(begun -> begun.end(Reason.STOPPING));
+      }
     }
     return Behaviors.same();
   }

@@ -50,7 +50,7 @@ public record LogRequest(Point after, long through, List<Point> expected) {
       ByteBuffer bytes =
           ByteBuffer.allocate(entries.stream().mapToInt(LogEntry::encodedBytes).sum());
       entries.forEach(entry -> LogEntryCodec.encode(entry, bytes));
-      LogEntry last = entries.get(entries.size() - 1);
+      LogEntry last = entries.getLast();
       return new Page(Status.READ, new Point(last.term(), last.index()), bytes.array());
     }
 

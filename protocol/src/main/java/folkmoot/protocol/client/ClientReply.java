@@ -473,14 +473,31 @@ public sealed interface ClientReply
    */
   @JsonIgnore
   default Point seen() {
-    if (this instanceof Found found) return found.given().at();
-    if (this instanceof Written written) return written.at();
-    if (this instanceof Absent absent) return absent.given().at();
-    if (this instanceof Page page) return page.given().at();
-    if (this instanceof Counted counted) return counted.at();
-    if (this instanceof Ran ran) return ran.at();
-    if (this instanceof EntityAnswer answer) return answer.at();
-    return this instanceof Undone undone ? undone.at() : Point.NONE;
+    return switch (this) {
+      case Found found -> found.given().at();
+      case Written written -> written.at();
+      case Absent absent -> absent.given().at();
+      case Page page -> page.given().at();
+      case Counted counted -> counted.at();
+      case Ran ran -> ran.at();
+      case EntityAnswer answer -> answer.at();
+      case Undone undone -> undone.at();
+      case Merged _,
+          MergedPage _,
+          Inspected _,
+          EngineAnswer _,
+          NotLeader _,
+          Unavailable _,
+          DiskFull _,
+          Unknown _,
+          Refused _,
+          Overloaded _,
+          Conflict _,
+          SessionLost _,
+          SeenLost _,
+          NodeStatus _ ->
+          Point.NONE;
+    };
   }
 
   /** What the one who is told this depends on in other groups, once it goes on from it. */

@@ -31,12 +31,14 @@ public record QuorumSize(WriteConcern concern) {
 
   /** As {@link #parse} reads it. */
   public String label() {
-    if (concern instanceof WriteConcern.All) return "all";
-    if (concern instanceof WriteConcern.LocalMajority) return "local_majority";
-    if (concern instanceof WriteConcern.ReachableMajority) return "bounded_staleness";
-    if (concern instanceof WriteConcern.UpTo most)
-      return most.count() == 1 ? "eventual" : "consistent_prefix";
-    return concern instanceof WriteConcern.Copies copies ? "" + copies.count() : "majority";
+    return switch (concern) {
+      case WriteConcern.All _ -> "all";
+      case WriteConcern.LocalMajority _ -> "local_majority";
+      case WriteConcern.ReachableMajority _ -> "bounded_staleness";
+      case WriteConcern.UpTo most -> most.count() == 1 ? "eventual" : "consistent_prefix";
+      case WriteConcern.Copies copies -> "" + copies.count();
+      case WriteConcern.Majority _ -> "majority";
+    };
   }
 
   private static int count(String text) {
@@ -48,10 +50,15 @@ public record QuorumSize(WriteConcern concern) {
 
   /** The copies that this means among so many voters, if all of them are near and reached. */
   public int among(int voters) {
-    if (concern instanceof WriteConcern.All) return voters;
-    if (concern instanceof WriteConcern.Copies copies) return copies.count();
-    if (concern instanceof WriteConcern.UpTo most) return Math.min(most.count(), voters);
-    return majority(voters);
+    return switch (concern) {
+      case WriteConcern.All _ -> voters;
+      case WriteConcern.Copies copies -> copies.count();
+      case WriteConcern.UpTo most -> Math.min(most.count(), voters);
+      case WriteConcern.Majority _,
+          WriteConcern.LocalMajority _,
+          WriteConcern.ReachableMajority _ ->
+          majority(voters);
+    };
   }
 
   /** The copies of so many that are there for certain once a write is answered. */

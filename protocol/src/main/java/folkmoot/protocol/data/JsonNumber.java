@@ -38,8 +38,7 @@ public record JsonNumber(int sign, String digits, long exponent) implements Comp
     int last = all.length();
     while (all.charAt(last - 1) == '0') last--;
     long power = mark < 0 ? 0 : power(text.substring(mark + 1));
-    long exponent =
-        Math.max(-MOST_EXPONENT, Math.min(MOST_EXPONENT, power + whole.length() - first));
+    long exponent = Math.clamp(power + whole.length() - first, -MOST_EXPONENT, MOST_EXPONENT);
     return new JsonNumber(begin == 1 ? -1 : 1, all.substring(first, last), exponent);
   }
 

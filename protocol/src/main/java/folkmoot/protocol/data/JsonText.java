@@ -40,12 +40,14 @@ final class JsonText {
   }
 
   private void write(JsonValue value) {
-    if (value instanceof JsonValue.Fields fields) write(fields);
-    else if (value instanceof JsonValue.Items items) write(items);
-    else if (value instanceof JsonValue.Text string) write(string.value());
-    else if (value instanceof JsonValue.Number number) write(number.value());
-    else if (value instanceof JsonValue.Bool bool) text.append(bool.value());
-    else text.append("null");
+    switch (value) {
+      case JsonValue.Fields fields -> write(fields);
+      case JsonValue.Items items -> write(items);
+      case JsonValue.Text string -> write(string.value());
+      case JsonValue.Number number -> write(number.value());
+      case JsonValue.Bool bool -> text.append(bool.value());
+      case JsonValue.Null _ -> text.append("null");
+    }
   }
 
   private void write(JsonValue.Fields fields) {

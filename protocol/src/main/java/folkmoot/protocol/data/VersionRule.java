@@ -26,7 +26,7 @@ public final class VersionRule {
 
   /** Returns a base from the clock. No group writes an entry each microsecond. */
   public static long baseAt(long wallMillis) {
-    return Math.max(1, Math.min(wallMillis, MAX_BASE / 1000)) * 1000;
+    return Math.clamp(wallMillis, 1, MAX_BASE / 1000) * 1000;
   }
 
   /** Returns a base next to this one that also refuses earlier stamps. */

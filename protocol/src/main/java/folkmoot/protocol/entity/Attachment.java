@@ -93,20 +93,20 @@ public sealed interface Attachment {
   record ParkedTimer(String name, boolean isDeleted) implements Attachment {}
 
   default ByteWriter write(ByteWriter into) {
-    if (this instanceof Question question)
-      return question
-          .onFailure()
-          .write(question.onReply().write(into.code(question.hasDeadline() ? 4 : 1)));
-    if (this instanceof ParkedTimer timer)
-      return into.code(2).text(timer.name()).flag(timer.isDeleted());
-    if (this instanceof Awaited awaited)
-      return awaited.outcome().writeFields(into.code(5).text(awaited.deadline()));
-    if (this instanceof FailedActivity failed)
-      return into.code(6)
-          .bits(failed.successNonce())
-          .number(failed.limitMillis())
-          .text(failed.error());
-    return ((Outcome) this).writeFields(into.code(3));
+    return switch (this) {
+      case Question question ->
+          question
+              .onFailure()
+              .write(question.onReply().write(into.code(question.hasDeadline() ? 4 : 1)));
+      case ParkedTimer timer -> into.code(2).text(timer.name()).flag(timer.isDeleted());
+      case Awaited awaited -> awaited.outcome().writeFields(into.code(5).text(awaited.deadline()));
+      case FailedActivity failed ->
+          into.code(6)
+              .bits(failed.successNonce())
+              .number(failed.limitMillis())
+              .text(failed.error());
+      case Outcome outcome -> outcome.writeFields(into.code(3));
+    };
   }
 
   /** Reads the one whose code has been read. */

@@ -47,7 +47,7 @@ public interface CallRule {
    */
   static Duration timeout(Call call, Duration left, Optional<Duration> configured) {
     long half = call.hasDeadline() ? left.toMillis() / 2 : 0;
-    long usual = Math.max(SHORTEST_TIMEOUT.toMillis(), Math.min(half, LONGEST_TIMEOUT.toMillis()));
+    long usual = Math.clamp(half, SHORTEST_TIMEOUT.toMillis(), LONGEST_TIMEOUT.toMillis());
     return Duration.ofMillis(
         Math.min(left.toMillis(), configured.map(Duration::toMillis).orElse(usual)));
   }

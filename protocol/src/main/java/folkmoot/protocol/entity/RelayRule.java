@@ -92,7 +92,7 @@ public interface RelayRule {
       inboxes.computeIfAbsent(append.key(), first -> new ArrayList<>()).addAll(append.events());
     }
     List<Step> steps =
-        new ArrayList<>(List.of(remember(source, watermarkAt(level, page.get(page.size() - 1)))));
+        new ArrayList<>(List.of(remember(source, watermarkAt(level, page.getLast()))));
     inboxes.forEach((inbox, events) -> steps.add(new Step.Append(inbox, events)));
     List<Comparison> comparisons = new ArrayList<>(requiresWatermark(source, watermarkVersion));
     comparisons.add(EntityKeys.notPaused());
@@ -101,7 +101,7 @@ public interface RelayRule {
 
   default Transaction trim(List<Due> copied) {
     return new Transaction(
-        List.of(EntityKeys.notPaused(), copied.get(copied.size() - 1).isThere()),
+        List.of(EntityKeys.notPaused(), copied.getLast().isThere()),
         copied.stream().flatMap(due -> due.deletion().stream()).toList(),
         List.of(),
         0);

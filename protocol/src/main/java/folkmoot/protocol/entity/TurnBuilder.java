@@ -210,10 +210,14 @@ public final class TurnBuilder {
     int size = 0;
     for (Step step : some) {
       size += size(step.key());
-      if (step instanceof Step.Put put) size += put.value().length;
-      if (step instanceof Step.PutFor put) size += put.value().length;
-      if (step instanceof Step.Append append)
-        for (byte[] event : append.events()) size += event.length;
+      switch (step) {
+        case Step.Put put -> size += put.value().length;
+        case Step.PutFor put -> size += put.value().length;
+        case Step.Append append -> {
+          for (byte[] event : append.events()) size += event.length;
+        }
+        case Step.Delete _, Step.Get _, Step.Extend _, Step.Increment _, Step.Marker _ -> {}
+      }
     }
     return size;
   }

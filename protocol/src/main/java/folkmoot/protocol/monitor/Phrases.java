@@ -15,7 +15,7 @@ final class Phrases {
     List<String> named = new ArrayList<>(items.stream().limit(MAX_NAMED).toList());
     if (items.size() > MAX_NAMED) named.add((items.size() - MAX_NAMED) + " more");
     if (named.size() < 2) return String.join("", named);
-    String last = named.remove(named.size() - 1);
+    String last = named.removeLast();
     return String.join(", ", named) + " and " + last;
   }
 

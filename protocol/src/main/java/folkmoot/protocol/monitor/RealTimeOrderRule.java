@@ -1,6 +1,7 @@
 package folkmoot.protocol.monitor;
 
 import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.client.NodeStatus;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.token.Point;
@@ -49,10 +50,30 @@ public final class RealTimeOrderRule {
 
   /** A write that repeats an idempotency key may get the position of the first request. */
   private static boolean isReplay(ClientReply reply) {
-    if (reply instanceof ClientReply.Written written) return written.firstLeader().isPresent();
-    if (reply instanceof ClientReply.Counted counted) return counted.firstLeader().isPresent();
-    if (reply instanceof ClientReply.Ran ran) return ran.firstLeader().isPresent();
-    if (reply instanceof ClientReply.Undone undone) return undone.repeated();
-    return reply instanceof ClientReply.Absent absent && absent.repeated();
+    return switch (reply) {
+      case ClientReply.Written written -> written.firstLeader().isPresent();
+      case ClientReply.Counted counted -> counted.firstLeader().isPresent();
+      case ClientReply.Ran ran -> ran.firstLeader().isPresent();
+      case ClientReply.Undone undone -> undone.repeated();
+      case ClientReply.Absent absent -> absent.repeated();
+      case ClientReply.Found _,
+          ClientReply.Page _,
+          ClientReply.Merged _,
+          ClientReply.MergedPage _,
+          ClientReply.Inspected _,
+          ClientReply.EngineAnswer _,
+          ClientReply.EntityAnswer _,
+          ClientReply.NotLeader _,
+          ClientReply.Unavailable _,
+          ClientReply.DiskFull _,
+          ClientReply.Unknown _,
+          ClientReply.Refused _,
+          ClientReply.Overloaded _,
+          ClientReply.Conflict _,
+          ClientReply.SessionLost _,
+          ClientReply.SeenLost _,
+          NodeStatus _ ->
+          false;
+    };
   }
 }

@@ -32,26 +32,22 @@ public final class LogRecordCodec {
 
   public static byte[] encode(LogRecord record) {
     ByteWriter into = new ByteWriter().code(VERSION);
-    if (record instanceof ViewLeft left) {
-      into.code(VIEW_LEFT).number(left.view());
-    } else if (record instanceof ViewEntered entered) {
-      into.code(VIEW_ENTERED).number(entered.view()).flag(entered.newView().isPresent());
-      entered.newView().ifPresent(newView -> MessageCodec.writeSigned(newView, into));
-    } else if (record instanceof Accepted accepted) {
-      MessageCodec.writeSigned(accepted.proposal(), into.code(ACCEPTED));
-    } else if (record instanceof Stored stored) {
-      into.code(STORED)
-          .number(stored.sequence())
-          .fixed(stored.digest().bytes())
-          .block(stored.batch());
-    } else if (record instanceof Prepared prepared) {
-      MessageCodec.write(prepared.proof(), into.code(PREPARED));
-    } else if (record instanceof Committed committed) {
-      MessageCodec.write(committed.proof(), into.code(COMMITTED));
-    } else if (record instanceof EpochEntered entered) {
-      into.code(EPOCH_ENTERED).number(entered.epoch());
-    } else {
-      MessageCodec.write(((Stable) record).proof(), into.code(STABLE));
+    switch (record) {
+      case ViewLeft left -> into.code(VIEW_LEFT).number(left.view());
+      case ViewEntered entered -> {
+        into.code(VIEW_ENTERED).number(entered.view()).flag(entered.newView().isPresent());
+        entered.newView().ifPresent(newView -> MessageCodec.writeSigned(newView, into));
+      }
+      case Accepted accepted -> MessageCodec.writeSigned(accepted.proposal(), into.code(ACCEPTED));
+      case Stored stored ->
+          into.code(STORED)
+              .number(stored.sequence())
+              .fixed(stored.digest().bytes())
+              .block(stored.batch());
+      case Prepared prepared -> MessageCodec.write(prepared.proof(), into.code(PREPARED));
+      case Committed committed -> MessageCodec.write(committed.proof(), into.code(COMMITTED));
+      case EpochEntered entered -> into.code(EPOCH_ENTERED).number(entered.epoch());
+      case Stable stable -> MessageCodec.write(stable.proof(), into.code(STABLE));
     }
     return into.toBytes();
   }

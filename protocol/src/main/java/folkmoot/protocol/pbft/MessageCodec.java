@@ -129,41 +129,61 @@ public final class MessageCodec {
   }
 
   static void write(PbftMessage message, ByteWriter into) {
-    if (message instanceof Prepare prepare) {
-      into.code(PREPARE)
-          .number(prepare.view())
-          .number(prepare.sequence())
-          .fixed(prepare.digest().bytes());
-    } else if (message instanceof Commit commit) {
-      into.code(COMMIT)
-          .number(commit.view())
-          .number(commit.sequence())
-          .fixed(commit.digest().bytes());
-    } else if (message instanceof Checkpoint checkpoint) {
-      into.code(CHECKPOINT).number(checkpoint.sequence()).fixed(checkpoint.history().bytes());
-    } else if (message instanceof Request request) {
-      into.code(REQUEST).number(request.incarnation()).number(request.number());
-      into.list(request.operations(), operation -> write(operation, into));
-    } else if (message instanceof Reply reply) {
-      into.code(REPLY).number(reply.view()).number(reply.incarnation()).number(reply.number());
-      into.number(reply.sequence()).list(reply.results(), result -> write(result, into));
-    } else if (message instanceof Status status) {
-      write(status, into.code(STATUS));
-    } else if (message instanceof ViewChange change) {
-      into.code(VIEW_CHANGE).number(change.view()).flag(change.stable().isPresent());
-      change.stable().ifPresent(proof -> write(proof, into));
-      into.list(change.prepared(), proof -> write(proof, into));
-    } else if (message instanceof NewView newView) {
-      into.code(NEW_VIEW).number(newView.view());
-      into.list(newView.viewChanges(), each -> writeSigned(each, into));
-      into.list(newView.prepares(), each -> writeSigned(each, into));
-    } else if (message instanceof Resign resign) {
-      into.code(RESIGN).number(resign.view());
-    } else if (message instanceof Evidence evidence) {
-      writeSigned(evidence.one(), into.code(EVIDENCE));
-      writeSigned(evidence.other(), into);
-    } else {
-      writeTransfer(message, into);
+    switch (message) {
+      case Prepare prepare ->
+          into.code(PREPARE)
+              .number(prepare.view())
+              .number(prepare.sequence())
+              .fixed(prepare.digest().bytes());
+      case Commit commit ->
+          into.code(COMMIT)
+              .number(commit.view())
+              .number(commit.sequence())
+              .fixed(commit.digest().bytes());
+      case Checkpoint checkpoint ->
+          into.code(CHECKPOINT).number(checkpoint.sequence()).fixed(checkpoint.history().bytes());
+      case Request request -> {
+        into.code(REQUEST).number(request.incarnation()).number(request.number());
+        into.list(request.operations(), operation -> write(operation, into));
+      }
+      case Reply reply -> {
+        into.code(REPLY).number(reply.view()).number(reply.incarnation()).number(reply.number());
+        into.number(reply.sequence()).list(reply.results(), result -> write(result, into));
+      }
+      case Status status -> write(status, into.code(STATUS));
+      case ViewChange change -> {
+        into.code(VIEW_CHANGE).number(change.view()).flag(change.stable().isPresent());
+        change.stable().ifPresent(proof -> write(proof, into));
+        into.list(change.prepared(), proof -> write(proof, into));
+      }
+      case NewView newView -> {
+        into.code(NEW_VIEW).number(newView.view());
+        into.list(newView.viewChanges(), each -> writeSigned(each, into));
+        into.list(newView.prepares(), each -> writeSigned(each, into));
+      }
+      case Resign resign -> into.code(RESIGN).number(resign.view());
+      case Evidence evidence -> {
+        writeSigned(evidence.one(), into.code(EVIDENCE));
+        writeSigned(evidence.other(), into);
+      }
+      case StableCheckpoint stable -> write(stable.proof(), into.code(STABLE_CHECKPOINT));
+      case CommittedBatch committed -> write(committed.proof(), into.code(COMMITTED_BATCH));
+      case FoundBatch _ -> into.code(FOUND_BATCH);
+      case Stopped _ -> into.code(STOPPED);
+      case FetchState fetch ->
+          into.code(FETCH_STATE).number(fetch.transfer()).number(fetch.sequence());
+      case OfferState offer -> {
+        into.code(OFFER_STATE).number(offer.transfer()).number(offer.sequence());
+        into.flag(offer.content().isPresent());
+        offer.content().ifPresent(hash -> into.fixed(hash.bytes()));
+      }
+      case FetchChunk fetch ->
+          into.code(FETCH_CHUNK).number(fetch.transfer()).number(fetch.offset());
+      case StateChunk chunk ->
+          into.code(STATE_CHUNK)
+              .number(chunk.transfer())
+              .number(chunk.offset())
+              .flag(chunk.isLast());
     }
   }
 
@@ -171,29 +191,6 @@ public final class MessageCodec {
     into.number(status.view()).flag(status.entered()).flag(status.suspects());
     into.number(status.stable()).number(status.executed()).number(status.wanted());
     into.list(status.missing(), hash -> into.fixed(hash.bytes()));
-  }
-
-  private static void writeTransfer(PbftMessage message, ByteWriter into) {
-    if (message instanceof StableCheckpoint stable) {
-      write(stable.proof(), into.code(STABLE_CHECKPOINT));
-    } else if (message instanceof CommittedBatch committed) {
-      write(committed.proof(), into.code(COMMITTED_BATCH));
-    } else if (message instanceof FoundBatch) {
-      into.code(FOUND_BATCH);
-    } else if (message instanceof Stopped) {
-      into.code(STOPPED);
-    } else if (message instanceof FetchState fetch) {
-      into.code(FETCH_STATE).number(fetch.transfer()).number(fetch.sequence());
-    } else if (message instanceof OfferState offer) {
-      into.code(OFFER_STATE).number(offer.transfer()).number(offer.sequence());
-      into.flag(offer.content().isPresent());
-      offer.content().ifPresent(hash -> into.fixed(hash.bytes()));
-    } else if (message instanceof FetchChunk fetch) {
-      into.code(FETCH_CHUNK).number(fetch.transfer()).number(fetch.offset());
-    } else {
-      StateChunk chunk = (StateChunk) message;
-      into.code(STATE_CHUNK).number(chunk.transfer()).number(chunk.offset()).flag(chunk.isLast());
-    }
   }
 
   private static PbftMessage read(ByteReader from) {
@@ -301,18 +298,18 @@ public final class MessageCodec {
   }
 
   private static void write(ClientOperation operation, ByteWriter into) {
-    if (operation instanceof ClientOperation.Write write) {
-      into.code(WRITE).block(write.command());
-    } else if (operation instanceof ClientOperation.Read read) {
-      into.code(READ).text(read.key());
-    } else {
-      ScanRange range = ((ClientOperation.Scan) operation).range();
-      into.code(range.bounds().isPresent() ? BOUNDED_SCAN : SCAN)
-          .text(range.prefix())
-          .flag(range.after().isPresent());
-      range.after().ifPresent(into::text);
-      into.number(range.limit()).number(range.mostBytes());
-      range.bounds().ifPresent(bounds -> write(bounds, into));
+    switch (operation) {
+      case ClientOperation.Write write -> into.code(WRITE).block(write.command());
+      case ClientOperation.Read read -> into.code(READ).text(read.key());
+      case ClientOperation.Scan scan -> {
+        ScanRange range = scan.range();
+        into.code(range.bounds().isPresent() ? BOUNDED_SCAN : SCAN)
+            .text(range.prefix())
+            .flag(range.after().isPresent());
+        range.after().ifPresent(into::text);
+        into.number(range.limit()).number(range.mostBytes());
+        range.bounds().ifPresent(bounds -> write(bounds, into));
+      }
     }
   }
 
@@ -348,21 +345,21 @@ public final class MessageCodec {
   }
 
   private static void write(OperationResult result, ByteWriter into) {
-    if (result instanceof OperationResult.Written written) {
-      ByteBuffer outcome = ByteBuffer.allocate(OutcomeCodec.mostBytes(written.outcome()));
-      OutcomeCodec.put(outcome, written.outcome(), 0);
-      into.code(WRITTEN).block(Arrays.copyOf(outcome.array(), outcome.position()));
-    } else if (result instanceof OperationResult.Found found) {
-      into.code(FOUND).number(found.version()).block(found.value());
-    } else if (result instanceof OperationResult.Absent) {
-      into.code(ABSENT);
-    } else if (result instanceof OperationResult.Unread) {
-      into.code(UNREAD);
-    } else {
-      OperationResult.Page page = (OperationResult.Page) result;
-      into.code(PAGE).flag(page.more()).number(page.index());
-      into.list(
-          page.items(), item -> into.text(item.key()).number(item.version()).block(item.value()));
+    switch (result) {
+      case OperationResult.Written written -> {
+        ByteBuffer outcome = ByteBuffer.allocate(OutcomeCodec.mostBytes(written.outcome()));
+        OutcomeCodec.put(outcome, written.outcome(), 0);
+        into.code(WRITTEN).block(Arrays.copyOf(outcome.array(), outcome.position()));
+      }
+      case OperationResult.Found found ->
+          into.code(FOUND).number(found.version()).block(found.value());
+      case OperationResult.Absent _ -> into.code(ABSENT);
+      case OperationResult.Unread _ -> into.code(UNREAD);
+      case OperationResult.Page page -> {
+        into.code(PAGE).flag(page.more()).number(page.index());
+        into.list(
+            page.items(), item -> into.text(item.key()).number(item.version()).block(item.value()));
+      }
     }
   }
 

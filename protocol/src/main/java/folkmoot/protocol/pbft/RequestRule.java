@@ -100,21 +100,23 @@ public interface RequestRule {
       long commandBytes = 0;
       long resultBytes = 0;
       for (ClientOperation operation : request.operations()) {
-        if (operation instanceof ClientOperation.Write write) {
-          commandBytes += write.command().length;
-          Optional<StoreCommand> command = decode(write);
-          if (command.isEmpty()) return Optional.of("it has an unreadable write");
-          Optional<String> objection = objection(client, command.get(), mostEvents);
-          if (objection.isPresent()) return objection;
-          resultBytes += resultBytes(command.get());
-        } else if (operation instanceof ClientOperation.Scan scan) {
-          if (ExportRequest.of(scan.range())
-              .filter(asked -> asked.purpose() != ExportRequest.Purpose.EXPORT)
-              .isPresent())
-            return Optional.of("it has a step of a verification, which is for one member");
-          resultBytes += scan.range().mostBytes();
-        } else {
-          resultBytes += PbftLimits.REQUEST_BYTES;
+        switch (operation) {
+          case ClientOperation.Write write -> {
+            commandBytes += write.command().length;
+            Optional<StoreCommand> command = decode(write);
+            if (command.isEmpty()) return Optional.of("it has an unreadable write");
+            Optional<String> objection = objection(client, command.get(), mostEvents);
+            if (objection.isPresent()) return objection;
+            resultBytes += resultBytes(command.get());
+          }
+          case ClientOperation.Scan scan -> {
+            if (ExportRequest.of(scan.range())
+                .filter(asked -> asked.purpose() != ExportRequest.Purpose.EXPORT)
+                .isPresent())
+              return Optional.of("it has a step of a verification, which is for one member");
+            resultBytes += scan.range().mostBytes();
+          }
+          case ClientOperation.Read _ -> resultBytes += PbftLimits.REQUEST_BYTES;
         }
       }
       if (commandBytes > PbftLimits.COMMAND_BYTES) return Optional.of("its writes are too large");
@@ -154,18 +156,24 @@ public interface RequestRule {
         && !keeping.equals(PbftLimits.IDEMPOTENCY_KEYS.atLevel(0))
         && !keeping.equals(PbftLimits.IDEMPOTENCY_KEYS.atLevel(Format.GRADUAL_EXPIRY.level())))
       return Optional.of("an idempotency key is to be remembered for another time");
-    if (once.change() instanceof StoreCommand.Transact transact
-        && !mayAppend(transact.transaction(), mostEvents))
-      return Optional.of("it appends to a stream");
-    if (once.change() instanceof StoreCommand.Bundle) return Optional.of("a write is a bundle");
-    if (once.change() instanceof StoreCommand.Holding) return Optional.of("a write holds keys");
-    if (once.change() instanceof StoreCommand.SkipPositions)
-      return Optional.of("a write skips positions of streams");
-    if (once.change() instanceof StoreCommand.Load || once.change() instanceof StoreCommand.Loading)
-      return Optional.of("a write bypasses the history");
-    return once.change() instanceof StoreCommand.After
-        ? Optional.of("a write depends on another group")
-        : Optional.empty();
+    return switch (once.change()) {
+      case StoreCommand.Transact transact when !mayAppend(transact.transaction(), mostEvents) ->
+          Optional.of("it appends to a stream");
+      case StoreCommand.Bundle _ -> Optional.of("a write is a bundle");
+      case StoreCommand.Holding _ -> Optional.of("a write holds keys");
+      case StoreCommand.SkipPositions _ -> Optional.of("a write skips positions of streams");
+      case StoreCommand.Load _, StoreCommand.Loading _ ->
+          Optional.of("a write bypasses the history");
+      case StoreCommand.After _ -> Optional.of("a write depends on another group");
+      case StoreCommand.Single _,
+          StoreCommand.PutAll _,
+          StoreCommand.When _,
+          StoreCommand.Increment _,
+          StoreCommand.Checkpoint _,
+          StoreCommand.Rebase _,
+          StoreCommand.Transact _ ->
+          Optional.empty();
+    };
   }
 
   /** An append stores the name of its stream with each event, so a small request can be huge. */

@@ -18,13 +18,15 @@ public interface CountRule {
     return (level, answers, placement) -> {
       SortedSet<String> members = new TreeSet<>(answers);
       members.retainAll(placement.datacenters().keySet());
-      if (level instanceof Level.LocalQuorum)
-        return hasMost(members, placement.in(placement.here()));
-      if (level instanceof Level.EachQuorum)
-        return placement.datacenters().values().stream()
-            .distinct()
-            .allMatch(datacenter -> hasMost(members, placement.in(datacenter)));
-      return members.size() >= level.least(placement.datacenters().size());
+      return switch (level) {
+        case Level.LocalQuorum _ -> hasMost(members, placement.in(placement.here()));
+        case Level.EachQuorum _ ->
+            placement.datacenters().values().stream()
+                .distinct()
+                .allMatch(datacenter -> hasMost(members, placement.in(datacenter)));
+        case Level.Count _, Level.Quorum _, Level.All _ ->
+            members.size() >= level.least(placement.datacenters().size());
+      };
     };
   }
 

@@ -19,18 +19,21 @@ public sealed interface KeyState {
   default SortedMap<Dot, Version> values() {
     if (this instanceof Siblings siblings) return siblings.distinct();
     SortedMap<Dot, Version> values = new TreeMap<>();
-    if (this instanceof Latest latest)
-      latest.version().ifPresent(version -> values.put(latest.dot(), version));
-    if (this instanceof Fields fields)
-      new Siblings(fields.writes(), fields.past())
-          .latest()
-          .ifPresent(latest ->
-              values.put(
-                  latest.getKey(),
-                  new Version(
-                      latest.getValue().timeMicros(),
-                      FieldRule.object(fields.shown()),
-                      expiresMicros())));
+    switch (this) {
+      case Latest latest ->
+          latest.version().ifPresent(version -> values.put(latest.dot(), version));
+      case Fields fields ->
+          new Siblings(fields.writes(), fields.past())
+              .latest()
+              .ifPresent(latest ->
+                  values.put(
+                      latest.getKey(),
+                      new Version(
+                          latest.getValue().timeMicros(),
+                          FieldRule.object(fields.shown()),
+                          expiresMicros())));
+      case Siblings _, Nothing _ -> {}
+    }
     return values;
   }
 

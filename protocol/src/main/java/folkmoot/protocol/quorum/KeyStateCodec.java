@@ -46,19 +46,22 @@ public final class KeyStateCodec {
    */
   public static byte[] outline(KeyState state) {
     ByteWriter into = new ByteWriter();
-    if (state instanceof Siblings siblings) {
-      into.code(SIBLINGS).list(List.copyOf(siblings.versions().keySet()), dot -> write(dot, into));
-      write(siblings.past(), into);
-    } else if (state instanceof Latest latest) {
-      into.code(LATEST);
-      write(latest.dot(), into);
-    } else if (state instanceof Fields fields) {
-      write(
-          fields,
-          field -> into.list(List.copyOf(field.versions().keySet()), dot -> write(dot, into)),
-          into);
-    } else {
-      into.code(NOTHING);
+    switch (state) {
+      case Siblings siblings -> {
+        into.code(SIBLINGS)
+            .list(List.copyOf(siblings.versions().keySet()), dot -> write(dot, into));
+        write(siblings.past(), into);
+      }
+      case Latest latest -> {
+        into.code(LATEST);
+        write(latest.dot(), into);
+      }
+      case Fields fields ->
+          write(
+              fields,
+              field -> into.list(List.copyOf(field.versions().keySet()), dot -> write(dot, into)),
+              into);
+      case Nothing _ -> into.code(NOTHING);
     }
     return into.toBytes();
   }
@@ -69,20 +72,21 @@ public final class KeyStateCodec {
             ? fields.field(Fields.WHOLE).expiresMicros() != Version.NEVER
             : state.expiresMicros() != Version.NEVER;
     if (expires) into.code(EXPIRING);
-    if (state instanceof Siblings siblings) {
-      write(siblings.versions(), expires, into.code(SIBLINGS));
-      write(siblings.past(), into);
-    } else if (state instanceof Latest latest) {
-      into.code(LATEST).number(latest.timeMicros());
-      write(latest.dot(), into);
-      into.flag(latest.replaced().isPresent());
-      latest.replaced().ifPresent(dot -> write(dot, into));
-      into.flag(latest.version().isPresent());
-      latest.version().ifPresent(version -> writeValue(version, expires, into));
-    } else if (state instanceof Fields fields) {
-      write(fields, field -> write(field.versions(), expires, into), into);
-    } else {
-      write(((Nothing) state).seen(), into.code(NOTHING));
+    switch (state) {
+      case Siblings siblings -> {
+        write(siblings.versions(), expires, into.code(SIBLINGS));
+        write(siblings.past(), into);
+      }
+      case Latest latest -> {
+        into.code(LATEST).number(latest.timeMicros());
+        write(latest.dot(), into);
+        into.flag(latest.replaced().isPresent());
+        latest.replaced().ifPresent(dot -> write(dot, into));
+        into.flag(latest.version().isPresent());
+        latest.version().ifPresent(version -> writeValue(version, expires, into));
+      }
+      case Fields fields -> write(fields, field -> write(field.versions(), expires, into), into);
+      case Nothing nothing -> write(nothing.seen(), into.code(NOTHING));
     }
   }
 

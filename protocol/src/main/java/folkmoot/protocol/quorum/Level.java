@@ -76,7 +76,10 @@ public sealed interface Level {
 
   /** The fewest of so many members that can satisfy it, if all are in one datacenter. */
   default int least(int members) {
-    if (this instanceof Count count) return count.members();
-    return this instanceof All ? members : members / 2 + 1;
+    return switch (this) {
+      case Count count -> count.members();
+      case All _ -> members;
+      case Quorum _, LocalQuorum _, EachQuorum _ -> members / 2 + 1;
+    };
   }
 }

@@ -33,51 +33,51 @@ public final class QuorumMessageCodec {
 
   public static byte[] encode(QuorumMessage message) {
     ByteWriter into = new ByteWriter();
-    if (message instanceof Store store) {
-      into.code(STORE).number(store.number());
-      write(store.changes(), into);
-    } else if (message instanceof Stored stored) {
-      into.code(STORED).number(stored.number()).flag(stored.counts());
-    } else if (message instanceof Fetch fetch) {
-      into.code(FETCH)
-          .number(fetch.number())
-          .text(fetch.key())
-          .number(fetch.replies())
-          .block(fetch.outline());
-    } else if (message instanceof Fetched fetched) {
-      into.code(FETCHED).number(fetched.number()).flag(fetched.counts());
-      into.flag(fetched.state().isPresent());
-      fetched.state().ifPresent(state -> KeyStateCodec.write(state, into));
-    } else {
-      writeCatchUp(message, into);
+    switch (message) {
+      case Store store -> {
+        into.code(STORE).number(store.number());
+        write(store.changes(), into);
+      }
+      case Stored stored -> into.code(STORED).number(stored.number()).flag(stored.counts());
+      case Fetch fetch ->
+          into.code(FETCH)
+              .number(fetch.number())
+              .text(fetch.key())
+              .number(fetch.replies())
+              .block(fetch.outline());
+      case Fetched fetched -> {
+        into.code(FETCHED).number(fetched.number()).flag(fetched.counts());
+        into.flag(fetched.state().isPresent());
+        fetched.state().ifPresent(state -> KeyStateCodec.write(state, into));
+      }
+      case Have have -> {
+        into.code(have.roster().transition().isPresent() ? HAVE_IN_MOVE : HAVE);
+        write(have.report(), into);
+        KeyStateCodec.write(have.roster(), into);
+        into.flag(have.isComplete()).number(have.wallMicros());
+      }
+      case FetchWrites fetch -> {
+        into.code(FETCH_WRITES).number(fetch.number());
+        KeyStateCodec.write(fetch.seen(), into);
+      }
+      case Writes writes -> {
+        into.code(WRITES).number(writes.number());
+        write(writes.changes(), into);
+        into.flag(writes.isUnable());
+      }
+      case FetchKeys fetch -> {
+        into.code(FETCH_KEYS).number(fetch.number());
+        write(fetch.after(), into);
+      }
+      case Keys keys -> {
+        into.code(KEYS).number(keys.number());
+        write(keys.changes(), into);
+        write(keys.through(), into);
+        KeyStateCodec.write(keys.seen(), into);
+        into.number(keys.timeMicros());
+      }
     }
     return into.toBytes();
-  }
-
-  private static void writeCatchUp(QuorumMessage message, ByteWriter into) {
-    if (message instanceof Have have) {
-      into.code(have.roster().transition().isPresent() ? HAVE_IN_MOVE : HAVE);
-      write(have.report(), into);
-      KeyStateCodec.write(have.roster(), into);
-      into.flag(have.isComplete()).number(have.wallMicros());
-    } else if (message instanceof FetchWrites fetch) {
-      into.code(FETCH_WRITES).number(fetch.number());
-      KeyStateCodec.write(fetch.seen(), into);
-    } else if (message instanceof Writes writes) {
-      into.code(WRITES).number(writes.number());
-      write(writes.changes(), into);
-      into.flag(writes.isUnable());
-    } else if (message instanceof FetchKeys fetch) {
-      into.code(FETCH_KEYS).number(fetch.number());
-      write(fetch.after(), into);
-    } else {
-      Keys keys = (Keys) message;
-      into.code(KEYS).number(keys.number());
-      write(keys.changes(), into);
-      write(keys.through(), into);
-      KeyStateCodec.write(keys.seen(), into);
-      into.number(keys.timeMicros());
-    }
   }
 
   /**

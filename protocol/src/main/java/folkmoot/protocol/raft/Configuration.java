@@ -42,7 +42,7 @@ public record Configuration(List<SortedSet<Voter>> majorities) {
 
   /** Returns the voters after the present change. */
   public SortedSet<Voter> staying() {
-    return majorities.get(majorities.size() - 1);
+    return majorities.getLast();
   }
 
   public boolean isJoint() {

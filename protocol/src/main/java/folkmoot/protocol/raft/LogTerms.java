@@ -25,7 +25,7 @@ public record LogTerms(LogPosition base, List<TermStart> starts, long lastIndex)
             ? lastIndex == base.index()
             : starts.get(0).index() == base.index() + 1
                 && starts.get(0).term() >= base.term()
-                && starts.get(starts.size() - 1).index() <= lastIndex,
+                && starts.getLast().index() <= lastIndex,
         "the terms %s begin after %s and end at or before %s",
         starts,
         base,

@@ -52,7 +52,7 @@ public interface StalenessRule {
             known.stream().filter(at -> nowNanos - at.sinceNanos() <= limit.mostNanos()).toList();
         if (young.isEmpty()) return OptionalLong.empty();
         long timely = limit.byTime() ? young.get(0).index() : 0;
-        long latest = young.get(young.size() - 1).index();
+        long latest = young.getLast().index();
         long near = limit.mostLag().isPresent() ? latest - limit.mostLag().getAsLong() : 0;
         return OptionalLong.of(Math.max(timely, near));
       }

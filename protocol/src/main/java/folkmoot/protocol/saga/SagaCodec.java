@@ -90,16 +90,18 @@ public final class SagaCodec {
   }
 
   private static void write(SagaStep.Task task, boolean hasResults, ByteWriter into) {
-    if (task instanceof SagaStep.Txn txn)
-      into.flag(true)
-          .text(txn.group())
-          .block(StoreCommandCodec.encode(new StoreCommand.Transact(txn.transaction())));
-    if (task instanceof SagaStep.Call call)
-      into.flag(false)
-          .text(call.participant())
-          .text(call.method())
-          .text(call.path())
-          .block(call.body());
+    switch (task) {
+      case SagaStep.Txn txn ->
+          into.flag(true)
+              .text(txn.group())
+              .block(StoreCommandCodec.encode(new StoreCommand.Transact(txn.transaction())));
+      case SagaStep.Call call ->
+          into.flag(false)
+              .text(call.participant())
+              .text(call.method())
+              .text(call.path())
+              .block(call.body());
+    }
     if (task instanceof SagaStep.Call call && hasResults)
       into.list(
           List.copyOf(call.inputs().entrySet()),

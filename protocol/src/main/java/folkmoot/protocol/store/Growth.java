@@ -16,20 +16,28 @@ public final class Growth {
    * group, which has limits of its own. The values of a share count when it is held.
    */
   public static boolean addsData(StoreCommand command) {
-    StoreCommand bare = bare(command);
-    if (bare instanceof StoreCommand.Bundle bundle)
-      return bundle.changes().stream().anyMatch(Growth::addsData);
-    if (bare instanceof StoreCommand.Holding holding)
-      return holding.command() instanceof HoldCommand.Hold hold
-          && addsData(new StoreCommand.Transact(hold.share()));
-    if (bare instanceof StoreCommand.Loading loading)
-      return loading.step().kind() != LoadStep.Kind.ABORT;
-    if (bare instanceof StoreCommand.Transact transact)
-      return Stream.concat(
-              transact.transaction().then().stream(), transact.transaction().otherwise().stream())
-          .anyMatch(Growth::addsData);
-    return bare instanceof StoreCommand.Change
-        && !(bare instanceof StoreCommand.Delete || bare instanceof StoreCommand.Checkpoint);
+    return switch (bare(command)) {
+      case StoreCommand.Bundle bundle -> bundle.changes().stream().anyMatch(Growth::addsData);
+      case StoreCommand.Holding holding ->
+          holding.command() instanceof HoldCommand.Hold hold
+              && addsData(new StoreCommand.Transact(hold.share()));
+      case StoreCommand.Loading loading -> loading.step().kind() != LoadStep.Kind.ABORT;
+      case StoreCommand.Transact transact ->
+          Stream.concat(
+                  transact.transaction().then().stream(),
+                  transact.transaction().otherwise().stream())
+              .anyMatch(Growth::addsData);
+      case StoreCommand.Delete _, StoreCommand.Checkpoint _ -> false;
+      case StoreCommand.Change _ -> true;
+      case StoreCommand.Once _,
+          StoreCommand.OpenSession _,
+          StoreCommand.EndBatch _,
+          StoreCommand.KeepHistory _,
+          StoreCommand.Configure _,
+          StoreCommand.Split _,
+          StoreCommand.FormCluster _ ->
+          false;
+    };
   }
 
   private static boolean addsData(Step step) {

@@ -56,7 +56,7 @@ public final class HistoryPage {
     List<ChangeEvent> events = decode(first, encoded);
     page.bytes.put(encoded);
     page.events = events.size();
-    page.last = events.get(events.size() - 1).position();
+    page.last = events.getLast().position();
     return page;
   }
 

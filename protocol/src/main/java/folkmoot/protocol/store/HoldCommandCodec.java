@@ -26,32 +26,35 @@ public final class HoldCommandCodec {
 
   public static byte[] encode(HoldCommand command) {
     ByteWriter into = new ByteWriter();
-    if (command instanceof HoldCommand.Hold hold) {
-      ByteBuffer share = ByteBuffer.allocate(TransactionCodec.size(hold.share()));
-      TransactionCodec.write(hold.share(), share);
-      into.code(HOLD).bits(hold.nonce()).block(share.array());
-      into.list(hold.home().stream().toList(), home -> home.write(into));
-      into.text(hold.coordinator()).number(hold.patienceMillis()).flag(hold.waits());
-    } else if (command instanceof HoldCommand.Decide decide) {
-      decide.id().write(into.code(DECIDE));
-      into.code(decide.branch().code()).list(decide.others(), other -> other.write(into));
-      into.block(decide.answer()).list(decide.finished(), id -> id.write(into));
-    } else if (command instanceof HoldCommand.EndHold end) {
-      write(end, into.code(END_HOLD));
-    } else if (command instanceof HoldCommand.Resolve resolve) {
-      resolve.home().write(into.code(RESOLVE));
-      resolve.asking().write(into);
-    } else if (command instanceof HoldCommand.Forget forget) {
-      into.code(FORGET).list(forget.finished(), id -> id.write(into));
-    } else if (command instanceof HoldCommand.Freeze freeze) {
-      into.code(FREEZE).bits(freeze.nonce()).number(freeze.limitMillis());
-    } else if (command instanceof HoldCommand.Thaw thaw) {
-      thaw.freeze().write(into.code(THAW));
-      into.list(thaw.decided(), end -> write(end, into)).flag(thaw.snapshot().isPresent());
-      // It ends as a checkpoint does, by which a replica finds both without decoding all entries.
-      thaw.snapshot().ifPresent(id -> into.code(StoreCommandCodec.CHECKPOINT).bits(id));
-    } else {
-      into.code(PROBE).flag(((HoldCommand.Probe) command).isFirst());
+    switch (command) {
+      case HoldCommand.Hold hold -> {
+        ByteBuffer share = ByteBuffer.allocate(TransactionCodec.size(hold.share()));
+        TransactionCodec.write(hold.share(), share);
+        into.code(HOLD).bits(hold.nonce()).block(share.array());
+        into.list(hold.home().stream().toList(), home -> home.write(into));
+        into.text(hold.coordinator()).number(hold.patienceMillis()).flag(hold.waits());
+      }
+      case HoldCommand.Decide decide -> {
+        decide.id().write(into.code(DECIDE));
+        into.code(decide.branch().code()).list(decide.others(), other -> other.write(into));
+        into.block(decide.answer()).list(decide.finished(), id -> id.write(into));
+      }
+      case HoldCommand.EndHold end -> write(end, into.code(END_HOLD));
+      case HoldCommand.Resolve resolve -> {
+        resolve.home().write(into.code(RESOLVE));
+        resolve.asking().write(into);
+      }
+      case HoldCommand.Forget forget ->
+          into.code(FORGET).list(forget.finished(), id -> id.write(into));
+      case HoldCommand.Freeze freeze ->
+          into.code(FREEZE).bits(freeze.nonce()).number(freeze.limitMillis());
+      case HoldCommand.Thaw thaw -> {
+        thaw.freeze().write(into.code(THAW));
+        into.list(thaw.decided(), end -> write(end, into)).flag(thaw.snapshot().isPresent());
+        // It ends as a checkpoint does, by which a replica finds both without decoding all entries.
+        thaw.snapshot().ifPresent(id -> into.code(StoreCommandCodec.CHECKPOINT).bits(id));
+      }
+      case HoldCommand.Probe probe -> into.code(PROBE).flag(probe.isFirst());
     }
     return into.toBytes();
   }

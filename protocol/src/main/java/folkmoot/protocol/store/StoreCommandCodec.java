@@ -131,51 +131,49 @@ public final class StoreCommandCodec {
 
   /** Bytes behind the kind. */
   private static int size(StoreCommand command) {
-    if (command instanceof StoreCommand.Put put)
-      return 8 + utf8Length(put.key()) + put.value().length;
-    if (command instanceof StoreCommand.Delete delete) return 4 + utf8Length(delete.key());
-    if (command instanceof StoreCommand.PutAll all) {
-      int size = 4;
-      for (Map.Entry<String, byte[]> update : all.updates().entrySet())
-        size += 8 + utf8Length(update.getKey()) + update.getValue().length;
-      return size;
-    }
-    if (command instanceof StoreCommand.Bundle bundle) {
-      int size = 4;
-      for (StoreCommand.Change change : bundle.changes()) size += 1 + size(change);
-      return size;
-    }
-    if (command instanceof StoreCommand.Load load) return size(load.keys());
-    if (command instanceof StoreCommand.Once once)
-      return 2
-          + once.turn().map(StoreCommandCodec::size).orElse(0)
-          + once.keyed().map(StoreCommandCodec::size).orElse(0)
-          + size(once.change());
-    if (command instanceof StoreCommand.OpenSession open)
-      return size(open.keeping()) + open.owner().map(owner -> 4 + utf8Length(owner)).orElse(0);
-    if (command instanceof StoreCommand.EndBatch end) return Long.BYTES + end.digest().length;
-    if (command instanceof StoreCommand.PutFor put)
-      return 8 + utf8Length(put.key()) + put.value().length + VarInt.size(put.ttlMillis());
-    if (command instanceof StoreCommand.When when)
-      return PreconditionCodec.size(when.condition()) + 1 + size(when.change());
-    if (command instanceof StoreCommand.After after)
-      return SessionTokenCodec.size(after.seen()) + 1 + size(after.change());
-    if (command instanceof StoreCommand.Rebase || command instanceof StoreCommand.Checkpoint)
-      return Long.BYTES;
-    if (command instanceof StoreCommand.SkipPositions) return Long.BYTES;
-    if (command instanceof StoreCommand.Loading) return LOADING_BYTES;
-    if (command instanceof StoreCommand.Increment add) return 12 + utf8Length(add.key());
-    if (command instanceof StoreCommand.Transact all)
-      return TransactionCodec.size(all.transaction())
-          + all.transaction().window().map(StoreCommandCodec::size).orElse(0);
-    if (command instanceof StoreCommand.Holding holding)
-      return 4 + HoldCommandCodec.encode(holding.command()).length;
-    if (command instanceof StoreCommand.KeepHistory keep)
-      return VarInt.size(keep.bounds().events()) + VarInt.size(keep.bounds().bytes());
-    if (command instanceof StoreCommand.Configure configure)
-      return 4 + configure.configuration().length;
-    if (command instanceof StoreCommand.Split split) return 4 + split.command().encode().length;
-    return size((StoreCommand.FormCluster) command);
+    return switch (command) {
+      case StoreCommand.Put put -> 8 + utf8Length(put.key()) + put.value().length;
+      case StoreCommand.Delete delete -> 4 + utf8Length(delete.key());
+      case StoreCommand.PutAll all -> {
+        int size = 4;
+        for (Map.Entry<String, byte[]> update : all.updates().entrySet())
+          size += 8 + utf8Length(update.getKey()) + update.getValue().length;
+        yield size;
+      }
+      case StoreCommand.Bundle bundle -> {
+        int size = 4;
+        for (StoreCommand.Change change : bundle.changes()) size += 1 + size(change);
+        yield size;
+      }
+      case StoreCommand.Load load -> size(load.keys());
+      case StoreCommand.Once once ->
+          2
+              + once.turn().map(StoreCommandCodec::size).orElse(0)
+              + once.keyed().map(StoreCommandCodec::size).orElse(0)
+              + size(once.change());
+      case StoreCommand.OpenSession open ->
+          size(open.keeping()) + open.owner().map(owner -> 4 + utf8Length(owner)).orElse(0);
+      case StoreCommand.EndBatch end -> Long.BYTES + end.digest().length;
+      case StoreCommand.PutFor put ->
+          8 + utf8Length(put.key()) + put.value().length + VarInt.size(put.ttlMillis());
+      case StoreCommand.When when ->
+          PreconditionCodec.size(when.condition()) + 1 + size(when.change());
+      case StoreCommand.After after ->
+          SessionTokenCodec.size(after.seen()) + 1 + size(after.change());
+      case StoreCommand.Rebase _, StoreCommand.Checkpoint _ -> Long.BYTES;
+      case StoreCommand.SkipPositions _ -> Long.BYTES;
+      case StoreCommand.Loading _ -> LOADING_BYTES;
+      case StoreCommand.Increment add -> 12 + utf8Length(add.key());
+      case StoreCommand.Transact all ->
+          TransactionCodec.size(all.transaction())
+              + all.transaction().window().map(StoreCommandCodec::size).orElse(0);
+      case StoreCommand.Holding holding -> 4 + HoldCommandCodec.encode(holding.command()).length;
+      case StoreCommand.KeepHistory keep ->
+          VarInt.size(keep.bounds().events()) + VarInt.size(keep.bounds().bytes());
+      case StoreCommand.Configure configure -> 4 + configure.configuration().length;
+      case StoreCommand.Split split -> 4 + split.command().encode().length;
+      case StoreCommand.FormCluster formCluster -> size(formCluster);
+    };
   }
 
   private static int size(StoreCommand.FormCluster form) {
@@ -212,73 +210,76 @@ public final class StoreCommandCodec {
   }
 
   private static void write(StoreCommand command, ByteBuffer into) {
-    if (command instanceof StoreCommand.Put put) {
-      block(into.put(PUT), utf8(put.key()));
-      block(into, put.value());
-    } else if (command instanceof StoreCommand.Delete delete) {
-      block(into.put(DELETE), utf8(delete.key()));
-    } else if (command instanceof StoreCommand.PutAll all) {
-      writeAll(all, into.put(PUT_ALL));
-    } else if (command instanceof StoreCommand.Bundle bundle) {
-      into.put(BUNDLE).putInt(bundle.changes().size());
-      for (StoreCommand.Change change : bundle.changes()) write(change, into);
-    } else if (command instanceof StoreCommand.Load load) {
-      writeAll(load.keys(), into.put(LOAD));
-    } else if (command instanceof StoreCommand.Once once) {
-      writeOnce(once, into.put(ONCE));
-    } else if (command instanceof StoreCommand.OpenSession open) {
-      write(open.keeping(), into.put(open.owner().isEmpty() ? OPEN_SESSION : OPEN_OWNED_SESSION));
-      open.owner().ifPresent(owner -> block(into, utf8(owner)));
-    } else if (command instanceof StoreCommand.EndBatch end) {
-      into.put(END_BATCH).putLong(end.sequence()).put(end.digest());
-    } else if (command instanceof StoreCommand.PutFor put) {
-      block(into.put(PUT_FOR), utf8(put.key()));
-      block(into, put.value());
-      VarInt.put(into, put.ttlMillis());
-    } else if (command instanceof StoreCommand.When when) {
-      PreconditionCodec.write(when.condition(), into.put(WHEN));
-      write(when.change(), into);
-    } else if (command instanceof StoreCommand.After after) {
-      SessionTokenCodec.write(after.seen(), into.put(AFTER));
-      write(after.change(), into);
-    } else if (command instanceof StoreCommand.Increment add) {
-      block(into.put(INCREMENT), utf8(add.key()));
-      into.putLong(add.by());
-    } else if (command instanceof StoreCommand.Checkpoint checkpoint) {
-      into.put(CHECKPOINT).putLong(checkpoint.id());
-    } else if (command instanceof StoreCommand.Loading loading) {
-      StagedContent content = loading.step().content();
-      into.put(LOADING).put((byte) loading.step().kind().ordinal());
-      into.putLong(content.load()).putLong(content.records()).putLong(content.hash());
-    } else if (command instanceof StoreCommand.Rebase rebase) {
-      into.put(REBASE).putLong(rebase.base());
-    } else if (command instanceof StoreCommand.SkipPositions skip) {
-      into.put(SKIP_POSITIONS).putLong(skip.above());
-    } else if (command instanceof StoreCommand.Transact all) {
-      Optional<TimeWindow> window = all.transaction().window();
-      Optional<Long> earlier = window.flatMap(TimeWindow::earlierMillis);
-      if (earlier.isPresent()) into.put(TRANSACT_OF_STAMPS);
-      else into.put(window.isEmpty() ? TRANSACT : TRANSACT_IN_WINDOW);
-      TransactionCodec.write(all.transaction(), into);
-      window.ifPresent(times -> into.putLong(times.fromMillis()).putLong(times.untilMillis()));
-      earlier.ifPresent(into::putLong);
-    } else if (command instanceof StoreCommand.Holding holding) {
-      block(into.put(HOLDING), HoldCommandCodec.encode(holding.command()));
-    } else if (command instanceof StoreCommand.KeepHistory keep) {
-      if (keep.bounds().omitsEvents()) into.put(KEEP_HISTORY_WITHOUT_EVENTS);
-      else into.put(keep.bounds().refers() ? KEEP_REFERRING_HISTORY : KEEP_HISTORY);
-      VarInt.put(into, keep.bounds().events());
-      VarInt.put(into, keep.bounds().bytes());
-    } else if (command instanceof StoreCommand.Configure configure) {
-      block(into.put(CONFIGURE), configure.configuration());
-    } else if (command instanceof StoreCommand.Split split) {
-      block(into.put(SPLIT), split.command().encode());
-    } else {
-      StoreCommand.FormCluster form = (StoreCommand.FormCluster) command;
-      into.put(form.downed().isEmpty() ? FORM_CLUSTER : DOWN_MEMBERS).putLong(form.epoch());
-      block(into, utf8(form.founderNode()));
-      into.putLong(form.founderIncarnation());
-      if (!form.downed().isEmpty()) write(form.downed(), into);
+    switch (command) {
+      case StoreCommand.Put put -> {
+        block(into.put(PUT), utf8(put.key()));
+        block(into, put.value());
+      }
+      case StoreCommand.Delete delete -> block(into.put(DELETE), utf8(delete.key()));
+      case StoreCommand.PutAll all -> writeAll(all, into.put(PUT_ALL));
+      case StoreCommand.Bundle bundle -> {
+        into.put(BUNDLE).putInt(bundle.changes().size());
+        for (StoreCommand.Change change : bundle.changes()) write(change, into);
+      }
+      case StoreCommand.Load load -> writeAll(load.keys(), into.put(LOAD));
+      case StoreCommand.Once once -> writeOnce(once, into.put(ONCE));
+      case StoreCommand.OpenSession open -> {
+        write(open.keeping(), into.put(open.owner().isEmpty() ? OPEN_SESSION : OPEN_OWNED_SESSION));
+        open.owner().ifPresent(owner -> block(into, utf8(owner)));
+      }
+      case StoreCommand.EndBatch end ->
+          into.put(END_BATCH).putLong(end.sequence()).put(end.digest());
+      case StoreCommand.PutFor put -> {
+        block(into.put(PUT_FOR), utf8(put.key()));
+        block(into, put.value());
+        VarInt.put(into, put.ttlMillis());
+      }
+      case StoreCommand.When when -> {
+        PreconditionCodec.write(when.condition(), into.put(WHEN));
+        write(when.change(), into);
+      }
+      case StoreCommand.After after -> {
+        SessionTokenCodec.write(after.seen(), into.put(AFTER));
+        write(after.change(), into);
+      }
+      case StoreCommand.Increment add -> {
+        block(into.put(INCREMENT), utf8(add.key()));
+        into.putLong(add.by());
+      }
+      case StoreCommand.Checkpoint checkpoint -> into.put(CHECKPOINT).putLong(checkpoint.id());
+      case StoreCommand.Loading loading -> {
+        StagedContent content = loading.step().content();
+        into.put(LOADING).put((byte) loading.step().kind().ordinal());
+        into.putLong(content.load()).putLong(content.records()).putLong(content.hash());
+      }
+      case StoreCommand.Rebase rebase -> into.put(REBASE).putLong(rebase.base());
+      case StoreCommand.SkipPositions skip -> into.put(SKIP_POSITIONS).putLong(skip.above());
+      case StoreCommand.Transact all -> {
+        Optional<TimeWindow> window = all.transaction().window();
+        Optional<Long> earlier = window.flatMap(TimeWindow::earlierMillis);
+        if (earlier.isPresent()) into.put(TRANSACT_OF_STAMPS);
+        else into.put(window.isEmpty() ? TRANSACT : TRANSACT_IN_WINDOW);
+        TransactionCodec.write(all.transaction(), into);
+        window.ifPresent(times -> into.putLong(times.fromMillis()).putLong(times.untilMillis()));
+        earlier.ifPresent(into::putLong);
+      }
+      case StoreCommand.Holding holding ->
+          block(into.put(HOLDING), HoldCommandCodec.encode(holding.command()));
+      case StoreCommand.KeepHistory keep -> {
+        if (keep.bounds().omitsEvents()) into.put(KEEP_HISTORY_WITHOUT_EVENTS);
+        else into.put(keep.bounds().refers() ? KEEP_REFERRING_HISTORY : KEEP_HISTORY);
+        VarInt.put(into, keep.bounds().events());
+        VarInt.put(into, keep.bounds().bytes());
+      }
+      case StoreCommand.Configure configure ->
+          block(into.put(CONFIGURE), configure.configuration());
+      case StoreCommand.Split split -> block(into.put(SPLIT), split.command().encode());
+      case StoreCommand.FormCluster form -> {
+        into.put(form.downed().isEmpty() ? FORM_CLUSTER : DOWN_MEMBERS).putLong(form.epoch());
+        block(into, utf8(form.founderNode()));
+        into.putLong(form.founderIncarnation());
+        if (!form.downed().isEmpty()) write(form.downed(), into);
+      }
     }
   }
 

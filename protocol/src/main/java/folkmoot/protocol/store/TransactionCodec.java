@@ -87,26 +87,32 @@ final class TransactionCodec {
   }
 
   private static byte kind(Step step) {
-    if (step instanceof Step.Put) return PUT;
-    if (step instanceof Step.Delete) return DELETE;
-    if (step instanceof Step.Get) return GET;
-    if (step instanceof Step.PutFor) return PUT_FOR;
-    if (step instanceof Step.Extend) return EXTEND;
-    if (step instanceof Step.Increment) return INCREMENT;
-    return step instanceof Step.Append ? APPEND : MARKER;
+    return switch (step) {
+      case Step.Put _ -> PUT;
+      case Step.Delete _ -> DELETE;
+      case Step.Get _ -> GET;
+      case Step.PutFor _ -> PUT_FOR;
+      case Step.Extend _ -> EXTEND;
+      case Step.Increment _ -> INCREMENT;
+      case Step.Append _ -> APPEND;
+      case Step.Marker _ -> MARKER;
+    };
   }
 
   private static byte[] fields(Step step) {
     ByteWriter into = new ByteWriter();
-    if (step instanceof Step.PutFor put) into.block(put.value()).number(put.ttlMillis());
-    if (step instanceof Step.Extend extend) into.number(extend.ttlMillis());
-    if (step instanceof Step.Increment increment) into.bits(increment.by());
-    if (step instanceof Step.Append append) into.list(append.events(), into::block);
-    if (step instanceof Step.Marker marker)
-      into.number(marker.expected())
-          .number(marker.next())
-          .number(marker.ifAbsent())
-          .number(marker.ttlMillis());
+    switch (step) {
+      case Step.PutFor put -> into.block(put.value()).number(put.ttlMillis());
+      case Step.Extend extend -> into.number(extend.ttlMillis());
+      case Step.Increment increment -> into.bits(increment.by());
+      case Step.Append append -> into.list(append.events(), into::block);
+      case Step.Marker marker ->
+          into.number(marker.expected())
+              .number(marker.next())
+              .number(marker.ifAbsent())
+              .number(marker.ttlMillis());
+      case Step.Put _, Step.Delete _, Step.Get _ -> {}
+    }
     return into.toBytes();
   }
 

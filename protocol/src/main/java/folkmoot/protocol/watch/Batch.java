@@ -49,7 +49,7 @@ public record Batch(List<ChangeEvent> events, Position through) {
       if (!event.key().startsWith(prefix) || !rule.isDue(event, seen)) continue;
       bytes += event.size();
       if (bytes > mostBytes && !events.isEmpty())
-        return new Batch(events, events.get(events.size() - 1).position());
+        return new Batch(events, events.getLast().position());
       events.add(event);
     }
     return new Batch(events, reached.orLater(seen));

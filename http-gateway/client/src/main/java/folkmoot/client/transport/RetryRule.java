@@ -181,9 +181,7 @@ public interface RetryRule {
    */
   default long avoidNanos(long lastNanos, long usedNanos) {
     long second = TimeUnit.SECONDS.toNanos(1);
-    return usedNanos > 60 * second
-        ? second
-        : Math.max(second, Math.min(2 * lastNanos, 16 * second));
+    return usedNanos > 60 * second ? second : Math.clamp(2 * lastNanos, second, 16 * second);
   }
 
   /**

@@ -324,7 +324,7 @@ record Difference(String path, String what, String withoutData) {
       for (Object item : given) {
         List<Object> others = alike.get(identity.apply(item));
         if (others == null || others.isEmpty()) return read;
-        paired.add(others.remove(others.size() - 1));
+        paired.add(others.removeLast());
       }
       return paired;
     }

@@ -105,30 +105,45 @@ public final class ClusterRoute {
   }
 
   private HttpResponse answer(RequestInfo request, CatalogReply reply) {
-    if (reply instanceof CatalogReply.Nodes nodes)
-      return responses.json(request, request.writes() ? 202 : 200, shown(nodes));
-    if (reply instanceof CatalogReply.NodeRefused refused) {
-      int status = refused.cause() == CatalogReply.NodeRefused.Cause.NODE_NOT_HEARD ? 404 : 409;
-      return notApplied(
-          request,
-          status,
-          Responses.error(refused.message(), refused.cause().name().toLowerCase(Locale.ROOT)));
-    }
-    if (reply instanceof CatalogReply.Replaced replaced) {
-      JsonWriter body =
-          new JsonWriter(100).field("nodeId", replaced.nodeId()).field("diskId", replaced.diskId());
-      return responses.json(request, 200, body);
-    }
-    if (reply instanceof CatalogReply.NoNode no) {
-      JsonWriter body =
-          Responses.error("Node not found", "node_not_found").field("nodeId", no.nodeId());
-      return notApplied(request, 404, body);
-    }
-    if (reply instanceof CatalogReply.OnAnotherDisk other)
-      return notApplied(request, 409, another(other));
-    if (reply instanceof CatalogReply.Refused refused)
-      return responses.refusal(request, DiskBody.wrong(refused.reason()));
-    return catalog.failure(request, reply);
+    return switch (reply) {
+      case CatalogReply.Nodes nodes ->
+          responses.json(request, request.writes() ? 202 : 200, shown(nodes));
+      case CatalogReply.NodeRefused refused -> {
+        int status = refused.cause() == CatalogReply.NodeRefused.Cause.NODE_NOT_HEARD ? 404 : 409;
+        yield notApplied(
+            request,
+            status,
+            Responses.error(refused.message(), refused.cause().name().toLowerCase(Locale.ROOT)));
+      }
+      case CatalogReply.Replaced replaced -> {
+        JsonWriter body =
+            new JsonWriter(100)
+                .field("nodeId", replaced.nodeId())
+                .field("diskId", replaced.diskId());
+        yield responses.json(request, 200, body);
+      }
+      case CatalogReply.NoNode no -> {
+        JsonWriter body =
+            Responses.error("Node not found", "node_not_found").field("nodeId", no.nodeId());
+        yield notApplied(request, 404, body);
+      }
+      case CatalogReply.OnAnotherDisk other -> notApplied(request, 409, another(other));
+      case CatalogReply.Refused refused ->
+          responses.refusal(request, DiskBody.wrong(refused.reason()));
+      case CatalogReply.Shown _,
+          CatalogReply.Created _,
+          CatalogReply.Altered _,
+          CatalogReply.Dropped _,
+          CatalogReply.Exists _,
+          CatalogReply.NoKeyspace _,
+          CatalogReply.NotAllUpdated _,
+          CatalogReply.Unavailable _,
+          CatalogReply.Unknown _,
+          CatalogReply.KeysRecorded _,
+          CatalogReply.Advanced _,
+          CatalogReply.Recovered _ ->
+          catalog.failure(request, reply);
+    };
   }
 
   /** Who has not heard it is named: another node may have. */

@@ -100,7 +100,7 @@ public final class FaultBody {
     if (!fields.has("durationSeconds")) return OptionalLong.empty();
     double seconds = number("durationSeconds");
     // Beyond any bound is beyond it by whatever much.
-    return OptionalLong.of(Math.round(Math.max(-1e9, Math.min(1e9, seconds)) * 1000));
+    return OptionalLong.of(Math.round(Math.clamp(seconds, -1e9, 1e9) * 1000));
   }
 
   private OptionalDouble probability() throws BadRequest {

@@ -107,24 +107,39 @@ public final class FaultRoute {
   }
 
   private HttpResponse answer(RequestInfo exchange, Optional<String> id, FaultReply reply) {
-    if (reply instanceof FaultReply.Injected injected) {
-      JsonWriter body =
-          new JsonWriter(200)
-              .field("id", injected.fault().id())
-              .list("appliedOn", injected.appliedOn())
-              .list("missing", injected.missing());
-      return responses.json(exchange, 201, body);
-    }
-    if (reply instanceof FaultReply.Healed healed) {
-      JsonWriter body =
-          new JsonWriter(200)
-              .list("healed", healed.ids())
-              .list("healedOn", healed.healedOn())
-              .list("missing", healed.missing());
-      return responses.json(exchange, 200, body);
-    }
-    if (reply instanceof FaultReply.Shown shown) return shown(exchange, id, shown);
-    return refused(exchange, reply);
+    return switch (reply) {
+      case FaultReply.Injected injected -> {
+        JsonWriter body =
+            new JsonWriter(200)
+                .field("id", injected.fault().id())
+                .list("appliedOn", injected.appliedOn())
+                .list("missing", injected.missing());
+        yield responses.json(exchange, 201, body);
+      }
+      case FaultReply.Healed healed -> {
+        JsonWriter body =
+            new JsonWriter(200)
+                .list("healed", healed.ids())
+                .list("healedOn", healed.healedOn())
+                .list("missing", healed.missing());
+        yield responses.json(exchange, 200, body);
+      }
+      case FaultReply.Shown shown -> shown(exchange, id, shown);
+      case FaultReply.NoFault unknown -> {
+        JsonWriter body =
+            Responses.error("Fault not found", "fault_not_found").field("id", unknown.id());
+        yield responses.json(exchange, 404, body);
+      }
+      case FaultReply.TooMany tooMany -> {
+        String error =
+            String.format(Locale.ROOT, "Too many faults: at most %d at once", tooMany.limit());
+        JsonWriter body =
+            Responses.error(error, "too_many_faults").field("outcome", Responses.NOT_APPLIED);
+        yield responses.json(exchange, 429, body, Responses.header("Retry-After", "1"));
+      }
+      case FaultReply.Refused refused ->
+          responses.refusal(exchange, FaultBody.wrong(refused.field(), refused.reason()));
+    };
   }
 
   private HttpResponse shown(RequestInfo exchange, Optional<String> id, FaultReply.Shown shown) {
@@ -133,23 +148,6 @@ public final class FaultRoute {
     JsonWriter body =
         new JsonWriter(300).field("nodeId", responses.self()).objects("faults", faults);
     return responses.json(exchange, 200, body);
-  }
-
-  private HttpResponse refused(RequestInfo exchange, FaultReply reply) {
-    if (reply instanceof FaultReply.NoFault unknown) {
-      JsonWriter body =
-          Responses.error("Fault not found", "fault_not_found").field("id", unknown.id());
-      return responses.json(exchange, 404, body);
-    }
-    if (reply instanceof FaultReply.TooMany tooMany) {
-      String error =
-          String.format(Locale.ROOT, "Too many faults: at most %d at once", tooMany.limit());
-      JsonWriter body =
-          Responses.error(error, "too_many_faults").field("outcome", Responses.NOT_APPLIED);
-      return responses.json(exchange, 429, body, Responses.header("Retry-After", "1"));
-    }
-    FaultReply.Refused refused = (FaultReply.Refused) reply;
-    return responses.refusal(exchange, FaultBody.wrong(refused.field(), refused.reason()));
   }
 
   private static JsonWriter one(FaultReply.Active active) {

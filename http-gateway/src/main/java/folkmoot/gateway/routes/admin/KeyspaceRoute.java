@@ -144,41 +144,49 @@ public final class KeyspaceRoute {
   // ---- answers
 
   private HttpResponse answer(RequestInfo request, CatalogReply reply) {
-    if (reply instanceof CatalogReply.Created created)
-      return responses.json(request, 201, settings(created.keyspace()));
-    if (reply instanceof CatalogReply.Altered altered)
-      return responses.json(request, 202, settings(altered.keyspace()));
-    if (reply instanceof CatalogReply.Dropped dropped)
-      return responses.json(
-          request, 200, new JsonWriter(60).field("success", true).field("name", dropped.name()));
-    if (reply instanceof CatalogReply.Shown shown) {
-      List<JsonWriter> all =
-          shown.keyspaces().stream()
-              .filter(keyspace -> request.clearance().mayRead(keyspace.name()))
-              .map(this::settings)
-              .toList();
-      return responses.json(request, 200, new JsonWriter(500).objects("keyspaces", all));
-    }
-    return refused(request, reply);
-  }
-
-  private HttpResponse refused(RequestInfo request, CatalogReply reply) {
-    if (reply instanceof CatalogReply.NoKeyspace no)
-      return responses.noKeyspace(request, no.name());
-    if (reply instanceof CatalogReply.Exists exists)
-      return error(request, 409, "Keyspace exists", "keyspace_exists", exists.name());
-    if (reply instanceof CatalogReply.Refused refused)
-      return responses.refusal(request, KeyspaceBody.wrong(refused.field(), refused.reason()));
-    if (reply instanceof CatalogReply.NodeRefused refused)
-      return responses.json(
-          request,
-          409,
-          Responses.error(refused.message(), refused.cause().name().toLowerCase(Locale.ROOT))
-              .field("outcome", Responses.NOT_APPLIED));
-    if (reply instanceof CatalogReply.NotAllUpdated behind)
-      return gate.refusal(
-          request, behind, "The strategy \"" + behind.strategy() + "\" with these settings");
-    return catalog.failure(request, reply);
+    return switch (reply) {
+      case CatalogReply.Created created ->
+          responses.json(request, 201, settings(created.keyspace()));
+      case CatalogReply.Altered altered ->
+          responses.json(request, 202, settings(altered.keyspace()));
+      case CatalogReply.Dropped dropped ->
+          responses.json(
+              request,
+              200,
+              new JsonWriter(60).field("success", true).field("name", dropped.name()));
+      case CatalogReply.Shown shown -> {
+        List<JsonWriter> all =
+            shown.keyspaces().stream()
+                .filter(keyspace -> request.clearance().mayRead(keyspace.name()))
+                .map(this::settings)
+                .toList();
+        yield responses.json(request, 200, new JsonWriter(500).objects("keyspaces", all));
+      }
+      case CatalogReply.NoKeyspace no -> responses.noKeyspace(request, no.name());
+      case CatalogReply.Exists exists ->
+          error(request, 409, "Keyspace exists", "keyspace_exists", exists.name());
+      case CatalogReply.Refused refused ->
+          responses.refusal(request, KeyspaceBody.wrong(refused.field(), refused.reason()));
+      case CatalogReply.NodeRefused refused ->
+          responses.json(
+              request,
+              409,
+              Responses.error(refused.message(), refused.cause().name().toLowerCase(Locale.ROOT))
+                  .field("outcome", Responses.NOT_APPLIED));
+      case CatalogReply.NotAllUpdated behind ->
+          gate.refusal(
+              request, behind, "The strategy \"" + behind.strategy() + "\" with these settings");
+      case CatalogReply.Unavailable _,
+          CatalogReply.Unknown _,
+          CatalogReply.Replaced _,
+          CatalogReply.NoNode _,
+          CatalogReply.OnAnotherDisk _,
+          CatalogReply.KeysRecorded _,
+          CatalogReply.Nodes _,
+          CatalogReply.Advanced _,
+          CatalogReply.Recovered _ ->
+          catalog.failure(request, reply);
+    };
   }
 
   private HttpResponse error(

@@ -106,7 +106,7 @@ final class CopiesExport {
   private void add(List<String> found, boolean isCut, Set<String> ends) {
     answering++;
     keys.addAll(found);
-    if (isCut) ends.add(found.get(found.size() - 1));
+    if (isCut) ends.add(found.getLast());
   }
 
   private CompletionStage<HttpResponse> readSome() {
@@ -142,7 +142,7 @@ final class CopiesExport {
     if (!keys.isEmpty() && !isFull && System.nanoTime() - lastReadNanos < 0) return readSome();
     List<String> cursor = new ArrayList<>();
     if (hasMore || !keys.isEmpty()) {
-      cursor.add(some.get(some.size() - 1));
+      cursor.add(some.getLast());
       cursor.addAll(absent);
     }
     return answer.page(records, cursor, 0, absent);

@@ -158,15 +158,15 @@ final class StageRoute {
       CompletionStage<LoadSteps.Result> step, LongFunction<JsonWriter> success) {
     return request.after(
         step,
-        result -> {
-          if (result instanceof LoadSteps.Failed failed) return request.failure(failed.answer());
-          if (result instanceof LoadSteps.Later later)
-            throw new BadRequest(503, later.reason(), "unavailable");
-          if (result instanceof LoadSteps.Refused refused)
-            throw new BadRequest(409, refused.reason(), "load_refused");
-          JsonWriter body =
-              result instanceof LoadSteps.Done done ? success.apply(done.number()) : adopted(false);
-          return request.answer(200, body);
-        });
+        result ->
+            switch (result) {
+              case LoadSteps.Failed failed -> request.failure(failed.answer());
+              case LoadSteps.Later later ->
+                  throw new BadRequest(503, later.reason(), "unavailable");
+              case LoadSteps.Refused refused ->
+                  throw new BadRequest(409, refused.reason(), "load_refused");
+              case LoadSteps.Done done -> request.answer(200, success.apply(done.number()));
+              case LoadSteps.Checking _ -> request.answer(200, adopted(false));
+            });
   }
 }

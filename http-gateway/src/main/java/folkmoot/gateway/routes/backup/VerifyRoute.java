@@ -74,13 +74,16 @@ final class VerifyRoute {
                 shared.behind().store(), System::nanoTime, asked, result::complete),
             "verification-" + id,
             Props.empty());
-    return result.thenCompose(ended -> {
-      if (ended instanceof GroupVerification.Refused refused)
-        return CompletableFuture.completedFuture(
-            shared.answers().failure(request, refused.answer()));
-      done.add((GroupVerification.Compared) ended);
-      return next(request, keyspace, timeout, done);
-    });
+    return result.thenCompose(ended ->
+        switch (ended) {
+          case GroupVerification.Refused refused ->
+              CompletableFuture.completedFuture(
+                  shared.answers().failure(request, refused.answer()));
+          case GroupVerification.Compared compared -> {
+            done.add(compared);
+            yield next(request, keyspace, timeout, done);
+          }
+        });
   }
 
   private HttpResponse answer(

@@ -62,9 +62,10 @@ public sealed interface Body {
 
   /** Refuses what did not arrive properly, whatever the route. */
   default void requireArrived() throws BadRequest {
-    if (this instanceof TooSlow)
-      throw new BadRequest(408, "Request body too slow", "request_timeout");
-    if (this instanceof Broken)
-      throw BadRequest.bad("Request body incomplete or malformed", "broken_body");
+    switch (this) {
+      case TooSlow _ -> throw new BadRequest(408, "Request body too slow", "request_timeout");
+      case Broken _ -> throw BadRequest.bad("Request body incomplete or malformed", "broken_body");
+      case Whole _, Calls _, TooLarge _, Awaited _ -> {}
+    }
   }
 }

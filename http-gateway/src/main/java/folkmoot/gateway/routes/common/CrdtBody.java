@@ -68,20 +68,18 @@ public final class CrdtBody {
 
   private static void write(JsonWriter body, String type, Shown value) {
     body.field("type", type);
-    if (value instanceof Shown.Number number) {
-      body.raw("value", utf8(number.number().toString()));
-    } else if (value instanceof Shown.Truth truth) {
-      body.field("value", truth.truth());
-    } else if (value instanceof Shown.Text text) {
-      body.field("value", text.text());
-    } else if (value instanceof Shown.Value one) {
-      body.raw("value", utf8(one.value().orElse("null")));
-    } else if (value instanceof Shown.Values several) {
-      body.raw("value", utf8("[" + String.join(",", several.values()) + "]"));
-    } else if (value instanceof Shown.Fields fields) {
-      body.begin("value");
-      fields.fields().forEach((name, json) -> body.raw(name, utf8(json)));
-      body.end();
+    switch (value) {
+      case Shown.Number number -> body.raw("value", utf8(number.number().toString()));
+      case Shown.Truth truth -> body.field("value", truth.truth());
+      case Shown.Text text -> body.field("value", text.text());
+      case Shown.Value one -> body.raw("value", utf8(one.value().orElse("null")));
+      case Shown.Values several ->
+          body.raw("value", utf8("[" + String.join(",", several.values()) + "]"));
+      case Shown.Fields fields -> {
+        body.begin("value");
+        fields.fields().forEach((name, json) -> body.raw(name, utf8(json)));
+        body.end();
+      }
     }
   }
 

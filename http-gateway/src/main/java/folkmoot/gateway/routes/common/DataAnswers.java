@@ -10,6 +10,7 @@ import folkmoot.gateway.json.JsonWriter;
 import folkmoot.protocol.backup.DamagedCopy;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ClientReply.Served;
+import folkmoot.protocol.client.NodeStatus;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.client.Role;
 import folkmoot.protocol.data.Precondition;
@@ -204,19 +205,38 @@ public final class DataAnswers {
    * has failed.
    */
   public Optional<List<HttpHeader>> headersOfSuccess(RequestInfo request, Answer answer) {
-    ClientReply reply = reply(answer);
-    if (reply instanceof ClientReply.Found found)
-      return Optional.of(served(request, answer, found.served(), found.given()));
-    if (reply instanceof ClientReply.Absent absent)
-      return Optional.of(served(request, answer, absent.served(), absent.given()));
-    if (reply instanceof ClientReply.Page page)
-      return Optional.of(served(request, answer, page.served(), page.given()));
-    if (reply instanceof ClientReply.EntityAnswer told)
-      return Optional.of(replayed(served(request, answer, told.served()), told.repeated()));
-    if (reply instanceof ClientReply.Ran ran)
-      return Optional.of(
-          replayed(served(request, answer, ran.served()), ran.firstLeader().isPresent()));
-    return Optional.empty();
+    return switch (reply(answer)) {
+      case null -> Optional.empty();
+      case ClientReply.Found found ->
+          Optional.of(served(request, answer, found.served(), found.given()));
+      case ClientReply.Absent absent ->
+          Optional.of(served(request, answer, absent.served(), absent.given()));
+      case ClientReply.Page page ->
+          Optional.of(served(request, answer, page.served(), page.given()));
+      case ClientReply.EntityAnswer told ->
+          Optional.of(replayed(served(request, answer, told.served()), told.repeated()));
+      case ClientReply.Ran ran ->
+          Optional.of(
+              replayed(served(request, answer, ran.served()), ran.firstLeader().isPresent()));
+      case ClientReply.Written _,
+          ClientReply.Counted _,
+          ClientReply.Undone _,
+          ClientReply.Merged _,
+          ClientReply.MergedPage _,
+          ClientReply.Inspected _,
+          ClientReply.EngineAnswer _,
+          ClientReply.NotLeader _,
+          ClientReply.Unavailable _,
+          ClientReply.DiskFull _,
+          ClientReply.Unknown _,
+          ClientReply.Refused _,
+          ClientReply.Overloaded _,
+          ClientReply.Conflict _,
+          ClientReply.SessionLost _,
+          ClientReply.SeenLost _,
+          NodeStatus _ ->
+          Optional.empty();
+    };
   }
 
   public HttpResponse absent(RequestInfo request, String key, List<HttpHeader> served) {
@@ -225,29 +245,33 @@ public final class DataAnswers {
   }
 
   public HttpResponse failure(RequestInfo request, Answer answer) {
-    if (answer instanceof Answer.NotTheLeader no)
-      return unserved(request, "Not the leader", "not_leader", no.here(), leader(no.here()));
-    if (answer instanceof Answer.NoLeader no)
-      return unserved(request, "No leader", "no_leader", no.last(), Optional.empty());
-    if (answer instanceof Answer.CannotServe no && wasDropped(request, no))
-      return responses.noKeyspace(request, request.keyspace().orElseThrow().name());
-    if (answer instanceof Answer.CannotServe no)
-      return unserved(request, no.reason(), code(no), no.last(), leader(no.last()));
-    if (answer instanceof Answer.TooMany) return busy(request, AdmissionControl.REQUESTS, 1);
-    if (answer instanceof Answer.SessionUnconfirmed) {
-      JsonWriter body =
-          Responses.error(
-              "The session's last write was not committed before the deadline", "unavailable");
-      return responses.json(request, 503, body.field("outcome", Responses.NOT_APPLIED));
-    }
-    if (answer instanceof Answer.Stopped) {
-      JsonWriter body = Responses.error("Shutting down", "shutting_down");
-      return responses.json(request, 503, body.field("outcome", Responses.NOT_APPLIED));
-    }
-    if (answer instanceof Answer.Replied replied) return failure(request, replied);
-    return request.writes()
-        ? unknown(request, "No answer before the deadline", List.of(), List.of())
-        : responses.json(request, 504, Responses.error("No answer before the deadline", "timeout"));
+    return switch (answer) {
+      case Answer.NotTheLeader no ->
+          unserved(request, "Not the leader", "not_leader", no.here(), leader(no.here()));
+      case Answer.NoLeader no ->
+          unserved(request, "No leader", "no_leader", no.last(), Optional.empty());
+      case Answer.CannotServe no when wasDropped(request, no) ->
+          responses.noKeyspace(request, request.keyspace().orElseThrow().name());
+      case Answer.CannotServe no ->
+          unserved(request, no.reason(), code(no), no.last(), leader(no.last()));
+      case Answer.TooMany _ -> busy(request, AdmissionControl.REQUESTS, 1);
+      case Answer.SessionUnconfirmed _ -> {
+        JsonWriter body =
+            Responses.error(
+                "The session's last write was not committed before the deadline", "unavailable");
+        yield responses.json(request, 503, body.field("outcome", Responses.NOT_APPLIED));
+      }
+      case Answer.Stopped _ -> {
+        JsonWriter body = Responses.error("Shutting down", "shutting_down");
+        yield responses.json(request, 503, body.field("outcome", Responses.NOT_APPLIED));
+      }
+      case Answer.Replied replied -> failure(request, replied);
+      case Answer.Merged _, Answer.Timeout _ ->
+          request.writes()
+              ? unknown(request, "No answer before the deadline", List.of(), List.of())
+              : responses.json(
+                  request, 504, Responses.error("No answer before the deadline", "timeout"));
+    };
   }
 
   /** Returns true if this node learned of the drop only after it had accepted the request. */
@@ -258,23 +282,42 @@ public final class DataAnswers {
 
   private HttpResponse failure(RequestInfo request, Answer.Replied answer) {
     ClientReply reply = answer.reply();
-    if (reply instanceof ClientReply.Unknown unknown)
-      return unknown(
-          request, unknown.reason(), unknown.copies(), served(request, answer, unknown.served()));
-    if (reply instanceof ClientReply.SeenLost lost) return lost(request, answer, lost);
-    if (reply instanceof ClientReply.Refused refused)
-      return responses.refusal(request, BadRequest.of(refused));
-    if (reply instanceof ClientReply.Conflict conflict) return conflict(request, answer, conflict);
-    if (reply instanceof ClientReply.Undone undone) return undone(request, answer, undone);
-    if (reply instanceof ClientReply.SessionLost lost)
-      return unknown(
-          request,
-          "The session of this node has expired",
-          List.of(),
-          served(request, answer, lost.served()));
-    if (reply instanceof ClientReply.Overloaded over)
-      return busy(request, over.limit(), (over.retryAfterMillis() + 999) / 1000, over.share());
-    throw new IllegalStateException("an answer to another question: " + reply);
+    return switch (reply) {
+      case ClientReply.Unknown unknown ->
+          unknown(
+              request,
+              unknown.reason(),
+              unknown.copies(),
+              served(request, answer, unknown.served()));
+      case ClientReply.SeenLost lost -> lost(request, answer, lost);
+      case ClientReply.Refused refused -> responses.refusal(request, BadRequest.of(refused));
+      case ClientReply.Conflict conflict -> conflict(request, answer, conflict);
+      case ClientReply.Undone undone -> undone(request, answer, undone);
+      case ClientReply.SessionLost lost ->
+          unknown(
+              request,
+              "The session of this node has expired",
+              List.of(),
+              served(request, answer, lost.served()));
+      case ClientReply.Overloaded over ->
+          busy(request, over.limit(), (over.retryAfterMillis() + 999) / 1000, over.share());
+      case ClientReply.Found _,
+          ClientReply.Page _,
+          ClientReply.Absent _,
+          ClientReply.Written _,
+          ClientReply.Counted _,
+          ClientReply.Ran _,
+          ClientReply.Merged _,
+          ClientReply.MergedPage _,
+          ClientReply.Inspected _,
+          ClientReply.EngineAnswer _,
+          ClientReply.EntityAnswer _,
+          ClientReply.NotLeader _,
+          ClientReply.Unavailable _,
+          ClientReply.DiskFull _,
+          NodeStatus _ ->
+          throw new IllegalStateException("an answer to another question: " + reply);
+    };
   }
 
   /** With a token to go on from, for who accepts the loss. */

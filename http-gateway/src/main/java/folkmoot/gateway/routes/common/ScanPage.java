@@ -37,7 +37,7 @@ final class ScanPage {
       if (item.conflict().orElse(false)) written.field("conflict", true);
       items.add(written.field("version", item.version()));
     }
-    String last = more ? Cursors.written(page.get(page.size() - 1).key()) : null;
+    String last = more ? Cursors.written(page.getLast().key()) : null;
     return new JsonWriter(bytes + 200).objects("items", items).field("cursor", last);
   }
 }

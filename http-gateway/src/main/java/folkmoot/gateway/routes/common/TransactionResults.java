@@ -56,24 +56,28 @@ final class TransactionResults {
 
   private static JsonWriter result(Step step, StepResult result) {
     JsonWriter writer = new JsonWriter(80 + result.value().length);
-    if (step instanceof Step.Extend) {
-      writer.begin("extend").field("key", step.key()).field("found", result.found());
-      if (result.found()) writer.field("version", result.version());
-      return writer.end();
-    }
-    if (step instanceof Step.Increment)
-      return writer
-          .begin("increment")
-          .field("key", step.key())
-          .raw("value", result.value())
-          .field("version", result.version())
-          .end();
-    if (step instanceof Step.Put || step instanceof Step.PutFor)
-      return writer.begin("put").field("key", step.key()).field("version", result.version()).end();
-    if (step instanceof Step.Delete)
-      return writer.begin("delete").field("key", step.key()).field("found", result.found()).end();
-    writer.begin("get").field("key", step.key()).field("found", result.found());
-    if (result.found()) writer.raw("value", result.value()).field("version", result.version());
-    return writer.end();
+    return switch (step) {
+      case Step.Extend _ -> {
+        writer.begin("extend").field("key", step.key()).field("found", result.found());
+        if (result.found()) writer.field("version", result.version());
+        yield writer.end();
+      }
+      case Step.Increment _ ->
+          writer
+              .begin("increment")
+              .field("key", step.key())
+              .raw("value", result.value())
+              .field("version", result.version())
+              .end();
+      case Step.Put _, Step.PutFor _ ->
+          writer.begin("put").field("key", step.key()).field("version", result.version()).end();
+      case Step.Delete _ ->
+          writer.begin("delete").field("key", step.key()).field("found", result.found()).end();
+      case Step.Get _, Step.Append _, Step.Marker _ -> {
+        writer.begin("get").field("key", step.key()).field("found", result.found());
+        if (result.found()) writer.raw("value", result.value()).field("version", result.version());
+        yield writer.end();
+      }
+    };
   }
 }

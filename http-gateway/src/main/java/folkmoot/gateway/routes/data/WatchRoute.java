@@ -295,17 +295,23 @@ public final class WatchRoute {
   }
 
   private static ByteString written(WatchReply reply, Told told, EventStream stream) {
-    if (reply instanceof WatchReply.Events events) {
-      told.more(events.events().size());
-      return stream.told(events);
-    }
-    if (reply instanceof WatchReply.Values values) {
-      told.more(values.keys().size());
-      return stream.told(values);
-    }
-    if (reply instanceof WatchReply.Progress progress) return stream.progress(progress.seen());
-    told.isOver = true;
-    return stream.end((WatchReply.Ended) reply);
+    return switch (reply) {
+      case WatchReply.Events events -> {
+        told.more(events.events().size());
+        yield stream.told(events);
+      }
+      case WatchReply.Values values -> {
+        told.more(values.keys().size());
+        yield stream.told(values);
+      }
+      case WatchReply.Progress progress -> stream.progress(progress.seen());
+      case WatchReply.Ended ended -> {
+        told.isOver = true;
+        yield stream.end(ended);
+      }
+      case WatchReply.Opened _, WatchReply.Refused _ ->
+          throw new IllegalArgumentException("a reply that no open watch gets: " + reply);
+    };
   }
 
   // ---- refusals, before a stream begins

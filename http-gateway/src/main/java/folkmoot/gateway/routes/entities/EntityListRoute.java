@@ -69,16 +69,19 @@ record EntityListRoute(RouteDependencies shared, FormatGate gate, IndexHistory h
         .read(
             asked.query(), asked.level(), IndexRule.STANDARD, offeredCode(type), result::complete);
     return result.thenApplyAsync(
-        found -> {
-          if (found instanceof EntityQuery.Failed failed)
-            return shared.answers().failure(asked.request(), failed.answer());
-          if (found instanceof EntityQuery.Incomplete incomplete) return refusal(asked, incomplete);
-          EntityQuery.Page page = asked.listing().withCursor((EntityQuery.Page) found);
-          HttpResponse response = response(asked, past, page);
-          return page.entities().isEmpty()
-              ? EntityRoute.warnedIfUnknown(shared, type, response)
-              : response;
-        },
+        found ->
+            switch (found) {
+              case EntityQuery.Failed failed ->
+                  shared.answers().failure(asked.request(), failed.answer());
+              case EntityQuery.Incomplete incomplete -> refusal(asked, incomplete);
+              case EntityQuery.Page entities -> {
+                EntityQuery.Page page = asked.listing().withCursor(entities);
+                HttpResponse response = response(asked, past, page);
+                yield page.entities().isEmpty()
+                    ? EntityRoute.warnedIfUnknown(shared, type, response)
+                    : response;
+              }
+            },
         shared.submitter().responders());
   }
 

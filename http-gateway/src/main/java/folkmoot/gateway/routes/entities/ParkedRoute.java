@@ -83,8 +83,7 @@ record ParkedRoute(RouteDependencies shared) {
           List<StreamEvent> events = page.items().stream().map(StreamEvent::of).toList();
           Optional<Place> next =
               page.more()
-                  ? Optional.of(
-                      new Place(after.partition(), events.get(events.size() - 1).version()))
+                  ? Optional.of(new Place(after.partition(), events.getLast().version()))
                   : following;
           JsonWriter body =
               new JsonWriter(1024)

@@ -111,7 +111,7 @@ public final class EventsRoute {
 
   private static Pair<StreamPosition, ByteString> chunk(Snapshot snapshot, long lastEventId) {
     List<ClusterEvent> events = snapshot.assessment().events();
-    long latest = events.isEmpty() ? 0 : events.get(events.size() - 1).id();
+    long latest = events.isEmpty() ? 0 : events.getLast().id();
     ByteString chunk = ByteString.emptyByteString();
     if (latest != lastEventId) {
       // A higher id than the latest is one of a former disk of this node.

@@ -110,7 +110,7 @@ public record Append(
     return new JsonWriter(80)
         .field("version", version(ran))
         .field("first", version(ran) - events.size() + 1)
-        .field("position", Counters.decode(ran.results().get(ran.results().size() - 1).value()));
+        .field("position", Counters.decode(ran.results().getLast().value()));
   }
 
   public JsonWriter mismatch(ClientReply.Ran ran) {

@@ -63,7 +63,7 @@ final class ConsumerRoute {
     return request.write(
         store,
         Idempotency.of(request.info(), "consumer", name, text),
-        ran -> shown(request, name, ran.results().get(ran.results().size() - 1).value()));
+        ran -> shown(request, name, ran.results().getLast().value()));
   }
 
   private static Transaction always(Step... steps) {

@@ -98,7 +98,7 @@ record ErasureRoute(GatewaySettings.Scans scans, Counter erasures) {
                         .delete(items.stream().map(StreamEvent::of).toList())
                         .then();
             Optional<String> last =
-                Optional.of(items.get(items.size() - 1).key()).filter(key -> found.get().more());
+                Optional.of(items.getLast().key()).filter(key -> found.get().more());
             // The callback must not keep the page, which no share of the heap counts.
             int count = items.size();
             return request.write(

@@ -93,7 +93,7 @@ final class LockList {
                   "locks",
                   locks,
                   isCut || keys.size() < byLock.size()
-                      ? Optional.of(nameOf(keys.get(keys.size() - 1)))
+                      ? Optional.of(nameOf(keys.getLast()))
                       : Optional.empty()));
         });
   }

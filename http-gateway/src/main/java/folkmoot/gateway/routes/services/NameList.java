@@ -68,7 +68,7 @@ record NameList(String prefix, Optional<String> after, int limit, int mostBytes)
                       .toList(),
                   found
                       .filter(ClientReply.Page::more)
-                      .map(cut -> items.get(items.size() - 1).key().substring(keys.length()))));
+                      .map(cut -> items.getLast().key().substring(keys.length()))));
         });
   }
 }

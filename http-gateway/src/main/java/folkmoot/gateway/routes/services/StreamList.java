@@ -55,7 +55,7 @@ final class StreamList {
               NameList.page(
                   "streams",
                   streams,
-                  page.more() ? Optional.of(items.get(items.size() - 1).key()) : Optional.empty()));
+                  page.more() ? Optional.of(items.getLast().key()) : Optional.empty()));
         });
   }
 

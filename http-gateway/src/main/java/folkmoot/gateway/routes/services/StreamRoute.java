@@ -123,7 +123,7 @@ final class StreamRoute {
 
   private static JsonWriter page(
       long version, List<StreamEvent> events, boolean hasMore, boolean reverse) {
-    long last = events.isEmpty() ? 0 : events.get(events.size() - 1).version();
+    long last = events.isEmpty() ? 0 : events.getLast().version();
     JsonWriter body =
         new JsonWriter(1024)
             .field(
@@ -149,7 +149,7 @@ final class StreamRoute {
                   : Optional.empty();
           if (old.isEmpty() && !LateCallRule.STANDARD.writesEmptyPage(key.isPresent()))
             return trimmed(request, deleted, false);
-          long last = old.isEmpty() ? after : old.get(old.size() - 1).version();
+          long last = old.isEmpty() ? after : old.getLast().version();
           long sum = deleted + old.size();
           // The callback must not keep the page, which no share of the heap counts.
           boolean hasOld = !old.isEmpty();

@@ -110,7 +110,7 @@ public final class SalvagedRows implements AutoCloseable {
     Path copy = WorkingCopy.of(folder, scratch);
     WorkingCopy.dropTables(copy, tables);
     opened.add(RocksDB.open(options, copy.toString()));
-    return opened.get(opened.size() - 1);
+    return opened.getLast();
   }
 
   /** Returns false if damage has taken recent writes, so that rows may have earlier values. */

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import folkmoot.protocol.checker.Action;
 import folkmoot.protocol.checker.Outcome;
 import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.client.NodeStatus;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.client.WriteConcern;
@@ -55,12 +56,31 @@ public record PlainRequests(EngineType type) {
 
   /** Returns what an answer means in a history. */
   public static Outcome outcome(Action action, ClientReply reply) {
-    if (reply instanceof ClientReply.EngineAnswer answer) return outcomeOfCall(action, answer);
-    if (reply instanceof ClientReply.Found found)
-      return Outcome.saw(new String(found.value(), UTF_8));
-    if (reply instanceof ClientReply.Written) return Outcome.DONE;
-    if (reply instanceof ClientReply.Absent) return absent(action);
-    return failure(action, reply.nothingApplied(), reply.toString());
+    return switch (reply) {
+      case ClientReply.EngineAnswer answer -> outcomeOfCall(action, answer);
+      case ClientReply.Found found -> Outcome.saw(new String(found.value(), UTF_8));
+      case ClientReply.Written _ -> Outcome.DONE;
+      case ClientReply.Absent _ -> absent(action);
+      case ClientReply.Page _,
+          ClientReply.Counted _,
+          ClientReply.Ran _,
+          ClientReply.Undone _,
+          ClientReply.Merged _,
+          ClientReply.MergedPage _,
+          ClientReply.Inspected _,
+          ClientReply.EntityAnswer _,
+          ClientReply.NotLeader _,
+          ClientReply.Unavailable _,
+          ClientReply.DiskFull _,
+          ClientReply.Unknown _,
+          ClientReply.Refused _,
+          ClientReply.Overloaded _,
+          ClientReply.Conflict _,
+          ClientReply.SessionLost _,
+          ClientReply.SeenLost _,
+          NodeStatus _ ->
+          failure(action, reply.nothingApplied(), reply.toString());
+    };
   }
 
   private static Outcome outcomeOfCall(Action action, ClientReply.EngineAnswer answer) {

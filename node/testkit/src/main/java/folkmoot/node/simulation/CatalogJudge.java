@@ -178,8 +178,7 @@ final class CatalogJudge {
       invariants.find(group).orElseThrow().snapshots().model().createdWith(base);
       return;
     }
-    RaftInvariants parent =
-        invariants.find(ancestors.get(ancestors.size() - 1).group()).orElseThrow();
+    RaftInvariants parent = invariants.find(ancestors.getLast().group()).orElseThrow();
     invariants.find(group).orElseThrow().inherit(parent, keyspace.group(group).orElseThrow());
   }
 

@@ -164,7 +164,7 @@ final class CounterUser {
           note("transaction", invoked, accesses);
           if (ran.version() == 0)
             world.count(ran.firstLeader().isPresent() ? "cross_repeated" : "cross_committed");
-          readInSession(accesses.get(accesses.size() - 1), answer.seen());
+          readInSession(accesses.getLast(), answer.seen());
           then.run();
         });
   }

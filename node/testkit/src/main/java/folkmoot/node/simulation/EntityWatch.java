@@ -97,25 +97,28 @@ final class EntityWatch {
 
   /** Returns false if the watch is over at this node. */
   private boolean take(WatchReply reply) {
-    if (reply instanceof WatchReply.Opened opened) {
-      open = Optional.of(opened.watch());
-      seen = Optional.of(opened.seen());
-    } else if (reply instanceof WatchReply.Progress progress) {
-      seen = Optional.of(progress.seen());
-    } else if (reply instanceof WatchReply.Events events) {
-      for (WatchReply.Told told : events.events()) {
-        seen = Optional.of(told.id());
-        listener.accept(told.event());
+    switch (reply) {
+      case WatchReply.Opened opened -> {
+        open = Optional.of(opened.watch());
+        seen = Optional.of(opened.seen());
       }
-    } else {
-      nodes
-          .world
-          .findings()
-          .check(
-              !(reply instanceof WatchReply.LetGo),
-              "watch: the changes of %s are compacted",
-              prefix);
-      return false;
+      case WatchReply.Progress progress -> seen = Optional.of(progress.seen());
+      case WatchReply.Events events -> {
+        for (WatchReply.Told told : events.events()) {
+          seen = Optional.of(told.id());
+          listener.accept(told.event());
+        }
+      }
+      case WatchReply.Refused _, WatchReply.Values _, WatchReply.Ended _ -> {
+        nodes
+            .world
+            .findings()
+            .check(
+                !(reply instanceof WatchReply.LetGo),
+                "watch: the changes of %s are compacted",
+                prefix);
+        return false;
+      }
     }
     return true;
   }

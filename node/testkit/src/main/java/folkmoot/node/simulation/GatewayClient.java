@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import folkmoot.gateway.client.RequestOptions;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.IdempotencyKey;
+import folkmoot.protocol.client.NodeStatus;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.once.Digest;
@@ -113,12 +114,30 @@ final class GatewayClient extends RaftClient {
 
   /** Returns the fields that a repetition must have as the first answer had them. */
   private static List<?> result(ClientReply reply) {
-    if (reply instanceof ClientReply.Undone it) return List.of(it.why(), it.version());
-    if (reply instanceof ClientReply.Counted it) return List.of(it.value(), it.version());
-    if (reply instanceof ClientReply.Ran it)
-      return List.of(it.succeeded(), it.results(), it.version());
-    if (reply instanceof ClientReply.Written it)
-      return List.of(it.version(), it.count(), it.copies());
-    return List.of(reply.getClass());
+    return switch (reply) {
+      case ClientReply.Undone it -> List.of(it.why(), it.version());
+      case ClientReply.Counted it -> List.of(it.value(), it.version());
+      case ClientReply.Ran it -> List.of(it.succeeded(), it.results(), it.version());
+      case ClientReply.Written it -> List.of(it.version(), it.count(), it.copies());
+      case ClientReply.Found _,
+          ClientReply.Page _,
+          ClientReply.Absent _,
+          ClientReply.Merged _,
+          ClientReply.MergedPage _,
+          ClientReply.Inspected _,
+          ClientReply.EngineAnswer _,
+          ClientReply.EntityAnswer _,
+          ClientReply.NotLeader _,
+          ClientReply.Unavailable _,
+          ClientReply.DiskFull _,
+          ClientReply.Unknown _,
+          ClientReply.Refused _,
+          ClientReply.Overloaded _,
+          ClientReply.Conflict _,
+          ClientReply.SessionLost _,
+          ClientReply.SeenLost _,
+          NodeStatus _ ->
+          List.of(reply.getClass());
+    };
   }
 }

@@ -491,7 +491,7 @@ public final class GroupsSimulation extends SimulationDriver {
   @Override
   void judge() {
     if (plan.has(RECOVERY)) {
-      workloads.get(workloads.size() - 1).judge();
+      workloads.getLast().judge();
       if (log.none()) archives.ifPresent(Workload::judge);
       return;
     }

@@ -13,6 +13,7 @@ import folkmoot.protocol.checker.check.Linearizability;
 import folkmoot.protocol.checker.check.Model;
 import folkmoot.protocol.checker.check.SessionGuarantee;
 import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.client.NodeStatus;
 import folkmoot.protocol.client.Operation.Conditional;
 import folkmoot.protocol.client.Operation.Delete;
 import folkmoot.protocol.client.Operation.Increment;
@@ -112,10 +113,11 @@ final class Judges {
     List<String> undecided = new ArrayList<>();
     for (Checker checker : CHECKERS) {
       Verdict verdict = checker.check(history, Budget.ofSteps(STEPS));
-      if (verdict instanceof Verdict.Violation broken) {
-        violations.add(broken.promise() + ": " + broken.explanation());
-      } else if (verdict instanceof Verdict.Unknown unknown) {
-        undecided.add(unknown.promise() + ": " + unknown.reason());
+      switch (verdict) {
+        case Verdict.Violation broken ->
+            violations.add(broken.promise() + ": " + broken.explanation());
+        case Verdict.Unknown unknown -> undecided.add(unknown.promise() + ": " + unknown.reason());
+        case Verdict.Pass _ -> {}
       }
     }
     return new Judgement(violations, undecided);
@@ -189,20 +191,37 @@ final class Judges {
   private static Outcome outcome(Ended ended) {
     ClientReply reply = ended.reply().orElse(null);
     if (reply == null) return new Outcome.Unknown("given up");
-    if (reply instanceof ClientReply.Found found) return Outcome.saw(text(found.value()));
-    if (reply instanceof ClientReply.Written) return Outcome.DONE;
-    if (reply instanceof ClientReply.Counted sum) return Outcome.saw(Long.toString(sum.value()));
-    if (reply instanceof ClientReply.Undone undone) {
-      return undone.why() == ClientReply.Undone.Why.NOT_MATCHED
-          ? Outcome.NO_EFFECT
-          : new Outcome.Failed(undone.why().toString());
-    }
-    if (reply instanceof ClientReply.Absent) {
-      return ended.operation() instanceof Read ? Outcome.ABSENT : Outcome.NO_EFFECT;
-    }
-    return reply.nothingApplied()
-        ? new Outcome.Failed(TraceFormatter.of(reply))
-        : new Outcome.Unknown(TraceFormatter.of(reply));
+    return switch (reply) {
+      case ClientReply.Found found -> Outcome.saw(text(found.value()));
+      case ClientReply.Written _ -> Outcome.DONE;
+      case ClientReply.Counted sum -> Outcome.saw(Long.toString(sum.value()));
+      case ClientReply.Undone undone ->
+          undone.why() == ClientReply.Undone.Why.NOT_MATCHED
+              ? Outcome.NO_EFFECT
+              : new Outcome.Failed(undone.why().toString());
+      case ClientReply.Absent _ ->
+          ended.operation() instanceof Read ? Outcome.ABSENT : Outcome.NO_EFFECT;
+      case ClientReply.Page _,
+          ClientReply.Ran _,
+          ClientReply.Merged _,
+          ClientReply.MergedPage _,
+          ClientReply.Inspected _,
+          ClientReply.EngineAnswer _,
+          ClientReply.EntityAnswer _,
+          ClientReply.NotLeader _,
+          ClientReply.Unavailable _,
+          ClientReply.DiskFull _,
+          ClientReply.Unknown _,
+          ClientReply.Refused _,
+          ClientReply.Overloaded _,
+          ClientReply.Conflict _,
+          ClientReply.SessionLost _,
+          ClientReply.SeenLost _,
+          NodeStatus _ ->
+          reply.nothingApplied()
+              ? new Outcome.Failed(TraceFormatter.of(reply))
+              : new Outcome.Unknown(TraceFormatter.of(reply));
+    };
   }
 
   private static Operation operation(

@@ -59,35 +59,56 @@ final class KeyTimeline {
   }
 
   private static boolean isDone(StoreCommand done, Operation asked) {
-    if (asked instanceof Operation.Put put)
-      return done instanceof StoreCommand.Put it
-          && it.key().equals(put.key())
-          && Arrays.equals(it.value(), put.value());
-    if (asked instanceof Operation.PutFor put)
-      return done instanceof StoreCommand.PutFor it
-          && it.key().equals(put.key())
-          && it.ttlMillis() == put.ttlMillis()
-          && Arrays.equals(it.value(), put.value());
-    if (asked instanceof Operation.Conditional when)
-      return done instanceof StoreCommand.When it
-          && it.condition().equals(when.condition())
-          && isDone(it.change(), when.write());
-    if (asked instanceof Operation.Increment add)
-      return done instanceof StoreCommand.Increment it
-          && it.key().equals(add.key())
-          && it.by() == add.by();
-    if (asked instanceof Operation.Transact all)
-      return done instanceof StoreCommand.Transact
-          && Arrays.equals(
-              StoreCommandCodec.encode(done),
-              StoreCommandCodec.encode(new StoreCommand.Transact(all.transaction())));
-    if (asked instanceof Operation.Delete gone)
-      return done instanceof StoreCommand.Delete it && it.key().equals(gone.key());
-    return asked instanceof Operation.PutAll all
-        && done instanceof StoreCommand.PutAll it
-        && it.updates().keySet().equals(all.updates().keySet())
-        && all.updates().entrySet().stream()
-            .allMatch(each -> Arrays.equals(each.getValue(), it.updates().get(each.getKey())));
+    return switch (asked) {
+      case Operation.Put put ->
+          done instanceof StoreCommand.Put it
+              && it.key().equals(put.key())
+              && Arrays.equals(it.value(), put.value());
+      case Operation.PutFor put ->
+          done instanceof StoreCommand.PutFor it
+              && it.key().equals(put.key())
+              && it.ttlMillis() == put.ttlMillis()
+              && Arrays.equals(it.value(), put.value());
+      case Operation.Conditional when ->
+          done instanceof StoreCommand.When it
+              && it.condition().equals(when.condition())
+              && isDone(it.change(), when.write());
+      case Operation.Increment add ->
+          done instanceof StoreCommand.Increment it
+              && it.key().equals(add.key())
+              && it.by() == add.by();
+      case Operation.Transact all ->
+          done instanceof StoreCommand.Transact
+              && Arrays.equals(
+                  StoreCommandCodec.encode(done),
+                  StoreCommandCodec.encode(new StoreCommand.Transact(all.transaction())));
+      case Operation.Delete gone ->
+          done instanceof StoreCommand.Delete it && it.key().equals(gone.key());
+      case Operation.PutAll all ->
+          done instanceof StoreCommand.PutAll it
+              && it.updates().keySet().equals(all.updates().keySet())
+              && all.updates().entrySet().stream()
+                  .allMatch(
+                      each -> Arrays.equals(each.getValue(), it.updates().get(each.getKey())));
+      case Operation.Query _,
+          Operation.Load _,
+          Operation.Loading _,
+          Operation.Bundle _,
+          Operation.Holding _,
+          Operation.OpenSession _,
+          Operation.Rebase _,
+          Operation.SkipPositions _,
+          Operation.Checkpoint _,
+          Operation.Merge _,
+          Operation.DeleteMerged _,
+          Operation.ReadMerged _,
+          Operation.ScanMerged _,
+          Operation.Inspect _,
+          Operation.EngineCall _,
+          Operation.Ask _,
+          Operation.Describe _ ->
+          false;
+    };
   }
 
   private void note(StoreCommand command, Outcome outcome, long index) {

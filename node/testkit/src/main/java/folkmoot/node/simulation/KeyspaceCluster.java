@@ -80,7 +80,7 @@ abstract class KeyspaceCluster extends SimulatedCluster {
   }
 
   private Catalog latest() {
-    return versions.get(versions.size() - 1);
+    return versions.getLast();
   }
 
   /** Returns the group as the latest version has it. */

@@ -230,14 +230,26 @@ final class LivenessInvariant {
   }
 
   private static Collection<String> keysOf(Operation.Write write) {
-    if (write instanceof Operation.Put put) return List.of(put.key());
-    if (write instanceof Operation.PutAll all) return all.updates().keySet();
-    if (write instanceof Operation.PutFor put) return List.of(put.key());
-    if (write instanceof Operation.Conditional when) return List.of(when.write().key());
-    if (write instanceof Operation.Increment add) return List.of(add.key());
-    // Which of its keys it wrote the client was not told; the bank is counted instead.
-    if (write instanceof Operation.Transact) return List.of();
-    return List.of(((Operation.Delete) write).key());
+    return switch (write) {
+      case Operation.Put put -> List.of(put.key());
+      case Operation.PutAll all -> all.updates().keySet();
+      case Operation.PutFor put -> List.of(put.key());
+      case Operation.Conditional when -> List.of(when.write().key());
+      case Operation.Increment add -> List.of(add.key());
+      // Which of its keys it wrote the client was not told; the bank is counted instead.
+      case Operation.Transact _ -> List.of();
+      case Operation.Delete delete -> List.of(delete.key());
+      case Operation.Load _,
+          Operation.Loading _,
+          Operation.Bundle _,
+          Operation.Holding _,
+          Operation.OpenSession _,
+          Operation.Rebase _,
+          Operation.SkipPositions _,
+          Operation.Checkpoint _ ->
+          throw new IllegalArgumentException(
+              "a write that the simulated clients do not make: " + write);
+    };
   }
 
   /** What is there in the end, by key, of these keys. */

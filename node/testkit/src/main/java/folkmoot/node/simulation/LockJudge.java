@@ -111,7 +111,7 @@ final class LockJudge implements Workload {
     long untilMillis = 0;
     for (ServicesWorld.Applied applied : world.applied(Keyspace.SERVICES)) {
       List<Step> steps = applied.transaction().then();
-      String tag = steps.get(steps.size() - 1).key();
+      String tag = steps.getLast().key();
       if (!tag.startsWith(TAG)) continue;
       Request request = requests.get(Integer.parseInt(tag.substring(TAG.length())));
       if (applied.millis() >= untilMillis) holder = 0;

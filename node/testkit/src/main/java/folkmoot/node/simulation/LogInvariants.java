@@ -136,7 +136,7 @@ final class LogInvariants {
     }
     for (LogEntry entry : added) {
       check(entry.index() == log.size() + 1, "gap: %s gets %s after %s", self, entry, log.size());
-      long previousTerm = log.isEmpty() ? 0 : log.get(log.size() - 1);
+      long previousTerm = log.isEmpty() ? 0 : log.getLast();
       LogPosition position = new LogPosition(entry.term(), entry.index());
       Seen seen = entries.putIfAbsent(position, new Seen(entry, previousTerm));
       check(

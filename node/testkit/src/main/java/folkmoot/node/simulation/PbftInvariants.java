@@ -156,36 +156,40 @@ final class PbftInvariants implements PbftObserver {
   }
 
   private void judge(String self, LogRecord record) {
-    if (record instanceof LogRecord.Prepared prepared) {
-      proves(self, prepared.proof(), prepared.proof().message().view());
-    } else if (record instanceof LogRecord.Committed committed) {
-      proves(self, committed.proof(), -1);
-    } else if (record instanceof LogRecord.Stable stable) {
-      proves(self, stable.proof(), -1);
-      epochs.agrees(self, stable.proof().message().sequence(), stable.proof().message().history());
-    } else if (record instanceof LogRecord.ViewEntered entered) {
-      entered.newView().ifPresent(begun -> judge(self, begun.message()));
-    } else if (record instanceof LogRecord.ViewLeft left) {
-      judgeLeaving(self, left.view() - 1);
-    } else if (record instanceof LogRecord.Accepted next
-        && !logs.get(self).isKnown(next.proposal().message())) {
-      judgeTime(self, next.proposal().message());
-      long ahead = next.proposal().message().sequence() - logs.get(self).knownStable();
-      // Checkpoints become stable here before they do elsewhere: a primary leaves the others room.
-      boolean isOwn = next.proposal().signer().equals(self);
-      log.check(
-          ahead <= (isOwn ? PbftLimits.PROPOSED : PbftLimits.WINDOW),
-          "window: %s %s a batch that is %s numbers after its stable checkpoint",
-          self,
-          isOwn ? "proposes" : "accepts",
-          ahead);
-    } else if (record instanceof LogRecord.Stored stored) {
-      logs.get(self).stored(stored);
-      log.check(
-          Hash.of(stored.batch()).equals(stored.digest()),
-          "digest: %s takes a batch for %s that it is not",
-          self,
-          stored.digest());
+    switch (record) {
+      case LogRecord.Prepared prepared ->
+          proves(self, prepared.proof(), prepared.proof().message().view());
+      case LogRecord.Committed committed -> proves(self, committed.proof(), -1);
+      case LogRecord.Stable stable -> {
+        proves(self, stable.proof(), -1);
+        epochs.agrees(
+            self, stable.proof().message().sequence(), stable.proof().message().history());
+      }
+      case LogRecord.ViewEntered entered ->
+          entered.newView().ifPresent(begun -> judge(self, begun.message()));
+      case LogRecord.ViewLeft left -> judgeLeaving(self, left.view() - 1);
+      case LogRecord.Accepted next when !logs.get(self).isKnown(next.proposal().message()) -> {
+        judgeTime(self, next.proposal().message());
+        long ahead = next.proposal().message().sequence() - logs.get(self).knownStable();
+        // Checkpoints become stable here before they do elsewhere: a primary leaves the others
+        // room.
+        boolean isOwn = next.proposal().signer().equals(self);
+        log.check(
+            ahead <= (isOwn ? PbftLimits.PROPOSED : PbftLimits.WINDOW),
+            "window: %s %s a batch that is %s numbers after its stable checkpoint",
+            self,
+            isOwn ? "proposes" : "accepts",
+            ahead);
+      }
+      case LogRecord.Stored stored -> {
+        logs.get(self).stored(stored);
+        log.check(
+            Hash.of(stored.batch()).equals(stored.digest()),
+            "digest: %s takes a batch for %s that it is not",
+            self,
+            stored.digest());
+      }
+      case LogRecord.Accepted _, LogRecord.EpochEntered _ -> {}
     }
   }
 

@@ -42,14 +42,22 @@ final class PbftMemberLog {
 
   void written(long write, LogRecord record) {
     pending.add(new Pending(write, record));
-    if (record instanceof LogRecord.ViewLeft next) {
-      view = next.view();
-      isEntered = false;
-    } else if (record instanceof LogRecord.ViewEntered next) {
-      view = next.view();
-      isEntered = true;
-    } else if (record instanceof LogRecord.Stable next) {
-      knownStable = Math.max(knownStable, next.proof().message().sequence());
+    switch (record) {
+      case LogRecord.ViewLeft next -> {
+        view = next.view();
+        isEntered = false;
+      }
+      case LogRecord.ViewEntered next -> {
+        view = next.view();
+        isEntered = true;
+      }
+      case LogRecord.Stable next ->
+          knownStable = Math.max(knownStable, next.proof().message().sequence());
+      case LogRecord.Accepted _,
+          LogRecord.Stored _,
+          LogRecord.Prepared _,
+          LogRecord.Committed _,
+          LogRecord.EpochEntered _ -> {}
     }
   }
 
@@ -64,18 +72,17 @@ final class PbftMemberLog {
   private void keep(LogRecord record) {
     durable.add(record);
     accepted.addAll(proposalsOf(record));
-    if (record instanceof LogRecord.Prepared next) {
-      Prepare message = next.proof().message();
-      prepared.add(message);
-      highest.merge(message.sequence(), message.view(), Math::max);
-    } else if (record instanceof LogRecord.Committed next) {
-      committed.add(next.proof().message().sequence());
-    } else if (record instanceof LogRecord.ViewLeft next) {
-      left.add(next.view());
-    } else if (record instanceof LogRecord.ViewEntered next) {
-      entered.add(next.view());
-    } else if (record instanceof LogRecord.Stable next) {
-      stable = Math.max(stable, next.proof().message().sequence());
+    switch (record) {
+      case LogRecord.Prepared next -> {
+        Prepare message = next.proof().message();
+        prepared.add(message);
+        highest.merge(message.sequence(), message.view(), Math::max);
+      }
+      case LogRecord.Committed next -> committed.add(next.proof().message().sequence());
+      case LogRecord.ViewLeft next -> left.add(next.view());
+      case LogRecord.ViewEntered next -> entered.add(next.view());
+      case LogRecord.Stable next -> stable = Math.max(stable, next.proof().message().sequence());
+      case LogRecord.Accepted _, LogRecord.Stored _, LogRecord.EpochEntered _ -> {}
     }
   }
 

@@ -147,16 +147,18 @@ final class QueueJudge implements Workload {
       List<Step> steps = applied.transaction().steps(applied.succeeded());
       if (!steps.isEmpty()
           && steps.get(0) instanceof Step.PutFor grant
-          && grant.key().equals(LockRule.key(NAME)))
-        judgeGrant(leases, steps.get(steps.size() - 1).key());
+          && grant.key().equals(LockRule.key(NAME))) judgeGrant(leases, steps.getLast().key());
       for (Step step : steps) {
-        if (step instanceof Step.PutFor put)
-          leases.put(put.key(), new Lease(applied.index(), applied.millis() + put.ttlMillis()));
-        if (step instanceof Step.Extend extend)
-          leases.computeIfPresent(
-              extend.key(),
-              (key, old) -> new Lease(old.index(), applied.millis() + extend.ttlMillis()));
-        if (step instanceof Step.Delete) leases.remove(step.key());
+        switch (step) {
+          case Step.PutFor put ->
+              leases.put(put.key(), new Lease(applied.index(), applied.millis() + put.ttlMillis()));
+          case Step.Extend extend ->
+              leases.computeIfPresent(
+                  extend.key(),
+                  (key, old) -> new Lease(old.index(), applied.millis() + extend.ttlMillis()));
+          case Step.Delete _ -> leases.remove(step.key());
+          case Step.Put _, Step.Get _, Step.Increment _, Step.Append _, Step.Marker _ -> {}
+        }
       }
     }
   }

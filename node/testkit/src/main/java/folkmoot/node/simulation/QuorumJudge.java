@@ -53,9 +53,12 @@ final class QuorumJudge implements QuorumObserver {
 
   private void tell(Change change) {
     SortedSet<Dot> dots = new TreeSet<>(change.dots());
-    if (change.state() instanceof Siblings siblings) dots.addAll(siblings.versions().keySet());
-    if (change.state() instanceof KeyState.Fields fields) dots.addAll(fields.writes().keySet());
-    if (change.state() instanceof Latest latest) dots.add(latest.dot());
+    switch (change.state()) {
+      case Siblings siblings -> dots.addAll(siblings.versions().keySet());
+      case KeyState.Fields fields -> dots.addAll(fields.writes().keySet());
+      case Latest latest -> dots.add(latest.dot());
+      case KeyState.Nothing _ -> {}
+    }
     for (Dot dot : dots) {
       String write = made.get(dot);
       String before = told.putIfAbsent(dot, write);

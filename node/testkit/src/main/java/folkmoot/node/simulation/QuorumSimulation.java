@@ -348,9 +348,11 @@ public final class QuorumSimulation extends SimulationDriver {
     content.forEach((key, state) ->
         shown.put(
             key,
-            state instanceof Siblings siblings
-                ? siblings.versions()
-                : state instanceof KeyState.Fields ? state.values() : state));
+            switch (state) {
+              case Siblings siblings -> siblings.versions();
+              case KeyState.Fields _ -> state.values();
+              case Latest _, KeyState.Nothing _ -> state;
+            }));
     return shown;
   }
 }

@@ -31,41 +31,46 @@ final class ReopenedPbftLog {
   }
 
   private void add(LogRecord record) {
-    if (record instanceof LogRecord.Stable next) stable = next.proof().message().sequence();
-    else if (record instanceof LogRecord.ViewLeft next) view = next.view();
-    else if (record instanceof LogRecord.ViewEntered next) {
-      view = next.view();
-      isEntered = true;
-    } else if (record instanceof LogRecord.Accepted next) accepted.add(next.proposal().message());
-    else if (record instanceof LogRecord.Prepared next)
-      viewsOfProofs.put(next.proof().message().sequence(), next.proof().message().view());
-    else if (record instanceof LogRecord.Committed next)
-      committed.add(next.proof().message().sequence());
-    else if (record instanceof LogRecord.Stored next)
-      batches.add(new Batch(next.sequence(), next.digest()));
+    switch (record) {
+      case LogRecord.Stable next -> stable = next.proof().message().sequence();
+      case LogRecord.ViewLeft next -> view = next.view();
+      case LogRecord.ViewEntered next -> {
+        view = next.view();
+        isEntered = true;
+      }
+      case LogRecord.Accepted next -> accepted.add(next.proposal().message());
+      case LogRecord.Prepared next ->
+          viewsOfProofs.put(next.proof().message().sequence(), next.proof().message().view());
+      case LogRecord.Committed next -> committed.add(next.proof().message().sequence());
+      case LogRecord.Stored next -> batches.add(new Batch(next.sequence(), next.digest()));
+      case LogRecord.EpochEntered _ -> {}
+    }
   }
 
   /** Tells whether the member still has a record of an earlier life, or needs it no more. */
   boolean covers(LogRecord record) {
-    if (record instanceof LogRecord.Stable old) return stable >= old.proof().message().sequence();
-    if (record instanceof LogRecord.ViewLeft old) return view >= old.view();
-    if (record instanceof LogRecord.ViewEntered old)
-      return view > old.view() || (view == old.view() && isEntered);
-    if (record instanceof LogRecord.Accepted old) {
-      Prepare proposal = old.proposal().message();
-      return proposal.view() < view || proposal.sequence() <= stable || accepted.contains(proposal);
-    }
-    if (record instanceof LogRecord.Prepared old) {
-      Prepare proven = old.proof().message();
-      return proven.sequence() <= stable
-          || viewsOfProofs.getOrDefault(proven.sequence(), -1L) >= proven.view();
-    }
-    if (record instanceof LogRecord.Committed old) {
-      long sequence = old.proof().message().sequence();
-      return sequence <= executed || committed.contains(sequence);
-    }
-    return !(record instanceof LogRecord.Stored old)
-        || old.sequence() <= executed
-        || batches.contains(new Batch(old.sequence(), old.digest()));
+    return switch (record) {
+      case LogRecord.Stable old -> stable >= old.proof().message().sequence();
+      case LogRecord.ViewLeft old -> view >= old.view();
+      case LogRecord.ViewEntered old -> view > old.view() || (view == old.view() && isEntered);
+      case LogRecord.Accepted old -> {
+        Prepare proposal = old.proposal().message();
+        yield proposal.view() < view
+            || proposal.sequence() <= stable
+            || accepted.contains(proposal);
+      }
+      case LogRecord.Prepared old -> {
+        Prepare proven = old.proof().message();
+        yield proven.sequence() <= stable
+            || viewsOfProofs.getOrDefault(proven.sequence(), -1L) >= proven.view();
+      }
+      case LogRecord.Committed old -> {
+        long sequence = old.proof().message().sequence();
+        yield sequence <= executed || committed.contains(sequence);
+      }
+      case LogRecord.EpochEntered _ -> true;
+      case LogRecord.Stored old ->
+          old.sequence() <= executed || batches.contains(new Batch(old.sequence(), old.digest()));
+    };
   }
 }

@@ -97,7 +97,7 @@ public final class ScriptedControls {
                 type.name(), (feed, page) -> feed.events(id, after, 1000, page), told),
         page -> {
           found.addAll(nodes.operator.events(type, page));
-          if (page.more()) events(type, id, found.get(found.size() - 1).number(), found, then);
+          if (page.more()) events(type, id, found.getLast().number(), found, then);
           else then.run();
         });
   }

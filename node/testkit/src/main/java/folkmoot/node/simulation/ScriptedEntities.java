@@ -177,10 +177,12 @@ public final class ScriptedEntities implements AutoCloseable {
 
   private static Response page(
       String type, EntityQuery.Result result, Function<EntityQuery.Page, JsonWriter> json) {
-    if (result instanceof EntityQuery.Page page) return response(200, json.apply(page).toBytes());
-    return result instanceof EntityQuery.Failed failed
-        ? failure(new EntityCalls.Result(failed.answer(), false))
-        : error(503, "index_building", "The index of " + type + " is not complete yet");
+    return switch (result) {
+      case EntityQuery.Page page -> response(200, json.apply(page).toBytes());
+      case EntityQuery.Failed failed -> failure(new EntityCalls.Result(failed.answer(), false));
+      case EntityQuery.Incomplete _ ->
+          error(503, "index_building", "The index of " + type + " is not complete yet");
+    };
   }
 
   /**

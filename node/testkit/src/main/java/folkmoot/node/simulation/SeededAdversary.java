@@ -165,9 +165,7 @@ final class SeededAdversary implements Adversary {
     proofs.removeIf(each -> chance.nextInt(3) == 0);
     if (change.view() > 0 && chance.nextBoolean()) {
       long last =
-          proofs.isEmpty()
-              ? change.stableSequence()
-              : proofs.get(proofs.size() - 1).message().sequence();
+          proofs.isEmpty() ? change.stableSequence() : proofs.getLast().message().sequence();
       long sequence = chance.nextBoolean() && !proofs.isEmpty() ? last : last + 1;
       proofs.removeIf(each -> each.message().sequence() == sequence);
       SortedMap<String, byte[]> forged = new TreeMap<>();
@@ -200,43 +198,51 @@ final class SeededAdversary implements Adversary {
 
   private Draft changed(Draft draft) {
     PbftMessage message = draft.message();
-    if (message instanceof Prepare prepare) {
-      if (draft.attachment().length > 0 && chance.nextBoolean())
-        return withOtherBatch(draft, prepare);
-      Hash digest = chance.nextInt(3) == 0 ? digest() : prepare.digest();
-      long sequence = prepare.sequence() + (chance.nextInt(8) == 0 ? FAR : 0);
-      message = new Prepare(near(prepare.view()), near(sequence), digest);
-    } else if (message instanceof Commit commit) {
-      Hash digest = chance.nextInt(3) == 0 ? digest() : commit.digest();
-      message = new Commit(near(commit.view()), near(commit.sequence()), digest);
-    } else if (message instanceof Checkpoint checkpoint) {
-      message = new Checkpoint(near(checkpoint.sequence()), digest());
-    } else if (message instanceof Reply reply) {
-      message =
-          new Reply(
-              reply.view() + chance.nextInt(5),
-              reply.incarnation(),
-              near(reply.number()),
-              reply.sequence(),
-              reply.results().stream().<OperationResult>map(each -> lie()).toList());
-    } else if (message instanceof Status status) {
-      message =
-          new Status(
-              near(status.view()),
-              chance.nextBoolean(),
-              chance.nextBoolean(),
-              near(status.stable()),
-              near(status.executed()),
-              status.wanted() + chance.nextInt(100),
-              status.missing());
-    } else if (message instanceof ViewChange change) {
-      message = changed(change);
-    } else if (message instanceof NewView newView) {
-      message = changed(newView);
-    } else if (message instanceof Request request) {
-      message = changed(request);
-    } else if (message instanceof OfferState offer) {
-      message = new OfferState(offer.transfer(), offer.sequence(), Optional.of(digest()));
+    switch (message) {
+      case Prepare prepare -> {
+        if (draft.attachment().length > 0 && chance.nextBoolean())
+          return withOtherBatch(draft, prepare);
+        Hash digest = chance.nextInt(3) == 0 ? digest() : prepare.digest();
+        long sequence = prepare.sequence() + (chance.nextInt(8) == 0 ? FAR : 0);
+        message = new Prepare(near(prepare.view()), near(sequence), digest);
+      }
+      case Commit commit -> {
+        Hash digest = chance.nextInt(3) == 0 ? digest() : commit.digest();
+        message = new Commit(near(commit.view()), near(commit.sequence()), digest);
+      }
+      case Checkpoint checkpoint -> message = new Checkpoint(near(checkpoint.sequence()), digest());
+      case Reply reply ->
+          message =
+              new Reply(
+                  reply.view() + chance.nextInt(5),
+                  reply.incarnation(),
+                  near(reply.number()),
+                  reply.sequence(),
+                  reply.results().stream().<OperationResult>map(each -> lie()).toList());
+      case Status status ->
+          message =
+              new Status(
+                  near(status.view()),
+                  chance.nextBoolean(),
+                  chance.nextBoolean(),
+                  near(status.stable()),
+                  near(status.executed()),
+                  status.wanted() + chance.nextInt(100),
+                  status.missing());
+      case ViewChange change -> message = changed(change);
+      case NewView newView -> message = changed(newView);
+      case Request request -> message = changed(request);
+      case OfferState offer ->
+          message = new OfferState(offer.transfer(), offer.sequence(), Optional.of(digest()));
+      case PbftMessage.Resign _,
+          PbftMessage.Evidence _,
+          PbftMessage.StableCheckpoint _,
+          PbftMessage.CommittedBatch _,
+          PbftMessage.FoundBatch _,
+          PbftMessage.FetchState _,
+          PbftMessage.FetchChunk _,
+          PbftMessage.StateChunk _,
+          PbftMessage.Stopped _ -> {}
     }
     return new Draft(draft.nodeId(), message, draft.attachment());
   }

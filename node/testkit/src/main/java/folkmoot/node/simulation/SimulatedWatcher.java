@@ -88,13 +88,14 @@ final class SimulatedWatcher {
   }
 
   private Behavior<Command> watching() {
-    return Behaviors.receive(Command.class)
-        .onMessage(Connect.class, connect -> connect())
-        .onMessage(Demand.class, demand -> demand())
-        .onMessage(Told.class, this::onTold)
-        .onMessage(GiveUp.class, this::onGiveUp)
-        .onMessage(Finish.class, finish -> onFinish())
-        .build();
+    return Behaviors.receiveMessage(command ->
+        switch (command) {
+          case Connect _ -> connect();
+          case Demand _ -> demand();
+          case Told told -> onTold(told);
+          case GiveUp giveUp -> onGiveUp(giveUp);
+          case Finish _ -> onFinish();
+        });
   }
 
   private Behavior<Command> onFinish() {
@@ -174,30 +175,33 @@ final class SimulatedWatcher {
 
   private Behavior<Command> onTold(Told told) {
     if (told.attempt() != attempt) return Behaviors.same();
-    if (told.reply() instanceof WatchReply.Opened opened) {
-      watch = Optional.of(opened.watch());
-      world.record().begins(at(opened.seen()));
-      last = Optional.of(opened.seen());
-      demandLater();
-    } else if (told.reply() instanceof WatchReply.Events events) {
-      for (WatchReply.Told each : events.events()) {
-        world
-            .findings()
-            .check(
-                at(each.id()).equals(each.event().position()),
-                "watch: the id %s is that of %s",
-                each.id(),
-                each.event());
-        world.record().told(each.event());
-        last = Optional.of(each.id());
+    switch (told.reply()) {
+      case WatchReply.Opened opened -> {
+        watch = Optional.of(opened.watch());
+        world.record().begins(at(opened.seen()));
+        last = Optional.of(opened.seen());
+        demandLater();
       }
-      demandLater();
-    } else if (told.reply() instanceof WatchReply.Progress progress) {
-      world.record().sees(at(progress.seen()));
-      last = Optional.of(progress.seen());
-      demandLater();
-    } else {
-      onEnd(told.reply());
+      case WatchReply.Events events -> {
+        for (WatchReply.Told each : events.events()) {
+          world
+              .findings()
+              .check(
+                  at(each.id()).equals(each.event().position()),
+                  "watch: the id %s is that of %s",
+                  each.id(),
+                  each.event());
+          world.record().told(each.event());
+          last = Optional.of(each.id());
+        }
+        demandLater();
+      }
+      case WatchReply.Progress progress -> {
+        world.record().sees(at(progress.seen()));
+        last = Optional.of(progress.seen());
+        demandLater();
+      }
+      case WatchReply.Refused _, WatchReply.Values _, WatchReply.Ended _ -> onEnd(told.reply());
     }
     return Behaviors.same();
   }

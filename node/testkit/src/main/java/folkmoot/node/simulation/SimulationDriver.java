@@ -165,10 +165,11 @@ abstract class SimulationDriver {
   }
 
   final void judgeVerdict(Verdict verdict) {
-    if (verdict instanceof Verdict.Violation wrong)
-      log.violated("%s: %s", wrong.promise(), wrong.explanation());
-    if (verdict instanceof Verdict.Unknown open)
-      undecided.add(open.promise() + ": " + open.reason());
+    switch (verdict) {
+      case Verdict.Violation wrong -> log.violated("%s: %s", wrong.promise(), wrong.explanation());
+      case Verdict.Unknown open -> undecided.add(open.promise() + ": " + open.reason());
+      case Verdict.Pass _ -> {}
+    }
   }
 
   private Simulation.Report report() {

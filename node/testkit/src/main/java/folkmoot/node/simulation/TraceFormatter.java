@@ -2,6 +2,7 @@ package folkmoot.node.simulation;
 
 import folkmoot.node.raft.ReplicaView;
 import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.client.NodeStatus;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.WriteConcern;
 import folkmoot.protocol.data.Precondition;
@@ -86,44 +87,60 @@ final class TraceFormatter {
   }
 
   private static String operation(Operation operation) {
-    if (operation instanceof Operation.Read read) {
-      String from = read.notBefore() > 0 ? ", not before index " + read.notBefore() : "";
-      return String.format(Locale.ROOT, "read %s (%s%s)", read.key(), read.level().label(), from);
-    }
-    if (operation instanceof Operation.Scan scan) {
-      return String.format(Locale.ROOT, "scan %s (%s)", scan.range(), scan.level().label());
-    }
-    if (operation instanceof Operation.Put put) {
-      return String.format(
-          Locale.ROOT, "put %s=%s%s", put.key(), text(put.value()), concern(put.concern()));
-    }
-    if (operation instanceof Operation.PutFor put) {
-      return String.format(
-          Locale.ROOT, "put %s=%s for %s ms", put.key(), text(put.value()), put.ttlMillis());
-    }
-    if (operation instanceof Operation.PutAll all) {
-      byte[] value = all.updates().get(all.updates().firstKey());
-      return String.format(
-          Locale.ROOT, "put %s=%s%s", all.updates().keySet(), text(value), concern(all.concern()));
-    }
-    if (operation instanceof Operation.Conditional when) {
-      return operation(when.write()) + " if " + condition(when.condition());
-    }
-    if (operation instanceof Operation.Increment add) {
-      return String.format(Locale.ROOT, "add %s to %s", add.by(), add.key());
-    }
-    if (operation instanceof Operation.Transact all) {
-      return String.format(
-          Locale.ROOT,
-          "transaction of %s comparisons, then %s, else %s",
-          all.transaction().compare().size(),
-          steps(all.transaction().then()),
-          steps(all.transaction().otherwise()));
-    }
-    if (operation instanceof Operation.Delete gone) {
-      return String.format(Locale.ROOT, "delete %s%s", gone.key(), concern(gone.concern()));
-    }
-    return operation.toString();
+    return switch (operation) {
+      case Operation.Read read -> {
+        String from = read.notBefore() > 0 ? ", not before index " + read.notBefore() : "";
+        yield String.format(Locale.ROOT, "read %s (%s%s)", read.key(), read.level().label(), from);
+      }
+      case Operation.Scan scan ->
+          String.format(Locale.ROOT, "scan %s (%s)", scan.range(), scan.level().label());
+      case Operation.Put put ->
+          String.format(
+              Locale.ROOT, "put %s=%s%s", put.key(), text(put.value()), concern(put.concern()));
+      case Operation.PutFor put ->
+          String.format(
+              Locale.ROOT, "put %s=%s for %s ms", put.key(), text(put.value()), put.ttlMillis());
+      case Operation.PutAll all -> {
+        byte[] value = all.updates().get(all.updates().firstKey());
+        yield String.format(
+            Locale.ROOT,
+            "put %s=%s%s",
+            all.updates().keySet(),
+            text(value),
+            concern(all.concern()));
+      }
+      case Operation.Conditional when ->
+          operation(when.write()) + " if " + condition(when.condition());
+      case Operation.Increment add ->
+          String.format(Locale.ROOT, "add %s to %s", add.by(), add.key());
+      case Operation.Transact all ->
+          String.format(
+              Locale.ROOT,
+              "transaction of %s comparisons, then %s, else %s",
+              all.transaction().compare().size(),
+              steps(all.transaction().then()),
+              steps(all.transaction().otherwise()));
+      case Operation.Delete gone ->
+          String.format(Locale.ROOT, "delete %s%s", gone.key(), concern(gone.concern()));
+      case Operation.ReadMany _,
+          Operation.Load _,
+          Operation.Loading _,
+          Operation.Bundle _,
+          Operation.Holding _,
+          Operation.OpenSession _,
+          Operation.Rebase _,
+          Operation.SkipPositions _,
+          Operation.Checkpoint _,
+          Operation.Merge _,
+          Operation.DeleteMerged _,
+          Operation.ReadMerged _,
+          Operation.ScanMerged _,
+          Operation.Inspect _,
+          Operation.EngineCall _,
+          Operation.Ask _,
+          Operation.Describe _ ->
+          operation.toString();
+    };
   }
 
   private static String condition(Precondition condition) {
@@ -145,8 +162,15 @@ final class TraceFormatter {
   }
 
   private static String concern(WriteConcern concern) {
-    if (concern instanceof WriteConcern.All) return " w=all";
-    return concern instanceof WriteConcern.Copies copies ? " w=" + copies.count() : "";
+    return switch (concern) {
+      case WriteConcern.All _ -> " w=all";
+      case WriteConcern.Copies copies -> " w=" + copies.count();
+      case WriteConcern.Majority _,
+          WriteConcern.UpTo _,
+          WriteConcern.LocalMajority _,
+          WriteConcern.ReachableMajority _ ->
+          "";
+    };
   }
 
   /** A value, if it was a read, and the index that the answer bore. */
@@ -159,118 +183,133 @@ final class TraceFormatter {
   }
 
   private static String reply(ClientReply reply) {
-    if (reply instanceof ClientReply.Found found) {
-      return String.format(
-          Locale.ROOT,
-          "%s at index %s, by %s",
-          text(found.value()),
-          found.version(),
-          found.served().nodeId());
-    }
-    if (reply instanceof ClientReply.Absent absent) {
-      return "no such key, by " + absent.served().nodeId();
-    }
-    if (reply instanceof ClientReply.Written written) {
-      return String.format(
-          Locale.ROOT,
-          "written at index %s, %s copies, by %s",
-          written.version(),
-          written.copies(),
-          written.served().nodeId());
-    }
-    if (reply instanceof ClientReply.Counted sum) {
-      return String.format(
-          Locale.ROOT, "%s at index %s, by %s", sum.value(), sum.version(), sum.served().nodeId());
-    }
-    if (reply instanceof ClientReply.Undone undone) {
-      return String.format(
-          Locale.ROOT,
-          "%s, version %s, by %s",
-          undone.why(),
-          undone.version(),
-          undone.served().nodeId());
-    }
-    if (reply instanceof ClientReply.NotLeader other) {
-      return String.format(
-          Locale.ROOT,
-          "to ask %s, by %s",
-          other.served().leaderId().orElse("another"),
-          other.served().nodeId());
-    }
-    return reply.toString();
+    return switch (reply) {
+      case ClientReply.Found found ->
+          String.format(
+              Locale.ROOT,
+              "%s at index %s, by %s",
+              text(found.value()),
+              found.version(),
+              found.served().nodeId());
+      case ClientReply.Absent absent -> "no such key, by " + absent.served().nodeId();
+      case ClientReply.Written written ->
+          String.format(
+              Locale.ROOT,
+              "written at index %s, %s copies, by %s",
+              written.version(),
+              written.copies(),
+              written.served().nodeId());
+      case ClientReply.Counted sum ->
+          String.format(
+              Locale.ROOT,
+              "%s at index %s, by %s",
+              sum.value(),
+              sum.version(),
+              sum.served().nodeId());
+      case ClientReply.Undone undone ->
+          String.format(
+              Locale.ROOT,
+              "%s, version %s, by %s",
+              undone.why(),
+              undone.version(),
+              undone.served().nodeId());
+      case ClientReply.NotLeader other ->
+          String.format(
+              Locale.ROOT,
+              "to ask %s, by %s",
+              other.served().leaderId().orElse("another"),
+              other.served().nodeId());
+      case ClientReply.Page _,
+          ClientReply.Ran _,
+          ClientReply.Merged _,
+          ClientReply.MergedPage _,
+          ClientReply.Inspected _,
+          ClientReply.EngineAnswer _,
+          ClientReply.EntityAnswer _,
+          ClientReply.Unavailable _,
+          ClientReply.DiskFull _,
+          ClientReply.Unknown _,
+          ClientReply.Refused _,
+          ClientReply.Overloaded _,
+          ClientReply.Conflict _,
+          ClientReply.SessionLost _,
+          ClientReply.SeenLost _,
+          NodeStatus _ ->
+          reply.toString();
+    };
   }
 
   private static String message(RaftMessage message) {
     String term = " of term " + message.term();
-    if (message instanceof RaftMessage.AppendEntries append) {
-      return String.format(
-          Locale.ROOT,
-          "AppendEntries%s, after %s.%s %s, commit %s, round %s",
-          term,
-          append.previousTerm(),
-          append.previousIndex(),
-          append.entries(),
-          append.commitIndex(),
-          append.round());
-    }
-    if (message instanceof RaftMessage.AppendEntriesReply reply) {
-      String what =
-          reply.success()
-              ? "match " + reply.matchIndex()
-              : String.format(
-                  Locale.ROOT,
-                  "refused at %s, try %s.%s",
-                  reply.rejectedIndex(),
-                  reply.hintTerm(),
-                  reply.hintIndex());
-      return String.format(
-          Locale.ROOT, "AppendEntriesReply%s, %s, round %s", term, what, reply.round());
-    }
-    if (message instanceof RaftMessage.RequestVote vote) {
-      String why = vote.transfer() ? ", asked to by the leader" : "";
-      return String.format(
-          Locale.ROOT,
-          "RequestVote%s, log %s.%s%s",
-          term,
-          vote.lastLogTerm(),
-          vote.lastLogIndex(),
-          why);
-    }
-    if (message instanceof RaftMessage.RequestPreVote vote) {
-      return String.format(
-          Locale.ROOT,
-          "RequestPreVote%s, log %s.%s",
-          term,
-          vote.lastLogTerm(),
-          vote.lastLogIndex());
-    }
-    if (message instanceof RaftMessage.VoteReply reply) {
-      return String.format(Locale.ROOT, "VoteReply%s: %s", term, reply.granted() ? "yes" : "no");
-    }
-    if (message instanceof RaftMessage.PreVoteReply reply) {
-      return String.format(Locale.ROOT, "PreVoteReply%s: %s", term, reply.granted() ? "yes" : "no");
-    }
-    if (message instanceof RaftMessage.ReadIndexReply reply) {
-      return String.format(
-          Locale.ROOT, "ReadIndexReply%s, read %s: %s", term, reply.readId(), verdict(reply));
-    }
-    if (message instanceof RaftMessage.InstallSnapshot install) {
-      return String.format(
-          Locale.ROOT,
-          "InstallSnapshot%s, from %s, at %s or later",
-          term,
-          install.source().nodeId(),
-          install.leastIndex());
-    }
-    if (message instanceof RaftMessage.InstallSnapshotReply reply) {
-      return String.format(
-          Locale.ROOT,
-          "InstallSnapshotReply%s, %s, %s is on its way",
-          term,
-          reply.failed() ? "failed" : "well",
-          reply.snapshotIndex());
-    }
-    return message.getClass().getSimpleName() + term;
+    return switch (message) {
+      case RaftMessage.AppendEntries append ->
+          String.format(
+              Locale.ROOT,
+              "AppendEntries%s, after %s.%s %s, commit %s, round %s",
+              term,
+              append.previousTerm(),
+              append.previousIndex(),
+              append.entries(),
+              append.commitIndex(),
+              append.round());
+      case RaftMessage.AppendEntriesReply reply -> {
+        String what =
+            reply.success()
+                ? "match " + reply.matchIndex()
+                : String.format(
+                    Locale.ROOT,
+                    "refused at %s, try %s.%s",
+                    reply.rejectedIndex(),
+                    reply.hintTerm(),
+                    reply.hintIndex());
+        yield String.format(
+            Locale.ROOT, "AppendEntriesReply%s, %s, round %s", term, what, reply.round());
+      }
+      case RaftMessage.RequestVote vote -> {
+        String why = vote.transfer() ? ", asked to by the leader" : "";
+        yield String.format(
+            Locale.ROOT,
+            "RequestVote%s, log %s.%s%s",
+            term,
+            vote.lastLogTerm(),
+            vote.lastLogIndex(),
+            why);
+      }
+      case RaftMessage.RequestPreVote vote ->
+          String.format(
+              Locale.ROOT,
+              "RequestPreVote%s, log %s.%s",
+              term,
+              vote.lastLogTerm(),
+              vote.lastLogIndex());
+      case RaftMessage.VoteReply reply ->
+          String.format(Locale.ROOT, "VoteReply%s: %s", term, reply.granted() ? "yes" : "no");
+      case RaftMessage.PreVoteReply reply ->
+          String.format(Locale.ROOT, "PreVoteReply%s: %s", term, reply.granted() ? "yes" : "no");
+      case RaftMessage.ReadIndexReply reply ->
+          String.format(
+              Locale.ROOT, "ReadIndexReply%s, read %s: %s", term, reply.readId(), verdict(reply));
+      case RaftMessage.InstallSnapshot install ->
+          String.format(
+              Locale.ROOT,
+              "InstallSnapshot%s, from %s, at %s or later",
+              term,
+              install.source().nodeId(),
+              install.leastIndex());
+      case RaftMessage.InstallSnapshotReply reply ->
+          String.format(
+              Locale.ROOT,
+              "InstallSnapshotReply%s, %s, %s is on its way",
+              term,
+              reply.failed() ? "failed" : "well",
+              reply.snapshotIndex());
+      case RaftMessage.AddressedVote _,
+          RaftMessage.LiftThrottle _,
+          RaftMessage.RequestReadIndex _,
+          RaftMessage.Recovering _,
+          RaftMessage.TimeoutNow _ ->
+          message.getClass().getSimpleName() + term;
+    };
   }
 
   private static String verdict(RaftMessage.ReadIndexReply reply) {

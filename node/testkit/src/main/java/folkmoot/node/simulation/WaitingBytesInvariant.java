@@ -115,9 +115,13 @@ final class WaitingBytesInvariant {
   }
 
   private int limitedBytes(Payload.Item item) {
-    if (item instanceof Payload.Chunk chunk) return chunk.part().length;
-    byte[] message = ((Payload.Whole) item).message();
-    return mayPassTheWindow(codec.decode(message)) ? 0 : message.length;
+    return switch (item) {
+      case Payload.Chunk chunk -> chunk.part().length;
+      case Payload.Whole whole -> {
+        byte[] message = whole.message();
+        yield mayPassTheWindow(codec.decode(message)) ? 0 : message.length;
+      }
+    };
   }
 
   private static boolean mayPassTheWindow(WireMessage message) {

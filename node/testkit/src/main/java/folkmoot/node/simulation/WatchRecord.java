@@ -101,7 +101,7 @@ final class WatchRecord {
   }
 
   private Stretch latest() {
-    return stretches.get(stretches.size() - 1);
+    return stretches.getLast();
   }
 
   /**

@@ -50,12 +50,12 @@ public record Operation(
 
   private static boolean fits(Action action, Outcome outcome) {
     if (outcome instanceof Outcome.Failed || outcome instanceof Outcome.Unknown) return true;
-    if (action instanceof Action.Read) return outcome instanceof Outcome.Saw;
-    if (action instanceof Action.Increment) {
-      return outcome instanceof Outcome.Saw saw && saw.value().isPresent();
-    }
-    if (action instanceof Action.Write) return outcome.equals(Outcome.DONE);
-    return outcome instanceof Outcome.Did;
+    return switch (action) {
+      case Action.Read _ -> outcome instanceof Outcome.Saw;
+      case Action.Increment _ -> outcome instanceof Outcome.Saw saw && saw.value().isPresent();
+      case Action.Write _ -> outcome.equals(Outcome.DONE);
+      case Action.Delete _, Action.CompareAndSet _ -> outcome instanceof Outcome.Did;
+    };
   }
 
   public boolean isOk() {

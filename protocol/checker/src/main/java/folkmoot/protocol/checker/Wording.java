@@ -27,21 +27,25 @@ public final class Wording {
 
   /** The verb, up to the key. */
   public static String asked(Action action) {
-    if (action instanceof Action.Read) return "reads";
-    if (action instanceof Action.Write write) return "writes " + write.value() + " to";
-    if (action instanceof Action.Delete) return "deletes";
-    if (action instanceof Action.CompareAndSet swap) {
-      return String.format(
-          Locale.ROOT, "swaps %s for %s in", swap.expected().orElse("nothing"), swap.value());
-    }
-    return "adds " + ((Action.Increment) action).by() + " to";
+    return switch (action) {
+      case Action.Read _ -> "reads";
+      case Action.Write write -> "writes " + write.value() + " to";
+      case Action.Delete _ -> "deletes";
+      case Action.CompareAndSet swap ->
+          String.format(
+              Locale.ROOT, "swaps %s for %s in", swap.expected().orElse("nothing"), swap.value());
+      case Action.Increment increment -> "adds " + increment.by() + " to";
+    };
   }
 
   /** What the client was told. */
   public static String answer(Operation operation) {
     Outcome outcome = operation.outcome();
-    if (outcome instanceof Outcome.Saw saw) return saw.value().orElse("nothing");
-    if (outcome instanceof Outcome.Did did) return did.effect() ? "done" : "no effect";
-    return outcome instanceof Outcome.Failed ? "failed" : "unknown";
+    return switch (outcome) {
+      case Outcome.Saw saw -> saw.value().orElse("nothing");
+      case Outcome.Did did -> did.effect() ? "done" : "no effect";
+      case Outcome.Failed _ -> "failed";
+      case Outcome.Unknown _ -> "unknown";
+    };
   }
 }

@@ -99,7 +99,7 @@ public final class ViolationLog {
     String violation = String.format(Locale.ROOT, invariant, facts);
     if (!counts.test(kind(violation))) return;
     violations.add(violation);
-    if (listening) listener.accept("VIOLATION " + violations.get(violations.size() - 1));
+    if (listening) listener.accept("VIOLATION " + violations.getLast());
   }
 
   /** Remembers an event; it is written out only if anybody wants to read it. */

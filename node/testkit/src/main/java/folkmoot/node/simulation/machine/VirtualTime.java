@@ -266,8 +266,8 @@ public final class VirtualTime {
   private void runOne() {
     int chosen = chance.nextInt(ready.size());
     Task task = ready.get(chosen);
-    ready.set(chosen, ready.get(ready.size() - 1));
-    ready.remove(ready.size() - 1);
+    ready.set(chosen, ready.getLast());
+    ready.removeLast();
     Life life = task.place().life;
     if (life.ended) return;
     long notBefore = Math.max(life.heldUntil, task.place().busyUntil);

@@ -43,13 +43,13 @@ enum KeyModel implements Model {
     if (operation.isFailed()) return Optional.empty();
     Optional<Outcome> told =
         operation.isUnknown() ? Optional.empty() : Optional.of(operation.outcome());
-    if (action instanceof Action.Read) return told.map(this::read);
-    if (action instanceof Action.Write write) {
-      return Optional.of(Step.sets(Step.ANY, Optional.of(write.value())));
-    }
-    if (action instanceof Action.Delete) return Optional.of(delete(told));
-    if (action instanceof Action.CompareAndSet swap) return Optional.of(swap(swap, told));
-    return Optional.of(increment(((Action.Increment) action).by(), told));
+    return switch (action) {
+      case Action.Read _ -> told.map(this::read);
+      case Action.Write write -> Optional.of(Step.sets(Step.ANY, Optional.of(write.value())));
+      case Action.Delete _ -> Optional.of(delete(told));
+      case Action.CompareAndSet swap -> Optional.of(swap(swap, told));
+      case Action.Increment increment -> Optional.of(increment(increment.by(), told));
+    };
   }
 
   private Step read(Outcome told) {

@@ -124,27 +124,33 @@ final class Plan {
   }
 
   private void need(int i, Step.Need asked) {
-    if (asked instanceof Step.Need.Is is) {
-      needKind[i] = IS;
-      need[i] = values.number(is.value());
-    } else if (asked instanceof Step.Need.IsNot not) {
-      needKind[i] = IS_NOT;
-      need[i] = values.number(not.value());
-    } else if (asked instanceof Step.Need.Zero) {
-      needKind[i] = ZERO;
-    } else {
-      needKind[i] = asked instanceof Step.Need.Any ? ANY : IMPOSSIBLE;
+    switch (asked) {
+      case Step.Need.Is is -> {
+        needKind[i] = IS;
+        need[i] = values.number(is.value());
+      }
+      case Step.Need.IsNot not -> {
+        needKind[i] = IS_NOT;
+        need[i] = values.number(not.value());
+      }
+      case Step.Need.Zero _ -> needKind[i] = ZERO;
+      case Step.Need.Any _ -> needKind[i] = ANY;
+      case Step.Need.Impossible _ -> needKind[i] = IMPOSSIBLE;
     }
   }
 
   private void change(int i, Step.Change made) {
-    if (made instanceof Step.Change.Set set) {
-      int number = values.number(set.value());
-      changeKind[i] = SET;
-      change[i] = number >= named && other != Values.NONE ? other : number;
-    } else if (made instanceof Step.Change.Add add) {
-      changeKind[i] = ADD;
-      by[i] = add.by();
+    switch (made) {
+      case Step.Change.Set set -> {
+        int number = values.number(set.value());
+        changeKind[i] = SET;
+        change[i] = number >= named && other != Values.NONE ? other : number;
+      }
+      case Step.Change.Add add -> {
+        changeKind[i] = ADD;
+        by[i] = add.by();
+      }
+      case Step.Change.Keep _ -> {}
     }
   }
 
@@ -153,9 +159,12 @@ final class Plan {
     if (!(step.change() instanceof Step.Change.Set set)) return true;
     Optional<Long> after = set.value().flatMap(Values::integer);
     if (after.isEmpty()) return false;
-    if (step.need() instanceof Step.Need.Zero) return after.get() > 0;
-    return step.need() instanceof Step.Need.Is is
-        && is.value().flatMap(Values::integer).filter(before -> before < after.get()).isPresent();
+    return switch (step.need()) {
+      case Step.Need.Zero _ -> after.get() > 0;
+      case Step.Need.Is is ->
+          is.value().flatMap(Values::integer).filter(before -> before < after.get()).isPresent();
+      case Step.Need.Any _, Step.Need.IsNot _, Step.Need.Impossible _ -> false;
+    };
   }
 
   /**

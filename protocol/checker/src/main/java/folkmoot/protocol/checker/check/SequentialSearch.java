@@ -160,8 +160,8 @@ final class SequentialSearch {
   }
 
   private void undo() {
-    Item item = order.remove(order.size() - 1);
-    states[item.key()] = before.remove(before.size() - 1);
+    Item item = order.removeLast();
+    states[item.key()] = before.removeLast();
     demands.get(item.key()).takenBack(item.step());
     count(item, -1);
   }

@@ -171,10 +171,12 @@ final class Shrinker {
 
   private static boolean wouldNotice(Step step, Optional<String> value) {
     if (step.change() instanceof Step.Change.Add) return true;
-    if (step.need() instanceof Step.Need.Is is) return is.value().equals(value);
-    if (step.need() instanceof Step.Need.IsNot not) return !not.value().equals(value);
-    if (step.need() instanceof Step.Need.Zero) return value.isEmpty() || value.get().equals("0");
-    return false;
+    return switch (step.need()) {
+      case Step.Need.Is is -> is.value().equals(value);
+      case Step.Need.IsNot not -> !not.value().equals(value);
+      case Step.Need.Zero _ -> value.isEmpty() || value.get().equals("0");
+      case Step.Need.Any _, Step.Need.Impossible _ -> false;
+    };
   }
 
   /**

@@ -104,15 +104,13 @@ final class Sources {
   /** True of an answered look at the key that found nothing. */
   boolean foundNothing(int place) {
     Operation operation = operations.get(place);
-    if (operation.action() instanceof Action.Read) {
-      return operation.outcome().equals(Outcome.ABSENT);
-    }
-    if (operation.action() instanceof Action.Delete) {
-      return operation.outcome().equals(Outcome.NO_EFFECT);
-    }
-    return operation.outcome().equals(Outcome.DONE)
-        && operation.action() instanceof Action.CompareAndSet swap
-        && swap.expected().isEmpty();
+    return switch (operation.action()) {
+      case Action.Read _ -> operation.outcome().equals(Outcome.ABSENT);
+      case Action.Delete _ -> operation.outcome().equals(Outcome.NO_EFFECT);
+      case Action.CompareAndSet swap ->
+          operation.outcome().equals(Outcome.DONE) && swap.expected().isEmpty();
+      case Action.Write _, Action.Increment _ -> false;
+    };
   }
 
   /** All places, causes before effects; shorter if there is a circle. */

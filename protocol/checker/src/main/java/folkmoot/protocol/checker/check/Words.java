@@ -27,12 +27,12 @@ final class Words {
 
   /** The value that this sets if it happens; of an increment only if it was answered. */
   static Optional<String> written(Operation operation) {
-    if (operation.action() instanceof Action.Write write) return Optional.of(write.value());
-    if (operation.action() instanceof Action.CompareAndSet swap) return Optional.of(swap.value());
-    return operation.action() instanceof Action.Increment
-            && operation.outcome() instanceof Outcome.Saw saw
-        ? saw.value()
-        : Optional.empty();
+    return switch (operation.action()) {
+      case Action.Write write -> Optional.of(write.value());
+      case Action.CompareAndSet swap -> Optional.of(swap.value());
+      case Action.Increment _ when operation.outcome() instanceof Outcome.Saw saw -> saw.value();
+      case Action.Read _, Action.Delete _, Action.Increment _ -> Optional.empty();
+    };
   }
 
   /** Who may have written this, failed ones included. */

@@ -106,19 +106,25 @@ public final class Edn {
   }
 
   static String f(Action action) {
-    if (action instanceof Action.Read) return "read";
-    if (action instanceof Action.Write) return "write";
-    if (action instanceof Action.Delete) return "delete";
-    return action instanceof Action.CompareAndSet ? "cas" : "add";
+    return switch (action) {
+      case Action.Read _ -> "read";
+      case Action.Write _ -> "write";
+      case Action.Delete _ -> "delete";
+      case Action.CompareAndSet _ -> "cas";
+      case Action.Increment _ -> "add";
+    };
   }
 
   private static String asked(Action action) {
-    if (action instanceof Action.Write write) return EdnValue.of(write.value());
-    if (action instanceof Action.CompareAndSet swap) {
-      String expected = swap.expected().map(EdnValue::of).orElse("nil");
-      return "[" + expected + " " + EdnValue.of(swap.value()) + "]";
-    }
-    return action instanceof Action.Increment add ? Long.toString(add.by()) : "nil";
+    return switch (action) {
+      case Action.Write write -> EdnValue.of(write.value());
+      case Action.CompareAndSet swap -> {
+        String expected = swap.expected().map(EdnValue::of).orElse("nil");
+        yield "[" + expected + " " + EdnValue.of(swap.value()) + "]";
+      }
+      case Action.Increment add -> Long.toString(add.by());
+      case Action.Read _, Action.Delete _ -> "nil";
+    };
   }
 
   private static String told(Operation operation) {
@@ -130,16 +136,17 @@ public final class Edn {
 
   private static void outcome(Operation operation, StringBuilder line) {
     Outcome outcome = operation.outcome();
-    if (outcome instanceof Outcome.Failed failed) {
-      line.append(", :error ").append(Cursor.quote(failed.reason()));
-    } else if (outcome instanceof Outcome.Unknown unknown) {
-      line.append(", :error ").append(Cursor.quote(unknown.reason()));
-    } else if (outcome instanceof Outcome.Did did) {
-      boolean isWrite = operation.action() instanceof Action.Write;
-      if (!isWrite) line.append(", :effect ").append(did.effect());
-    } else if (outcome instanceof Outcome.Saw saw
-        && operation.action() instanceof Action.Increment) {
-      line.append(", :found ").append(EdnValue.of(saw.value().orElseThrow()));
+    switch (outcome) {
+      case Outcome.Failed failed -> line.append(", :error ").append(Cursor.quote(failed.reason()));
+      case Outcome.Unknown unknown ->
+          line.append(", :error ").append(Cursor.quote(unknown.reason()));
+      case Outcome.Did did -> {
+        boolean isWrite = operation.action() instanceof Action.Write;
+        if (!isWrite) line.append(", :effect ").append(did.effect());
+      }
+      case Outcome.Saw saw when operation.action() instanceof Action.Increment ->
+          line.append(", :found ").append(EdnValue.of(saw.value().orElseThrow()));
+      case Outcome.Saw _ -> {}
     }
   }
 

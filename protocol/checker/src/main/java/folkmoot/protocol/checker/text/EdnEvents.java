@@ -167,20 +167,22 @@ final class EdnEvents {
   }
 
   private static Outcome ok(Action action, SortedMap<String, Object> event) {
-    if (action instanceof Action.Read) {
-      return new Outcome.Saw(Optional.ofNullable(value(event)).map(EdnValue::text));
-    }
-    if (action instanceof Action.Write) return Outcome.DONE;
-    if (action instanceof Action.Increment) {
-      Object found = event.get("found");
-      if (found == null) throw new IllegalArgumentException(":found of an ok :add is missing");
-      return new Outcome.Saw(Optional.of(EdnValue.text(found)));
-    }
-    // Jepsen says :ok of a compare-and-set that had its effect only.
-    boolean isPlain = action instanceof Action.CompareAndSet && !event.containsKey("effect");
-    Object effect = isPlain ? Boolean.TRUE : event.get("effect");
-    if (effect instanceof Boolean did) return new Outcome.Did(did);
-    throw new IllegalArgumentException(":effect of an ok :delete must be true or false");
+    return switch (action) {
+      case Action.Read _ -> new Outcome.Saw(Optional.ofNullable(value(event)).map(EdnValue::text));
+      case Action.Write _ -> Outcome.DONE;
+      case Action.Increment _ -> {
+        Object found = event.get("found");
+        if (found == null) throw new IllegalArgumentException(":found of an ok :add is missing");
+        yield new Outcome.Saw(Optional.of(EdnValue.text(found)));
+      }
+      case Action.Delete _, Action.CompareAndSet _ -> {
+        // Jepsen says :ok of a compare-and-set that had its effect only.
+        boolean isPlain = action instanceof Action.CompareAndSet && !event.containsKey("effect");
+        Object effect = isPlain ? Boolean.TRUE : event.get("effect");
+        if (effect instanceof Boolean did) yield new Outcome.Did(did);
+        throw new IllegalArgumentException(":effect of an ok :delete must be true or false");
+      }
+    };
   }
 
   private void fault(SortedMap<String, Object> event) {

@@ -88,32 +88,29 @@ public final class JsonLines {
   }
 
   private static void action(ObjectNode line, Action action) {
-    if (action instanceof Action.Read) {
-      line.put("op", "read");
-    } else if (action instanceof Action.Write write) {
-      line.put("op", "write").put("value", write.value());
-    } else if (action instanceof Action.Delete) {
-      line.put("op", "delete");
-    } else if (action instanceof Action.CompareAndSet swap) {
-      line.put("op", "cas")
-          .put("expected", swap.expected().orElse(null))
-          .put("value", swap.value());
-    } else if (action instanceof Action.Increment add) {
-      line.put("op", "add").put("by", add.by());
+    switch (action) {
+      case Action.Read _ -> line.put("op", "read");
+      case Action.Write write -> line.put("op", "write").put("value", write.value());
+      case Action.Delete _ -> line.put("op", "delete");
+      case Action.CompareAndSet swap ->
+          line.put("op", "cas")
+              .put("expected", swap.expected().orElse(null))
+              .put("value", swap.value());
+      case Action.Increment add -> line.put("op", "add").put("by", add.by());
     }
   }
 
   private static void outcome(ObjectNode line, Operation operation) {
     Outcome outcome = operation.outcome();
-    if (outcome instanceof Outcome.Failed failed) {
-      line.put("outcome", "failed").put("reason", failed.reason());
-    } else if (outcome instanceof Outcome.Unknown unknown) {
-      line.put("outcome", "unknown").put("reason", unknown.reason());
-    } else {
-      line.put("outcome", "ok");
-      if (outcome instanceof Outcome.Saw saw) line.put("found", saw.value().orElse(null));
-      boolean isWrite = operation.action() instanceof Action.Write;
-      if (outcome instanceof Outcome.Did did && !isWrite) line.put("effect", did.effect());
+    switch (outcome) {
+      case Outcome.Failed failed -> line.put("outcome", "failed").put("reason", failed.reason());
+      case Outcome.Unknown unknown ->
+          line.put("outcome", "unknown").put("reason", unknown.reason());
+      case Outcome.Saw saw -> line.put("outcome", "ok").put("found", saw.value().orElse(null));
+      case Outcome.Did did -> {
+        line.put("outcome", "ok");
+        if (!(operation.action() instanceof Action.Write)) line.put("effect", did.effect());
+      }
     }
   }
 
@@ -215,11 +212,11 @@ public final class JsonLines {
             String.format(
                 Locale.ROOT, "outcome is \"%s\"; allowed are ok, failed, unknown", outcome));
     }
-    if (action instanceof Action.Write) return Outcome.DONE;
-    if (action instanceof Action.Read) return new Outcome.Saw(members.textOrNull("found"));
-    if (action instanceof Action.Increment) {
-      return new Outcome.Saw(Optional.of(members.text("found")));
-    }
-    return new Outcome.Did(members.truth("effect"));
+    return switch (action) {
+      case Action.Write _ -> Outcome.DONE;
+      case Action.Read _ -> new Outcome.Saw(members.textOrNull("found"));
+      case Action.Increment _ -> new Outcome.Saw(Optional.of(members.text("found")));
+      case Action.Delete _, Action.CompareAndSet _ -> new Outcome.Did(members.truth("effect"));
+    };
   }
 }

@@ -31,7 +31,7 @@ public final class Timeline {
       moments.add(operation.invoked());
       if (operation.returned() != Operation.NEVER) moments.add(operation.returned());
     }
-    columns = Math.max(2, Math.min(MOST_COLUMNS, moments.size() * 2));
+    columns = Math.clamp(moments.size() * 2, 2, MOST_COLUMNS);
   }
 
   /** The drawing, with a line per operation and per fault that overlaps them. */
