@@ -73,7 +73,8 @@ final class Track {
     for (ByteBuffer entries = ByteBuffer.wrap(page.entries()); entries.hasRemaining(); ) {
       StoreCommand command =
           Growth.bare(StateStore.Change.of(LogEntryCodec.decode(entries)).command().orElse(null));
-      if (Growth.addsData(command)
+      if (command != null
+          && Growth.addsData(command)
           && !(command instanceof StoreCommand.Loading || command instanceof StoreCommand.Rebase))
         return true;
     }
