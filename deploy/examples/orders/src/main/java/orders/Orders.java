@@ -88,27 +88,31 @@ public final class Orders {
 
   private static Effect<Order, Order> handle(
       EntityContext<Command> context, Order order, Command command) {
-    if (command instanceof Place place) return place(context, order, place);
-    if (command instanceof OutOfStock)
-      return become(context, order, Status.CANCELLED, context.answer().reason());
-    if (command instanceof Reserved) {
-      long cents =
-          Math.multiplyExact(order.count(), context.answer().as(Stock.Article.class).cents());
-      if (order.payAt() == null) return charge(context, order, cents);
-      // With schedule(), the due time and so the key would depend on when a replay runs.
-      context.scheduleAt("pay", order.payAt(), new Due(cents));
-      return become(context, order, Status.WAITING, "");
-    }
-    if (command instanceof Due due) return charge(context, order, due.cents());
-    if (command instanceof Paid)
-      return become(context, order, Status.PAID, context.answer().as(Receipt.class).id());
-    if (command instanceof Voided)
-      return become(context, order, Status.CANCELLED, "payment_timeout");
-    if (command instanceof NotPaid) {
-      context.send(Stock.TYPE, order.sku(), new Stock.Release(order.count()));
-      if (context.answer().kind() == Answer.Kind.REJECTED)
-        return become(context, order, Status.CANCELLED, context.answer().reason());
-    }
+    return switch (command) {
+      case Place place -> place(context, order, place);
+      case OutOfStock _ -> become(context, order, Status.CANCELLED, context.answer().reason());
+      case Reserved _ -> {
+        long cents =
+            Math.multiplyExact(order.count(), context.answer().as(Stock.Article.class).cents());
+        if (order.payAt() == null) yield charge(context, order, cents);
+        // With schedule(), the due time and so the key would depend on when a replay runs.
+        context.scheduleAt("pay", order.payAt(), new Due(cents));
+        yield become(context, order, Status.WAITING, "");
+      }
+      case Due due -> charge(context, order, due.cents());
+      case Paid _ -> become(context, order, Status.PAID, context.answer().as(Receipt.class).id());
+      case NotPaid _ -> {
+        context.send(Stock.TYPE, order.sku(), new Stock.Release(order.count()));
+        yield context.answer().kind() == Answer.Kind.REJECTED
+            ? become(context, order, Status.CANCELLED, context.answer().reason())
+            : voidPayment(context, order);
+      }
+      case Voided _ -> become(context, order, Status.CANCELLED, "payment_timeout");
+      case NotVoided _ -> voidPayment(context, order);
+    };
+  }
+
+  private static Effect<Order, Order> voidPayment(EntityContext<Command> context, Order order) {
     // The provider may have taken the money.
     context.run(VOID, context.id(), Duration.ofDays(1), new Voided(), new NotVoided());
     return become(context, order, Status.VOIDING, "payment_timeout");

@@ -35,16 +35,17 @@ public final class Stock {
 
   private static Effect<Article, Article> handle(
       EntityContext<Command> context, Article article, Command command) {
-    if (command instanceof Add add)
-      return add.count() < 0 || add.cents() < 1 || add.cents() > MAX_CENTS
-          ? Effect.reject("invalid", "A count is 0 or more, and a price 1 to 1000000000 cents")
-          : change(article, add.count(), add.cents());
-    if (command instanceof Release release)
-      return change(article, release.count(), article.cents());
-    int count = ((Reserve) command).count();
-    return count > article.available()
-        ? Effect.reject("out_of_stock", "Too few pieces are left")
-        : change(article, -count, article.cents());
+    return switch (command) {
+      case Add(int count, long cents) ->
+          count < 0 || cents < 1 || cents > MAX_CENTS
+              ? Effect.reject("invalid", "A count is 0 or more, and a price 1 to 1000000000 cents")
+              : change(article, count, cents);
+      case Release(int count) -> change(article, count, article.cents());
+      case Reserve(int count) ->
+          count > article.available()
+              ? Effect.reject("out_of_stock", "Too few pieces are left")
+              : change(article, -count, article.cents());
+    };
   }
 
   private static Effect<Article, Article> change(Article article, int count, long cents) {

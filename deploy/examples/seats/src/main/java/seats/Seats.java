@@ -30,20 +30,22 @@ public final class Seats {
   static final Activity<String, Void> MAIL = Activity.of("mail", String.class, Void.class);
 
   static Effect<Seat, Seat> handle(EntityContext<Command> context, Seat seat, Command command) {
-    if (command instanceof Reserve reserve) {
-      if (seat.status() != Status.FREE) return Effect.reject("taken", "The seat is taken");
-      context.schedule("expiry", Duration.ofMinutes(15), new Expire());
-      Seat reserved = new Seat(Status.RESERVED, reserve.customer());
-      return Effect.persist(reserved, reserved);
-    }
-    if (command instanceof Buy buy) {
-      if (!seat.equals(new Seat(Status.RESERVED, buy.customer())))
-        return Effect.reject("not_reserved", "Reserve the seat first");
-      context.cancel("expiry");
-      context.run(MAIL, buy.customer(), Duration.ofHours(1));
-      Seat sold = new Seat(Status.SOLD, buy.customer());
-      return Effect.persist(sold, sold);
-    }
-    return Effect.delete(FREE); // Expire
+    return switch (command) {
+      case Reserve reserve -> {
+        if (seat.status() != Status.FREE) yield Effect.reject("taken", "The seat is taken");
+        context.schedule("expiry", Duration.ofMinutes(15), new Expire());
+        Seat reserved = new Seat(Status.RESERVED, reserve.customer());
+        yield Effect.persist(reserved, reserved);
+      }
+      case Buy buy -> {
+        if (!seat.equals(new Seat(Status.RESERVED, buy.customer())))
+          yield Effect.reject("not_reserved", "Reserve the seat first");
+        context.cancel("expiry");
+        context.run(MAIL, buy.customer(), Duration.ofHours(1));
+        Seat sold = new Seat(Status.SOLD, buy.customer());
+        yield Effect.persist(sold, sold);
+      }
+      case Expire _ -> Effect.delete(FREE);
+    };
   }
 }

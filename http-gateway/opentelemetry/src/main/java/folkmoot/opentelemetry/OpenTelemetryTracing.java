@@ -9,14 +9,11 @@ import io.opentelemetry.api.trace.SpanBuilder;
 import io.opentelemetry.api.trace.SpanKind;
 import io.opentelemetry.api.trace.Tracer;
 import io.opentelemetry.context.Context;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
 import java.util.Deque;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.Executor;
-import java.util.function.BooleanSupplier;
 
 /**
  * Makes spans with the OpenTelemetry API. The agent or the application's SDK samples and exports
@@ -26,9 +23,6 @@ public final class OpenTelemetryTracing implements Tracing {
   private static final String SCOPE = "folkmoot";
 
   private static final String AGENT = "io/opentelemetry/javaagent/OpenTelemetryAgent.class";
-
-  /** Asking too early would make it do nothing for ever, and the application could not set it. */
-  private static final BooleanSupplier IS_GLOBAL_SET = probeOfGlobal();
 
   private static final Tracer NOOP = OpenTelemetry.noop().getTracer(SCOPE);
 
@@ -60,33 +54,12 @@ public final class OpenTelemetryTracing implements Tracing {
 
   private static Tracer tracer() {
     if (chosen != null) return chosen;
-    if (global == null && IS_GLOBAL_SET.getAsBoolean())
+    if (global == null && GlobalOpenTelemetry.isSet())
       global = GlobalOpenTelemetry.get().getTracer(SCOPE);
     // Whoever asks for the global instance before it is set makes it do nothing for ever.
     if (global != null && !global.equals(NOOP)) return global;
     Tracer offered = OFFERED.peekFirst();
     return offered != null ? offered : NOOP;
-  }
-
-  /**
-   * The API of Spring Boot 3.5 cannot be asked, so its field is read. The agent does not set it.
-   */
-  private static BooleanSupplier probeOfGlobal() {
-    try {
-      GlobalOpenTelemetry.class.getMethod("isSet");
-      return () -> GlobalOpenTelemetry.isSet();
-    } catch (NoSuchMethodException olderApi) {
-      if (ClassLoader.getSystemResource(AGENT) != null) return () -> true;
-    }
-    try {
-      VarHandle global =
-          MethodHandles.privateLookupIn(GlobalOpenTelemetry.class, MethodHandles.lookup())
-              .unreflectVarHandle(
-                  GlobalOpenTelemetry.class.getDeclaredField("globalOpenTelemetry"));
-      return () -> global.getVolatile() != null;
-    } catch (ReflectiveOperationException unknownApi) {
-      return () -> true;
-    }
   }
 
   @Override

@@ -103,7 +103,6 @@ final class HttpListener {
   }
 
   /** Opens the port; fails if that is not possible. */
-  @SuppressWarnings("deprecation") // Netty 4.1 has only the older name of an option.
   CompletionStage<InetSocketAddress> bind(String host, int port, int backlog) {
     SocketLoops loops =
         SocketLoops.of(system, GatewaySettings.eventLoops(system.settings().config()));
@@ -112,13 +111,13 @@ final class HttpListener {
             .group(loops.acceptor(), loops.connections())
             .channel(NioServerSocketChannel.class)
             .option(ChannelOption.SO_BACKLOG, backlog)
-            .option(ChannelOption.RCVBUF_ALLOCATOR, accepts.maxMessagesPerRead(acceptsPerPoll()))
+            .option(ChannelOption.RECVBUF_ALLOCATOR, accepts.maxMessagesPerRead(acceptsPerPoll()))
             .childOption(ChannelOption.AUTO_READ, false)
             .childOption(ChannelOption.TCP_NODELAY, true)
             .childOption(ChannelOption.ALLOCATOR, BUFFERS)
             .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
             .childOption(
-                ChannelOption.RCVBUF_ALLOCATOR,
+                ChannelOption.RECVBUF_ALLOCATOR,
                 new FixedRecvByteBufAllocator(SocketStage.CHUNK_BYTES).maxMessagesPerRead(1))
             .handler(
                 new ChannelInboundHandlerAdapter() {

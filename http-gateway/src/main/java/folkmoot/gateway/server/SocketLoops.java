@@ -1,7 +1,8 @@
 package folkmoot.gateway.server;
 
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.nio.NioEventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -13,10 +14,9 @@ import org.apache.pekko.actor.typed.ActorSystem;
  * @param connections read and write them
  */
 record SocketLoops(EventLoopGroup acceptor, EventLoopGroup connections) {
-  /** An application may choose Netty 4.1, as Spring Boot 3 does, so only its classes are used. */
-  @SuppressWarnings("deprecation")
   static EventLoopGroup threads(int count, String name) {
-    return new NioEventLoopGroup(count, new DefaultThreadFactory(name, true));
+    return new MultiThreadIoEventLoopGroup(
+        count, new DefaultThreadFactory(name, true), NioIoHandler.newFactory());
   }
 
   static SocketLoops of(ActorSystem<?> system, int count) {

@@ -33,7 +33,7 @@ import org.springframework.core.env.Environment;
 /** Defines the beans of the starter. Only Spring Boot uses this class. */
 @AutoConfiguration(before = ApplicationAvailabilityAutoConfiguration.class)
 @Conditional(Conditions.Enabled.class)
-@Import({KeyspaceBeans.class, Boot3Health.class, Boot4Health.class, OpenTelemetryBean.class})
+@Import({KeyspaceBeans.class, HealthBean.class, OpenTelemetryBean.class})
 public final class FolkmootAutoConfiguration {
   private final FolkmootProperties properties;
 

@@ -15,9 +15,9 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.springframework.aot.generate.ClassNameGenerator;
 import org.springframework.aot.generate.DefaultGenerationContext;
 import org.springframework.aot.generate.FileSystemGeneratedFiles;
+import org.springframework.aot.generate.NameGenerator;
 import org.springframework.beans.BeanUtils;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
@@ -71,7 +71,7 @@ class AheadOfTimeTest {
       context.register(FolkmootAutoConfiguration.class);
       DefaultGenerationContext generation =
           new DefaultGenerationContext(
-              new ClassNameGenerator(ClassName.get("folkmoot.spring", "Application")),
+              new NameGenerator(ClassName.get("folkmoot.spring", "Application")),
               new FileSystemGeneratedFiles(folder));
       ClassName name = new ApplicationContextAotGenerator().processAheadOfTime(context, generation);
       generation.writeGeneratedContent();

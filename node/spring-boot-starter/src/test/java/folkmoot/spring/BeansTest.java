@@ -35,11 +35,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.actuate.context.properties.ConfigurationPropertiesReportEndpoint;
 import org.springframework.boot.actuate.endpoint.Show;
-import org.springframework.boot.actuate.health.Health;
-import org.springframework.boot.actuate.health.HealthIndicator;
 import org.springframework.boot.autoconfigure.context.ConfigurationPropertiesAutoConfiguration;
 import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.availability.ApplicationAvailabilityBean;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.SimpleCommandLinePropertySource;
@@ -112,7 +112,7 @@ class BeansTest {
                 (HealthIndicator) () -> Health.up().build()));
     List<String> names = new ArrayList<>(List.of("shop"));
     Stream.concat(
-            Stream.of(FolkmootAutoConfiguration.class, Boot3Health.class, OpenTelemetryBean.class),
+            Stream.of(FolkmootAutoConfiguration.class, HealthBean.class, OpenTelemetryBean.class),
             Stream.of(FolkmootAutoConfiguration.class.getDeclaredClasses()))
         .flatMap(type -> Stream.of(type.getDeclaredMethods()))
         .filter(method -> method.isAnnotationPresent(Bean.class))

@@ -51,10 +51,10 @@ final class Restarts {
 
   public static void main(String[] arguments) throws Exception {
     List<WeakReference<Object>> left = new ArrayList<>();
-    // Spring keeps the first loader, and Java 17 the last one whose records were compared.
+    // Spring keeps the first loader.
     left.add(runOnItsThread().system());
-    Remains second = runOnItsThread();
-    left.addAll(List.of(second.loader(), second.system(), runOnItsThread().system()));
+    for (Remains later : List.of(runOnItsThread(), runOnItsThread()))
+      left.addAll(List.of(later.loader(), later.system()));
     Poll.until(
         () -> "nothing holds " + left.stream().map(WeakReference::get).toList(),
         () -> {

@@ -8,11 +8,11 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 
-/** Gives the Actuator of Spring Boot 4 the health component {@code folkmoot}. */
+/** Gives the Actuator the health component {@code folkmoot}. */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnClass(HealthIndicator.class)
 @Conditional(Conditions.HealthEnabled.class)
-class Boot4Health {
+class HealthBean {
   @Bean
   @ConditionalOnMissingBean(name = {"folkmootHealthIndicator", "folkmootHealthContributor"})
   HealthIndicator folkmootHealthIndicator(FolkmootHealth health) {
