@@ -76,6 +76,8 @@ class HostileTest {
         "PUT /key/a HTTP/1.1\\r\\nHost: x\\r\\nContent-Length: 1\\r\\nTransfer-Encoding: chunked\\r\\n\\r\\n0\\r\\n\\r\\n | 400 | bad_request",
         "HEAD /key/a HTTP/1.1\\r\\nHost: x\\r\\nContent-Length: 1\\r\\n\\r\\n1 | 400 | bad_request",
         "PUT /key/a HTTP/1.1\\r\\nHost: x\\r\\nTransfer-Encoding: chunked\\r\\n\\r\\nzz\\r\\n | 400 | broken_body",
+        "PUT /key/a HTTP/1.1\\r\\nHost: x\\r\\nContent-Length: 1 2\\r\\n\\r\\n123456789012 | 400 | bad_request",
+        "PUT /key/a HTTP/1.1\\r\\nHost: x\\r\\nTransfer-Encoding: chunked\\r\\n\\r\\n1 0\\r\\n1234567890123456\\r\\n0\\r\\n\\r\\n | 400 | broken_body",
       })
   void whatTheParserRefusesIsAnsweredInOurWords(String request, int status, String code) {
     isOurs(door.raw(request.replace("\\r", "\r").replace("\\n", "\n")), status, code);
