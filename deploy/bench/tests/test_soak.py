@@ -10,12 +10,11 @@ import zipfile
 from pathlib import Path
 from unittest import mock
 
-from faults import soak_bulk
+from faults import soak_bulk, soak_large_server
 from faults.namespaces import Node
 from faults.soak_archive import MARKS, Archive
 from faults.soak_builds import PreviousRelease
 from faults.soak_events import Events
-from faults.soak_large_server import LargeServer
 from faults.soak_rollback import Rollback
 
 
@@ -167,12 +166,12 @@ class LargeServerTest(WithoutCluster):
         home = Path(self.enterContext(tempfile.TemporaryDirectory()))
         (home / "node-2").mkdir()
         (home / "node-2/jvm.log").write_text(log)
-        return LargeServer("jdk").judge(home)
+        return soak_large_server.judge(home)
 
-    def test_the_jvm_must_confirm_its_version_its_cores_and_its_collector(self):
-        log = "Version: 25.0.1+8\nCPUs: 2 total, 16 available\nHeap Region Size: 1M\n"
+    def test_the_jvm_must_confirm_its_cores_and_its_collector(self):
+        log = "CPUs: 2 total, 16 available\nHeap Region Size: 1M\n"
         self.assertTrue(self.passes(log))
-        for right, wrong in (("25.0", "17.0"), ("16 available", "2 available"), ("Heap Region Size", "")):
+        for right, wrong in (("16 available", "2 available"), ("Heap Region Size", "")):
             self.assertFalse(self.passes(log.replace(right, wrong)), right)
 
 
