@@ -1,6 +1,6 @@
 # An image of one node. In the folder that has bin/ and lib/: docker build -t folkmoot -f share/Dockerfile .
-# The base needs Java 17 or newer and glibc.
-ARG BASE=eclipse-temurin:17-jre
+# The base needs Java 25 or newer and glibc.
+ARG BASE=eclipse-temurin:25-jre
 FROM ${BASE}
 COPY LICENSE /opt/folkmoot/
 COPY licenses /opt/folkmoot/licenses

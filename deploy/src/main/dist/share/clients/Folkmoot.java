@@ -47,7 +47,7 @@ import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.TrustManagerFactory;
 
 /**
- * This is a client of Folkmoot for Java 17 or newer. Copy the file into a package of your project.
+ * This is a client of Folkmoot for Java 25 or newer. Copy the file into a package of your project.
  *
  * <pre>
  * var store = new Folkmoot(List.of("http://127.0.0.1:4001", "http://127.0.0.1:4002"));
@@ -98,7 +98,7 @@ public final class Folkmoot {
   public Folkmoot(List<String> urls) {
     if (urls.isEmpty()) throw new IllegalArgumentException("At least one URL is needed");
     nodes = urls.stream().map(Node::new).toList();
-    current = nodes.get(0);
+    current = nodes.getFirst();
   }
 
   public Folkmoot keyspace(String name) {
@@ -334,7 +334,7 @@ public final class Folkmoot {
     try {
       if (node.id.isEmpty()) identify(node, end);
       // The node gives up a little earlier, so that its reason arrives.
-      long timeout = Math.min(30_000, Math.max(1, (end - now()) * 9 / 10));
+      long timeout = Math.clamp((end - now()) * 9 / 10, 1, 30_000);
       boolean hasTimeout = target.matches(".*\\?(.*&)?timeout([=&].*)?");
       request.uri(node.uri(hasTimeout ? target : target(target, Map.of("timeout", "" + timeout))));
       mayBeSent = true;
@@ -394,9 +394,7 @@ public final class Folkmoot {
   /** The connection has one timeout for all its reads, which is too long for the first. */
   private static int status(HttpURLConnection connection, long end) throws IOException {
     var pending = new FutureTask<>(connection::getResponseCode);
-    Thread reader = new Thread(pending, "folkmoot-watch");
-    reader.setDaemon(true);
-    reader.start();
+    Thread.ofPlatform().name("folkmoot-watch").daemon().start(pending);
     return await(pending, Math.max(1, end - now()));
   }
 
@@ -540,7 +538,7 @@ public final class Folkmoot {
       return headers.keySet().stream()
           .filter(name::equalsIgnoreCase)
           .findAny()
-          .map(found -> headers.get(found).get(0));
+          .map(found -> headers.get(found).getFirst());
     }
 
     private boolean isOfNode() {

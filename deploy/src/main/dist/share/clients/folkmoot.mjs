@@ -1,4 +1,4 @@
-// This is a client of Folkmoot for Node.js 18 or newer. Copy the file into your project.
+// This is a client of Folkmoot for Node.js 26 or newer. Copy the file into your project.
 //
 //   const store = new Folkmoot(['http://127.0.0.1:4001', 'http://127.0.0.1:4002']);
 //   await store.put('name', 'Alice');
@@ -13,12 +13,13 @@ import https from 'node:https';
 import { text as readText } from 'node:stream/consumers';
 import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
 
+if (parseInt(process.versions.node) < 26)
+  throw new Error(`folkmoot.mjs needs Node.js 26 or newer, but this is ${process.versions.node}`);
+
 const ATTEMPT_SHARE = 0.4; // of the timeout, so that a silent node leaves time for the others
 const SHORTEST_ATTEMPT_MS = 100;
 const AVOID_MS = 10_000; // The client does not follow a leader that has failed it within this time.
 const SILENCE_MS = 30_000; // A node sends each watch an event every 10 s.
-const STRING_OR_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
-const BIGINT = `bigint-${randomUUID()}:`; // It begins the string that stands for a BigInt while JSON is read or written.
 const HALF_PAIR = /\p{Surrogate}/u; // UTF-8 has no bytes for it.
 const JSON_ROUTE = /^\/(key|health|v1)\/(?!multi|keyspaces\/[^/?]+\/export)/;
 const KEY_ROUTE = /^(?:\/key|\/v1\/keyspaces\/[^/?]+(?:\/streams\/[^/?]+)?\/keys)\/([^/?]+)/;
@@ -191,17 +192,13 @@ export class Folkmoot {
   /** Reads the large whole numbers of an answer or an event again, or warns once that they are rounded. */
   #exact(read) {
     if (!/\d{16}/.test(read.text) || Object.keys(read.json).length === 0 || this.#hasRounded) return read;
-    const isLarge = (token) => /^-?\d+$/.test(token) && !Number.isSafeInteger(Number(token));
-    if (this.#bigint) {
-      const marked = read.text.replace(STRING_OR_NUMBER, (token) => (isLarge(token) ? `"${BIGINT}${token}"` : token));
-      const revive = (_, part) =>
-        typeof part === 'string' && part.startsWith(BIGINT) ? BigInt(part.slice(BIGINT.length)) : part;
-      return { ...read, json: JSON.parse(marked, revive) };
-    }
-    const isRounded = (token) => isLarge(token) && `${Number(token)}` !== token;
-    this.#hasRounded = read.text.match(STRING_OR_NUMBER).some(isRounded);
+    const json = JSON.parse(read.text, (_, part, { source }) => {
+      if (typeof part !== 'number' || Number.isSafeInteger(part) || !/^-?\d+$/.test(source)) return part;
+      this.#hasRounded ||= !this.#bigint && `${part}` !== source;
+      return this.#bigint ? BigInt(source) : part;
+    });
     if (this.#hasRounded) this.#warn('A whole number of an answer was rounded: give the client the option bigint');
-    return read;
+    return { ...read, json };
   }
 
   #path(key) {
@@ -345,10 +342,10 @@ function toJson(value) {
   const text = JSON.stringify(value, (_, part) => {
     if ((typeof part === 'number' && !Number.isFinite(part)) || part instanceof Map || part instanceof Set)
       throw new TypeError(`JSON has no form for ${part}`);
-    return typeof part === 'bigint' ? BIGINT + part : part;
+    return typeof part === 'bigint' ? JSON.rawJSON(`${part}`) : part;
   });
   if (text === undefined) throw new TypeError('A value must have a form in JSON');
-  return text.includes(BIGINT) ? text.replace(new RegExp(`"${BIGINT}(-?\\d+)"`, 'g'), '$1') : text;
+  return text;
 }
 
 function encode(text) {

@@ -51,19 +51,25 @@ public final class Bank implements EntityProvider {
 
   private static Effect<Account, Account> handle(
       EntityContext<Command> context, Account account, Command command) {
-    if (command instanceof Deposit deposit) return book(account, deposit.amount(), 1);
-    if (command instanceof Transfer transfer) {
-      // A rejection drops this message, too.
-      context.send(TYPE, transfer.to(), new Deposit(transfer.amount()));
-      return book(account, transfer.amount(), -1);
-    }
-    if (command instanceof Order order) {
-      if (!order.isValid())
-        return Effect.reject("invalid_order", "Name an account and an amount of 1 or more");
-      context.schedule(order.reference(), Duration.ofMillis(order.delayMillis()), order.transfer());
-    }
-    if (command instanceof Cancel cancel) context.cancel(cancel.reference());
-    return Effect.reply(account);
+    return switch (command) {
+      case Deposit deposit -> book(account, deposit.amount(), 1);
+      case Transfer transfer -> {
+        // A rejection drops this message, too.
+        context.send(TYPE, transfer.to(), new Deposit(transfer.amount()));
+        yield book(account, transfer.amount(), -1);
+      }
+      case Order order when !order.isValid() ->
+          Effect.reject("invalid_order", "Name an account and an amount of 1 or more");
+      case Order order -> {
+        context.schedule(
+            order.reference(), Duration.ofMillis(order.delayMillis()), order.transfer());
+        yield Effect.reply(account);
+      }
+      case Cancel cancel -> {
+        context.cancel(cancel.reference());
+        yield Effect.reply(account);
+      }
+    };
   }
 
   private static Effect<Account, Account> book(Account account, long amount, int sign) {
