@@ -16,9 +16,8 @@ from harness.paths import BENCH
 from harness.tally import PARTITIONS, Tally
 from reporting import results
 
-SERVER_VERSION, SDK_VERSION = "1.7.12", "1.17.2"
-# The SDK calls Promise.withResolvers.
-LEAST_NODE_JS = 22
+SERVER_VERSION, SDK_VERSION = "1.8.1", "1.18.4"
+LEAST_NODE_JS = 26
 ARCHITECTURES = {"x86_64": "x64", "aarch64": "arm64"}
 # With two copies, three nodes survive the loss of one.
 REPLICATION = 2
@@ -73,11 +72,10 @@ def installed() -> tuple[Path, Path]:
 
 @functools.cache
 def node_js() -> str:
-    """Returns the Node.js on the PATH, or that of conda-forge if it is too old."""
     found = shutil.which("node")
     if found and int(results.first_line(found, "--version").lstrip("v").partition(".")[0]) >= LEAST_NODE_JS:
         return found
-    return str(conda_forge.installed("node", f"nodejs>={LEAST_NODE_JS}"))
+    raise systems.NotStarted(f"the handler of Restate needs Node.js {LEAST_NODE_JS} or newer on the PATH")
 
 
 def versions() -> str:
