@@ -4,7 +4,7 @@ import os
 import socket
 
 from clusters import systems
-from harness import jvm, processes
+from harness import conda_forge, jvm, processes
 from harness.load import said_by
 from harness.paths import BENCH
 
@@ -68,7 +68,9 @@ class Cassandra(systems.Cluster):
     def command(self, folder, settings):
         jars = jvm.jars("cassandra")
         agent = glob.glob(os.path.join(jars, "jamm-*.jar"))
-        return [jvm.tool("java"), "-Xms1g", "-Xmx1g", "-XX:+UseG1GC", "-Djdk.attach.allowAttachSelf=true",
+        # Cassandra 5.0 sets a security manager, which Java 25 refuses.
+        java = conda_forge.installed("java", "openjdk=17")
+        return [str(java), "-Xms1g", "-Xmx1g", "-XX:+UseG1GC", "-Djdk.attach.allowAttachSelf=true",
                 "-Dio.netty.tryReflectionSetAccessible=true", *(f"-javaagent:{jar}" for jar in agent),
                 *(f"--add-exports={name}=ALL-UNNAMED" for name in EXPORTS),
                 *(f"--add-opens={name}=ALL-UNNAMED" for name in OPENS),

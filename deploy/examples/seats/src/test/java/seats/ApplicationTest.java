@@ -31,7 +31,8 @@ class ApplicationTest {
     return http.post()
         .uri("/a1/" + action)
         .header("Idempotency-Key", key)
-        .exchange((_, answer) -> answer.getStatusCode().value() + " " + answer.bodyTo(String.class));
+        .exchange(
+            (_, answer) -> answer.getStatusCode().value() + " " + answer.bodyTo(String.class));
   }
 
   @Test
