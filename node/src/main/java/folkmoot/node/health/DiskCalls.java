@@ -98,10 +98,9 @@ public final class DiskCalls {
     return open;
   }
 
-  @SuppressWarnings("deprecation") // Java 17 has no other way to get the id of a thread.
   private static long cpuNanos(Thread thread) {
     ThreadMXBean bean = ManagementFactory.getThreadMXBean();
-    return bean.isThreadCpuTimeSupported() ? bean.getThreadCpuTime(thread.getId()) : 0;
+    return bean.isThreadCpuTimeSupported() ? bean.getThreadCpuTime(thread.threadId()) : 0;
   }
 
   /**

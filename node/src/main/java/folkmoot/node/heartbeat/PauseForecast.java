@@ -17,24 +17,19 @@ public final class PauseForecast {
 
   private static final long LEAST_MARGIN_BYTES = 512 << 10;
 
-  /** Up to Java 21, each expansion of the old generation is followed by a full collection. */
-  private final boolean collectsToExpand;
-
   private long oldBytes;
   private long survivorBytes;
   private long promotedBytes;
   private long beatsSinceCollection;
 
-  PauseForecast(int javaVersion) {
-    this.collectsToExpand = javaVersion <= 21;
-  }
+  PauseForecast() {}
 
   /** Returns the forecast for this JVM. With another collector it is always false. */
   public static BooleanSupplier ofThisJvm() {
     Optional<MemoryPoolMXBean> old = pool("Tenured Gen");
     Optional<MemoryPoolMXBean> survivors = pool("Survivor Space");
     if (old.isEmpty() || survivors.isEmpty()) return () -> false;
-    PauseForecast forecast = new PauseForecast(Runtime.version().feature());
+    PauseForecast forecast = new PauseForecast();
     return () -> forecast.isNear(old.get().getUsage(), survivors.get().getUsage().getUsed());
   }
 
@@ -53,7 +48,7 @@ public final class PauseForecast {
       survivorBytes = survivors;
       beatsSinceCollection = 0;
     }
-    long room = (collectsToExpand ? old.getCommitted() : old.getMax()) - oldBytes;
+    long room = old.getMax() - oldBytes;
     return beatsSinceCollection < BUSY_BEATS && room < LEAST_MARGIN_BYTES + 3 * promotedBytes;
   }
 }

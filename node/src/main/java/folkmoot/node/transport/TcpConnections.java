@@ -18,8 +18,8 @@ import scala.jdk.javaapi.CollectionConverters;
  * Gives up the TCP connections of remoting that a broken network has left behind.
  *
  * <p>TCP doubles its pause after each lost retransmission, up to two minutes, and waits it out
- * although the network works again. Java 17 cannot set {@code TCP_USER_TIMEOUT}. So the connection
- * is aborted. Artery then connects again, as after any reset, and quarantines nobody.
+ * although the network works again. Java cannot set {@code TCP_USER_TIMEOUT}. So the connection is
+ * aborted. Artery then connects again, as after any reset, and quarantines nobody.
  *
  * <p>Pekko has no API for this. This class alone reads its internals: the actors below its TCP
  * manager, and their sockets. {@code TcpConnectionsTest} fails if they change.

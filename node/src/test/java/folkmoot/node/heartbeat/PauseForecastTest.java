@@ -6,10 +6,10 @@ import java.lang.management.MemoryUsage;
 import org.junit.jupiter.api.Test;
 
 class PauseForecastTest {
-  private PauseForecast forecast = new PauseForecast(17);
+  private final PauseForecast forecast = new PauseForecast();
 
   private boolean isNear(long used, long survivors) {
-    return forecast.isNear(new MemoryUsage(0, used << 20, 100 << 20, 200 << 20), survivors << 20);
+    return forecast.isNear(new MemoryUsage(0, used << 20, 100 << 20, 100 << 20), survivors << 20);
   }
 
   @Test
@@ -33,9 +33,9 @@ class PauseForecastTest {
   }
 
   @Test
-  void aNewerJavaExpandsTheOldGenerationWithoutAPause() {
-    forecast = new PauseForecast(25);
-    assertThat(isNear(100, 4)).isFalse();
+  void theOldGenerationExpandsWithoutAPause() {
+    assertThat(forecast.isNear(new MemoryUsage(0, 100 << 20, 100 << 20, 200 << 20), 4 << 20))
+        .isFalse();
   }
 
   @Test
