@@ -34,14 +34,13 @@ public final class Distribution {
           // Only for DurableFiles: most other classes of this jar need further libraries.
           "folkmoot-runtime",
           "picocli",
-          "jna",
           "jackson-databind",
           "jackson-core",
           "jackson-annotations");
 
   /** The jars that a node runs without. */
   private static final List<String> TOOL_JARS =
-      List.of("folkmoot-deploy", "folkmoot-testkit", "folkmoot-checker", "picocli", "jna");
+      List.of("folkmoot-deploy", "folkmoot-testkit", "folkmoot-checker", "picocli");
 
   private final Installation installation;
   private final Set<String> wanted = new TreeSet<>();

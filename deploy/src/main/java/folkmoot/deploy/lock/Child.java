@@ -1,15 +1,15 @@
 package folkmoot.deploy.lock;
 
+import static java.lang.foreign.ValueLayout.ADDRESS;
+import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.sun.jna.Memory;
-import com.sun.jna.Native;
-import com.sun.jna.NativeLibrary;
-import com.sun.jna.StringArray;
-import com.sun.jna.ptr.IntByReference;
 import java.io.File;
 import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
+import java.nio.charset.Charset;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -31,6 +31,8 @@ record Child(Optional<ProcessHandle> process, CompletableFuture<Integer> exitCod
   /** More than any C library needs for the opaque types of posix_spawn(3). */
   private static final int OPAQUE_BYTES = 1024;
 
+  private static final int OPAQUE_ALIGNMENT = 16;
+
   /** Starts a command with the environment of the JVM and its standard streams. */
   static Child start(List<String> command, Map<String, String> variables) throws IOException {
     ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
@@ -46,64 +48,69 @@ record Child(Optional<ProcessHandle> process, CompletableFuture<Integer> exitCod
    * @throws UnsatisfiedLinkError if the C library cannot be called
    */
   static Child spawn(List<String> command, Caller caller) throws IOException {
-    IntByReference pid = new IntByReference();
-    int error = spawn(command, caller, pid);
-    if (error == ENOEXEC) {
-      // A script without a first line that names its program is one for the shell.
-      error =
-          spawn(
-              Stream.concat(Stream.of("/bin/sh", "-c", "exec \"$0\" \"$@\""), command.stream())
-                  .toList(),
-              caller,
-              pid);
+    try (Arena arena = Arena.ofConfined()) {
+      MemorySegment pid = arena.allocate(JAVA_INT);
+      int error = spawn(command, caller, pid, arena);
+      if (error == ENOEXEC) {
+        // A script without a first line that names its program is one for the shell.
+        error =
+            spawn(
+                Stream.concat(Stream.of("/bin/sh", "-c", "exec \"$0\" \"$@\""), command.stream())
+                    .toList(),
+                caller,
+                pid,
+                arena);
+      }
+      if (error != 0)
+        throw new IOException("cannot run " + command.get(0) + ": " + Libc.describe(error));
+      int started = pid.get(JAVA_INT, 0);
+      Optional<ProcessHandle> process = ProcessHandle.of(started);
+      return new Child(process, CompletableFuture.supplyAsync(() -> await(started)));
     }
-    if (error != 0)
-      throw new IOException(
-          "cannot run "
-              + command.get(0)
-              + ": "
-              + function("strerror").invokeString(new Object[] {error}, false));
-    Optional<ProcessHandle> process = ProcessHandle.of(pid.getValue());
-    return new Child(process, CompletableFuture.supplyAsync(() -> await(pid.getValue())));
   }
 
-  private static int spawn(List<String> command, Caller caller, IntByReference pid) {
-    try (Memory actions = new Memory(OPAQUE_BYTES);
-        Memory attributes = new Memory(OPAQUE_BYTES);
-        Memory noSignals = new Memory(OPAQUE_BYTES)) {
-      call("posix_spawn_file_actions_init", actions);
-      for (String open : Objects.requireNonNull(new File("/proc/self/fd").list()))
-        if (!caller.descriptors().contains(Integer.valueOf(open)))
-          call("posix_spawn_file_actions_addclose", actions, Integer.valueOf(open));
-      // The threads of the JVM block SIGQUIT.
-      call("sigemptyset", noSignals);
-      call("posix_spawnattr_init", attributes);
-      call("posix_spawnattr_setsigmask", attributes, noSignals);
-      call("posix_spawnattr_setflags", attributes, POSIX_SPAWN_SETSIGMASK);
-      StringArray words = new StringArray(command.toArray(String[]::new), UTF_8.name());
-      StringArray environment =
-          new StringArray(caller.environment().toArray(String[]::new), ISO_8859_1.name());
-      int error =
-          call("posix_spawnp", pid, words.getPointer(0), actions, attributes, words, environment);
-      call("posix_spawn_file_actions_destroy", actions);
-      return error;
-    }
+  private static int spawn(List<String> command, Caller caller, MemorySegment pid, Arena arena) {
+    MemorySegment actions = arena.allocate(OPAQUE_BYTES, OPAQUE_ALIGNMENT);
+    MemorySegment attributes = arena.allocate(OPAQUE_BYTES, OPAQUE_ALIGNMENT);
+    MemorySegment noSignals = arena.allocate(OPAQUE_BYTES, OPAQUE_ALIGNMENT);
+    Libc.call("posix_spawn_file_actions_init", actions);
+    for (String open : Objects.requireNonNull(new File("/proc/self/fd").list()))
+      if (!caller.descriptors().contains(Integer.valueOf(open)))
+        Libc.call("posix_spawn_file_actions_addclose", actions, Integer.valueOf(open));
+    // The threads of the JVM block SIGQUIT.
+    Libc.call("sigemptyset", noSignals);
+    Libc.call("posix_spawnattr_init", attributes);
+    Libc.call("posix_spawnattr_setsigmask", attributes, noSignals);
+    Libc.call("posix_spawnattr_setflags", attributes, POSIX_SPAWN_SETSIGMASK);
+    MemorySegment words = strings(command, UTF_8, arena);
+    MemorySegment program = words.get(ADDRESS, 0);
+    MemorySegment environment = strings(caller.environment(), ISO_8859_1, arena);
+    int error =
+        Libc.call("posix_spawnp", pid, program, actions, attributes, words, environment).value();
+    Libc.call("posix_spawn_file_actions_destroy", actions);
+    return error;
+  }
+
+  /** Returns an array of C strings that ends with a null pointer. */
+  private static MemorySegment strings(List<String> texts, Charset charset, Arena arena) {
+    MemorySegment array = arena.allocate(ADDRESS, texts.size() + 1L);
+    for (int i = 0; i < texts.size(); i++)
+      array.setAtIndex(ADDRESS, i, arena.allocateFrom(texts.get(i), charset));
+    return array;
   }
 
   private static int await(int pid) {
-    IntByReference status = new IntByReference();
-    while (call("waitpid", pid, status, 0) < 0)
-      if (Native.getLastError() != EINTR)
-        throw new IllegalStateException("the exit code of the command is lost");
-    int signal = status.getValue() & 0x7f;
-    return signal == 0 ? (status.getValue() >> 8) & 0xff : 128 + signal;
-  }
-
-  private static int call(String name, Object... arguments) {
-    return function(name).invokeInt(arguments);
-  }
-
-  private static com.sun.jna.Function function(String name) {
-    return NativeLibrary.getProcess().getFunction(name);
+    try (Arena arena = Arena.ofConfined()) {
+      MemorySegment written = arena.allocate(JAVA_INT);
+      while (true) {
+        Libc.Result result = Libc.call("waitpid", pid, written, 0);
+        if (result.value() >= 0) break;
+        if (result.errno() != EINTR)
+          throw new IllegalStateException("the exit code of the command is lost");
+      }
+      int status = written.get(JAVA_INT, 0);
+      int signal = status & 0x7f;
+      return signal == 0 ? (status >> 8) & 0xff : 128 + signal;
+    }
   }
 }
