@@ -20,19 +20,20 @@ warn_of_spaces() {
   done
 }
 
-# find_java CODE: sets `java` to the program and `feature` to its version, 17 or newer, or fails with this code.
+# find_java CODE: sets `java` to the program, of version 25 or newer, or fails with this code.
 find_java() {
   if [ -n "${JAVA_HOME:-}" ]; then
     java=$JAVA_HOME/bin/java
-    [ -x "$java" ] || fail "$1" "no Java in JAVA_HOME ($JAVA_HOME): Java 17 or newer is needed there"
+    [ -x "$java" ] || fail "$1" "no Java in JAVA_HOME ($JAVA_HOME): Java 25 or newer is needed there"
   else
-    java=$(command -v java) || fail "$1" 'no Java on the PATH and no JAVA_HOME: install Java 17 or newer'
+    java=$(command -v java) || fail "$1" 'no Java on the PATH and no JAVA_HOME: install Java 25 or newer'
   fi
   # To start Java for its version takes as long as some commands, so the file beside it goes first.
   program=$(readlink -f "$java")
-  feature=$(sed -n 's/^JAVA_VERSION="\([0-9]*\).*/\1/p' "${program%/*/*}/release" 2>/dev/null)
-  [ -n "$feature" ] || feature=$("$java" -version 2>&1 | sed -n 's/.*version "\([0-9]*\).*/\1/p' | head -n 1)
-  [ "${feature:-0}" -ge 17 ] || fail "$1" "$java is Java ${feature:-of no known version}: 17 or newer is needed"
+  feature=$(sed -n 's/^JAVA_VERSION="\(1\.\)\{0,1\}\([0-9]*\).*/\2/p' "${program%/*/*}/release" 2>/dev/null)
+  [ -n "$feature" ] ||
+    feature=$("$java" -version 2>&1 | sed -n 's/.*version "\(1\.\)\{0,1\}\([0-9]*\).*/\2/p' | head -n 1)
+  [ "${feature:-0}" -ge 25 ] || fail "$1" "$java is Java ${feature:-of no known version}: 25 or newer is needed"
 }
 
 # Java decodes arguments and file names by the locale: sets LC_ALL to one with UTF-8 that this machine has.
@@ -89,6 +90,23 @@ has_collector() {
     case $word in -XX:+Use*GC) return 0 ;; esac
   done
   return 1
+}
+
+# Prints the checksums of Folkmoot's own jars, and of the names of all jars: the others change only with those.
+sum_jars() (
+  set +f
+  LC_ALL=C
+  cd "$home/lib" && cksum folkmoot-*.jar tools.classpath
+)
+
+# takes_cache FILE: true if this AOT cache is for these jars, and the user has no option beside which the JVM would
+# refuse to start with it. The JVM ignores a cache for other options, but runs the old classes of a jar that has changed.
+takes_cache() {
+  case $given in
+    *' -XX:AOT'[CM]* | *' -Xshare:'* | *' -XX:SharedArchiveFile='* | *' -XX:SharedClassListFile='*) return 1 ;;
+    *' -XX:DumpLoadedClassList='* | *' -XX:ArchiveClassesAtExit='* | *' -XX:+RecordDynamicDumpInfo '*) return 1 ;;
+  esac
+  [ -r "$1" ] && [ -r "$1.jars" ] && [ "$(sum_jars 2>&1)" = "$(cat "$1.jars")" ]
 }
 
 # Exports what `moot lock` must pass on: the environment with which this process began, which every shell changes,

@@ -97,10 +97,9 @@ spec:
             - { name: LOG_FORMAT, value: json }
             # A pod on an empty volume replaces its old disk when that has been silent for so long.
             - { name: REPLACE_AFTER, value: 2m }
-            # From Linux 6.12 on, an older JVM may miss the limit, and size its heap for the whole machine.
+            # The launcher sizes the heap for this limit, also where the JVM cannot see it.
             - name: MEMORY_LIMIT
               valueFrom: { resourceFieldRef: { resource: limits.memory } }
-            - { name: JAVA_OPTS, value: "-XX:MaxRAM=$(MEMORY_LIMIT)" }
             - { name: MOOT_URL, value: $(PEERS) }
           # A machine that lacks memory first evicts the pods that use more than they have requested.
           resources:

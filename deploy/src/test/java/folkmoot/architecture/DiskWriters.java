@@ -47,8 +47,7 @@ enum DiskWriters {
   /** It takes back a line that was written in part. */
   APPEND("TokenCommand"),
   /** They write reports or the distribution, and a failure ends the command. */
-  OFFLINE(
-      "Archives Changed CheckRun ClassLists Distribution LicenseFiles RocksLibrary UnsignedJar");
+  OFFLINE("Archives Changed CheckRun Distribution LicenseFiles RocksLibrary UnsignedJar");
 
   private static final Pattern WRITES =
       Pattern.compile(

@@ -10,12 +10,9 @@ import java.util.stream.Collectors;
 
 /**
  * The distribution as it lies on disk: launchers in {@code bin/}, jars and their lists in {@code
- * lib/}, and class-data archives, if they were made for this folder.
+ * lib/}, and AOT caches, if they were made for this folder.
  */
 public record Installation(Path folder) {
-  /** From Java 25 on, a training writes an AOT cache, which also has method profiles. */
-  public static final boolean HAS_AOT_CACHE = Runtime.version().feature() >= 25;
-
   public Path libraries() {
     return folder.resolve("lib");
   }
@@ -53,21 +50,8 @@ public record Installation(Path folder) {
     return folder.resolve("share/plugins/folkmoot-bank.jar");
   }
 
-  public Path nodeArchive() {
-    return folder.resolve("folkmoot.jsa");
-  }
-
   public Path nodeCache() {
     return folder.resolve("folkmoot.aot");
-  }
-
-  public boolean hasNodeArchive() {
-    return Files.exists(nodeArchive()) || (HAS_AOT_CACHE && Files.exists(nodeCache()));
-  }
-
-  /** While this folder exists, each node that starts without an archive lists its classes in it. */
-  public Path classLists() {
-    return folder.resolve("class-lists");
   }
 
   /** Only the folder that a build has filled has this file; an unpacked release does not. */
@@ -75,8 +59,13 @@ public record Installation(Path folder) {
     return folder.resolve("built");
   }
 
-  public Path commandArchive() {
-    return folder.resolve("moot.jsa");
+  public Path commandCache() {
+    return folder.resolve("moot.aot");
+  }
+
+  /** This file has the checksums of the jars for which a cache was made. */
+  public static Path jarSums(Path cache) {
+    return cache.resolveSibling(cache.getFileName() + ".jars");
   }
 
   /** The Java that runs this very process. */

@@ -87,14 +87,9 @@ final class UpCommand extends MootCommand {
     if (timeoutSeconds != null && timeoutSeconds < 1)
       throw Failure.usage("--timeout " + timeoutSeconds + ": at least 1");
     Startup[] startup = new Startup[1];
-    ClusterSnapshot clusterSnapshot =
-        FirstStart.around(
-            surroundings.installation(),
-            terminal,
-            () -> {
-              surroundings.home().exclusively(() -> startup[0] = begin(terminal));
-              return startup[0].awaitService();
-            });
+    surroundings.home().exclusively(() -> startup[0] = begin(terminal));
+    ClusterSnapshot clusterSnapshot = startup[0].awaitService();
+    FirstStart.trainIfFirst(surroundings.installation(), terminal);
     if (startup[0].startedCount() == 0) terminal.say("it runs already");
     StatusReport.placeTable(clusterSnapshot).lines().forEach(terminal::say);
     new LocalMembers(Optional.of(surroundings.home())).unfinished().forEach(terminal::say);

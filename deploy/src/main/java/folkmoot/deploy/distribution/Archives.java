@@ -3,31 +3,36 @@ package folkmoot.deploy.distribution;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
-import folkmoot.deploy.cluster.Folders;
 import folkmoot.deploy.cluster.Installation;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiFunction;
-import java.util.stream.Stream;
+import java.util.function.UnaryOperator;
 
 /**
- * Writes the class-data archives of the command and of a node. One JVM lists the classes that it
- * loads, and another one archives them. The nodes that list their classes are either started for
- * that purpose ({@code bin/folkmoot --train}), or they are the first ones of {@code moot up}.
+ * Writes the AOT caches of the command and of a node. One JVM records what it uses in a training,
+ * and another one makes the cache from that record. The training of {@code bin/folkmoot --train} is
+ * long enough for method profiles. That after the first {@code moot up} is short.
  *
- * <p>Static archives, not those that a JVM writes at its exit: on Java 17 only static ones take
- * classes as old as picocli's, which saves a third of the command's start.
- *
- * <p>An archive fits exactly this Java and these jars. Without it, everything works and starts more
+ * <p>A cache fits exactly this Java and these jars. Without it, everything works and starts more
  * slowly.
  */
 public final class Archives {
-  private static final int PATIENCE_SECONDS = 180;
+  private static final int PATIENCE_SECONDS = 600;
+  private static final Duration FULL_LOAD = Duration.ofSeconds(30);
+  private static final Duration SHORT_LOAD = Duration.ofSeconds(1);
+
+  /** The process that writes locks this byte of the lock file. */
+  private static final long WRITER = 0;
+
+  /** The short training that is next locks this one. */
+  private static final long NEXT_WRITER = 1;
 
   private final Installation installation;
 
@@ -36,22 +41,26 @@ public final class Archives {
   }
 
   /**
-   * Writes both archives, and ends with exit code 1 if it cannot.
+   * Writes both caches, and ends with exit code 1 if it cannot.
    *
-   * @param arguments the folder of the installation; then {@code --from-lists} to use the lists of
-   *     running nodes instead of a training
+   * @param arguments the folder of the installation; then {@code --short} to write only those that
+   *     are missing, from a short training
    */
   public static void main(String[] arguments) throws InterruptedException {
     Archives archives = new Archives(new Installation(Path.of(arguments[0])));
-    boolean fromLists = arguments.length > 1;
+    boolean isShort = arguments.length > 1;
+    // The nodes of a training would otherwise run for ever after a signal to this process.
+    Runtime.getRuntime()
+        .addShutdownHook(
+            new Thread(() ->
+                ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly)));
     boolean written;
-    // Another process may be writing the same files. The lock ends with the channel.
+    // Another process may be writing the same files. The locks end with the channel.
     Path lockFile = archives.installation.folder().resolve("archives.lock");
     try (FileChannel lock = FileChannel.open(lockFile, CREATE, WRITE)) {
-      lock.lock();
-      written = fromLists ? archives.writeFromLists() : archives.train();
+      written = isShort ? archives.trainShortly(lock) : archives.train(lock);
     } catch (IOException failed) {
-      System.err.println("folkmoot: the archives cannot be made: " + failed);
+      System.err.println("folkmoot: the AOT caches cannot be made: " + failed);
       written = false;
     }
     System.exit(written ? 0 : 1);
@@ -64,124 +73,111 @@ public final class Archives {
     List<String> fingerprint = archives.fingerprint();
     if (Files.exists(key) && Files.readAllLines(key).equals(fingerprint)) return;
     archives.remove();
-    Folders.remove(installation.classLists());
     Changed.lines(key, fingerprint);
   }
 
   private void remove() throws IOException {
     Files.deleteIfExists(trainedMarker());
-    Files.deleteIfExists(installation.commandArchive());
-    Files.deleteIfExists(installation.nodeArchive());
+    Files.deleteIfExists(installation.commandCache());
     Files.deleteIfExists(installation.nodeCache());
   }
 
-  /** {@code deploy/moot} reads from this file that the archives come from a training. */
+  /** {@code deploy/moot} reads from this file that the caches come from a full training. */
   private Path trainedMarker() {
     return installation.folder().resolve("trained");
   }
 
-  private boolean train() throws IOException, InterruptedException {
+  private boolean train(FileChannel lock) throws IOException, InterruptedException {
+    lock.lock(WRITER, 1, false);
     remove();
-    boolean command = writeCommandArchive();
+    boolean written = writeMissing(FULL_LOAD);
+    if (written) Files.writeString(trainedMarker(), "");
+    return written;
+  }
+
+  /** One process waits for the writer, whose jars may be outdated. More have nothing to do. */
+  private boolean trainShortly(FileChannel lock) throws IOException, InterruptedException {
+    try (FileLock next = lock.tryLock(NEXT_WRITER, 1, false)) {
+      if (next == null) return true;
+      lock.lock(WRITER, 1, false);
+    }
+    return writeMissing(SHORT_LOAD);
+  }
+
+  /** A cache fits only the options with which it was made, so the launcher makes that of nodes. */
+  private boolean writeMissing(Duration load) throws IOException, InterruptedException {
+    boolean command =
+        make(
+            "the command",
+            installation.commandCache(),
+            recorded -> Training.command(installation, recorded),
+            options -> Training.commandJvm(installation, options));
     boolean node =
-        Installation.HAS_AOT_CACHE
-            ? make(
-                "nodes",
-                installation.nodeCache(),
-                recorded -> Training.nodeUnderLoad(installation, recorded),
-                this::caching)
-            : writeNodeArchive(list -> Training.node(installation, list));
-    if (command && node) Files.writeString(trainedMarker(), "");
+        make(
+            "nodes",
+            installation.nodeCache(),
+            recorded -> Training.node(installation, recorded, load),
+            installation::nodeCommand);
     return command && node;
   }
 
-  /** The command goes first, so that the lists of the nodes include their first requests. */
-  private boolean writeFromLists() throws IOException, InterruptedException {
-    try {
-      if (installation.hasNodeArchive()) return true;
-      boolean command = Files.exists(installation.commandArchive()) || writeCommandArchive();
-      return writeNodeArchive(this::mergeLists) && command;
-    } finally {
-      Folders.remove(installation.classLists());
-    }
+  /** A recorder leaves the record of a training at a path. */
+  private interface Recorder {
+    void record(Path configuration) throws IOException, InterruptedException, TrainingFailed;
   }
 
-  private void mergeLists(Path merged) throws IOException, TrainingFailed {
-    try (Stream<Path> files = Files.list(installation.classLists())) {
-      List<Path> lists = files.toList();
-      if (lists.isEmpty()) throw new TrainingFailed("no node has listed its classes");
-      ClassLists.merge(lists, merged);
-    }
-  }
-
-  private boolean writeCommandArchive() throws IOException, InterruptedException {
-    return make(
-        "the command",
-        installation.commandArchive(),
-        list -> Training.command(installation, list),
-        (list, archive) -> dumping(list, archive, installation.commandClassPath()));
-  }
-
-  private boolean writeNodeArchive(Lister lister) throws IOException, InterruptedException {
-    return make(
-        "nodes",
-        installation.nodeArchive(),
-        lister,
-        (list, archive) -> dumping(list, archive, installation.nodeClassPath()));
-  }
-
-  /** Something that leaves a list of classes at a path. */
-  private interface Lister {
-    void list(Path classList) throws IOException, InterruptedException, TrainingFailed;
-  }
-
-  private boolean make(
-      String what, Path archive, Lister lister, BiFunction<Path, Path, List<String>> writer)
+  private boolean make(String what, Path cache, Recorder recorder, UnaryOperator<List<String>> jvm)
       throws IOException, InterruptedException {
-    Path classList = archive.resolveSibling(archive.getFileName() + ".classes");
-    Path next = Changed.next(archive);
+    if (Files.exists(cache)) return true;
+    Path configuration = cache.resolveSibling(cache.getFileName() + ".record");
+    Path next = Changed.next(cache);
     List<String> fingerprint = fingerprint();
     try {
-      lister.list(classList);
-      write(writer.apply(classList, next), next);
-      if (!fingerprint().equals(fingerprint)) throw new TrainingFailed("a build changed the jars");
-      // A JVM crashes on an archive that a power failure has cut short.
+      writeJarSums(cache);
+      recorder.record(configuration);
+      List<String> creating =
+          List.of(
+              "-XX:AOTMode=create",
+              "-XX:AOTConfiguration=" + configuration,
+              "-XX:AOTCache=" + next);
+      write(jvm.apply(creating), next);
+      // A JVM crashes on a cache that a power failure has cut short.
       try (FileChannel written = FileChannel.open(next)) {
         written.force(true);
       }
-      Changed.replace(next, archive);
+      publish(next, cache, fingerprint);
       return true;
     } catch (TrainingFailed e) {
       System.out.println(
-          "WARNING: no class-data archive for "
-              + what
-              + ", it will start slower: "
-              + e.getMessage());
+          "WARNING: no AOT cache for " + what + ", so a start takes longer: " + e.getMessage());
       return false;
     } finally {
-      Files.deleteIfExists(classList);
+      Files.deleteIfExists(configuration);
       Files.deleteIfExists(next);
     }
   }
 
-  private List<String> dumping(Path classList, Path archive, Path classPath) {
-    return List.of(
-        Installation.java().toString(),
-        "-XX:+UseSerialGC",
-        "-Xshare:dump",
-        "-XX:SharedClassListFile=" + classList,
-        "-XX:SharedArchiveFile=" + archive,
-        "-cp",
-        installation.classPath(classPath));
+  /** The launchers compare these sums, so their own function makes them. */
+  private void writeJarSums(Path cache) throws IOException, InterruptedException, TrainingFailed {
+    Path sums = Installation.jarSums(cache);
+    String script = "home=$0; . \"$home/lib/launcher.sh\" && sum_jars >\"$1\"";
+    write(
+        List.of("/bin/sh", "-c", script, installation.folder().toString(), sums.toString()), sums);
   }
 
-  /** A cache fits only the module options with which it was made, so the launcher makes it. */
-  private List<String> caching(Path configuration, Path cache) {
-    return installation.nodeCommand(
-        List.of(
-            "-XX:AOTMode=create",
-            "-XX:AOTConfiguration=" + configuration,
-            "-XX:AOTCache=" + cache));
+  /** A build takes no lock, so it may have removed the outdated caches just before the rename. */
+  private void publish(Path next, Path cache, List<String> fingerprint)
+      throws IOException, TrainingFailed {
+    boolean fits = false;
+    try {
+      if (fingerprint().equals(fingerprint)) {
+        Changed.replace(next, cache);
+        fits = fingerprint().equals(fingerprint);
+      }
+    } finally {
+      if (!fits) Files.deleteIfExists(cache);
+    }
+    if (!fits) throw new TrainingFailed("a build changed the jars");
   }
 
   private static void write(List<String> command, Path archive)
@@ -196,7 +192,7 @@ public final class Archives {
       boolean ended = process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS);
       if (!ended) process.destroyForcibly().waitFor();
       if (ended && process.exitValue() == 0 && Files.exists(archive)) return;
-      throw new TrainingFailed("the JVM could not write it: " + lastLine(log));
+      throw new TrainingFailed(archive.getFileName() + " cannot be written: " + lastLine(log));
     } finally {
       Files.deleteIfExists(log);
     }

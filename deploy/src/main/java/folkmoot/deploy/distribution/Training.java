@@ -23,9 +23,9 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/** Short lives of a node and of the command, in which the JVM lists the classes they used. */
+/** Short lives of a node and of the command, in which the JVM records what they use. */
 final class Training {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration PATIENCE = Duration.ofSeconds(180);
   private static final Duration POLL = Duration.ofMillis(50);
   private static final int LEAST_PORT = 20_000;
   private static final int PORTS = 12_000;
@@ -33,12 +33,9 @@ final class Training {
   private Training() {}
 
   /** Lets the command look at a cluster of one that is not there, and at one that is. */
-  static void command(Installation installation, Path classList)
+  static void command(Installation installation, Path configuration)
       throws IOException, InterruptedException, TrainingFailed {
-    List<String> command = new ArrayList<>(List.of(Installation.java().toString()));
-    command.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
-    command.add("-XX:DumpLoadedClassList=" + classList);
-    command.addAll(List.of("-cp", installation.classPath(installation.commandClassPath())));
+    List<String> command = new ArrayList<>(commandJvm(installation, recording(configuration)));
     command.add("folkmoot.deploy.distribution.CommandTraining");
     Path log = Files.createTempFile("folkmoot-training", ".log");
     try {
@@ -49,29 +46,30 @@ final class Training {
     }
   }
 
-  /** Lists the classes of a leader, of a follower, and of what lies between them. */
-  static void node(Installation installation, Path classList)
-      throws IOException, InterruptedException, TrainingFailed {
-    withCluster(cluster -> {
-      run(
-          installation,
-          cluster,
-          node -> List.of("-XX:DumpLoadedClassList=" + classList(node)),
-          any -> {});
-      ClassLists.merge(cluster.nodes().stream().map(Training::classList).toList(), classList);
-    });
+  /** Returns the JVM of the command with these options, and without a main class. */
+  static List<String> commandJvm(Installation installation, List<String> options) {
+    List<String> command = new ArrayList<>(List.of(Installation.java().toString()));
+    command.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
+    // As in bin/moot: a cache fits only the options for modules with which it was made.
+    command.add("--enable-native-access=ALL-UNNAMED");
+    command.addAll(options);
+    command.addAll(List.of("-cp", installation.classPath(installation.commandClassPath())));
+    return command;
   }
 
   /** Records the classes and the method profiles of a node under load, as JEP 515 describes. */
-  static void nodeUnderLoad(Installation installation, Path configuration)
+  static void node(Installation installation, Path configuration, Duration load)
       throws IOException, InterruptedException, TrainingFailed {
-    List<String> recording = List.of("-XX:AOTMode=record", "-XX:AOTConfiguration=" + configuration);
     withCluster(cluster ->
         run(
             installation,
             cluster,
-            node -> node.equals(cluster.nodes().get(0)) ? recording : List.of(),
-            running -> TrainingLoad.run(running.nodes())));
+            node -> node.equals(cluster.nodes().get(0)) ? recording(configuration) : List.of(),
+            running -> TrainingLoad.run(running.nodes(), load)));
+  }
+
+  private static List<String> recording(Path configuration) {
+    return List.of("-XX:AOTMode=record", "-XX:AOTConfiguration=" + configuration);
   }
 
   private interface Step {
@@ -119,14 +117,11 @@ final class Training {
     builder.environment().remove("FOLKMOOT_ENV_FILE");
     builder.environment().remove("HOST");
     builder.environment().remove("MAX_FORMAT");
+    builder.environment().remove("MEMORY_LIMIT");
     builder.environment().remove("SPARE_AFTER");
     builder.environment().remove("ARCHIVE");
     builder.environment().putAll(NodeProcess.settings(cluster, node));
     return builder.start();
-  }
-
-  private static Path classList(ClusterNode node) {
-    return node.data().resolve("classes");
   }
 
   private static void use(ClusterNode node) throws IOException, TrainingFailed {

@@ -18,9 +18,6 @@ import java.util.concurrent.ThreadLocalRandom;
  * Loads nodes with the usual requests, so that their JVMs find the code that is worth compiling.
  */
 final class TrainingLoad {
-  /** A slow machine serves fewer requests in this time, so its cache has fewer profiles. */
-  private static final Duration LENGTH = Duration.ofSeconds(30);
-
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final int CONNECTIONS = 32;
   private static final int KEYS = 10_000;
@@ -32,12 +29,13 @@ final class TrainingLoad {
 
   private TrainingLoad() {}
 
-  static void run(List<ClusterNode> nodes)
+  /** A slow machine serves fewer requests in this time, so its cache has fewer profiles. */
+  static void run(List<ClusterNode> nodes, Duration length)
       throws IOException, InterruptedException, TrainingFailed {
     try (HttpConnection connection = HttpConnection.open(nodes.get(0).port(), PATIENCE)) {
       send(connection, "POST", "/v1/keyspaces?timeout=30000", KEYSPACE);
     }
-    long deadline = System.nanoTime() + LENGTH.toNanos();
+    long deadline = System.nanoTime() + length.toNanos();
     List<Callable<Integer>> clients = new ArrayList<>();
     for (int client = 0; client < CONNECTIONS; client++) {
       ClusterNode node = nodes.get(client % nodes.size());
@@ -60,7 +58,7 @@ final class TrainingLoad {
     int done = 0;
     ThreadLocalRandom random = ThreadLocalRandom.current();
     try (HttpConnection connection = HttpConnection.open(node.port(), PATIENCE)) {
-      while (System.nanoTime() - deadline < 0) {
+      do {
         String path =
             (random.nextBoolean() ? "/key/k" : "/v1/keyspaces/training/keys/k")
                 + random.nextInt(KEYS);
@@ -69,7 +67,7 @@ final class TrainingLoad {
                 ? send(connection, "PUT", path, VALUE)
                 : send(connection, "GET", path + "?consistency=strong", "");
         if (isDone) done++;
-      }
+      } while (System.nanoTime() - deadline < 0);
     }
     return done;
   }

@@ -16,8 +16,8 @@ import java.util.zip.ZipOutputStream;
 
 /**
  * Copies a signed jar without its signature. A JVM keeps the digests of all entries of a signed jar
- * in its heap, which takes 5 MiB for Bouncy Castle, and leaves its classes out of a class-data
- * archive. Only a provider of the JCE needs that signature, and a node registers none.
+ * in its heap, which takes 5 MiB for Bouncy Castle, and leaves its classes out of an AOT cache.
+ * Only a provider of the JCE needs that signature, and a node registers none.
  */
 final class UnsignedJar {
   private static final Pattern SIGNATURE = Pattern.compile("META-INF/[^/]+\\.(SF|RSA|DSA|EC)");

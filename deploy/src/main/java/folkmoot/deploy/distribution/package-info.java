@@ -1,6 +1,6 @@
 /**
  * Builds {@code target/folkmoot} when the module is packaged: the jars of a node and of the
- * command, and the RocksDB library of this platform. Later it writes the class-data archives, which
- * shorten a start.
+ * command, and the RocksDB library of this platform. Later it writes the AOT caches, which shorten
+ * a start.
  */
 package folkmoot.deploy.distribution;

@@ -21,12 +21,7 @@ class ArchivesTest {
     Files.writeString(libraries.resolve("a.jar"), "old");
     Archives.removeIfOutdated(installation);
     List<Path> made =
-        List.of(
-            installation.commandArchive(),
-            installation.nodeArchive(),
-            installation.nodeCache(),
-            installation.classLists(),
-            folder.resolve("trained"));
+        List.of(installation.commandCache(), installation.nodeCache(), folder.resolve("trained"));
     for (Path file : made) Files.createFile(file);
 
     Archives.removeIfOutdated(installation);

@@ -92,12 +92,12 @@ class KubernetesFileTest {
   }
 
   @Test
-  void theMemoryLimitIsRequestedAndPassedToTheJvm() throws IOException {
+  void theMemoryLimitIsRequestedAndPassedToTheLauncher() throws IOException {
     Container node =
         only(StatefulSet.class).getSpec().getTemplate().getSpec().getContainers().get(0);
     assertThat(node.getResources().getRequests())
         .containsAllEntriesOf(node.getResources().getLimits());
-    assertThat(environment(node, "folkmoot-0")).containsEntry("JAVA_OPTS", "-XX:MaxRAM=1073741824");
+    assertThat(environment(node, "folkmoot-0")).containsEntry("MEMORY_LIMIT", "1073741824");
   }
 
   @Test
@@ -118,7 +118,7 @@ class KubernetesFileTest {
       String name = set.getMetadata().getName() + "-" + number;
       Map<String, String> environment = environment(node, name);
       assertThat(environment).containsEntry("MOOT_URL", environment.get("PEERS"));
-      environment.keySet().removeAll(List.of("MOOT_URL", "MEMORY_LIMIT", "JAVA_OPTS"));
+      environment.keySet().removeAll(List.of("MOOT_URL", "MEMORY_LIMIT"));
       assertThat(DistributionFiles.variables()).containsAll(environment.keySet());
       NodeSettings settings = DistributionFiles.settings(environment);
       assertThat(settings.where().host()).isEqualTo(name + "." + set.getSpec().getServiceName());

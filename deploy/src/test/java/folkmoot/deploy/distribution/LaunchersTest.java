@@ -90,8 +90,53 @@ class LaunchersTest {
 
   @Test
   void aSmallMemoryLimitGetsTheSmallestHeap() throws IOException {
-    assertThat(finalFlags(Map.of("JAVA_OPTS", "-XX:MaxRAM=512m")))
-        .contains("MaxHeapSize = 159383552");
+    assertThat(finalFlags(Map.of("MEMORY_LIMIT", "512m"))).contains("MaxHeapSize = 159383552");
+  }
+
+  /** The manifest of 1.1.0 has the variable in bytes, and the option of the JVM. */
+  @ParameterizedTest
+  @CsvSource({
+    "1073741824, ''",
+    "609m, ''",
+    "3333M, ''",
+    "4194304k, ''",
+    "64g, ''",
+    "1G, -XX:+UseG1GC"
+  })
+  void aMemoryLimitGivesTheHeapThatTheJvmWouldChooseForIt(String memory, String option)
+      throws IOException {
+    var limited = Map.of("MEMORY_LIMIT", memory, "JAVA_OPTS", option, "SMALL_NODE", "true");
+    var told = Map.of("MEMORY_LIMIT", memory, "JAVA_OPTS", option + " -XX:MaxRAM=" + memory);
+    assertThat(heapFlags(limited)).hasSize(3).isEqualTo(heapFlags(told));
+  }
+
+  private List<String> heapFlags(Map<String, String> environment) throws IOException {
+    return finalFlags(environment).stream()
+        .filter(line -> line.matches("(MaxHeapSize|MaxNewSize|UseG1GC) = .*"))
+        .toList();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"-Xmx200m, 209715200", "-XX:MaxRAM=512m, 159383552"})
+  void aSizeOfTheUserWinsOverTheMemoryLimit(String option, long heap) throws IOException {
+    assertThat(finalFlags(Map.of("MEMORY_LIMIT", "8g", "JAVA_OPTS", option)))
+        .contains("MaxHeapSize = " + heap);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"512", "1Gi", "1.5g", "g", "-1g", "09g", "127m", "99999999999999999999g"})
+  void aWrongMemoryLimitIsNamedInOneLine(String limit) throws IOException {
+    assertThat(run(Map.of("MEMORY_LIMIT", limit), "bin/folkmoot"))
+        .singleElement()
+        .asString()
+        .startsWith("folkmoot: MEMORY_LIMIT is '" + limit + "': allowed are");
+  }
+
+  @Test
+  void objectHeadersAreCompactUnlessTheUserTurnsThatOff() throws IOException {
+    assertThat(finalFlags(Map.of())).contains("UseCompactObjectHeaders = true");
+    assertThat(finalFlags(Map.of("JAVA_TOOL_OPTIONS", "-XX:-UseCompactObjectHeaders")))
+        .contains("UseCompactObjectHeaders = false");
   }
 
   /** The release 1.0.0 has left the sizes of these heaps to the JVM. */
@@ -159,7 +204,7 @@ class LaunchersTest {
   @ParameterizedTest
   @CsvSource({"17179869184, -XX:+UseG1GC", "268435456, -XX:+UseSerialGC", "134217728, -Xmx152m"})
   void theHeapFollowsTheMachine(long quarter, String option) throws IOException {
-    Path java = java("17.0.1");
+    Path java = java("25.0.1");
     Files.writeString(
         java.resolve("bin/java"),
         "echo ' size_t MaxHeapSize = " + quarter + " {product}'\n",
@@ -170,12 +215,10 @@ class LaunchersTest {
   }
 
   @Test
-  void laterVersionsAreAllowedWhatTheyWouldWarnOf() throws IOException {
+  void javaIsAllowedWhatItWouldWarnOf() throws IOException {
     String unsafe = "--sun-misc-unsafe-memory-access=allow";
-    assertThat(argumentsOf(17, "bin/folkmoot")).noneMatch(option -> option.startsWith("--"));
-    assertThat(argumentsOf(25, "bin/folkmoot"))
-        .contains("--enable-native-access=ALL-UNNAMED", unsafe);
-    assertThat(argumentsOf(25, "bin/moot", "simulate")).contains(unsafe);
+    assertThat(argumentsOf("bin/folkmoot")).contains("--enable-native-access=ALL-UNNAMED", unsafe);
+    assertThat(argumentsOf("bin/moot", "simulate")).contains(unsafe);
   }
 
   @ParameterizedTest
@@ -190,7 +233,7 @@ class LaunchersTest {
     "--for 30m,4"
   })
   void onlyALongSimulationGetsTheOptimizingCompiler(String options, int level) throws IOException {
-    assertThat(argumentsOf(17, "bin/moot", ("simulate " + options).split(" ", -1)))
+    assertThat(argumentsOf("bin/moot", ("simulate " + options).split(" ", -1)))
         .contains("-XX:TieredStopAtLevel=" + level);
   }
 
@@ -209,24 +252,59 @@ class LaunchersTest {
   }
 
   @Test
-  void theAotCacheIsUsedOnlyWhereTheJvmTakesIt() throws IOException {
-    String cache = "-XX:AOTCache=" + Files.createFile(home.resolve("folkmoot.aot")).toRealPath();
-    String archive =
-        "-XX:SharedArchiveFile=" + Files.createFile(home.resolve("folkmoot.jsa")).toRealPath();
-    assertThat(argumentsOf(25, "bin/folkmoot")).contains(cache).doesNotContain(archive);
-    assertThat(argumentsOf(24, "bin/folkmoot")).contains(archive).doesNotContain(cache);
-    assertThat(argumentsOf(25, "bin/folkmoot", "-Xshare:auto"))
-        .contains(archive)
-        .doesNotContain(cache);
-    assertThat(argumentsOf(25, "bin/folkmoot", "-XX:AOTMode=off")).doesNotContain(archive, cache);
+  void anAotCacheIsUsedOnlyWhereTheJvmTakesIt() throws IOException {
+    Path jar = Files.createFile(home.resolve("lib/folkmoot-runtime-1.2.jar"));
+    Files.writeString(home.resolve("lib/tools.classpath"), "");
+    String nodes = cacheForAnEmptyJar("folkmoot.aot");
+    String command = cacheForAnEmptyJar("moot.aot");
+    assertThat(argumentsOf("bin/folkmoot")).contains(nodes);
+    assertThat(argumentsOf("bin/folkmoot", "-Xshare:auto")).doesNotContain(nodes);
+    assertThat(argumentsOf("bin/folkmoot", "-XX:AOTMode=off")).doesNotContain(nodes);
+    assertThat(argumentsOf("bin/moot", "status")).contains(command);
+    assertThat(argumentsOf("bin/moot", "simulate")).doesNotContain(command);
+
+    Files.writeString(jar, "changed");
+    assertThat(argumentsOf("bin/folkmoot")).doesNotContain(nodes);
+    assertThat(argumentsOf("bin/moot", "status")).doesNotContain(command);
+  }
+
+  /** Returns the option that names it. */
+  private String cacheForAnEmptyJar(String name) throws IOException {
+    Files.writeString(
+        home.resolve(name + ".jars"),
+        "4294967295 0 folkmoot-runtime-1.2.jar\n4294967295 0 tools.classpath\n");
+    return "-XX:AOTCache=" + Files.createFile(home.resolve(name)).toRealPath();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3.9.11, true", "2.2.1, true", "3.10.0, false", "4.0.0, false"})
+  void aMavenThatIsTooOldIsNamedInOneLine(String version, boolean isRefused) throws IOException {
+    Path library = Files.createDirectories(home.resolve("deploy").resolve(SOURCES).resolve("lib"));
+    Files.copy(home.resolve("lib/launcher.sh"), library.resolve("launcher.sh"));
+    Files.copy(Path.of("moot"), home.resolve("deploy/moot"));
+    Path maven =
+        Files.writeString(
+            home.resolve("bin/mvn"), "#!/bin/sh\necho 'Apache Maven " + version + " (abc)'\n");
+    assertThat(maven.toFile().setExecutable(true)).isTrue();
+    var environment =
+        Map.of(
+            "PATH",
+            maven.getParent() + ":" + System.getenv("PATH"),
+            "MOOT_HOME",
+            folder.toString());
+    List<String> lines = run(environment, "deploy/moot", "help");
+    if (isRefused)
+      assertThat(lines)
+          .containsExactly("moot: " + maven + " is Maven " + version + ": 3.10 or newer is needed");
+    else assertThat(lines.getFirst()).startsWith("building");
   }
 
   @Test
   void argumentsStayWhole() throws IOException {
     String jars = home.resolve("lib/a.jar") + ":" + home.resolve("lib/folkmoot-runtime-1.2.jar");
-    assertThat(argumentsOf(17, "bin/folkmoot", "-Da=b c*", "-Dd=$(e)"))
+    assertThat(argumentsOf("bin/folkmoot", "-Da=b c*", "-Dd=$(e)"))
         .endsWith("-Da=b c*", "-Dd=$(e)", "-cp", jars, "folkmoot.node.Main");
-    assertThat(argumentsOf(17, "bin/moot", "put", "a b", "\"*\""))
+    assertThat(argumentsOf("bin/moot", "put", "a b", "\"*\""))
         .endsWith("folkmoot.deploy.Moot", "put", "a b", "\"*\"");
   }
 
@@ -235,7 +313,11 @@ class LaunchersTest {
   void javaThatIsTooOldOrMissingIsNamedInOneLine(String launcher) throws IOException {
     List<String> old = run(Map.of("JAVA_HOME", java("1.8.0_392").toString()), launcher);
     assertThat(old).hasSize(1);
-    assertThat(old.get(0)).endsWith("/bin/java is Java 1: 17 or newer is needed");
+    assertThat(old.get(0)).endsWith("/bin/java is Java 8: 25 or newer is needed");
+    assertThat(run(Map.of("JAVA_HOME", java("24.0.2").toString()), launcher))
+        .singleElement()
+        .asString()
+        .endsWith("/bin/java is Java 24: 25 or newer is needed");
     List<String> none = run(Map.of("JAVA_HOME", "/nowhere"), launcher);
     assertThat(none).hasSize(1);
     assertThat(none.get(0)).contains("no Java in JAVA_HOME (/nowhere)");
@@ -372,17 +454,16 @@ class LaunchersTest {
 
   /** Returns what the launcher says, and the environment that it gives to Java. */
   private List<String> environmentFrom(Path file, Map<String, String> given) throws IOException {
-    Path java = java("17.0.1");
+    Path java = java("25.0.1");
     Files.writeString(java.resolve("bin/java"), "#!/bin/sh\nenv\n");
     Map<String, String> all = new HashMap<>(given);
     all.putAll(Map.of("JAVA_HOME", java.toString(), "FOLKMOOT_ENV_FILE", file.toString()));
     return run(all, "bin/folkmoot");
   }
 
-  /** What the launcher gives to a Java of this version. */
-  private List<String> argumentsOf(int feature, String launcher, String... arguments)
-      throws IOException {
-    return run(Map.of("JAVA_HOME", java(feature + ".0.1").toString()), launcher, arguments);
+  /** What the launcher gives to Java. */
+  private List<String> argumentsOf(String launcher, String... arguments) throws IOException {
+    return run(Map.of("JAVA_HOME", java("25.0.1").toString()), launcher, arguments);
   }
 
   /** A program in the place of Java that writes its arguments, one to a line. */

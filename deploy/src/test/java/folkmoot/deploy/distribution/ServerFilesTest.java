@@ -33,7 +33,7 @@ class ServerFilesTest {
       found.put(line.substring(1, equals), line.substring(equals + 1));
     }
     Set<String> expected = new TreeSet<>(DistributionFiles.variables());
-    expected.addAll(List.of("JAVA_HOME", "JAVA_OPTS", "SMALL_NODE"));
+    expected.addAll(List.of("JAVA_HOME", "JAVA_OPTS", "MEMORY_LIMIT", "SMALL_NODE"));
     assertThat(found.keySet()).isEqualTo(expected);
     NodeSettings settings = DistributionFiles.settings(found);
     assertThat(settings.where().nodes()).isEqualTo(3);

@@ -78,7 +78,7 @@ final class ConfigurationPage {
 
         A node reads its settings when it starts. Set a key by its environment variable, by a system property such as `-Dfolkmoot.http-port=4001`, or in an `application.conf`. All keys begin with `folkmoot.`. An old name of a key still works; if both names are set, the new one wins. A value that is not allowed stops the node with one line that says what is. A key that is unknown, or has no effect with the other settings, gets a warning in the log. In `gateway` and `participants`, a whole number that is given with a fraction is rounded down, but not to 0, and a warning names the result: `gateway.client-rate = 0.5` allows one request per second. Some ranges depend on other keys; they are shown for the default values.
 
-        For a local cluster, `moot up` sets the addresses, and `MOOT_NODE_OPTS` passes on system properties ([command line](cli.md)).
+        For a local cluster, `moot up` sets the addresses, and `MOOT_NODE_OPTS` passes on system properties ([command line](cli.md)). The launcher itself reads `MEMORY_LIMIT`, `SMALL_NODE` and `JAVA_OPTS`, which [size the heap](sizing.md#memory-and-cores).
 
         This page is generated from the comments in both `reference.conf` files. After a change there, run:
 

@@ -6,17 +6,20 @@ import folkmoot.deploy.cluster.Installation;
 import folkmoot.deploy.endtoend.LocalClusterExtension.Said;
 import folkmoot.node.Poll;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The first {@code moot up} after a build leaves the class-data archives for later starts. */
+/** The first {@code moot up} after a build leaves the AOT caches for later starts. */
 @Tag("long")
+@Tag("alone")
 class FirstStartIT {
   @RegisterExtension
   static final LocalClusterExtension ground =
@@ -28,17 +31,21 @@ class FirstStartIT {
     Path moot = built.folder().resolve("bin/moot");
 
     assertThat(ground.mootOfVersion(moot, "up", "-n", "0").code()).isEqualTo(2);
-    assertThat(built.classLists()).doesNotExist();
     assertThat(built.folder().resolve("archives.log")).doesNotExist();
 
     Said up = ground.mootOfVersion(moot, "up", "-n", "1");
     assertThat(up.code()).as(up.toString()).isZero();
-    Poll.until("the lists are used up", () -> !Files.exists(built.classLists()));
-    assertThat(built.folder().resolve("archives.log")).isEmptyFile();
-    assertThat(built.commandArchive()).exists();
+    // The training needs nothing of this cluster.
+    assertThat(ground.mootOfVersion(moot, "down", "--wipe").code()).isZero();
+    Path log = built.folder().resolve("archives.log");
+    Poll.until(
+        "the command has a cache", () -> Files.exists(built.commandCache()) || Files.size(log) > 0);
+    Poll.until(
+        "the nodes have a cache", () -> Files.exists(built.nodeCache()) || Files.size(log) > 0);
+    assertThat(log).isEmptyFile();
+    Files.delete(log);
 
-    assertThat(ground.mootOfVersion(moot, "down").code()).isZero();
-    Said again = ground.mootOfVersion(moot, "up", "--quick-start");
+    Said again = ground.mootOfVersion(moot, "up", "-n", "1", "--quick-start");
     assertThat(again.code()).as(again.toString()).isZero();
     assertThat(ground.cluster().nodes().get(0).data().resolve("loaded"))
         .content()
@@ -49,7 +56,28 @@ class FirstStartIT {
       assertThat(Files.readString(Path.of("/proc", pid, "cmdline")).split("\0", -1))
           .filteredOn("-XX:TieredStopAtLevel=1"::equals)
           .hasSize(2);
-    assertThat(built.classLists()).doesNotExist();
+    assertThat(log).doesNotExist();
+
+    assertThat(output(moot, "-Xlog:class+load", "help"))
+        .contains("folkmoot.deploy.Moot source: shared objects file");
+    for (String other :
+        List.of(
+            "-XX:-UseCompactObjectHeaders",
+            "-XX:+UseZGC",
+            "-Xmx40g",
+            "--add-modules=java.instrument",
+            "-Xshare:off"))
+      assertThat(output(built.nodeLauncher(), other, "--dry-run")).as(other).isEmpty();
+  }
+
+  /** Returns what a launcher says whose JVM has this option, apart from the note of that. */
+  private static String output(Path launcher, String option, String word) throws IOException {
+    ProcessBuilder builder =
+        new ProcessBuilder(launcher.toString(), word).redirectErrorStream(true);
+    builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+    builder.environment().put("JDK_JAVA_OPTIONS", option);
+    byte[] said = builder.start().getInputStream().readAllBytes();
+    return new String(said, StandardCharsets.UTF_8).replaceAll("(?m)^.*Picked up .*\n", "");
   }
 
   /** Returns the distribution as a build leaves it. */

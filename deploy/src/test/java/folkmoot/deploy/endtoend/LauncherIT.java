@@ -1,7 +1,6 @@
 package folkmoot.deploy.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -12,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -21,18 +19,14 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** {@code deploy/moot} on the newest Java of this machine, and in surroundings that users have. */
+/** {@code deploy/moot} in surroundings that users have. */
 @Tag("long")
 class LauncherIT {
   @RegisterExtension
   static final LocalClusterExtension ground = LocalClusterExtension.forNodes(1, "-XX:+UseG1GC");
 
-  private static final Optional<Path> NEWEST = NewestJava.folder();
-
   private static Said moot(Map<String, String> environment, String... words) {
-    Map<String, String> all = new TreeMap<>(environment);
-    NEWEST.ifPresent(folder -> all.put("JAVA_HOME", folder.toString()));
-    return ground.moot(all, words);
+    return ground.moot(environment, words);
   }
 
   @BeforeAll
@@ -43,7 +37,6 @@ class LauncherIT {
 
   @Test
   void everyLineOfTheLogIsJson() throws IOException {
-    assumeTrue(NEWEST.isPresent(), "no JDK here is newer than the one that runs the tests");
     List<String> lines = Files.readAllLines(ground.cluster().nodes().get(0).log());
     assertThat(lines).isNotEmpty().allSatisfy(LauncherIT::requireJson);
   }

@@ -44,7 +44,13 @@ public final class MootOf {
     if (Files.exists(other.nodeLauncher())) return other;
     NodeLauncher.install(folder, nodeMain, shipped.classPath(shipped.nodeClassPath()));
     Files.createSymbolicLink(other.nativeLibraries(), shipped.nativeLibraries());
-    Files.createSymbolicLink(other.nodeArchive(), shipped.nodeArchive());
+    Files.createSymbolicLink(other.nodeCache(), shipped.nodeCache());
+    Files.createSymbolicLink(
+        Installation.jarSums(other.nodeCache()), Installation.jarSums(shipped.nodeCache()));
+    Path names = shipped.libraries().resolve("tools.classpath");
+    Files.copy(names, other.libraries().resolve(names.getFileName()));
+    for (String jar : Files.readAllLines(names))
+      Files.createSymbolicLink(other.libraries().resolve(jar), shipped.libraries().resolve(jar));
     return other;
   }
 }
