@@ -31,10 +31,19 @@ class SteadyCluster(Counters):
 
     def __init__(self, checkout: Path, nodes: int, folder: str, memory: str) -> None:
         super().__init__(checkout / "deploy/moot", str(Path(folder).absolute()), nodes)
-        # With the memory of the manifest, SMALL_NODE of `moot up` changes nothing.
-        limit = "" if memory == SMALL else f"-XX:MaxRAM={memory}"
-        self.node_options = f'{limit} "-Xlog:gc:file={self.folder}/gc-%p.log::filecount=0"'
+        self.memory = memory
+        self.node_options = f'"-Xlog:gc:file={self.folder}/gc-%p.log::filecount=0"'
         self.read_bytes: dict[Path, int] = {}
+
+    def environment(self) -> dict[str, str]:
+        """With the memory of the manifest, SMALL_NODE of `moot up` changes nothing."""
+        variables: dict[str, str] = super().environment()
+        variables["MEMORY_LIMIT"] = "" if self.memory == SMALL else self.memory
+        # The launcher of an older checkout knows only the option of the JVM.
+        launcher = Path(str(self.launcher)).parent / "src/main/dist/bin/folkmoot"
+        if self.memory != SMALL and "MEMORY_LIMIT" not in launcher.read_text(encoding="utf-8"):
+            variables["MOOT_NODE_OPTS"] += f" -XX:MaxRAM={self.memory}"
+        return variables
 
     def add_plugins(self, has_entities: bool) -> None:
         """Call it before the start."""

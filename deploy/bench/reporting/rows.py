@@ -350,7 +350,7 @@ ROWS = [
         side="many", over="one"),
     Row("backup", "time of a backup of 1 GiB, s", "backup", field("backup_s"), 2.2, 1),
     Row("restore", "time of its restore into 3 new nodes, s", "backup", field("restore_s"), 2.4, 1),
-    Row("cold", "puts/s in the first 30 s of new nodes on Java 25, compared with nodes without the AOT cache", "cold",
+    Row("cold", "puts/s in the first 30 s of new nodes, compared with nodes without the AOT cache", "cold",
         rps, 2, None, more=True, side="cache", over="plain"),
     Row("mixed", "operations/s at the leader, half puts and half linearizable gets", "mixed", rps, 10_000, None,
         unit="/s", more=True, over=None),

@@ -43,7 +43,7 @@ class Side(counters_system.Counters):
         self.ports = [first + node for node in range(self.nodes)]
         peers = ",".join(f"127.0.0.1:{port}/{port + systems.REMOTE_OFFSET}" for port in self.ports)
         shared = dict(self.environment(), HOST="127.0.0.1", PEERS=peers, SMALL_NODE="true")
-        # With an option of class sharing, the launcher writes no list of classes.
+        # With an option of class sharing, the launcher takes no AOT cache, so all sides start alike.
         command = [str(self.home / "bin/folkmoot"), "-Xshare:auto", EARLY_BALANCE,
                    f"-Dfolkmoot.entities.example-jar={self.home}/share/plugins/folkmoot-bank.jar",
                    *shared["MOOT_NODE_OPTS"].split()]
