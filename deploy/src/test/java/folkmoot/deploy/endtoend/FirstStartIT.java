@@ -59,7 +59,7 @@ class FirstStartIT {
     assertThat(log).doesNotExist();
 
     assertThat(output(moot, "-Xlog:class+load", "help"))
-        .contains("folkmoot.deploy.Moot source: shared objects file");
+        .contains("command.Commands source: shared objects file");
     for (String other :
         List.of(
             "-XX:-UseCompactObjectHeaders",
