@@ -3,6 +3,7 @@ package folkmoot.node.health;
 import folkmoot.protocol.health.DiskCall;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
+import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
@@ -36,7 +37,10 @@ public final class DiskCalls {
 
   /** Only its thread writes it. */
   private static final class Slot {
-    final Thread thread = Thread.currentThread();
+    /** A thread that has ended still refers to its task, and so to its node. */
+final WeakReference<Thread> thread = new WeakReference<>(Thread.currentThread());
+
+final long threadId = Thread.currentThread().threadId();
 
     /** Has the number of the step, and in its lowest bits the kind of the open call plus 1. */
     final AtomicLong step = new AtomicLong();
@@ -58,7 +62,7 @@ public final class DiskCalls {
   private final ThreadLocal<Slot> own = ThreadLocal.withInitial(this::newSlot);
 
   private Slot newSlot() {
-    slots.removeIf(slot -> !slot.thread.isAlive());
+    slots.removeIf(slot -> !(slot.thread.get() instanceof Thread thread && thread.isAlive()));
     Slot slot = new Slot();
     slot.step.set(threads.incrementAndGet() << THREAD_SHIFT);
     slots.add(slot);
@@ -93,14 +97,14 @@ public final class DiskCalls {
     for (Slot slot : slots) {
       long step = slot.step.get();
       int kind = (int) (step & KIND_MASK);
-      if (kind > 0) open.add(new OpenCall(KINDS.get(kind - 1), step, cpuNanos(slot.thread)));
+      if (kind > 0) open.add(new OpenCall(KINDS.get(kind - 1), step, cpuNanos(slot.threadId)));
     }
     return open;
   }
 
-  private static long cpuNanos(Thread thread) {
+  private static long cpuNanos(long threadId) {
     ThreadMXBean bean = ManagementFactory.getThreadMXBean();
-    return bean.isThreadCpuTimeSupported() ? bean.getThreadCpuTime(thread.threadId()) : 0;
+    return bean.isThreadCpuTimeSupported() ? bean.getThreadCpuTime(threadId) : 0;
   }
 
   /**
