@@ -37,22 +37,26 @@ final class SignUps {
           .internal(Remind.class, Expire.class);
 
   static Effect<User, Void> handle(EntityContext<Command> context, User user, Command command) {
-    if (command instanceof Register r) {
-      if (r.email() == null) return Effect.reject("no_email", "Give an address");
-      if (user.email() != null) return Effect.reject("taken", "This user exists");
+    return switch (command) {
+    case Register r when r.email() == null -> Effect.reject("no_email", "Give an address");
+    case Register _ when user.email() != null -> Effect.reject("taken", "This user exists");
+    case Register r -> {
       context.run(MAIL, new Mail(r.email(), "welcome"), Duration.ofHours(6));
       context.schedule("remind", Duration.ofDays(1), new Remind());
       context.schedule("expire", Duration.ofDays(7), new Expire());
-      return Effect.persist(new User(r.email(), false), null);
+      yield Effect.persist(new User(r.email(), false), null);
     }
-    if (user.email() == null) return Effect.reject("expired", "Sign up again");
-    if (command instanceof Expire) return Effect.delete(null);
-    if (command instanceof Remind) {
+    case Command _ when user.email() == null -> Effect.reject("expired", "Sign up again");
+    case Expire _ -> Effect.delete(null);
+    case Remind _ -> {
       context.run(MAIL, new Mail(user.email(), "reminder"), Duration.ofHours(6));
-      return Effect.reply(null);
+      yield Effect.reply(null);
     }
-    context.cancel("remind");
-    context.cancel("expire");
-    return Effect.persist(new User(user.email(), true), null);
+    case Confirm _ -> {
+      context.cancel("remind");
+      context.cancel("expire");
+      yield Effect.persist(new User(user.email(), true), null);
+    }
+  };
   }
 }

@@ -20,7 +20,7 @@ public interface DifficultyRule {
    */
   static DifficultyRule movingAverage() {
     return (parent, blockMillis) -> {
-      // Java 17 computes doubles alike on every machine.
+      // Java computes doubles alike on every machine.
       double intervals = Math.min(MAX_INTERVALS, (double) parent.millis() / blockMillis);
       return Math.max(MIN, Math.round(parent.difficulty() * WINDOW / (WINDOW - 1 + intervals)));
     };

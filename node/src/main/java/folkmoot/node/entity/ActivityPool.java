@@ -14,7 +14,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Gives each attempt at an activity a plain thread, which later attempts use again. */
+/**
+ * Gives each attempt at an activity a platform thread, which later attempts use again. On virtual
+ * threads, as many attempts that compute as there are cores would keep all others from running.
+ */
 public final class ActivityPool implements ActivityThreads {
   private static final long STUCK_NANOS = Duration.ofSeconds(10).toNanos();
 

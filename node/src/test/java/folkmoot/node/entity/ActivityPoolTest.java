@@ -3,12 +3,14 @@ package folkmoot.node.entity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.entity.Activity;
+import folkmoot.node.Poll;
 import folkmoot.node.time.Clock;
 import folkmoot.protocol.call.CallRequest;
 import folkmoot.protocol.call.CallResult;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -30,12 +32,12 @@ class ActivityPoolTest {
         }
       };
 
-  @Test
-  void aThreadThatIgnoresItsInterruptIsStuckAndHasNoResultUntilItEnds() {
-    ActivityPool pool =
+  private final ActivityPool pool =
         new ActivityPool(
             Activity.of("a", Void.class, Void.class).with((attempt, input) -> null), clock);
-    CallRequest request =
+
+private static CallRequest request() {
+return
         new CallRequest(
             "@a",
             "POST",
@@ -48,6 +50,27 @@ class ActivityPoolTest {
             false,
             Optional.empty(),
             Optional.empty());
+}
+
+/** Virtual threads would fail this: none gives way while it computes. */
+@Test
+void attemptsThatComputeKeepNoOtherOneFromBeginning() throws InterruptedException {
+int attempts = Runtime.getRuntime().availableProcessors() + 1;
+CountDownLatch begun = new CountDownLatch(attempts);
+for (int attempt = 0; attempt < attempts; attempt++)
+pool.run(request(), () -> {
+begun.countDown();
+while (begun.getCount() > 0) Thread.onSpinWait();
+return new CallResult.Rejected("");
+}, result -> {});
+assertThat(begun.await(Poll.PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
+pool.close();
+}
+
+@Test
+  void aThreadThatIgnoresItsInterruptIsStuckAndHasNoResultUntilItEnds() {
+    
+    CallRequest request = request();
     Semaphore begun = new Semaphore(0);
     Semaphore gate = new Semaphore(0);
     CompletableFuture<CallResult> result = new CompletableFuture<>();
