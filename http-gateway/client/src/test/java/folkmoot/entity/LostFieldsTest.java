@@ -57,6 +57,28 @@ class LostFieldsTest {
         (field, step) -> assertThatThrownBy(() -> migrated(step)).hasMessageContaining(field));
   }
 
+  static final class Tank {
+    public float limit = 1.234568e9f;
+  }
+
+  @Test
+  void aDefaultThatJava17HasPrintedIsNoLoss() throws IOException {
+    EntityType<Line, Tank, Void> type =
+        EntityType.of(
+                "tank",
+                Line.class,
+                Tank.class,
+                Void.class,
+                new Tank(),
+                (_, _, _) -> Effect.reply(null))
+            .strict()
+            .migrateTo(2, (_, json) -> ((ObjectNode) json).removeAll());
+    assertThat(TypeJson.state(type, 1, "{\"limit\":1.23456794E9}".getBytes(UTF_8)).limit)
+        .isEqualTo(1.234568e9f);
+    assertThatThrownBy(() -> TypeJson.state(type, 1, "{\"limit\":1.2E9}".getBytes(UTF_8)))
+        .hasMessageContaining("Tank.limit");
+  }
+
   @Test
   void aStepMayResetAFieldOrRemoveAnEntryAndNeedNotSetAGetter() throws IOException {
     Order order =

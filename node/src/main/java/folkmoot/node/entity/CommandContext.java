@@ -251,7 +251,7 @@ final class CommandContext<C> implements EntityContext<C> {
     byte[] json =
         BoundedJson.writeFaithfully(
             input, activity.inputClass(), EntityLimits.MESSAGE_BYTES, what, type);
-    Nonces.Body body = new Nonces.Body("", activity.inputClass(), json);
+    Nonces.Body body = Nonces.Body.of("", activity.inputClass(), input, json, type);
     return requests.call(target, name, body, results, limitMillis(deadline, "an activity"));
   }
 

@@ -136,8 +136,9 @@ final class Mailboxes {
   private boolean isSame(Asked asked, Digest request, Supplier<Optional<Digest>> sorted) {
     if (asked.request().equals(request)) return true;
     Optional<Digest> first = sorted.get();
-    return first.isPresent()
-        && (first.equals(code.sharedDigest(asked)) || first.equals(code.sortedDigest(asked)));
+    return (first.isPresent()
+            && (first.equals(code.sharedDigest(asked)) || first.equals(code.sortedDigest(asked))))
+        || Respelling.matches(code.type(), asked.message(), request, first);
   }
 
   private Pending add(Mailbox mailbox, Asked asked) {

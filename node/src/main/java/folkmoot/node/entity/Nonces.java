@@ -1,6 +1,9 @@
 package folkmoot.node.entity;
 
+import folkmoot.entity.EntityType;
+import folkmoot.entity.json.Java17Json;
 import folkmoot.entity.json.SortedJson;
+import folkmoot.entity.json.TypeJson;
 import folkmoot.protocol.entity.NonceRule;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -18,6 +21,13 @@ final class Nonces {
   record Body(String name, Class<?> type, byte[] json, Supplier<byte[]> hashedJson) {
     Body(String name, Class<?> type, byte[] json) {
       this(name, type, json, () -> json);
+    }
+
+    /** Takes a value that an entity of this type will read again, and its JSON. */
+    static Body of(
+        String name, Class<?> as, Object value, byte[] json, EntityType<?, ?, ?> reader) {
+      return new Body(
+          name, as, json, () -> Java17Json.of(TypeJson.of(reader).writerFor(as), value, json));
     }
 
     private String sorted() {

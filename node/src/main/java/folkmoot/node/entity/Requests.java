@@ -102,10 +102,9 @@ record Requests<C>(EntityType<C, ?, ?> type, String id, Nonces nonces, boolean n
 
   private static Nonces.Body body(EntityType<?, ?, ?> reader, Object value, String what) {
     Class<?> record = SealedTypes.classOf(value);
-    return new Nonces.Body(
-        SealedTypes.simpleName(record),
-        record,
-        BoundedJson.writeFaithfully(value, record, EntityLimits.MESSAGE_BYTES, what, reader));
+    byte[] json =
+        BoundedJson.writeFaithfully(value, record, EntityLimits.MESSAGE_BYTES, what, reader);
+    return Nonces.Body.of(SealedTypes.simpleName(record), record, value, json, reader);
   }
 
   private static Message message(

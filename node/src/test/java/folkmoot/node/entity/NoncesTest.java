@@ -124,6 +124,43 @@ class NoncesTest {
             "a8b8c8d9ed8af371f3ad821fad3c7c4e");
   }
 
+  record Weights(double one, float small, double[] many, Set<Double> set, BigDecimal exact) {}
+
+  /** The expected keys are those of 1.1.0 on Java 17. */
+  @Test
+  void aNumberThatJava17PrintedDifferentlyKeepsItsNonces() {
+    Weights weights =
+        new Weights(
+            2e23,
+            1.234568e9f,
+            new double[] {0x1p-44, 1.5},
+            new LinkedHashSet<>(List.of(2e23, 2e22)),
+            new BigDecimal("2.0E23"));
+    Activity<Double, Void> weigh = Activity.of("bill", Double.class, Void.class);
+    Effects effects =
+        run(
+            "shop",
+            0,
+            context -> {
+              context.run(weigh, 2e23, DAY);
+              context.run(weigh, 2e22, DAY);
+              context.call("pay", "/charges", weights, TICK, TICK);
+              context.call("pay", "/charges", List.of(2e23), TICK, TICK);
+              context.emit(weights);
+            });
+    List<String> all = new ArrayList<>();
+    effects.calls().forEach(call -> all.add(call.idempotencyKey()));
+    all.add(effects.events().get(0).idText());
+    assertThat(all)
+        .containsExactly(
+            "entity-23e484dc5fe89ab8295097a80be42c46",
+            "entity-505845f054a5392c6234c3304c49ad2f",
+            "entity-88736dd134dbe86ad09240f560f3a9e5",
+            "entity-8816e56e35d67dcf63aad0bf4600b5bf",
+            "179f53403f78d799a9287e21a8e6be69");
+    assertThat(effects.calls().get(0).body()).asString(UTF_8).isEqualTo("2.0E23");
+  }
+
   @Test
   void aKeyFollowsItsRequestAndNotItsPlace() {
     Bill ann = bill("1", "ann");

@@ -15,6 +15,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.function.DoubleFunction;
 
 /**
  * Reads a fraction in an {@code Object} or a {@code Number} as a double, unless that loses digits.
@@ -22,6 +23,9 @@ import java.util.List;
  */
 final class ExactNumbers extends SimpleModule {
   private static final long serialVersionUID = 1;
+
+  /** As an attribute of a reader, this decides which texts in a tree are those of doubles. */
+  record Printer(DoubleFunction<String> digits) {}
 
   ExactNumbers() {
     addDeserializer(Number.class, cast(new Numbers()));
@@ -38,7 +42,9 @@ final class ExactNumbers extends SimpleModule {
     if (!parser.hasToken(JsonToken.VALUE_NUMBER_FLOAT)) return false;
     String text = parser.getText();
     try {
-      return new BigDecimal(text).compareTo(BigDecimal.valueOf(Double.parseDouble(text))) != 0;
+      double value = Double.parseDouble(text);
+      return new BigDecimal(text).compareTo(BigDecimal.valueOf(value)) != 0
+          && !text.equals(Java17Digits.of(value));
     } catch (NumberFormatException beyondADouble) {
       return true;
     }
@@ -70,12 +76,16 @@ final class ExactNumbers extends SimpleModule {
     @Override
     public Object deserialize(JsonParser parser, DeserializationContext context)
         throws IOException {
+      DoubleFunction<String> digits =
+          context.getAttribute(Printer.class) instanceof Printer printer
+              ? printer.digits()
+              : Double::toString;
       return super.deserialize(
           new JsonParserDelegate(parser) {
             @Override
             public NumberTypeFP getNumberTypeFP() throws IOException {
               String text = getText();
-              return text.equals(Double.toString(Double.parseDouble(text)))
+              return text.equals(digits.apply(Double.parseDouble(text)))
                   ? NumberTypeFP.DOUBLE64
                   : NumberTypeFP.BIG_DECIMAL;
             }

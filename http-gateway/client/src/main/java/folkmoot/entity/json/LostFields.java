@@ -89,6 +89,7 @@ final class LostFields {
   private static boolean isSame(JsonNode old, JsonNode read) {
     return (old.isNumber() && read.isNumber())
         ? old.doubleValue() == read.doubleValue()
+            || Java17Json.otherOfFloat(old.asText()).equals(read.asText())
         : old.isNull() || old.equals(read);
   }
 }

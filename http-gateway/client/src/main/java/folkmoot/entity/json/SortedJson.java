@@ -9,8 +9,10 @@ import com.fasterxml.jackson.core.util.JsonGeneratorDelegate;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import folkmoot.entity.json.ExactNumbers.Printer;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -25,10 +27,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.DoubleFunction;
 
 /**
  * Writes a command with its maps and sets in one order. Only the class tells a set from a list.
- * Only {@link #withSortedSets} runs the user's code.
+ * Only {@link #withSortedSets} runs the user's code. Doubles have the {@linkplain Java17Digits
+ * digits of Java 17}, so no hash of these texts depends on the Java that runs.
  */
 public final class SortedJson {
   private static final JavaType UNKNOWN = EntityJson.MAPPER.constructType(Object.class);
@@ -52,10 +56,28 @@ public final class SortedJson {
       };
 
   private final ObjectMapper mapper;
+  private final DoubleFunction<String> digits;
+  private final ObjectReader trees;
+  private final SortedJson shortest;
 
   /** Takes the mapper that knows the fields of the classes, and the types of these. */
   SortedJson(ObjectMapper mapper) {
+    this(mapper, Java17Digits::of, new SortedJson(mapper, Double::toString, null));
+  }
+
+  private SortedJson(ObjectMapper mapper, DoubleFunction<String> digits, SortedJson shortest) {
     this.mapper = mapper;
+    this.digits = digits;
+    this.shortest = shortest == null ? this : shortest;
+    trees =
+        EntityJson.MAPPER
+            .readerFor(JsonNode.class)
+            .withAttribute(Printer.class, new Printer(digits));
+  }
+
+  /** Returns the form of the digests that 1.1.0 has stored on Java 19 or newer. */
+  public SortedJson withShortestDigits() {
+    return shortest;
   }
 
   /** Returns nothing if the command has no map or set with several elements, or is no JSON. */
@@ -63,8 +85,7 @@ public final class SortedJson {
     try {
       if (!mayDiffer.get(command)) return Optional.empty();
       Sorting sorting = new Sorting();
-      String text =
-          sorting.text(EntityJson.MAPPER.readTree(json), EntityJson.MAPPER.constructType(command));
+      String text = sorting.text(trees.readTree(json), EntityJson.MAPPER.constructType(command));
       return sorting.isUnordered ? Optional.of(text) : Optional.empty();
     } catch (IOException | IllegalArgumentException invalid) {
       return Optional.empty();
@@ -80,9 +101,7 @@ public final class SortedJson {
       Sorting sorting = new Sorting();
       sorting.dropsDefaults = true;
       return Optional.of(
-          sorting.text(
-              EntityJson.MAPPER.readValue(json, JsonNode.class),
-              EntityJson.MAPPER.constructType(command)));
+          sorting.text(trees.readValue(json), EntityJson.MAPPER.constructType(command)));
     } catch (IOException | IllegalArgumentException invalid) {
       return Optional.empty();
     }
@@ -98,9 +117,7 @@ public final class SortedJson {
     if (json.length == 0) return "";
     try {
       return WITHOUT_MODULES.new Sorting()
-          .text(
-              EntityJson.MAPPER.readValue(json, JsonNode.class),
-              EntityJson.MAPPER.constructType(type));
+          .text(WITHOUT_MODULES.trees.readValue(json), EntityJson.MAPPER.constructType(type));
     } catch (IOException | IllegalArgumentException unsortable) {
       return new String(json, UTF_8);
     }
@@ -119,7 +136,7 @@ public final class SortedJson {
     Deque<JsonPointer> innerSetsFirst = new ArrayDeque<>();
     ByteArrayOutputStream json = new ByteArrayOutputStream();
     try (JsonGenerator noting =
-        new JsonGeneratorDelegate(mapper.createGenerator(json), false) {
+        new JsonGeneratorDelegate(Java17Json.printing(mapper.createGenerator(json)), false) {
           @Override
           public void writeStartArray(Object elements, int size) throws IOException {
             super.writeStartArray(elements, size);
@@ -130,7 +147,7 @@ public final class SortedJson {
       mapper.writeValue(noting, value);
     }
     if (innerSetsFirst.isEmpty()) return json.toByteArray();
-    JsonNode tree = EntityJson.MAPPER.readValue(json.toByteArray(), JsonNode.class);
+    JsonNode tree = WITHOUT_MODULES.trees.readValue(json.toByteArray());
     for (JsonPointer place : innerSetsFirst)
       if (tree.at(place) instanceof ArrayNode set) {
         List<JsonNode> elements = new ArrayList<>();
@@ -139,7 +156,8 @@ public final class SortedJson {
             Comparator.comparing(element -> WITHOUT_MODULES.new Sorting().text(element, UNKNOWN)));
         set.removeAll().addAll(elements);
       }
-    return EntityJson.MAPPER.writeValueAsBytes(tree);
+    return Java17Json.of(
+        EntityJson.MAPPER.writer(), tree, EntityJson.MAPPER.writeValueAsBytes(tree));
   }
 
   /** The stored digests and nonces of types without modules know only what the JVM calls sealed. */
@@ -230,6 +248,7 @@ public final class SortedJson {
         return into.append(']');
       }
       if (node.isTextual()) return quote(node.textValue(), into);
+      if (node.isDouble()) return into.append(digits.apply(node.doubleValue()));
       if (!node.isObject()) return into.append(node.isIntegralNumber() ? node.asText() : node);
       boolean isMap = type.isMapLikeType() || isOpen(type);
       isUnordered |= isMap && node.size() > 1;

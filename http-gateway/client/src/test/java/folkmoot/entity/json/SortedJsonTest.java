@@ -24,6 +24,13 @@ class SortedJsonTest {
   }
 
   @Test
+  void numbersHaveTheTextsThatTheyHadOnJava17() {
+    byte[] json = "[1.9999999999999998E23,2.0E23,2.0E22,1.50,0.1]".getBytes(UTF_8);
+    assertThat(SortedJson.always(Object.class, json))
+        .isEqualTo("[1.9999999999999998E23, 2.0E+23, 2.0E22, 1.50, 0.1]");
+  }
+
+  @Test
   void depthCostsLittle() {
     // This loads the classes.
     allocated(1);
