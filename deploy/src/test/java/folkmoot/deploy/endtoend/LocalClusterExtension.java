@@ -310,6 +310,7 @@ final class LocalClusterExtension implements BeforeAllCallback, AfterAllCallback
   Said mootOfVersion(Path launcher, Map<String, String> environment, String... words) {
     List<String> line = line(List.of(launcher.toString()), words);
     Map<String, String> all = surroundings();
+    all.putAll(Release.javaOf(launcher));
     all.putAll(environment);
     Said said = await(start(line, all));
     boolean isRelease = !launcher.equals(Path.of(System.getProperty("moot.launcher")));

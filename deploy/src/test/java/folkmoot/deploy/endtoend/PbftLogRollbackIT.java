@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The previous release wrote a PBFT log anew, and must start from one whose start has moved. */
+/** A release must start from a PBFT log whose start has moved. */
 @Tag("long")
 class PbftLogRollbackIT {
   private static final int NODES = 4;
@@ -26,10 +26,14 @@ class PbftLogRollbackIT {
   @RegisterExtension
   static final LocalClusterExtension ground = LocalClusterExtension.unhurried(NODES);
 
+  Path release() throws IOException, InterruptedException {
+    return Release.previous();
+  }
+
   @Test
   void thePreviousReleaseStartsFromALogThatWasNeverWrittenAnew()
       throws IOException, InterruptedException, ReflectiveOperationException {
-    Path previous = Release.previous();
+    Path previous = release();
     Map<String, String> pinned = Map.of("MAX_FORMAT", "" + Release.format(previous));
     List<RawNode> nodes =
         IntStream.rangeClosed(1, NODES)

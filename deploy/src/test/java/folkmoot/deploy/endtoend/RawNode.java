@@ -89,7 +89,11 @@ final class RawNode {
   /** Starts it from the build of a launcher that {@link Release} has returned. */
   RawNode startRelease(Path launcher, Map<String, String> changes) {
     Installation released = new Installation(launcher.resolveSibling("target/folkmoot"));
-    return run(released.nodeCommand(ground.nodeOptions()), changes);
+    List<String> command = new ArrayList<>(released.nodeCommand(ground.nodeOptions()));
+    // The command begins with env, whose last assignment wins.
+    int end = command.indexOf(released.nodeLauncher().toString());
+    Release.javaOf(launcher).forEach((name, value) -> command.add(end, name + "=" + value));
+    return run(command, changes);
   }
 
   /** Starts its main class without the launcher. */

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import folkmoot.node.Poll;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.DirectoryStream;
@@ -13,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** A released version: its sources from the history of this repository, built by its launcher. */
@@ -22,6 +24,7 @@ final class Release {
   static final String OF_FORMAT_12 = "16ad9c83";
   static final String OF_FORMAT_17 = "42b165bb";
   static final String OF_FORMAT_18 = "1618047e";
+  static final String OF_FORMAT_19 = "a7147dc9";
 
   /** Maven sets this property for all tests, except in the profile {@code older-releases}. */
   private static final String ONLY_PREVIOUS = "moot.only-previous-release";
@@ -38,9 +41,18 @@ final class Release {
     return launcher(previousCommit());
   }
 
-  private static String previousCommit() throws IOException {
+  /** Returns the variables with which a launcher runs the previous release on {@link Java17}. */
+  static Map<String, String> javaOf(Path launcher) {
+    return launcher.endsWith(Path.of("releases", previousCommit(), "deploy/moot"))
+        ? Map.of("JAVA_HOME", Java17.home().toString())
+        : Map.of();
+  }
+
+  private static String previousCommit() {
     try (InputStream file = Release.class.getResourceAsStream("/previous-release")) {
       return new String(file.readAllBytes(), UTF_8).strip();
+    } catch (IOException failed) {
+      throw new UncheckedIOException(failed);
     }
   }
 

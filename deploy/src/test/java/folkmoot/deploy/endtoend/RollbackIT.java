@@ -1,10 +1,13 @@
 package folkmoot.deploy.endtoend;
 
-import folkmoot.deploy.endtoend.ArchivedEvents.Point;
+import static folkmoot.deploy.endtoend.Weighings.OF_JAVA_17;
+import static folkmoot.deploy.endtoend.Weighings.OF_THIS_JAVA;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -12,24 +15,20 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Goes forward and back between this version and the previous release, whose format may be the
- * same. Both keep the events, consumers and version pins of the other, and continue its archive.
+ * Goes forward and back between this version and the previous release, which runs on {@link
+ * Java17}. Entities on Raft and on PBFT get commands meanwhile, and repetitions of some.
  */
 @Tag("long")
-class RollbackIT extends RollingBack {
-  @RegisterExtension
-  static final LocalClusterExtension ground =
-      LocalClusterExtension.unhurried(
-          NODES,
-          StampedWrites.FEW_KEYS,
-          StampedWrites.LASTING_KEYS,
-          ArchivedEvents.FREQUENT_POINTS);
+class RollbackIT extends RollingBackWithEvents {
+  /** The second one is of PBFT, where the node that is asked runs the command. */
+  private static final List<String> ENTITIES = List.of("bank", "signed");
 
-  private Path previous;
-  private int previousFormat;
-  private PinnedEvents events;
-  private ArchivedEvents archive;
-  private Point beforeTheUpgrade;
+  @RegisterExtension static final LocalClusterExtension ground = newGround();
+
+  private final Weighings weighings = new Weighings(this, ENTITIES);
+  private Path java17;
+  private TallyWriter commands;
+  private String keyOnJava17;
 
   RollbackIT() {
     super(ground);
@@ -38,79 +37,71 @@ class RollbackIT extends RollingBack {
   @BeforeAll
   void startThePreviousRelease()
       throws IOException, InterruptedException, ReflectiveOperationException {
-    previous = Release.previous();
-    previousFormat = Release.format(previous);
-    Path target = Files.createDirectory(ground.file("archive"));
-    ground.export("ARCHIVE", target.toString());
-    PluginJar.install(Diaries.class, ground.file("plugins"));
-    startWithData(previous);
-    events = new PinnedEvents(this, "diaries");
-    data.add(events);
-    archive = new ArchivedEvents(ground, target, events);
-    assertAllRun(previous);
-    // If this fails after a release, the data above lack what its format has added.
-    awaitFormat("{\"inUse\":" + previousFormat + ",");
-    beforeTheUpgrade = archive.awaitPoint();
+    java17 = Java17.home().toRealPath();
+    startWithEvents(Release.previous(), List.of(Scales.class));
+    String signed = "{\"name\":\"signed\",\"strategy\":\"pbft\",\"content\":\"entities\"}";
+    awaitAnswer("POST", "/v1/keyspaces", signed, "keyspace_exists");
+    weighings.weigh(ground.port(1), "before", OF_JAVA_17);
+    keyOnJava17 = weighings.keyOfReplay(ground.port(1), OF_JAVA_17);
+    commands = new TallyWriter(GrowingData.urls(ground, NODES), ENTITIES);
+    commands.awaitMoreCommands();
+    awaitTheFormatOfTheRelease();
+    assertNodesOn(java17);
+  }
+
+  @AfterAll
+  void stopCommands() {
+    if (commands != null) commands.close();
   }
 
   @Test
   @Order(1)
   void anUpgradeWithAPinnedFormatKeepsTheWayBackOpen() throws IOException {
-    Map<String, String> pinned = Map.of("MAX_FORMAT", "" + previousFormat);
-    leaveWorkFor(PRESENT, "upgrade");
-    split("parts");
-
-    mixTheReleases(PRESENT, pinned);
-    stamped.assertRepetitionsDoNotCountAt(ground.port(1));
-    tallies.assertTimersAndMessagesCountOnce();
-    split("journal");
-    for (int node = 3; node <= NODES; node++) restart(PRESENT, node, pinned);
-    assertAllRun(PRESENT);
-
-    JoinedCalls.assertEachCountsOnce(ports, previous);
-    assertTheWorkIsDone();
-    assertASagaCrossesPartitions();
-    addAKeyspaceUnderAUsedName();
-    archive.assertRestoredBy(PRESENT, beforeTheUpgrade);
-    awaitAllNodesPin(previousFormat);
+    upgradeWithAPin(() -> weighAndRepeat("upgrade", ground.port(NODES), ground.port(1)));
+    assertNodesOn(Path.of(System.getProperty("java.home")).toRealPath());
+    assertNoCommandIsLostOrRepeated();
+    weighings.assertOtherDigitsDoNotCountAt(ground.port(NODES));
+    assertThat(weighings.keyOfReplay(ground.port(1), OF_THIS_JAVA)).isEqualTo(keyOnJava17);
   }
 
   @Test
   @Order(2)
   void thePreviousReleaseReadsAllThatThisOneHasWritten() throws IOException {
-    Point beforeTheRollback = archive.awaitPoint();
-    data.add(new PinnedEvents(this, "later-diaries"));
-    prepareTheRollbackTo(previous);
-
-    mixTheReleases(previous, Map.of());
-    stamped.assertRepetitionsDoNotCountAt(ground.port(1));
-    tallies.assertTimersAndMessagesCountOnce();
-    for (int node = 3; node <= NODES; node++) restart(previous, node, Map.of());
-    assertAllRun(previous);
-
-    assertTheWorkIsDone();
-    archive.assertRestoredBy(previous, beforeTheRollback);
-    archive.awaitProgress();
+    weighings.weigh(ground.port(1), "between", OF_THIS_JAVA);
+    rollBack(() -> weighAndRepeat("rollback", ground.port(1), ground.port(NODES)));
+    assertNodesOn(java17);
+    assertNoCommandIsLostOrRepeated();
   }
 
   @Test
   @Order(3)
   void anUpgradeWithoutAPinKeepsAllData() throws IOException {
-    upgradeWithoutAPin();
-    assertTheWorkIsDone();
-    archive.assertRestoredBy(PRESENT, archive.awaitPoint());
-    archive.assertIntact();
-    assertCopiesEqual();
-    events.assertNewerCodeRunsWithoutThePin(ground.port(1));
+    stopCommands();
+    upgradeForGood();
+    weighings.assertOtherDigitsDoNotCountAt(ground.port(1));
+    weighings.assertSortedIndexHasAllAt(ground.port(1));
   }
 
-  /**
-   * A cut of the archiver would finish the transaction that must stay open. So the archive waits
-   * while two nodes restart, and then catches up from the logs of both releases.
-   */
-  private void mixTheReleases(Path version, Map<String, String> settings) throws IOException {
-    archive.interrupt();
-    restartTwoAround(transfers, version, settings);
-    archive.resume();
+  private void weighAndRepeat(String id, int portOfRelease, int portOfThisVersion) {
+    weighings.weigh(portOfRelease, id + "-old", OF_JAVA_17);
+    weighings.weigh(portOfThisVersion, id + "-new", OF_THIS_JAVA);
+    weighings.assertRetriesDoNotCountAt(portOfRelease);
+    weighings.assertRetriesDoNotCountAt(portOfThisVersion);
+    commands.awaitMoreCommands();
+  }
+
+  private void assertNoCommandIsLostOrRepeated() {
+    commands.awaitMoreCommands();
+    weighings.assertRetriesDoNotCountAt(ground.port(2));
+    weighings.assertSortedIndexHasAllAt(ground.port(2));
+  }
+
+  private static void assertNodesOn(Path java) {
+    assertThat(ground.living())
+        .map(ProcessHandle::info)
+        .filteredOn(info -> info.commandLine().orElse("").contains("-Dmoot.ground="))
+        .map(info -> Path.of(info.command().orElseThrow()))
+        .hasSize(NODES)
+        .containsOnly(java.resolve("bin/java"));
   }
 }

@@ -1,5 +1,6 @@
 package folkmoot.deploy.endtoend;
 
+import folkmoot.entity.EntityProvider;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,11 +24,16 @@ abstract class RollingBack extends ChangingReleases {
     this.ground = ground;
   }
 
-  /** Starts the release, and gives it data of all formats up to 18. */
   void startWithData(Path release) throws IOException {
-    PluginJar.install(Tickets.class, ground.file("plugins"));
-    PluginJar.install(Errands.class, ground.file("plugins"));
-    PluginJar.install(Tallies.class, ground.file("plugins"));
+    startWithData(release, List.of());
+  }
+
+  /** Starts the release, and gives it data of all formats up to 18. */
+  void startWithData(Path release, List<Class<? extends EntityProvider>> morePlugins)
+      throws IOException {
+    List<Class<? extends EntityProvider>> plugins = new ArrayList<>(morePlugins);
+    plugins.addAll(List.of(Tickets.class, Errands.class, Tallies.class));
+    PluginJar.installForJava17(plugins, ground.file("plugins"));
     ground.export("PLUGINS_DIR", ground.file("plugins").toString());
     start(release);
     addStreamsAndEntities("journal", "bank");

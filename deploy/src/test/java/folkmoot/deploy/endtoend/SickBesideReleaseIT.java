@@ -18,8 +18,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The first node falls ill during an upgrade, while the others still run the previous release. */
-@Tag("long")
+/** The first node falls ill during an upgrade, while the others still run 1.0.0. */
+@Tag("older-releases")
 @EnabledOnOs(OS.LINUX)
 class SickBesideReleaseIT {
   private static final Duration BALANCE_AFTER = Duration.ofSeconds(2);
@@ -37,7 +37,7 @@ class SickBesideReleaseIT {
 
   @BeforeAll
   static void startNodes() throws IOException, InterruptedException {
-    Path previous = Release.previous();
+    Path previous = Release.launcher(Release.OF_FORMAT_19);
     disk = new SickDisk(ground.home());
     List<RawNode> nodes = RawNode.three(ground);
     sick = nodes.get(0).start(disk.environment());
