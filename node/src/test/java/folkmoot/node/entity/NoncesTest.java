@@ -124,6 +124,7 @@ class NoncesTest {
             "a8b8c8d9ed8af371f3ad821fad3c7c4e");
   }
 
+  @SuppressWarnings("ArrayRecordComponent") // Nobody calls equals.
   record Weights(double one, float small, double[] many, Set<Double> set, BigDecimal exact) {}
 
   /** The expected keys are those of 1.1.0 on Java 17. */
