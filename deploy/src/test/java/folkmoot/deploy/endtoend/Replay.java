@@ -12,6 +12,7 @@ import folkmoot.client.transport.Bundle;
 import folkmoot.client.transport.BundleCodec;
 import folkmoot.deploy.endtoend.RecordedRequest.Answer;
 import folkmoot.deploy.endtoend.Recording.Exchange;
+import folkmoot.node.Poll;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -21,6 +22,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -79,14 +81,31 @@ final class Replay {
 
   /** Replays reads of what the release has written, so versions and times must be the same. */
   void exactly(List<Exchange> exchanges) throws IOException, InterruptedException {
-    for (Exchange recorded : exchanges)
-      compare(recorded, recorded.request(), List.of(OF_THE_MOMENT));
+    for (Exchange recorded : exchanges) {
+      RecordedRequest request = recorded.request();
+      Answer answer = request.await(port, recorded.answer().status());
+      compare(recorded, request, answer, List.of(OF_THE_MOMENT));
+    }
   }
 
   /** Replays requests about data that today's code writes. */
   void withNewVersions(List<Exchange> exchanges) throws IOException, InterruptedException {
-    for (Exchange recorded : exchanges)
-      compare(recorded, renewed(recorded.request()), List.of(OF_THE_MOMENT, OF_THE_WRITE));
+    for (Exchange recorded : exchanges) {
+      if (isTooOld(recorded.answer())) continue;
+      AtomicReference<Answer> answer = new AtomicReference<>();
+      Poll.until(
+          () -> "a stamp that is new enough: " + answer.get(),
+          () -> {
+            answer.set(renewed(recorded.request()).await(port, recorded.answer().status()));
+            return !isTooOld(answer.get());
+          });
+      compare(recorded, recorded.request(), answer.get(), List.of(OF_THE_MOMENT, OF_THE_WRITE));
+    }
+  }
+
+  /** A restore refuses the stamps from before its start, and its client then takes a new one. */
+  private static boolean isTooOld(Answer answer) {
+    return answer.status() == 409 && answer.body().contains("stamp_too_old");
   }
 
   /** A client takes its tokens from earlier answers, and its stamps from its clock. */
@@ -104,9 +123,9 @@ final class Replay {
     return FENCING_TOKEN.matcher(text).replaceAll(found -> found.group(1) + fencingToken);
   }
 
-  private void compare(Exchange recorded, RecordedRequest request, List<Map<String, String>> tables)
-      throws IOException, InterruptedException {
-    Answer answer = request.await(port, recorded.answer().status());
+  private void compare(
+      Exchange recorded, RecordedRequest request, Answer answer, List<Map<String, String>> tables)
+      throws IOException {
     sessionToken = answer.headers().getOrDefault("x-session-token", sessionToken);
     Matcher token = FENCING_TOKEN.matcher(answer.body());
     if (token.find()) fencingToken = token.group(2);
