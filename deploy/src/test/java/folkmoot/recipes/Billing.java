@@ -31,18 +31,19 @@ final class Billing {
 
   static Effect<Job, Void> handle(EntityContext<Command> context, Job job, Command command) {
     return switch (command) {
-    case Start _ when job.month() != null -> Effect.reply(null);
-    case Start _ -> plan(context, YearMonth.from(context.now().atZone(ZONE)));
-    case Due due -> {
-      context.run(BILL, due.month(), Duration.ofDays(1));
-      yield plan(context, due.month().plusMonths(1));
-    }
-    case Stop _ -> Effect.delete(null);
-  };
-}
+      case Start _ when job.month() != null -> Effect.reply(null);
+      case Start _ -> plan(context, YearMonth.from(context.now().atZone(ZONE)));
+      case Due due -> {
+        context.run(BILL, due.month(), Duration.ofDays(1));
+        yield plan(context, due.month().plusMonths(1));
+      }
+      case Stop _ -> Effect.delete(null);
+    };
+  }
 
-static Effect<Job, Void> plan(EntityContext<Command> context, YearMonth month) {
-  context.scheduleAt("due", month.plusMonths(1).atDay(1).atStartOfDay(ZONE).toInstant(), new Due(month));
-  return Effect.persist(new Job(month), null);
-}
+  static Effect<Job, Void> plan(EntityContext<Command> context, YearMonth month) {
+    context.scheduleAt(
+        "due", month.plusMonths(1).atDay(1).atStartOfDay(ZONE).toInstant(), new Due(month));
+    return Effect.persist(new Job(month), null);
+  }
 }

@@ -33,17 +33,17 @@ final class Payouts {
   static Effect<Payout, Void> handle(
       EntityContext<Command> context, Payout state, Command command) {
     return switch (command) {
-    case Pay pay -> start(context, state, pay);
-    case Answered a -> {
-      var refused = new ArrayList<>(state.refused());
-      if (!a.paid()) refused.add(state.pay().accounts().get(a.index()));
-      credit(context, state.pay(), a.index() + 32);
-      yield Effect.persist(new Payout(state.pay(), state.open() - 1, refused), null);
-    }
-  };
-}
+      case Pay pay -> start(context, state, pay);
+      case Answered a -> {
+        var refused = new ArrayList<>(state.refused());
+        if (!a.paid()) refused.add(state.pay().accounts().get(a.index()));
+        credit(context, state.pay(), a.index() + 32);
+        yield Effect.persist(new Payout(state.pay(), state.open() - 1, refused), null);
+      }
+    };
+  }
 
-static Effect<Payout, Void> start(EntityContext<Command> context, Payout state, Pay pay) {
+  static Effect<Payout, Void> start(EntityContext<Command> context, Payout state, Pay pay) {
     if (state.pay() != null) return Effect.reject("started", "Use a new id");
     if (pay.cents() < 1) return Effect.reject("invalid_amount", "An amount is 1 or more");
     if (pay.accounts() == null

@@ -38,25 +38,25 @@ final class SignUps {
 
   static Effect<User, Void> handle(EntityContext<Command> context, User user, Command command) {
     return switch (command) {
-    case Register r when r.email() == null -> Effect.reject("no_email", "Give an address");
-    case Register _ when user.email() != null -> Effect.reject("taken", "This user exists");
-    case Register r -> {
-      context.run(MAIL, new Mail(r.email(), "welcome"), Duration.ofHours(6));
-      context.schedule("remind", Duration.ofDays(1), new Remind());
-      context.schedule("expire", Duration.ofDays(7), new Expire());
-      yield Effect.persist(new User(r.email(), false), null);
-    }
-    case Command _ when user.email() == null -> Effect.reject("expired", "Sign up again");
-    case Expire _ -> Effect.delete(null);
-    case Remind _ -> {
-      context.run(MAIL, new Mail(user.email(), "reminder"), Duration.ofHours(6));
-      yield Effect.reply(null);
-    }
-    case Confirm _ -> {
-      context.cancel("remind");
-      context.cancel("expire");
-      yield Effect.persist(new User(user.email(), true), null);
-    }
-  };
+      case Register r when r.email() == null -> Effect.reject("no_email", "Give an address");
+      case Register _ when user.email() != null -> Effect.reject("taken", "This user exists");
+      case Register r -> {
+        context.run(MAIL, new Mail(r.email(), "welcome"), Duration.ofHours(6));
+        context.schedule("remind", Duration.ofDays(1), new Remind());
+        context.schedule("expire", Duration.ofDays(7), new Expire());
+        yield Effect.persist(new User(r.email(), false), null);
+      }
+      case Command _ when user.email() == null -> Effect.reject("expired", "Sign up again");
+      case Expire _ -> Effect.delete(null);
+      case Remind _ -> {
+        context.run(MAIL, new Mail(user.email(), "reminder"), Duration.ofHours(6));
+        yield Effect.reply(null);
+      }
+      case Confirm _ -> {
+        context.cancel("remind");
+        context.cancel("expire");
+        yield Effect.persist(new User(user.email(), true), null);
+      }
+    };
   }
 }

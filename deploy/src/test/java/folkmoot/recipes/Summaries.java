@@ -35,16 +35,20 @@ final class Summaries {
   static Effect<Summary, Void> handle(
       EntityContext<Command> context, Summary state, Command command) {
     return switch (command) {
-    case Summarize s -> {
-      int next = state.revision() + 1;
-      context.run(MODEL, s.text(), Duration.ofMinutes(10), new Ended(next, true), new Ended(next, false));
-      yield Effect.persist(new Summary(next, false, null, null), null);
-    }
-    case Ended e when e.revision() != state.revision() -> Effect.reply(null);
-    case Ended e -> Effect.persist(e.succeeded()
-        ? new Summary(state.revision(), true, context.answer().as(String.class), null)
-        : new Summary(state.revision(), true, null, context.answer().reason()), null);
-  };
+      case Summarize s -> {
+        int next = state.revision() + 1;
+        context.run(
+            MODEL, s.text(), Duration.ofMinutes(10), new Ended(next, true), new Ended(next, false));
+        yield Effect.persist(new Summary(next, false, null, null), null);
+      }
+      case Ended e when e.revision() != state.revision() -> Effect.reply(null);
+      case Ended e ->
+          Effect.persist(
+              e.succeeded()
+                  ? new Summary(state.revision(), true, context.answer().as(String.class), null)
+                  : new Summary(state.revision(), true, null, context.answer().reason()),
+              null);
+    };
   }
 
   static ActivityWorker<String, String> worker(Activity.Code<String, String> model) {

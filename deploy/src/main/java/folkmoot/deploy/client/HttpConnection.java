@@ -31,8 +31,8 @@ import javax.net.ssl.SSLSocketFactory;
  * One HTTP/1.1 connection to a node; requests one after another, never sent twice.
  *
  * <p>Not {@code java.net.http}: that takes half a second of a command's start (0.7 s against 0.2 s
- * measured, with a class-data archive). Not {@code HttpURLConnection}: it sends a PUT again by
- * itself when a connection ends without an answer.
+ * measured, with its classes cached). Not {@code HttpURLConnection}: it sends a PUT again by itself
+ * when a connection ends without an answer.
  */
 public final class HttpConnection implements Closeable {
 

@@ -132,8 +132,7 @@ final class HttpNodes implements Transport {
 
   private <T> CompletableFuture<HttpResponse<T>> start(
       int node, Request request, HttpResponse.BodyHandler<T> body) {
-    if (isClosed)
-      return CompletableFuture.failedFuture(new NotSent("the client is closed", null));
+    if (isClosed) return CompletableFuture.failedFuture(new NotSent("the client is closed", null));
     try {
       HttpRequest.Builder builder =
           HttpRequest.newBuilder(URI.create(urls.get(node) + request.path()))

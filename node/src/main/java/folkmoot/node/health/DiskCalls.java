@@ -38,9 +38,9 @@ public final class DiskCalls {
   /** Only its thread writes it. */
   private static final class Slot {
     /** A thread that has ended still refers to its task, and so to its node. */
-final WeakReference<Thread> thread = new WeakReference<>(Thread.currentThread());
+    final WeakReference<Thread> thread = new WeakReference<>(Thread.currentThread());
 
-final long threadId = Thread.currentThread().threadId();
+    final long threadId = Thread.currentThread().threadId();
 
     /** Has the number of the step, and in its lowest bits the kind of the open call plus 1. */
     final AtomicLong step = new AtomicLong();

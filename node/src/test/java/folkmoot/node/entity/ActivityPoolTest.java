@@ -33,43 +33,45 @@ class ActivityPoolTest {
       };
 
   private final ActivityPool pool =
-        new ActivityPool(
-            Activity.of("a", Void.class, Void.class).with((attempt, input) -> null), clock);
+      new ActivityPool(
+          Activity.of("a", Void.class, Void.class).with((attempt, input) -> null), clock);
 
-private static CallRequest request() {
-return
-        new CallRequest(
-            "@a",
-            "POST",
-            "",
-            new byte[0],
-            "key",
-            "key",
-            Duration.ofDays(1),
-            false,
-            false,
-            Optional.empty(),
-            Optional.empty());
-}
+  private static CallRequest request() {
+    return new CallRequest(
+        "@a",
+        "POST",
+        "",
+        new byte[0],
+        "key",
+        "key",
+        Duration.ofDays(1),
+        false,
+        false,
+        Optional.empty(),
+        Optional.empty());
+  }
 
-/** Virtual threads would fail this: none gives way while it computes. */
-@Test
-void attemptsThatComputeKeepNoOtherOneFromBeginning() throws InterruptedException {
-int attempts = Runtime.getRuntime().availableProcessors() + 1;
-CountDownLatch begun = new CountDownLatch(attempts);
-for (int attempt = 0; attempt < attempts; attempt++)
-pool.run(request(), () -> {
-begun.countDown();
-while (begun.getCount() > 0) Thread.onSpinWait();
-return new CallResult.Rejected("");
-}, result -> {});
-assertThat(begun.await(Poll.PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
-pool.close();
-}
+  /** Virtual threads would fail this: none gives way while it computes. */
+  @Test
+  void attemptsThatComputeKeepNoOtherOneFromBeginning() throws InterruptedException {
+    int attempts = Runtime.getRuntime().availableProcessors() + 1;
+    CountDownLatch begun = new CountDownLatch(attempts);
+    for (int attempt = 0; attempt < attempts; attempt++)
+      pool.run(
+          request(),
+          () -> {
+            begun.countDown();
+            while (begun.getCount() > 0) Thread.onSpinWait();
+            return new CallResult.Rejected("");
+          },
+          result -> {});
+    assertThat(begun.await(Poll.PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
+    pool.close();
+  }
 
-@Test
+  @Test
   void aThreadThatIgnoresItsInterruptIsStuckAndHasNoResultUntilItEnds() {
-    
+
     CallRequest request = request();
     Semaphore begun = new Semaphore(0);
     Semaphore gate = new Semaphore(0);
