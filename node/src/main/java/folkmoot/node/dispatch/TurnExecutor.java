@@ -115,6 +115,12 @@ final class TurnExecutor extends AbstractExecutorService {
   }
 
   @Override
+  public void close() {
+    handToPool();
+    pool.close();
+  }
+
+  @Override
   public boolean isShutdown() {
     return pool.isShutdown();
   }
