@@ -20,7 +20,7 @@ public final class TracedCounters implements EntityProvider {
             .setSampler(Sampler.parentBased(Sampler.traceIdRatioBased(0.01)))
             .addSpanProcessor(BatchSpanProcessor.builder(SpanExporter.composite()).build())
             .build();
-    var unused = OpenTelemetrySdk.builder().setTracerProvider(spans).buildAndRegisterGlobal();
+    var _ = OpenTelemetrySdk.builder().setTracerProvider(spans).buildAndRegisterGlobal();
   }
 
   @Override

@@ -89,7 +89,7 @@ final class GatewayActor implements Flights.Owner {
               case PeerDown down -> onPeerDown(down);
               case GroupIsGone gone -> onGone(gone);
               case Gateway.GroupWasSplit split -> onSplit(split);
-              case Tick tick -> onTick(tick);
+              case Tick _ -> onTick();
               case TakeSample sample -> onTakeSample(sample);
               case AcknowledgedElsewhere elsewhere -> onAcknowledgedElsewhere(elsewhere);
             })
@@ -227,7 +227,7 @@ final class GatewayActor implements Flights.Owner {
     return Behaviors.same();
   }
 
-  private Behavior<Command> onTick(Tick tick) {
+  private Behavior<Command> onTick() {
     long now = nanoClock.getAsLong();
     flights.onTick(now);
     if (waiting.size() > 0) waiting.endOverdue(List.copyOf(groups.values()), now);

@@ -77,7 +77,7 @@ class GatewayOneCopyTest extends GatewayFixture {
   @ParameterizedTest
   @EnumSource(names = {"CHECK", "DISCARD"})
   void aRequestThatChangesSomethingIsSentOnce(Purpose purpose) {
-    var unused = readAt("node-3", purpose);
+    var _ = readAt("node-3", purpose);
     forwarder.receiveMessage();
     pass(TIMEOUT);
     nothingMoreLeaves();
@@ -85,7 +85,7 @@ class GatewayOneCopyTest extends GatewayFixture {
 
   @Test
   void theCopyOfThisNodeIsAskedOnce() {
-    var unused = readAt("node-1", Purpose.HASH);
+    var _ = readAt("node-1", Purpose.HASH);
     asked();
     pass(TIMEOUT);
     nothingMoreLeaves();

@@ -129,7 +129,7 @@ final class SalvagedStates implements AutoCloseable {
     return Stream.concat(
             latest.keySet().stream(), journals.stream().flatMap(log -> log.storages().stream()))
         .filter(storage -> Keyspace.groupOfStorage(storage).equals(group))
-        .max(Comparator.comparing(String::length).thenComparing(Comparator.naturalOrder()));
+        .max(Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder()));
   }
 
   /** Applies the entries of a Raft log to its state, and names what is missing afterwards. */
@@ -173,7 +173,7 @@ final class SalvagedStates implements AutoCloseable {
   private static List<LogEntry> unapplied(List<SalvagedLogs> journals, String storage) {
     return journals.stream()
         .map(journal -> journal.unapplied(storage))
-        .max(Comparator.comparing(List::size))
+        .max(Comparator.comparingInt(List::size))
         .orElseThrow();
   }
 

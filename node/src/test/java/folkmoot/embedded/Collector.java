@@ -61,7 +61,7 @@ public final class Collector<T> implements Flow.Subscriber<T>, AutoCloseable {
   @Override
   public void onNext(T item) {
     items.add(item);
-    var unused = resumed.thenRun(() -> subscription.request(1));
+    var _ = resumed.thenRun(() -> subscription.request(1));
   }
 
   @Override

@@ -176,7 +176,7 @@ class EmbeddedNodeTest {
                 + within(counter.get())
                 + " in "
                 + within(node.client().call("GET", "/status", "")).path("region").asText());
-        var unused =
+        var _ =
             node.system()
                 .systemActorOf(
                     Behaviors.setup(context -> {

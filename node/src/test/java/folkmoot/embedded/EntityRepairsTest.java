@@ -563,8 +563,9 @@ class EntityRepairsTest {
   void aLineOfAMultiRequestRepairsAndEveryPageMayLookAndAsk() {
     String path = "/v1/keyspaces/raft/entities/job/line";
     String put =
-        "{'id':1,'method':'PUT','path':'%s','headers':{'If-None-Match':'*'},'body':'{\\'ends\\':3}'}";
-    assertRefused(send("", "POST /v1/multi", put.formatted(path)), 200, "'status':200");
+        "{'id':1,'method':'PUT','path':'%s','headers':{'If-None-Match':'*'},'body':'{\\'ends\\':3}'}"
+            .formatted(path);
+    assertRefused(send("", "POST /v1/multi", put), 200, "'status':200");
     String get = "{'id':1,'method':'GET','path':'" + path + "?details=true'}";
     assertThat(send("", "POST /v1/multi", get).json().get("body").asText())
         .contains("\"ends\":3", "\"timers\":[]");

@@ -61,7 +61,7 @@ class LiveOrders {
 
   /** After a failure, the browser connects again. */
   private static <T> void forEach(Flow.Publisher<T> items, SseEmitter page, Consumer<T> action) {
-    var unused =
+    var _ =
         Publishers.forEach(items, action)
             .whenComplete(
                 (end, failure) -> {

@@ -135,10 +135,10 @@ interface GrowingData {
     }
 
     private void ask(int port, String command, String body) {
-      String line = "entity ask %s bank-account ann %s %s --url %s --retry-for %d";
-      Said said =
-          ground.moot(
-              line.formatted(keyspace, command, body, url(port), PATIENCE.toSeconds()).split(" "));
+      String line =
+          "entity ask %s bank-account ann %s %s --url %s --retry-for %d"
+              .formatted(keyspace, command, body, url(port), PATIENCE.toSeconds());
+      Said said = ground.moot(line.split(" "));
       assertThat(said.code()).as(said.toString()).isZero();
     }
 

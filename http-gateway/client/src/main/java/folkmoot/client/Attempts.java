@@ -124,7 +124,7 @@ final class Attempts implements Cluster.Open {
 
   /** An agent that traces the HTTP client of the JDK replaces the traceparent by the thread's. */
   private CompletableFuture<Response> send(Duration patience) {
-    if (call.span() != Tracing.Span.NONE) cluster.addressOf(node).forEach(call.span()::set);
+    if (!call.span().equals(Tracing.Span.NONE)) cluster.addressOf(node).forEach(call.span()::set);
     Runnable leave = call.span().enter();
     try {
       return cluster.send(node, request(patience), patience);

@@ -77,7 +77,7 @@ final class BundleLane {
       List<BundledCall<?>> sent = calls;
       Runnable onEnd = () -> onEnd(sent, cluster.threads().nanoTime() - began);
       if (address.kind() == Bundle.Kind.APPENDS) {
-        var unused = calls.get(0).result().thenRun(() -> onAnswer(sent.size(), began));
+        var _ = calls.get(0).result().thenRun(() -> onAnswer(sent.size(), began));
       }
       if (calls.size() == 1 && !bundlesLoneCalls) calls.get(0).sendAlone(onEnd);
       else cluster.bundles().send(address, calls, onEnd);

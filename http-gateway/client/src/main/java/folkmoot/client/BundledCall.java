@@ -59,7 +59,7 @@ record BundledCall<T>(
   /** The node can choose the ids of an unsampled trace that begins with this call. */
   boolean needsTraceparent() {
     Tracing.Span span = span();
-    return span != Tracing.Span.NONE && (span.isSampled() || !span.isRoot());
+    return !span.equals(Tracing.Span.NONE) && (span.isSampled() || !span.isRoot());
   }
 
   void succeed(Bundle.Result answer) {

@@ -58,7 +58,8 @@ record Calls(
       return toUser(CompletableFuture.<T>failedFuture(refused), never -> never);
     }
     if (!mayBundle) return form.alone().apply(this, item);
-    if (cluster.tracing() == Tracing.NONE) return cluster.bundles().run(this, keyspace, item, form);
+    if (cluster.tracing().equals(Tracing.NONE))
+      return cluster.bundles().run(this, keyspace, item, form);
     CallTrace trace = CallTrace.begin(cluster, keyspace, item);
     Calls traced = new Calls(cluster, runner, values, true, Optional.of(trace));
     return trace.fitsInBundle(item)
@@ -70,7 +71,7 @@ record Calls(
   CompletableFuture<Response> run(Supplier<Call> call) {
     try {
       Call made = call.get();
-      return cluster.tracing() == Tracing.NONE
+      return cluster.tracing().equals(Tracing.NONE)
           ? runner.apply(made)
           : begun.orElseGet(() -> CallTrace.begin(cluster, made)).run(made, runner);
     } catch (FolkmootException refused) {
@@ -157,7 +158,7 @@ record Calls(
   /** Creates a feed in the trace of this thread. */
   EventFeed feed(String path, Optional<String> from, Set<String> wanted) {
     EventFeed feed = new EventFeed(cluster, path, from, wanted);
-    return cluster.tracing() == Tracing.NONE
+    return cluster.tracing().equals(Tracing.NONE)
         ? feed
         : feed.in(begun.orElseGet(() -> CallTrace.beginFeed(cluster, path)));
   }

@@ -99,7 +99,7 @@ public final class Clients {
     new Runnable() {
       @Override
       public void run() {
-        var unused =
+        var _ =
             entity.state().thenApply(state -> state.filter(condition)).whenComplete(this::onRead);
       }
 

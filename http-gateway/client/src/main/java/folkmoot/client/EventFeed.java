@@ -156,7 +156,7 @@ final class EventFeed implements Pages<EventFeed.Event>, Cluster.Open {
     String target = path;
     if (!lastId.isEmpty()) headers.put("Last-Event-ID", lastId);
     else if (from.isPresent()) target = Text.withParameter(path, "from", from.get());
-    if (span != Tracing.Span.NONE) cluster.addressOf(node).forEach(opening.get().span()::set);
+    if (!span.equals(Tracing.Span.NONE)) cluster.addressOf(node).forEach(opening.get().span()::set);
     // An agent that traces the HTTP client of the JDK replaces the traceparent by the thread's.
     Runnable leave = span.enter();
     try {

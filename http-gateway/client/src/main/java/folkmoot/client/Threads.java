@@ -147,7 +147,7 @@ class Threads {
 
   /** Runs a task that does not block. Nothing runs after the close. */
   void after(Duration delay, Runnable task) {
-    var unused = timer(delay, task);
+    var _ = timer(delay, task);
   }
 
   /** Like {@link #after}, for a task that is mostly cancelled. */
@@ -241,7 +241,7 @@ class Threads {
     if (isWatched) return;
     isWatched = true;
     long before = taken;
-    var unused =
+    var _ =
         (isClosed ? timerAfterClose : timer)
             .schedule(() -> look(before), STALL.toNanos(), TimeUnit.NANOSECONDS);
   }

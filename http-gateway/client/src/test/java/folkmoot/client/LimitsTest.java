@@ -55,7 +55,7 @@ class LimitsTest {
   void aCallThatHasWaitedTooLongIsNotSent() {
     Batcher batcher = new Batcher(node, 0, threads, Duration.ofMillis(20));
     while (node.requests.size() < 64) {
-      var unused = batcher.send(LARGE);
+      var _ = batcher.send(LARGE);
     }
     CompletableFuture<Response> late = batcher.send(LARGE);
     threads.after(

@@ -54,7 +54,7 @@ class W3cTest {
         StringBuilder rest = new StringBuilder();
         for (int digits = number; digits > 1; digits /= 8) rest.append(alphabet.charAt(digits % 8));
         for (String start : List.of("", "a=", "a=1;", "a=1;p=%22")) {
-          var unused = W3c.write(W3c.read(new TraceContext(PARENT, "", start + rest)));
+          var _ = W3c.write(W3c.read(new TraceContext(PARENT, "", start + rest)));
           handler.flush();
           assertThat(log.size()).as("%s%s", start, rest).isZero();
         }

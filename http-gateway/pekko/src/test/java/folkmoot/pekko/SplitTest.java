@@ -68,7 +68,7 @@ class SplitTest {
         .awaitAssert(() ->
             assertThat(Cluster.get(of).state().getMembers())
                 .hasSize(count)
-                .allMatch(member -> member.status() == MemberStatus.up()));
+                .allMatch(member -> member.status().equals(MemberStatus.up())));
   }
 
   @SuppressWarnings(

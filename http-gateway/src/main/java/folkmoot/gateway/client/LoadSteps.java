@@ -62,7 +62,7 @@ public record LoadSteps(StoreClient store, Keyspace.Group group, LoadRule rule, 
 
   /** Takes a step. The callback runs on the thread that brings its last answer. */
   public void take(Choice step, Consumer<Result> then) {
-    var unused = step.begin(this).thenAccept(then);
+    var _ = step.begin(this).thenAccept(then);
   }
 
   private record Told(String node, Optional<LoadAnswer> answer) {

@@ -101,10 +101,10 @@ final class ExcessConnection implements TlsStarter.Turns {
     SslHandler tls = socket.pipeline().get(SslHandler.class);
     boolean canRead = !hasTls || (tls != null && tls.handshakeFuture().isSuccess());
     if (!hasRequest && canRead) {
-      var unused = socket.writeAndFlush(Unpooled.copiedBuffer(REFUSAL, US_ASCII));
+      var _ = socket.writeAndFlush(Unpooled.copiedBuffer(REFUSAL, US_ASCII));
     }
     // A request that is on its way must not be served after that refusal.
     requested();
-    var unused = socket.close();
+    var _ = socket.close();
   }
 }

@@ -26,7 +26,7 @@ record SocketLoops(EventLoopGroup acceptor, EventLoopGroup connections) {
     system
         .getWhenTerminated()
         .thenRun(() -> {
-          var unused = own.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+          var _ = own.shutdownGracefully(0, 1, TimeUnit.SECONDS);
         });
     return new SocketLoops(acceptor, own);
   }

@@ -65,7 +65,7 @@ final class Keyspaces implements AutoCloseable {
       action.run();
       return;
     }
-    var unused =
+    var _ =
         ensured.thenRun(() -> {
           try {
             action.run();

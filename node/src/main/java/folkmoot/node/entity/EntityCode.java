@@ -147,7 +147,7 @@ public final class EntityCode<C, S, R> {
     EntityCode<?, ?, ?> code = new EntityCode<>(type);
     type.requireConsistent();
     type.doubtAboutMigration().ifPresent(LOG::warn);
-    TypeJson unused = TypeJson.of(type); // It refuses the modules that would be skipped.
+    var _ = TypeJson.of(type); // It refuses the modules that would be skipped.
     try {
       code.states.read(StoredEntity.NONE, false);
       return code;

@@ -58,7 +58,7 @@ final class TurnSpans {
   /** Each timer begins a trace. The deadline of an ask only continues one. */
   private boolean hasSpan(Input input) {
     // The message without a command only says that an activity has ended.
-    if (host.node().setup().tracing() == Tracing.NONE || input.message().command().isEmpty())
+    if (host.node().setup().tracing().equals(Tracing.NONE) || input.message().command().isEmpty())
       return false;
     return input.message().trace().isPresent()
         || (input instanceof Due due

@@ -45,6 +45,11 @@ public final class DiskCalls {
     /** Has the number of the step, and in its lowest bits the kind of the open call plus 1. */
     final AtomicLong step = new AtomicLong();
 
+    boolean hasEnded() {
+      Thread owner = thread.get();
+      return owner == null || !owner.isAlive();
+    }
+
     /** Returns the kind that was open before. */
     int advance(int kind) {
       long before = step.getPlain();
@@ -62,7 +67,7 @@ public final class DiskCalls {
   private final ThreadLocal<Slot> own = ThreadLocal.withInitial(this::newSlot);
 
   private Slot newSlot() {
-    slots.removeIf(slot -> !(slot.thread.get() instanceof Thread thread && thread.isAlive()));
+    slots.removeIf(Slot::hasEnded);
     Slot slot = new Slot();
     slot.step.set(threads.incrementAndGet() << THREAD_SHIFT);
     slots.add(slot);

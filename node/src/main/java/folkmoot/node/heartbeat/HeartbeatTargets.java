@@ -64,7 +64,7 @@ public final class HeartbeatTargets {
   /** Returns the receivers of the next heartbeat. */
   List<Voter> next(SortedSet<Voter> others) {
     if (others.size() <= OTHERS_PER_BEAT || allArePartners.getAsBoolean())
-      return List.copyOf(others);
+      return new ArrayList<>(others);
     if (hasChanged) findPartners();
     List<Voter> targets = new ArrayList<>();
     turn = (turn + 1) % beatsPerRound(others.size());

@@ -75,7 +75,7 @@ final class QueuedOutput extends OutputStream {
   /** Waits until all lines are written, but no longer than {@code patience}. */
   void awaitEmpty(Duration patience) {
     try {
-      var unused = emptied.await(patience.toNanos(), TimeUnit.NANOSECONDS);
+      var _ = emptied.await(patience.toNanos(), TimeUnit.NANOSECONDS);
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }

@@ -97,7 +97,6 @@ final class HeldReads {
   }
 
   private List<PendingRead> takeOut(Predicate<Waiting> which) {
-    if (waiting.isEmpty()) return List.of();
     List<PendingRead> out = new ArrayList<>();
     waiting.removeIf(each -> which.test(each) && out.add(each.read()));
     return out;

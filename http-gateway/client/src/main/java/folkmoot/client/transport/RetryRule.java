@@ -61,18 +61,16 @@ public interface RetryRule {
   /** The rule of {@code moot} differs in two points. */
   RetryRule OF_MOOT =
       new RetryRule() {
-        /** Its commands must work during an upgrade from any release. */
+        // Its commands must work during an upgrade from any release.
         @Override
         public boolean retriesWithoutAge() {
           return true;
         }
 
-        /**
-         * Its commands go on after errors that the log does not store, such as a lock that is held
-         * or an invalid line of a file. But tokens and keyspaces may have changed since an earlier
-         * attempt got through, an older node may lack the route, and the error of a proxy has no
-         * code.
-         */
+        // Its commands go on after errors that the log does not store, such as a lock that is held
+        // or an invalid line of a file. But tokens and keyspaces may have changed since an earlier
+        // attempt got through, an older node may lack the route, and the error of a proxy has no
+        // code.
         @Override
         public boolean holdsForAllAttempts(AttemptResult error) {
           return error.status() != 401

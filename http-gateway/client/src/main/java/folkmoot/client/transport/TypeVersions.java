@@ -62,6 +62,6 @@ public final class TypeVersions {
           new Version(
               number, fields.group(3) == null ? number : Integer.parseInt(fields.group(3))));
     }
-    return versions;
+    return Map.copyOf(versions);
   }
 }

@@ -24,7 +24,8 @@ final class CallSpans {
   private final boolean areOthersUnsampled;
 
   CallSpans(ServerSpans spans, RequestInfo request, BundleRequest bundle) {
-    boolean isTraced = spans.tracing() != Tracing.NONE && request.route() == Route.COMMAND_BUNDLE;
+    boolean isTraced =
+        !spans.tracing().equals(Tracing.NONE) && request.route() == Route.COMMAND_BUNDLE;
     areOthersUnsampled =
         isTraced && CallTraces.UNSAMPLED.equals(bundle.traces().get(CallTraces.ALL_OTHERS));
     if (!isTraced || bundle.traces().isEmpty()) return;

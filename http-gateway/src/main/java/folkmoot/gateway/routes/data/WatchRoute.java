@@ -253,6 +253,7 @@ public final class WatchRoute {
       return (System.nanoTime() - began) / 1_000_000;
     }
 
+    @SuppressWarnings("NonAtomicVolatileUpdate") // Only the stream of the watch writes it.
     void more(int count) {
       events = events + count;
     }

@@ -367,7 +367,7 @@ final class TransactionJudge implements Workload {
       HoldState left = invariants(group).snapshots().model().holds();
       if (!left.isEmpty()) open.add(group.id() + " has " + left);
     }
-    return open;
+    return List.copyOf(open);
   }
 
   @Override

@@ -178,7 +178,7 @@ final class StagedLoads {
 
   private void crashAfterCommit() {
     stageAndSeal();
-    var unused = steps().adopt(content);
+    var _ = steps().adopt(content);
     until("the adoption is committed", () -> adoptionIndex > 0);
     cluster.members().forEach(cluster.machines()::crash);
   }
@@ -192,7 +192,7 @@ final class StagedLoads {
       require(await(all.get(step).get()) instanceof LoadSteps.Done, "the earlier steps are done");
       pass(100);
     }
-    var unused = all.get(last).get();
+    var _ = all.get(last).get();
     Random chance = world.lots().of("crash", 0);
     pass(chance.nextInt(8));
     if (seed / STEPS % 2 == 0) cluster.members().forEach(cluster.machines()::crash);
@@ -211,7 +211,7 @@ final class StagedLoads {
       cluster.machines().prepareStop(leader());
       pass(500);
     }
-    var unused = steps().adopt(content);
+    var _ = steps().adopt(content);
     pass(300);
   }
 
@@ -224,7 +224,7 @@ final class StagedLoads {
     full.disk().showAtMost(Long.MAX_VALUE);
     pass(1000);
     stageAndSeal();
-    var unused = steps().adopt(content);
+    var _ = steps().adopt(content);
     until("the adoption is committed", () -> adoptionIndex > 0);
     medium(full).full(true);
     pass(1000);

@@ -238,7 +238,7 @@ class EntityActivitiesTest {
                 (path, json) -> new EntityCluster.HttpAnswer(path.equals("/bad") ? 500 : 200, "ok"))
             .start()) {
       for (int id = 2; id < 202; id++) {
-        var unused = cluster.entity(TYPE, "" + id).ask(new Do("/bad", Duration.ofDays(1)));
+        var _ = cluster.entity(TYPE, "" + id).ask(new Do("/bad", Duration.ofDays(1)));
       }
       cluster.run(Duration.ofSeconds(3));
       send(cluster, "/good", Duration.ofDays(1));

@@ -183,7 +183,7 @@ class EntityIndexesTest {
   }
 
   private static void keepSettingTheTimer(EntityCluster cluster) {
-    var unused =
+    var _ =
         become(cluster, "1", null).whenComplete((reply, failure) -> keepSettingTheTimer(cluster));
   }
 
