@@ -4,6 +4,7 @@ import folkmoot.client.transport.Bundle;
 import folkmoot.client.transport.Request;
 import folkmoot.client.transport.Response;
 import folkmoot.client.transport.Transport;
+import folkmoot.gateway.PekkoStages;
 import folkmoot.gateway.routes.common.InnerRequests;
 import folkmoot.gateway.routes.common.PlainHeader;
 import folkmoot.node.RunningNode;
@@ -96,7 +97,8 @@ final class LocalTransport implements Transport {
       CompletionStage<HttpEntity.Strict> content =
           response.entity() instanceof HttpEntity.Strict strict
               ? CompletableFuture.completedFuture(strict)
-              : response.entity().toStrict(30_000, MAX_BODY_BYTES, node.system());
+              : PekkoStages.direct(
+                  response.entity().toStrict(30_000, MAX_BODY_BYTES, node.system()));
       Map<String, String> headers = headersOf(response);
       return content.thenApply(body ->
           new Response(
@@ -127,7 +129,8 @@ final class LocalTransport implements Transport {
 
         @Override
         public CompletableFuture<Optional<byte[]>> next() {
-          return ask(() -> parts.pull().thenApply(part -> part.map(ByteString::toArray)));
+          return ask(() ->
+              PekkoStages.direct(parts.pull()).thenApply(part -> part.map(ByteString::toArray)));
         }
 
         @Override
@@ -144,7 +147,7 @@ final class LocalTransport implements Transport {
 
   void connect(RunningNode node) {
     Start next = new Start(node);
-    node.system().getWhenTerminated().whenComplete((done, failure) -> next.end());
+    PekkoStages.termination(node.system()).whenComplete((done, failure) -> next.end());
     start = next;
   }
 

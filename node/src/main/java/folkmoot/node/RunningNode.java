@@ -7,6 +7,7 @@ import folkmoot.gateway.CountedHeap;
 import folkmoot.gateway.Exposure;
 import folkmoot.gateway.FileReloader;
 import folkmoot.gateway.GatewaySettings;
+import folkmoot.gateway.PekkoStages;
 import folkmoot.gateway.access.AccessFile;
 import folkmoot.gateway.metrics.PrometheusMeters;
 import folkmoot.gateway.routes.common.Backends;
@@ -53,7 +54,6 @@ import org.apache.pekko.actor.BootstrapSetup;
 import org.apache.pekko.actor.setup.ActorSystemSetup;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.eventstream.EventStream;
-import org.apache.pekko.actor.typed.javadsl.AskPattern;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.remote.artery.tcp.SSLEngineProviderSetup;
@@ -258,8 +258,7 @@ public final class RunningNode {
 
   /** Pekko ends an actor system by itself if its remoting fails again and again. */
   private static void endWith(ActorSystem<?> system, CompletableFuture<ExitReason> ending) {
-    system
-        .getWhenTerminated()
+    PekkoStages.termination(system)
         .whenComplete((done, failure) ->
             ending.complete(
                 new ExitReason.Failed("the actor system", Optional.ofNullable(failure))));
@@ -272,7 +271,7 @@ public final class RunningNode {
   /** The files may be closed only after this, however long it takes: actors still use them. */
   private static void terminate(ActorSystem<?> system) {
     system.terminate();
-    system.getWhenTerminated().toCompletableFuture().handle((done, failure) -> done).join();
+    PekkoStages.termination(system).handle((done, failure) -> done).join();
   }
 
   private static Optional<NodeTls> tls(Config config, PrometheusMeters meters) throws IOException {
@@ -354,7 +353,7 @@ public final class RunningNode {
     drainActivities(true);
     if (archive.isPresent()) awaitLastRound();
     CompletionStage<Engine.ReadyToStop> handedOver =
-        AskPattern.ask(system, Node.PrepareStop::new, HAND_OVER, system.scheduler());
+        PekkoStages.ask(system, Node.PrepareStop::new, HAND_OVER, system);
     waitQuietly(handedOver, HAND_OVER);
     waitQuietly(server.drain(drainTimeout), drainTimeout.plusSeconds(1));
     system.tell(new Node.Stop());
@@ -373,8 +372,7 @@ public final class RunningNode {
               ended.complete(null);
             }));
     waitQuietly(
-        CompletableFuture.anyOf(ended, system.getWhenTerminated().toCompletableFuture()),
-        LAST_ROUND.plusSeconds(1));
+        CompletableFuture.anyOf(ended, PekkoStages.termination(system)), LAST_ROUND.plusSeconds(1));
   }
 
   /**
@@ -389,7 +387,7 @@ public final class RunningNode {
     if (drained.isDone()) return;
     LOG.info("the node drains its activities, for up to {} ms", longest.toMillis());
     try {
-      CompletableFuture.anyOf(drained, system.getWhenTerminated().toCompletableFuture())
+      CompletableFuture.anyOf(drained, PekkoStages.termination(system))
           .get(longest.toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException | TimeoutException | InterruptedException cut) {
       LOG.warn("the drain ends early or has run out of time, so open attempts will be repeated");
@@ -400,7 +398,7 @@ public final class RunningNode {
   /** Lets go of everything after the guardian has ended, or makes it end. */
   void release() throws IOException {
     try (Progress progress = progress("flushes its data")) {
-      waitQuietly(system.getWhenTerminated(), FLUSH);
+      waitQuietly(PekkoStages.termination(system), FLUSH);
       progress.step("stops its actor system");
       terminate(system);
       archive.ifPresent(ArchiveThreads::close);

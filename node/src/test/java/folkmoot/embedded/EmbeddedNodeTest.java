@@ -3,10 +3,12 @@ package folkmoot.embedded;
 import static folkmoot.embedded.Nodes.within;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import folkmoot.client.Change;
 import folkmoot.client.KeyspaceClient;
 import folkmoot.node.Poll;
 import java.io.File;
@@ -20,6 +22,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.eventstream.EventStream;
@@ -35,6 +39,41 @@ import org.slf4j.LoggerFactory;
 @Tag("long")
 class EmbeddedNodeTest {
   @TempDir private Path folder;
+
+  @Test
+  void aNodeServesAndClosesWhileTheApplicationBlocksTheCommonPool() {
+    Semaphore gate = new Semaphore(0);
+    Thread holder = Thread.ofPlatform().start(gate::acquireUninterruptibly);
+    ForkJoinPool pool = ForkJoinPool.commonPool();
+    // It may have more threads than its parallelism, so some of these tasks stay in its queue.
+    for (int task = 0; task < 1000; task++)
+      pool.execute(() -> {
+        // The pool sees most other ways to wait, and adds a thread for each.
+        try {
+          holder.join();
+        } catch (InterruptedException interrupted) {
+          Thread.currentThread().interrupt();
+        }
+      });
+    try {
+      assertTimeoutPreemptively(
+          Poll.PATIENCE,
+          () -> {
+            try (EmbeddedNode node = Nodes.ready(folder, "")) {
+              within(node.client().createKeyspace("watched", Map.of()));
+              KeyspaceClient keys = node.client().keyspace("watched");
+              try (var changes = new Collector<>(keys.watch("", String.class))) {
+                changes.next(any -> true);
+                within(keys.put("a", "b"));
+                assertThat(changes.next(change -> change.kind() == Change.Kind.PUT).key())
+                    .isEqualTo("a");
+              }
+            }
+          });
+    } finally {
+      gate.release();
+    }
+  }
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})

@@ -1,5 +1,6 @@
 package folkmoot.gateway.server;
 
+import folkmoot.gateway.PekkoStages;
 import io.netty.channel.EventLoopGroup;
 import io.netty.util.concurrent.EventExecutor;
 import java.util.Optional;
@@ -26,7 +27,7 @@ public final class EventLoop extends Setup implements Executor, AutoCloseable {
     Optional<EventLoop> shared = system.settings().setup().get(EventLoop.class);
     if (shared.isPresent()) return shared.get();
     EventLoop own = new EventLoop();
-    system.getWhenTerminated().thenRun(own::close);
+    PekkoStages.termination(system).thenRun(own::close);
     return own;
   }
 

@@ -1,5 +1,6 @@
 package folkmoot.gateway.server;
 
+import folkmoot.gateway.PekkoStages;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
@@ -23,8 +24,7 @@ record SocketLoops(EventLoopGroup acceptor, EventLoopGroup connections) {
     EventLoopGroup acceptor = EventLoop.of(system).sockets();
     if (count == 1) return new SocketLoops(acceptor, acceptor);
     EventLoopGroup own = threads(count, "socket-loop");
-    system
-        .getWhenTerminated()
+    PekkoStages.termination(system)
         .thenRun(() -> {
           var _ = own.shutdownGracefully(0, 1, TimeUnit.SECONDS);
         });

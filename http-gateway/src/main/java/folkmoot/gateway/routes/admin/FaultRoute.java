@@ -2,6 +2,7 @@ package folkmoot.gateway.routes.admin;
 
 import folkmoot.gateway.Exposure;
 import folkmoot.gateway.GatewaySettings;
+import folkmoot.gateway.PekkoStages;
 import folkmoot.gateway.json.JsonWriter;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Body;
@@ -22,7 +23,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.javadsl.AskPattern;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** The fault lab: POST, GET, DELETE. */
@@ -101,8 +101,7 @@ public final class FaultRoute {
       Function<ActorRef<FaultReply>, FaultRequest> request)
       throws BadRequest {
     ActorRef<FaultRequest> asked = requireLab(exchange);
-    return AskPattern.<FaultRequest, FaultReply>ask(
-            asked, request::apply, PATIENCE, system.scheduler())
+    return PekkoStages.<FaultRequest, FaultReply>ask(asked, request::apply, PATIENCE, system)
         .thenApply(reply -> answer(exchange, id, reply));
   }
 

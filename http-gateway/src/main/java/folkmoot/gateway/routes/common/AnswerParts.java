@@ -1,5 +1,6 @@
 package folkmoot.gateway.routes.common;
 
+import folkmoot.gateway.PekkoStages;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -31,7 +32,7 @@ public final class AnswerParts {
     Cancellable unread = after(system, UNREAD, onEnd);
     return parts.watchTermination((started, done) -> {
       unread.cancel();
-      done.whenComplete((ended, failure) -> onEnd.run());
+      PekkoStages.direct(done).whenComplete((ended, failure) -> onEnd.run());
       return started;
     });
   }

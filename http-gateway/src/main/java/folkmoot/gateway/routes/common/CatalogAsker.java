@@ -1,6 +1,7 @@
 package folkmoot.gateway.routes.common;
 
 import folkmoot.gateway.GatewaySettings;
+import folkmoot.gateway.PekkoStages;
 import folkmoot.gateway.json.JsonWriter;
 import folkmoot.protocol.client.CatalogReply;
 import folkmoot.protocol.client.CatalogRequest;
@@ -11,7 +12,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.javadsl.AskPattern;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** Asks the catalog of this node, and words what it may answer to any question. */
@@ -51,8 +51,8 @@ public final class CatalogAsker {
   public CompletionStage<CatalogReply> ask(
       Duration timeout, Function<ActorRef<CatalogReply>, CatalogRequest> request) {
     return Unanswered.orElse(
-        AskPattern.<CatalogRequest, CatalogReply>ask(
-            catalog, request::apply, timeout.plus(GRACE), system.scheduler()),
+        PekkoStages.<CatalogRequest, CatalogReply>ask(
+            catalog, request::apply, timeout.plus(GRACE), system),
         () -> new CatalogReply.Unknown(Unanswered.REASON));
   }
 

@@ -4,6 +4,7 @@ import static folkmoot.gateway.routes.common.Responses.header;
 
 import folkmoot.gateway.GatewaySettings;
 import folkmoot.gateway.KeyspaceCache;
+import folkmoot.gateway.PekkoStages;
 import folkmoot.gateway.SessionTokenSigner;
 import folkmoot.gateway.client.Inheritance;
 import folkmoot.gateway.client.StoreClient;
@@ -39,7 +40,6 @@ import java.util.function.Function;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.javadsl.AskPattern;
 import org.apache.pekko.http.javadsl.model.ContentType;
 import org.apache.pekko.http.javadsl.model.HttpEntities;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
@@ -180,7 +180,7 @@ public final class WatchRoute {
     CompletableFuture<WatchReply> first =
         new CompletableFuture<WatchReply>()
             .completeOnTimeout(silence, timeout.plus(GRACE).toMillis(), TimeUnit.MILLISECONDS);
-    AskPattern.<WatchRequest, WatchReply>ask(watches, request::apply, SILENCE, system.scheduler())
+    PekkoStages.<WatchRequest, WatchReply>ask(watches, request::apply, SILENCE, system)
         .whenComplete((reply, failure) -> {
           if (failure != null) first.completeExceptionally(failure);
           else if (!first.complete(reply) && reply instanceof WatchReply.Opened late)
@@ -213,10 +213,11 @@ public final class WatchRoute {
             .concatLazy(coming)
             .via(told.connection.flow())
             .watchTermination((started, done) -> {
-              done.whenComplete((ended, failure) -> {
-                opened.watch().tell(new WatchRequest.Close());
-                log.watched(exchange, told.events, told.millis());
-              });
+              PekkoStages.direct(done)
+                  .whenComplete((ended, failure) -> {
+                    opened.watch().tell(new WatchRequest.Close());
+                    log.watched(exchange, told.events, told.millis());
+                  });
               return started;
             });
     return responses.streamed(
@@ -261,8 +262,8 @@ public final class WatchRoute {
 
   private CompletionStage<Optional<Pair<ActorRef<WatchRequest.OfOne>, ByteString>>> next(
       ActorRef<WatchRequest.OfOne> watch, Told told, EventStream stream) {
-    return AskPattern.<WatchRequest.OfOne, WatchReply>ask(
-            watch, to -> new WatchRequest.Next(to, told.disconnect), SILENCE, system.scheduler())
+    return PekkoStages.<WatchRequest.OfOne, WatchReply>ask(
+            watch, to -> new WatchRequest.Next(to, told.disconnect), SILENCE, system)
         .thenCompose(told.check::apply)
         .thenCompose(reply ->
             isCutOff(reply, told)

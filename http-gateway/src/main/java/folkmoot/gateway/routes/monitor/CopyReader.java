@@ -46,7 +46,8 @@ final class CopyReader {
   private static final int PAGE_BYTES = 512 << 10;
 
   /** Copies without a log get this time to converge before they are read again. */
-  private static final Executor LATER = CompletableFuture.delayedExecutor(2, TimeUnit.SECONDS);
+  private static final Executor LATER =
+      CompletableFuture.delayedExecutor(2, TimeUnit.SECONDS, Runnable::run);
 
   private static final Comparator<String> BYTE_ORDER =
       Comparator.comparing(key -> key.getBytes(UTF_8), Arrays::compareUnsigned);

@@ -1,5 +1,6 @@
 package folkmoot.gateway.routes.monitor;
 
+import folkmoot.gateway.PekkoStages;
 import folkmoot.gateway.json.RecordJson;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Parameters;
@@ -74,8 +75,8 @@ public final class EventsRoute {
                 position -> Unanswered.orElse(step(request, position), Optional::empty))
             .watchTermination((started, done) -> {
               viewersGauge.set(viewers.incrementAndGet());
-              return done.whenComplete(
-                  (ended, failure) -> viewersGauge.set(viewers.decrementAndGet()));
+              return PekkoStages.direct(done)
+                  .whenComplete((ended, failure) -> viewersGauge.set(viewers.decrementAndGet()));
             });
     return shared
         .responses()

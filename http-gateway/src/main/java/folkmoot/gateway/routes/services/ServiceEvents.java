@@ -1,5 +1,6 @@
 package folkmoot.gateway.routes.services;
 
+import folkmoot.gateway.PekkoStages;
 import folkmoot.gateway.json.JsonWriter;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Continuation;
@@ -27,7 +28,6 @@ import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Props;
-import org.apache.pekko.actor.typed.javadsl.AskPattern;
 import org.apache.pekko.http.javadsl.model.HttpEntities;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.japi.Pair;
@@ -117,8 +117,7 @@ final class ServiceEvents {
         Source.unfoldAsync(
                 actor,
                 same ->
-                    AskPattern.<C, B>ask(
-                            actor, feed.next()::apply, SILENCE, shared.system().scheduler())
+                    PekkoStages.<C, B>ask(actor, feed.next()::apply, SILENCE, shared.system())
                         .thenApply(batch -> Optional.of(Pair.create(actor, batch))))
             .map(feed.written()::apply)
             .takeWhile(unsent::tryAdd)
@@ -131,10 +130,11 @@ final class ServiceEvents {
               return rendered.batch();
             })
             .watchTermination((started, done) -> {
-              done.whenComplete((ended, failure) -> {
-                places.release();
-                actor.tell(feed.close());
-              });
+              PekkoStages.direct(done)
+                  .whenComplete((ended, failure) -> {
+                    places.release();
+                    actor.tell(feed.close());
+                  });
               return started;
             });
     return unsent

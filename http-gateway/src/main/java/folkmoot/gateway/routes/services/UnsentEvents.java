@@ -1,5 +1,6 @@
 package folkmoot.gateway.routes.services;
 
+import folkmoot.gateway.PekkoStages;
 import folkmoot.gateway.routes.common.StalledClientException;
 import folkmoot.protocol.heap.HeapAccount;
 import java.time.Duration;
@@ -66,7 +67,7 @@ final class UnsentEvents {
         .map(Supplier::get)
         .via(connection.flow())
         .watchTermination((started, done) -> {
-          done.whenComplete((ended, failure) -> add(-bytes.get()));
+          PekkoStages.direct(done).whenComplete((ended, failure) -> add(-bytes.get()));
           return started;
         });
   }
