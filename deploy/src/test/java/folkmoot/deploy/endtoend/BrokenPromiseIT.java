@@ -10,8 +10,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
@@ -19,6 +22,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * {@code moot demo} find the violation, and end with exit code 7.
  */
 @Tag("long")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class BrokenPromiseIT {
   /** Only a leader is gullible, so the node that is cut off must still lead when that happens. */
   @RegisterExtension
@@ -43,7 +47,9 @@ class BrokenPromiseIT {
     assertThat(said.json().get("broken").asInt()).isEqualTo(broken.size());
   }
 
+  /** It runs first, so that it does not depend on what the partitions of the demo have left. */
   @Test
+  @Order(1)
   void checkFindsReadsThatAreNotLinearizable() throws IOException {
     Path folder = ground.file("check");
     // By this seed every partition cuts the leader off, both ways.
