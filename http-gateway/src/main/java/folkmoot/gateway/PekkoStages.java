@@ -19,7 +19,7 @@ public final class PekkoStages {
   private PekkoStages() {}
 
   /** Asks an actor. The callbacks run on the dispatcher of the system. */
-  public static <Q, R> CompletableFuture<R> ask(
+  public static <Q, R> CompletionStage<R> ask(
       RecipientRef<Q> actor,
       Function<ActorRef<R>, Q> request,
       Duration timeout,
@@ -29,16 +29,16 @@ public final class PekkoStages {
   }
 
   /** The callbacks run on the thread that completes the stage, so they must be short. */
-  public static <T> CompletableFuture<T> direct(CompletionStage<T> stage) {
+  public static <T> CompletionStage<T> direct(CompletionStage<T> stage) {
     return on(Runnable::run, stage);
   }
 
   /** A system that has ended has no dispatcher, so the callbacks are {@link #direct}. */
-  public static CompletableFuture<Done> termination(ActorSystem<?> system) {
+  public static CompletionStage<Done> termination(ActorSystem<?> system) {
     return direct(system.getWhenTerminated());
   }
 
-  private static <T> CompletableFuture<T> on(Executor executor, CompletionStage<T> stage) {
+  private static <T> CompletionStage<T> on(Executor executor, CompletionStage<T> stage) {
     CompletableFuture<T> plain = new CompletableFuture<>();
     stage.whenCompleteAsync(
         (value, failure) -> {

@@ -271,7 +271,7 @@ public final class RunningNode {
   /** The files may be closed only after this, however long it takes: actors still use them. */
   private static void terminate(ActorSystem<?> system) {
     system.terminate();
-    PekkoStages.termination(system).handle((done, failure) -> done).join();
+    PekkoStages.termination(system).handle((done, failure) -> done).toCompletableFuture().join();
   }
 
   private static Optional<NodeTls> tls(Config config, PrometheusMeters meters) throws IOException {
@@ -372,7 +372,8 @@ public final class RunningNode {
               ended.complete(null);
             }));
     waitQuietly(
-        CompletableFuture.anyOf(ended, PekkoStages.termination(system)), LAST_ROUND.plusSeconds(1));
+        CompletableFuture.anyOf(ended, PekkoStages.termination(system).toCompletableFuture()),
+        LAST_ROUND.plusSeconds(1));
   }
 
   /**
@@ -387,7 +388,7 @@ public final class RunningNode {
     if (drained.isDone()) return;
     LOG.info("the node drains its activities, for up to {} ms", longest.toMillis());
     try {
-      CompletableFuture.anyOf(drained, PekkoStages.termination(system))
+      CompletableFuture.anyOf(drained, PekkoStages.termination(system).toCompletableFuture())
           .get(longest.toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException | TimeoutException | InterruptedException cut) {
       LOG.warn("the drain ends early or has run out of time, so open attempts will be repeated");

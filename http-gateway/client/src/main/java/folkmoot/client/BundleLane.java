@@ -142,7 +142,8 @@ final class BundleLane {
       open--;
       if (calls.size() == 1) openAlone--;
       // Those that it has overtaken are slow.
-      if (!latest.isEmpty() && latest.get(0).result() == calls.get(0).result()) latest = List.of();
+      if (!latest.isEmpty() && latest.get(0).result().equals(calls.get(0).result()))
+        latest = List.of();
       // It rises slowly, so that it follows a leader that moves away.
       fastestNanos = Math.min(nanos, fastestNanos + fastestNanos / 64 + 1);
       hasWaiting = !waiting.isEmpty();

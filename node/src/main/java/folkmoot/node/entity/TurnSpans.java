@@ -45,9 +45,12 @@ final class TurnSpans {
     } finally {
       leave.run();
     }
-    if (effects.status() == Receipt.FAILED) span.fail("handler_failed");
-    else if (effects.status() == EntityCode.INVALID) span.fail("invalid_command");
-    else if (effects.status() == Receipt.REJECTED) span.set("folkmoot.rejected", "true");
+    switch (effects.status()) {
+      case Receipt.FAILED -> span.fail("handler_failed");
+      case EntityCode.INVALID -> span.fail("invalid_command");
+      case Receipt.REJECTED -> span.set("folkmoot.rejected", "true");
+      default -> {}
+    }
     boolean mayStore = host.node().store().client().keyspaces().level() >= Format.TRACES.level();
     return span.context()
         .filter(any -> mayStore)
