@@ -461,7 +461,7 @@ class LaunchersTest {
     return run(all, "bin/folkmoot");
   }
 
-  /** What the launcher gives to Java. */
+  /** Returns the arguments that the launcher passes to Java. */
   private List<String> argumentsOf(String launcher, String... arguments) throws IOException {
     return run(Map.of("JAVA_HOME", java("25.0.1").toString()), launcher, arguments);
   }
