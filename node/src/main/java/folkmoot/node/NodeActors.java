@@ -37,7 +37,7 @@ import folkmoot.node.saga.SagaCoordinator;
 import folkmoot.node.saga.SagaMeters;
 import folkmoot.node.store.DiskBudget;
 import folkmoot.node.store.ReadBudget;
-import folkmoot.node.time.AgreedClock;
+import folkmoot.node.time.NodeClock;
 import folkmoot.node.transport.RemotingFrameSender;
 import folkmoot.node.transport.SendBudget;
 import folkmoot.node.transport.Transport;
@@ -115,7 +115,7 @@ public final class NodeActors {
   public final Incidents incidents;
 
   /** All parts of the node go by this time. */
-  public final AgreedClock clock;
+  public final NodeClock clock;
 
   final PeerDirectory peers;
   final HeartbeatTable heartbeatTable;
@@ -144,7 +144,12 @@ public final class NodeActors {
       Guardian guardian, NodeEnvironment environment, Function<Engines, List<Engine>> chosen) {
     this.guardian = guardian;
     this.environment = environment;
-    clock = new AgreedClock(environment.clock(), environment.rules().clocks());
+    clock =
+        new NodeClock(
+            environment.clock(),
+            environment::skippedMillis,
+            environment.rules().clocks(),
+            environment.meters());
     incidents = new Incidents(clock);
     NodeEnvironment.Settings settings = environment.settings();
     NodeLocation location = environment.location();
@@ -378,7 +383,7 @@ public final class NodeActors {
 
   /** Without a leader, the node that takes a write dates it. */
   private boolean awaitsClocks(ClientRequest request) {
-    if (health.hasComparedClock() || !request.operation().changes()) return false;
+    if (!request.operation().changes() || clock.mayDate()) return false;
     Engine engine = engines.engineOf(request.group());
     return engine instanceof CrdtEngine || engine instanceof QuorumEngine;
   }
@@ -399,7 +404,6 @@ public final class NodeActors {
             clock,
             environment.random(),
             environment.heap(),
-            health::hasComparedClock,
             incidents,
             environment.meters()));
   }

@@ -101,6 +101,11 @@ public interface NodeEnvironment {
 
   Clock clock();
 
+  /** Returns what a test adds to the time of the node, such as hours in which nothing has run. */
+  default long skippedMillis() {
+    return 0;
+  }
+
   RandomGenerator random();
 
   Signatures signatures();

@@ -31,7 +31,6 @@ import folkmoot.node.settings.TlsSettings;
 import folkmoot.node.settings.UnusedSettings;
 import folkmoot.node.time.Clock;
 import folkmoot.node.time.PreciseTimer;
-import folkmoot.node.time.SteadyClock;
 import folkmoot.node.tls.NodeTls;
 import folkmoot.protocol.raft.RaftRules;
 import java.io.IOException;
@@ -200,7 +199,7 @@ public final class RunningNode {
               meters,
               new CountedHeap(resources.heap()),
               plugins,
-              new SteadyClock(Clock.system(), meters),
+              Clock.system(),
               new SecureRandom(),
               new FaultyMember(new PreciseTimer("late-messages")),
               archive.map(threads -> threads.start(settings.archive())));

@@ -102,7 +102,7 @@ final class CommandContext<C> implements EntityContext<C> {
         failure.with(
             Attachment.Outcome.withoutBody(
                 Attachment.Outcome.Kind.UNKNOWN, 0, "the deadline has passed")));
-    timers.put(timer, invocation.nowMillis() + limitMillis);
+    timers.put(timer, invocation.nowMillis() + invocation.doubtMillis() + limitMillis);
   }
 
   private <T> Attachment.Question addAsk(
@@ -164,6 +164,7 @@ final class CommandContext<C> implements EntityContext<C> {
         "An entity has at most " + EntityLimits.TIMERS + " timers");
     long dueMillis =
         invocation.nowMillis() + (delay.isNegative() ? 0 : delay.plusNanos(999_999).toMillis());
+    if (given.isEmpty() && delay.isPositive()) dueMillis += invocation.doubtMillis();
     // Unlike toEpochMilli, this does not fail for Instant.MIN.
     long namedMillis =
         given

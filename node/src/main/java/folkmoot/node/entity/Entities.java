@@ -40,7 +40,6 @@ import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Semaphore;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -78,7 +77,6 @@ public final class Entities implements Consumer<ClientRequest> {
    *
    * @param maxCommands of clients that wait at the host of one type
    * @param presence a node that was not heard for so long hosts nothing
-   * @param mayDate false until the node has compared its clock
    */
   public record Dependencies(
       StoreClient client,
@@ -92,7 +90,6 @@ public final class Entities implements Consumer<ClientRequest> {
       Clock clock,
       RandomGenerator random,
       Heap heap,
-      BooleanSupplier mayDate,
       Incidents incidents,
       Meters meters) {}
 
@@ -113,7 +110,7 @@ public final class Entities implements Consumer<ClientRequest> {
             parts.clock(),
             parts.presence(),
             parts.isSpare(),
-            parts.mayDate(),
+            parts.clock()::mayDate,
             setup.rules().rollout());
     node =
         new EntityNode(

@@ -80,6 +80,7 @@ public final class EntityCode<C, S, R> {
   /**
    * All that a command depends on.
    *
+   * @param doubtMillis the delays that it begins are longer by this, since the time may be later
    * @param seed of its random numbers
    * @param participants those that it may call, and its activities as a {@link Call} names them
    * @param listed the names of the indexes; empty if the type has never had one in this partition
@@ -88,6 +89,7 @@ public final class EntityCode<C, S, R> {
       StoredEntity stored,
       Message message,
       long nowMillis,
+      long doubtMillis,
       long seed,
       Set<String> participants,
       Optional<Set<String>> listed,

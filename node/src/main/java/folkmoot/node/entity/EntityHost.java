@@ -295,14 +295,11 @@ final class EntityHost {
   /** Begins the next turn of an entity, lets it wait, or forgets it. */
   private void proceed(Mailbox mailbox) {
     if (mailbox.isInTurn()) return;
-    while (!mailbox.isEmpty() && !mayRun(mailbox)) {
+    while (!mailbox.isEmpty()) {
+      Optional<String> hindrance = hindrance(mailbox);
+      if (hindrance.isEmpty()) break;
       Pending first = mailbox.first();
-      mailboxes.hold(
-          mailbox,
-          first,
-          isWithdrawn()
-              ? EntityRefusals.noHost("the node has withdrawn " + host.code().name())
-              : EntityRefusals.stuck(host.code().name()));
+      mailboxes.hold(mailbox, first, hindrance.get());
       endTrial(first);
     }
     if (!mailbox.isEmpty() && !mailbox.isPaused && mailbox.first().trust == Pending.Trust.SUSPECT) {
@@ -317,10 +314,15 @@ final class EntityHost {
     else (mailbox.ofClients() > 0 ? ready : readyInBackground).add(mailbox);
   }
 
-  /** A command that has taken too long needs no worker of its own to fail. */
-  private boolean mayRun(Mailbox mailbox) {
-    return !isWithdrawn()
-        && (host.workers().stuck() < Workers.MAX_STUCK || mailbox.first().failure.isPresent());
+  /** Says why the first command cannot run. One that has taken too long needs no worker to fail. */
+  private Optional<String> hindrance(Mailbox mailbox) {
+    if (isWithdrawn())
+      return Optional.of(EntityRefusals.noHost("the node has withdrawn " + host.code().name()));
+    if (!host.node().clock().mayDate())
+      return Optional.of(EntityRefusals.noHost("the node has yet to compare its clock"));
+    return host.workers().stuck() < Workers.MAX_STUCK || mailbox.first().failure.isPresent()
+        ? Optional.empty()
+        : Optional.of(EntityRefusals.stuck(host.code().name()));
   }
 
   private boolean isWithdrawn() {

@@ -79,7 +79,10 @@ final class Erasures implements Cleanup.Job {
 
   /** No quarantine begins or ends in a pause, which holds back the answers that it must reject. */
   private void onCleaned(List<ScanRange.Item> due) {
-    long endMillis = cleanup.node.clock().wallMillis() + cleanup.rule().quarantine().toMillis();
+    long endMillis =
+        cleanup.node.clock().wallMillis()
+            + cleanup.node.clock().doubtMillis()
+            + cleanup.rule().quarantine().toMillis();
     List<Comparison> conditions = new ArrayList<>();
     List<Step> steps = new ArrayList<>();
     for (ScanRange.Item item : due) {

@@ -117,6 +117,7 @@ record HostParts(
                 ? asked.asCause()
                 : input.message(),
             node.clock().wallMillis(),
+            node.clock().doubtMillis(),
             seed,
             node.targets().names(),
             indexes,

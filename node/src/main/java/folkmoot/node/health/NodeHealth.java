@@ -17,8 +17,6 @@ public final class NodeHealth {
   private volatile Optional<String> slowBecause = Optional.empty();
   private volatile Optional<String> clockSkew = Optional.empty();
   private volatile boolean hasWrongClock;
-  private volatile boolean mayDate = true;
-  private volatile boolean hasComparedClock = true;
   private volatile boolean refusesWrites;
   private volatile Optional<DiskCall> hangingCall = Optional.empty();
   private volatile Duration hangingFor = Duration.ZERO;
@@ -101,28 +99,6 @@ public final class NodeHealth {
   /** Tells whether a majority has another time than this node. */
   public boolean hasWrongClock() {
     return hasWrongClock;
-  }
-
-  /** Notes that this node dates nothing until it has compared its clock. */
-  public void awaitClocks() {
-    mayDate = false;
-    hasComparedClock = false;
-  }
-
-  /** Tells whether {@link #mayDate} has been true since the start. */
-  public boolean hasComparedClock() {
-    return hasComparedClock;
-  }
-
-  /** Records whether this node has compared its clock, or has waited long enough for that. */
-  public void setMayDate(boolean may) {
-    mayDate = may;
-    if (may) hasComparedClock = true;
-  }
-
-  /** Tells whether this node may take a leadership. */
-  public boolean mayDate() {
-    return mayDate;
   }
 
   public Optional<String> clockSkew() {

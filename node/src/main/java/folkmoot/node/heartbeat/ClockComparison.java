@@ -1,8 +1,10 @@
 package folkmoot.node.heartbeat;
 
 import folkmoot.node.health.NodeHealth;
-import folkmoot.node.time.AgreedClock;
+import folkmoot.node.time.NodeClock;
+import folkmoot.node.time.NodeClock.Reading;
 import folkmoot.protocol.membership.ClockRule;
+import folkmoot.protocol.membership.ClockRule.Span;
 import folkmoot.protocol.membership.NodeHeartbeat;
 import java.util.Collection;
 import java.util.HashMap;
@@ -10,18 +12,16 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compares the clock of this node with those in the heartbeats of the members, by the {@link
- * ClockRule}. It sets the {@link AgreedClock}, and tells the health of the node. Only the {@link
- * HeartbeatSender} may call it, apart from {@link #begin}.
+ * Carries the clocks of the {@link ClockRule} between the members, in their heartbeats. It gives
+ * them to the {@link NodeClock}, and reports a wrong one. Only the {@link HeartbeatSender} may call
+ * it, apart from {@link #begin}.
  */
 public final class ClockComparison {
   private static final Logger LOG = LoggerFactory.getLogger(ClockComparison.class);
@@ -31,17 +31,15 @@ public final class ClockComparison {
   private static final int FIRST_BEATS = 8;
 
   /** A node that is silent for so long no longer counts. */
-  private static final long READING_NANOS = 10 * SECOND_NANOS;
+  private static final long READING_MILLIS = 10_000;
 
   /** A shorter difference is not reported, since all clocks may just be being set. */
   private static final long LASTING_NANOS = 2 * SECOND_NANOS;
 
   private record Told(long life, int beats, long lastNanos) {}
 
-  private record Reading(long offsetMillis, boolean isConfirmed, long atNanos) {}
-
   private final String self;
-  private final AgreedClock clock;
+  private final NodeClock clock;
   private final ClockRule rule;
   private final Supplier<Set<String>> members;
   private final NodeHealth health;
@@ -58,7 +56,7 @@ public final class ClockComparison {
 
   public ClockComparison(
       String self,
-      AgreedClock clock,
+      NodeClock clock,
       ClockRule rule,
       Supplier<Set<String>> members,
       NodeHealth health) {
@@ -77,28 +75,47 @@ public final class ClockComparison {
    */
   public void begin() {
     if (!rule.compares()) return;
-    health.awaitClocks();
+    clock.awaitComparison();
     hasBegun = true;
   }
 
-  /** Adds the time to the next heartbeat for one start of a node. */
+  /**
+   * Adds the time to the next heartbeat for one start of a node. While either clock has jumped,
+   * each heartbeat has it.
+   */
   NodeHeartbeat withTimeIfDue(NodeHeartbeat heartbeat, String nodeId, long life) {
+    if (!hasBegun) return heartbeat;
     long now = clock.nanos();
+    NodeClock.Offsets own = clock.offsets();
     Told before = told.get(nodeId);
     int beats = before == null || before.life() != life ? 0 : before.beats();
-    if (!hasBegun || (beats >= FIRST_BEATS && now - before.lastNanos() < SECOND_NANOS))
+    Reading other = readings.get(nodeId);
+    boolean hasJumped =
+        own.shown() != own.steady() || (other != null && !other.shown().equals(other.steady()));
+    if (beats >= FIRST_BEATS && now - before.lastNanos() < SECOND_NANOS && !hasJumped)
       return heartbeat;
     told.put(nodeId, new Told(life, Math.min(FIRST_BEATS, beats + 1), now));
-    return heartbeat.withClock(
-        clock.own().wallMillis(), clock.agreedOffset().isPresent() && !clock.isCorrected());
+    long millis = now / 1_000_000;
+    return heartbeat.withClocks(
+        millis + own.steady(), millis + own.shown(), own.agreed().map(offset -> millis + offset));
   }
 
   /** Notes the time in a heartbeat that answers one which this node has sent then. */
   void onTime(String nodeId, NodeHeartbeat heartbeat, long sentNanos) {
-    long now = clock.nanos();
-    boolean isConfirmed = heartbeat.confirmed().orElse(false);
-    rule.offset(heartbeat.wallMillis().orElseThrow(), sentNanos / 1_000_000, now / 1_000_000)
-        .ifPresent(offset -> readings.put(nodeId, new Reading(offset, isConfirmed, now)));
+    long sent = sentNanos / 1_000_000;
+    long received = clock.nanos() / 1_000_000;
+    long steady = heartbeat.wallMillis().orElseThrow();
+    Optional<Long> agreed =
+        heartbeat
+            .agreedMillis()
+            .or(() -> heartbeat.wallMillis().filter(any -> heartbeat.confirmed().orElse(false)));
+    readings.put(
+        nodeId,
+        new Reading(
+            Span.of(steady, sent, received),
+            Span.of(heartbeat.shownMillis().orElse(steady), sent, received),
+            agreed.map(millis -> Span.of(millis, sent, received)),
+            sent));
     compare();
   }
 
@@ -117,53 +134,34 @@ public final class ClockComparison {
     if (!hasBegun) return;
     long now = clock.nanos();
     Set<String> all = members.get();
-    readings.values().removeIf(reading -> now - reading.atNanos() > READING_NANOS);
-    SortedMap<String, Long> offsets = new TreeMap<>();
-    readings.forEach((nodeId, reading) -> offsets.put(nodeId, reading.offsetMillis()));
-    offsets.keySet().retainAll(all);
-    long own = clock.ownOffset();
-    boolean isAlone = all.equals(Set.of(self));
-    long supporters =
-        (all.contains(self) ? 1 : 0)
-            + offsets.values().stream().filter(other -> rule.agrees(own, other, isWrong)).count();
-    boolean isSupported = supporters > all.size() / 2;
-    OptionalLong agreed =
-        isSupported ? OptionalLong.of(own) : agreedByOthers(offsets, all.size() / 2 + 1);
-    isWrong = agreed.isPresent() && !rule.agrees(own, agreed.getAsLong(), isWrong);
-    if (isAlone) clock.forgetAgreement();
-    else agreed.ifPresent(offset -> clock.agreeOn(offset, isWrong));
-    health.setMayDate(
-        rule.mayDate(agreed.isPresent(), now - newsNanos >= ClockRule.PATIENCE.toNanos()));
+    readings.values().removeIf(reading -> now / 1_000_000 - reading.sentMillis() > READING_MILLIS);
+    readings.keySet().retainAll(all);
+    clock.compare(
+        readings.values(),
+        all.size() + (all.contains(self) ? 0 : 1),
+        now - newsNanos >= ClockRule.PATIENCE.toNanos());
+    NodeClock.Offsets own = clock.offsets();
+    // After all clocks were set, the steady ones of the others may follow before that of this node.
+    isWrong =
+        own.agreed()
+            .filter(time -> !ClockRule.agrees(own.steady(), time, isWrong))
+            .filter(time -> !ClockRule.agrees(own.shown(), time, isWrong))
+            .isPresent();
     report(
-        isWrong
-            ? Optional.of(inWords(own - agreed.getAsLong(), "the majority"))
-            : agreed.isPresent() ? Optional.empty() : difference(own, offsets));
+        own.agreed().isEmpty()
+            ? difference(own.steady())
+            : own.agreed()
+                .filter(any -> isWrong)
+                .map(time -> inWords(own.steady() - time, "the majority")));
   }
 
-  /**
-   * The time that was last agreed stays while it fits, and also while no majority agrees. A node
-   * that has started meanwhile takes it from one that still has it.
-   */
-  private OptionalLong agreedByOthers(SortedMap<String, Long> offsets, int majority) {
-    OptionalLong last = clock.agreedOffset();
-    OptionalLong next = rule.agreed(offsets.values(), majority);
-    if (next.isEmpty() && last.isEmpty())
-      return offsets.keySet().stream()
-          .map(readings::get)
-          .filter(reading -> rule.passesOn(reading.isConfirmed()))
-          .mapToLong(Reading::offsetMillis)
-          .findFirst();
-    return next.isEmpty()
-            || (last.isPresent() && rule.agrees(last.getAsLong(), next.getAsLong(), true))
-        ? last
-        : next;
-  }
-
-  private Optional<String> difference(long own, SortedMap<String, Long> offsets) {
-    return offsets.entrySet().stream()
-        .filter(other -> !rule.agrees(own, other.getValue(), false))
-        .findFirst()
-        .map(other -> inWords(own - other.getValue(), other.getKey()) + " (no majority agrees)");
+  private Optional<String> difference(long own) {
+    for (Map.Entry<String, Reading> other : readings.entrySet()) {
+      long offset = other.getValue().steady().nearest(own);
+      if (!ClockRule.agrees(own, offset, false))
+        return Optional.of(inWords(own - offset, other.getKey()) + " (no majority agrees)");
+    }
+    return Optional.empty();
   }
 
   private static String inWords(long aheadMillis, String other) {

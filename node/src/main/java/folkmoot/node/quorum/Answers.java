@@ -24,7 +24,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.LongSupplier;
 
 /** Writes the answers to clients. */
 final class Answers {
@@ -35,16 +34,20 @@ final class Answers {
 
   private final Served served;
   private final ContextTokens contexts;
-  private final LongSupplier clock;
+  private final ReplicaClock clock;
 
-  Answers(String self, ContextTokens contexts, LongSupplier wallMicros) {
-    this.clock = wallMicros;
+  Answers(String self, ContextTokens contexts, ReplicaClock clock) {
+    this.clock = clock;
     this.served = new Served(self, Role.PEER, Optional.empty());
     this.contexts = contexts;
   }
 
   long wallMicros() {
-    return clock.getAsLong();
+    return clock.wallMicros();
+  }
+
+  long doubtMillis() {
+    return clock.doubtMillis();
   }
 
   Served served() {

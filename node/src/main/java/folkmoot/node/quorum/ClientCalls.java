@@ -218,7 +218,8 @@ final class ClientCalls {
   }
 
   private void apply(KeyRequest asked, long wallMicros) throws KeyRequest.Refused {
-    Partition.Coordinated write = partition.prepare(asked, wallMicros);
+    Partition.Coordinated write =
+        partition.prepare(asked.longerBy(answers.doubtMillis()), wallMicros);
     Admission.requireRoom(asked, write.changed());
     // The gateway has counted the body, but not the fields and siblings that stay beside it.
     int bodyBytes = ((Operation.EngineCall) asked.request().operation()).body().length;

@@ -114,6 +114,13 @@ record KeyRequest(
         request, key, level, Optional.of(other), context, ttlMillis, deadlineNanos);
   }
 
+  /** Returns the request with a longer lifetime, if it has one. */
+  KeyRequest longerBy(long millis) {
+    return ttlMillis == 0
+        ? this
+        : new KeyRequest(request, key, level, value, context, ttlMillis + millis, deadlineNanos);
+  }
+
   Write toWrite(Dot dot, long timeMicros, long wallMicros) {
     return new Write(
         dot,

@@ -170,7 +170,7 @@ final class QuorumReplica {
         new Members(self.nodeId(), roster, rules, dependencies.datacenters(), dependencies.heard());
     this.clock =
         new ReplicaClock(dependencies.clock(), rules, peers, members, () -> next.add(this::report));
-    Answers answers = new Answers(self.nodeId(), dependencies.contexts(), clock::wallMicros);
+    Answers answers = new Answers(self.nodeId(), dependencies.contexts(), clock);
     this.admission = new Admission(partition, members, answers, rules, clock);
     this.writes = new WriteCoordinator(peers, members, answers, () -> ++numbers);
     this.reads =

@@ -56,6 +56,11 @@ final class ReplicaClock {
     return believes(shown) ? shown : clock.wallMicros();
   }
 
+  /** Returns by how much a lifetime that begins now must be longer. */
+  long doubtMillis() {
+    return believes(shownMicros()) ? 0 : clock.doubtMillis();
+  }
+
   /** Tells whether the clock has jumped, and there are others that have yet to confirm it. */
   boolean isInDoubt() {
     return !believes(shownMicros()) && !peers.others().isEmpty();

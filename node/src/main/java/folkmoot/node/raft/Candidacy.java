@@ -89,7 +89,7 @@ final class Candidacy {
   boolean mayStandAtOnce(int worstRank) {
     Fitness own = replica.stall().declines() ? Fitness.UNABLE : fitness();
     return isVoter()
-        && replica.facts().health().mayDate()
+        && replica.clock().mayDate()
         && replica.fitnessRules().ranking().takesOver(own, worstRank)
         && replica.rules().slowDisk().mayStand(replica.health().diskIsSlow());
   }

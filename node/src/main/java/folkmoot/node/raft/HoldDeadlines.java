@@ -51,11 +51,11 @@ final class HoldDeadlines {
   }
 
   void onPeerDown(String nodeId) {
-    ends.put(nodeId, replica.logClock().millis());
+    ends.put(nodeId, proposals.logClock().millis());
   }
 
   void renew(ClientRequest request, Renewal renewal) {
-    for (HoldId hold : renewal.holds()) renewals.put(hold, replica.logClock().millis());
+    for (HoldId hold : renewal.holds()) renewals.put(hold, proposals.logClock().millis());
     request
         .replyTo()
         .tell(
@@ -74,7 +74,7 @@ final class HoldDeadlines {
         || replica.clock().nanos() - nextRoundNanos < 0
         || replica.appliedIndex() < proposedIndex
         || replica.health().room() == FreeSpace.NONE) return;
-    long millis = replica.logClock().millis();
+    long millis = proposals.logClock().millis();
     if (state.freeze().isEmpty()) endOverdue(state, millis);
     else if (millis >= state.freeze().get().untilMillis())
       propose(HoldCommand.Thaw.withoutCut(state.freeze().get().id()));

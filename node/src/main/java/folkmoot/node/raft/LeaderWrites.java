@@ -64,6 +64,8 @@ final class LeaderWrites {
     else if (replica.rebuild().isOn()) replica.clients().unavailable(request, StateRebuild.REASON);
     else if (transfer.isUnderWay())
       replica.clients().unavailable(request, "The leader is transferring its leadership");
+    else if (!replica.clock().mayDate())
+      replica.clients().unavailable(request, "The leader has yet to compare its clock");
     else if (followsSession(request) && proposals.add(request, write, isCertain))
       return OptionalLong.of(proposals.lastIndex());
     return OptionalLong.empty();

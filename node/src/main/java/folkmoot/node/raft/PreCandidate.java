@@ -34,7 +34,7 @@ final class PreCandidate extends AbstractCandidate {
   /** It was asked for some time ago: by now the disk may be slow. Its clock is compared first. */
   @Override
   void won() {
-    if (mayStand() && replica.facts().health().mayDate()) replica.transitions().candidate(false);
+    if (mayStand() && replica.clock().mayDate()) replica.transitions().candidate(false);
     else replica.transitions().follower(Optional.empty());
   }
 

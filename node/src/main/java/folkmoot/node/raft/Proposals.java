@@ -9,6 +9,8 @@ import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.WriteConcern;
 import folkmoot.protocol.raft.Configuration;
 import folkmoot.protocol.raft.LogEntry;
+import folkmoot.protocol.store.Lifetimes;
+import folkmoot.protocol.store.StoreCommand;
 import folkmoot.protocol.store.StoreCommandCodec;
 import folkmoot.protocol.token.SessionToken;
 import java.util.ArrayList;
@@ -40,6 +42,7 @@ final class Proposals {
   private final PendingWrites pending;
   private final IntSupplier heard;
   private final LateAttempts lateAttempts;
+  private final LogClock logClock;
   private List<Proposal> waiting = new ArrayList<>();
   private long waitingBytes;
   private boolean needAllFollowers;
@@ -59,6 +62,11 @@ final class Proposals {
     this.term = term;
     this.pending = pending;
     this.lateAttempts = new LateAttempts(replica);
+    this.logClock = new LogClock(replica.clock(), replica::appliedMillis);
+  }
+
+  LogClock logClock() {
+    return logClock;
   }
 
   int size() {
@@ -120,7 +128,9 @@ final class Proposals {
             replica.self().nodeId(),
             replica.rules().session().keeping(memory.sessions()),
             memory.idempotencyKeys().atLevel(replica.facts().formatLevel()));
-    return StoreCommandCodec.encode(commands.command(mark, write, copies));
+    StoreCommand command = commands.command(mark, write, copies);
+    long doubt = logClock.doubtMillis();
+    return StoreCommandCodec.encode(doubt == 0 ? command : new Lifetimes(doubt).of(command));
   }
 
   private static int keys(Operation.Write write) {
@@ -254,7 +264,7 @@ final class Proposals {
     waiting = new ArrayList<>();
     waitingBytes = 0;
     long index = replica.log().lastIndex();
-    long millis = replica.logClock().millis();
+    long millis = logClock.millis();
     List<LogEntry> entries = new ArrayList<>(due.size());
     for (Proposal proposal : due) {
       LogEntry entry = entry(++index, millis, proposal);

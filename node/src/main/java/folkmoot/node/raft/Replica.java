@@ -51,7 +51,7 @@ final class Replica {
   private final StateMachineRef stateMachine;
   private final AppliedTermIndex terms;
   private final StalenessTracker staleness;
-  private final LogClock logClock;
+  private long appliedMillis;
   private final KnownHolds holds = new KnownHolds();
   private final LocalReads reads;
   private final RequestHandler clients;
@@ -124,7 +124,7 @@ final class Replica {
     this.compaction = new Compaction(this, state.flushedIndex(), () -> role().held());
     this.terms = new AppliedTermIndex(rules.seen(), state.lineage());
     this.staleness = new StalenessTracker(rules.staleness());
-    this.logClock = new LogClock(dependencies.clock(), state.logMillis());
+    this.appliedMillis = state.logMillis();
     this.reads =
         new LocalReads(
             stateMachine,
@@ -352,8 +352,18 @@ final class Replica {
     return staleness;
   }
 
-  LogClock logClock() {
-    return logClock;
+  /** Returns the time in the state. */
+  long appliedMillis() {
+    return appliedMillis;
+  }
+
+  void setAppliedMillis(long millis) {
+    appliedMillis = millis;
+  }
+
+  /** Returns the time of this node, or that in the state if it is later. */
+  long logMillis() {
+    return Math.max(appliedMillis, clock().wallMillis());
   }
 
   ReplicaStats stats() {

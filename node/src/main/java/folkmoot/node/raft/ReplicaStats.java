@@ -207,7 +207,7 @@ final class ReplicaStats {
             replica.holds().state().holds().stream()
                 .findFirst()
                 .filter(any -> role.shown() == Role.LEADER)
-                .map(oldest -> replica.logClock().millis() - oldest.sinceMillis())));
+                .map(oldest -> replica.logMillis() - oldest.sinceMillis())));
   }
 
   /** Tells how far the followers of this leader are behind. */

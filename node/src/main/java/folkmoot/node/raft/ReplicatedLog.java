@@ -32,7 +32,7 @@ final class ReplicatedLog {
   ReplicatedLog(Replica replica, Applier applier, WriteLoad load, long commitIndex) {
     this.load = load;
     this.appendedNanos = replica.clock().nanos();
-    this.growth = new LogGrowth(appendedNanos, replica.logClock().millis());
+    this.growth = new LogGrowth(appendedNanos, replica.logMillis());
     this.replica = replica;
     this.applier = applier;
     this.commitIndex = commitIndex;
@@ -88,7 +88,7 @@ final class ReplicatedLog {
       if (!(replica.role() instanceof Follower)) replica.transitions().follower(Optional.empty());
       replica.configurations().clear();
     }
-    growth.installed(replica.clock().nanos(), commitIndex + 1, replica.logClock().millis());
+    growth.installed(replica.clock().nanos(), commitIndex + 1, replica.logMillis());
     applier.suspend();
     replica.log().begin(snapshot, commitIndex);
     commitIndex = snapshot.index();

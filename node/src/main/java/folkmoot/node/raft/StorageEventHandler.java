@@ -128,7 +128,7 @@ final class StorageEventHandler {
     replica.stats().applied(applier.appliedIndex(), applied.throughIndex());
     applier.applied(applied.throughIndex());
     replica.staleness().applied(applied.throughIndex());
-    replica.logClock().applied(applied.logMillis());
+    replica.setAppliedMillis(applied.logMillis());
     replica.observer().applied(replica.self(), applied.results());
     replica.pending().versionBaseIs(applied.versionBase());
     applied.results().forEach(replica.pending()::applied);
@@ -144,7 +144,7 @@ final class StorageEventHandler {
   private void installed(StateMachine.Installed installed) {
     replica.observer().installed(replica.self(), installed.end());
     replica.snapshots().installed();
-    replica.logClock().applied(installed.logMillis());
+    replica.setAppliedMillis(installed.logMillis());
     compaction.flushed(installed.end().index());
     applier.resume(installed.lineage());
     replica.configurations().installed(installed.end().index(), installed.configuration());

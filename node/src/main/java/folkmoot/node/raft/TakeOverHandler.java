@@ -97,7 +97,7 @@ final class TakeOverHandler {
         new ConfigurationEntry(
             replica.configurations().latest().revision(),
             Configuration.of(new TreeSet<>(List.of(replica.self()))));
-    long millis = replica.logClock().millis();
+    long millis = replica.logMillis();
     long index = replica.log().lastIndex();
     List<LogEntry> entries = new ArrayList<>();
     List<StoreCommand> fences = new ArrayList<>(fences(allowed, millis));

@@ -26,13 +26,13 @@ final class TimeKeeper {
    */
   void sweep(boolean hasCaughtUp) {
     warnOfClock();
-    boolean due = replica.storageEvents().nextExpiryMillis() <= replica.logClock().millis();
+    boolean due = replica.storageEvents().nextExpiryMillis() <= proposals.logClock().millis();
     if (due && hasCaughtUp && proposals.size() == 0 && replica.health().room() != FreeSpace.NONE)
       proposals.add(LogEntry.Kind.NO_OP, new byte[0]);
   }
 
   private void warnOfClock() {
-    long aheadSeconds = replica.logClock().aheadMillis() / 1000;
+    long aheadSeconds = proposals.logClock().aheadMillis() / 1000;
     if (hasWarned || aheadSeconds < CLOCK_WARNING_SECONDS) return;
     hasWarned = true;
     replica

@@ -17,7 +17,10 @@ public interface Clock {
     return wallMillis() * 1000;
   }
 
-  /** Returns the clocks with all their jumps, if this one hides some. */
+  /**
+   * Returns a clock that follows each jump of the machine by more than 10 s at once, if this one
+   * hides some.
+   */
   default Clock raw() {
     return this;
   }
@@ -26,6 +29,18 @@ public interface Clock {
   @Internal
   default boolean isCorrected() {
     return false;
+  }
+
+  /** Returns by how much a lifetime that begins now must be longer, since the time may be later. */
+  @Internal
+  default long doubtMillis() {
+    return 0;
+  }
+
+  /** Is false for a moment after a start or a jump, until the node has compared its clock. */
+  @Internal
+  default boolean mayDate() {
+    return true;
   }
 
   static Clock system() {

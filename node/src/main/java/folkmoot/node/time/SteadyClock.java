@@ -1,5 +1,6 @@
 package folkmoot.node.time;
 
+import folkmoot.protocol.membership.ClockRule;
 import folkmoot.protocol.metrics.Counter;
 import folkmoot.protocol.metrics.MeterFamily;
 import folkmoot.protocol.metrics.Meters;
@@ -7,20 +8,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compares the wall clock with the monotonic one, and ignores its short jumps. A wrong time would
- * expire keys and fire timers for good. It follows a jump that lasts, since the clock may have been
- * set right, or the machine suspended. Any thread may read it.
+ * Leaves out each jump of the wall clock of a machine until it has lasted, by the first step of the
+ * {@link ClockRule}. Any thread may read it.
  */
-public final class SteadyClock implements Clock {
+final class SteadyClock {
   private static final Logger LOG = LoggerFactory.getLogger(SteadyClock.class);
-
-  /** A change up to this size is followed at once. */
-  private static final long SMALL_MILLIS = 1000;
 
   /** A change up to this size is not even noted, so that a usual reading takes no lock. */
   private static final long NOISE_MILLIS = 100;
-
-  private static final long MOST_PATIENCE_MILLIS = 30_000;
 
   /**
    * One setting of the wall clock.
@@ -34,70 +29,53 @@ public final class SteadyClock implements Clock {
     }
   }
 
-  private final Clock raw;
+  private final Clock machine;
+  private final ClockRule rule;
   private final Counter jumps;
   private volatile Setting followed;
 
-  /** The setting that the raw clock has jumped to; null while it is not ignored. */
+  /** The setting that the wall clock has jumped to; null while it is not ignored. */
   private volatile Setting ignored;
 
-  public SteadyClock(Clock raw, Meters meters) {
-    this.raw = raw;
+  private volatile long jumpedMillis = Long.MIN_VALUE;
+
+  SteadyClock(Clock machine, ClockRule rule, Meters meters) {
+    this.machine = machine;
+    this.rule = rule;
     this.jumps =
         MeterFamily.of(meters, "folkmoot_clock_")
             .counter("jumps_total", "Jumps of the wall clock by more than a second.");
-    this.followed = new Setting(raw.wallMillis() - monotonicMillis(), monotonicMillis());
+    this.followed = new Setting(machine.wallMillis() - monotonicMillis(), monotonicMillis());
   }
 
-  @Override
-  public long nanos() {
-    return raw.nanos();
+  /** Returns the offset of this clock, given the one that the machine has just shown. */
+  long offset(long shownOffset) {
+    return ignored == null && followed.isWithin(NOISE_MILLIS, shownOffset) ? shownOffset : check();
   }
 
-  @Override
-  public long wallMillis() {
-    long shown = raw.wallMillis();
-    return isSteady(shown) ? shown : check();
-  }
-
-  @Override
-  public long wallMicros() {
-    long shown = raw.wallMicros();
-    return isSteady(shown / 1000) ? shown : check() * 1000;
-  }
-
-  @Override
-  public boolean isCorrected() {
-    return raw.isCorrected();
-  }
-
-  @Override
-  public Clock raw() {
-    return raw;
+  /** Returns the monotonic time of the latest jump that a reading has found. */
+  long jumpedMillis() {
+    return jumpedMillis;
   }
 
   private long monotonicMillis() {
-    return raw.nanos() / 1_000_000;
-  }
-
-  private boolean isSteady(long shownMillis) {
-    return ignored == null && followed.isWithin(NOISE_MILLIS, shownMillis - monotonicMillis());
+    return machine.nanos() / 1_000_000;
   }
 
   /** Reads both clocks again: the thread may only have been paused between the two. */
   private synchronized long check() {
     long now = monotonicMillis();
-    long offset = raw.wallMillis() - now;
-    if (followed.isWithin(SMALL_MILLIS, offset)) {
+    long offset = machine.wallMillis() - now;
+    if (followed.isWithin(ClockRule.JUMP_MILLIS, offset)) {
       if (ignored != null) LOG.info("the clock of this machine is back at the time of this node");
       follow(new Setting(offset, followed.sinceMillis()));
-    } else if (ignored == null || !ignored.isWithin(SMALL_MILLIS, offset)) {
+    } else if (ignored == null || !ignored.isWithin(ClockRule.JUMP_MILLIS, offset)) {
       ignore(new Setting(offset, now));
-    } else if (now - ignored.sinceMillis() >= patienceMillis()) {
-      LOG.warn("the clock of this machine has kept its new time, and this node follows it now");
+    } else if (now - ignored.sinceMillis() >= lastingMillis()) {
+      LOG.warn("the clock of this machine has kept its new time, which counts from now on");
       follow(new Setting(offset, now));
     }
-    return now + followed.offsetMillis();
+    return followed.offsetMillis();
   }
 
   private void follow(Setting setting) {
@@ -106,6 +84,7 @@ public final class SteadyClock implements Clock {
   }
 
   private void ignore(Setting setting) {
+    jumpedMillis = setting.sinceMillis();
     ignored = setting;
     jumps.add(1);
     long byMillis = setting.offsetMillis() - followed.offsetMillis();
@@ -114,11 +93,10 @@ public final class SteadyClock implements Clock {
             + " one lasts for {} s",
         byMillis > 0 ? "ahead" : "back",
         Math.abs(byMillis) / 1000,
-        patienceMillis() / 1000);
+        lastingMillis() / 1000);
   }
 
-  /** A setting that is young may be the wrong one: the node may have started during a jump. */
-  private long patienceMillis() {
-    return Math.min(MOST_PATIENCE_MILLIS, ignored.sinceMillis() - followed.sinceMillis());
+  private long lastingMillis() {
+    return rule.lastingMillis(ignored.sinceMillis() - followed.sinceMillis());
   }
 }

@@ -46,6 +46,7 @@ class DeepCommandTest {
             command,
             0,
             0,
+            0,
             Set.of(),
             Optional.empty(),
             new EntityCode.Options(

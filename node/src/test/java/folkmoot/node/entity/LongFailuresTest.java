@@ -101,6 +101,7 @@ class LongFailuresTest {
             go,
             1000,
             0,
+            0,
             Set.of(),
             Optional.empty(),
             new EntityCode.Options(

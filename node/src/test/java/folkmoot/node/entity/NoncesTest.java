@@ -73,6 +73,7 @@ class NoncesTest {
                     StoredEntity.NONE,
                     cause,
                     nowMillis,
+                    0,
                     nowMillis,
                     Set.of("@bill", "pay"),
                     Optional.empty(),

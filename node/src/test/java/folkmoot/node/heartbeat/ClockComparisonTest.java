@@ -3,12 +3,14 @@ package folkmoot.node.heartbeat;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.node.health.NodeHealth;
-import folkmoot.node.time.AgreedClock;
 import folkmoot.node.time.Clock;
+import folkmoot.node.time.NodeClock;
 import folkmoot.protocol.membership.ClockRule;
 import folkmoot.protocol.membership.NodeHeartbeat;
+import folkmoot.protocol.metrics.Meters;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -20,8 +22,8 @@ class ClockComparisonTest {
   private long millis;
   private long wrongMillis;
   private final NodeHealth health = new NodeHealth();
-  private final AgreedClock clock =
-      new AgreedClock(
+  private final NodeClock clock =
+      new NodeClock(
           new Clock() {
             @Override
             public long nanos() {
@@ -33,7 +35,9 @@ class ClockComparisonTest {
               return EPOCH_MILLIS + millis + wrongMillis;
             }
           },
-          ClockRule.STANDARD);
+          () -> 0,
+          ClockRule.STANDARD,
+          Meters.NONE);
   private final ClockComparison comparison =
       new ClockComparison("a", clock, ClockRule.STANDARD, () -> Set.of("a", "b", "c"), health);
 
@@ -51,8 +55,12 @@ class ClockComparisonTest {
     }
   }
 
+  private void hearForLong(Map<String, Long> aheadMillis) {
+    for (int round = 0; round < 12; round++) hear(aheadMillis);
+  }
+
   private static NodeHeartbeat showing(long wallMillis) {
-    return new NodeHeartbeat(1, 1).withClock(wallMillis, false);
+    return new NodeHeartbeat(1, 1).withClocks(wallMillis, wallMillis, Optional.empty());
   }
 
   private long error() {
@@ -62,19 +70,21 @@ class ClockComparisonTest {
   @Test
   void aNodeThatDiffersFromBothOthersGoesByTheirTimeUntilItsClockIsSet() {
     wrongMillis = HOUR;
-    assertThat(health.mayDate()).isFalse();
+    assertThat(clock.mayDate()).isFalse();
+    hear(Map.of("b", 0L, "c", 0L));
     hear(Map.of("b", 0L, "c", 0L));
     assertThat(error()).isZero();
     assertThat(health.clockSkew()).contains("3600 s ahead of the majority");
-    assertThat(health.mayDate()).isTrue();
+    assertThat(clock.mayDate()).isTrue();
 
     wrongMillis = 8000;
-    hear(Map.of("b", 0L, "c", 0L));
+    hearForLong(Map.of("b", 0L, "c", 0L));
     assertThat(health.hasWrongClock()).as("near the limit").isTrue();
-    wrongMillis = 300;
-    hear(Map.of("b", 0L, "c", 0L));
+    assertThat(error()).isZero();
+    wrongMillis = 200;
+    hearForLong(Map.of("b", 0L, "c", 0L));
     assertThat(health.clockSkew()).isEmpty();
-    assertThat(error()).isEqualTo(300);
+    assertThat(error()).isEqualTo(200);
   }
 
   @Test
@@ -104,12 +114,71 @@ class ClockComparisonTest {
   }
 
   @Test
-  void withoutAMajorityThatAgreesThereIsOnlyTheAlert() {
+  void withoutAMajorityThatAgreesLifetimesBeginAtTheLatestClock() {
     hear(Map.of("b", HOUR));
     assertThat(health.clockSkew()).contains("3600 s behind b (no majority agrees)");
     assertThat(health.hasWrongClock()).isFalse();
-    assertThat(health.mayDate()).isTrue();
+    assertThat(clock.mayDate()).isTrue();
     assertThat(error()).isZero();
+    assertThat(clock.doubtMillis()).isEqualTo(HOUR);
+  }
+
+  @Test
+  void aNodeThatCannotTellGoesByTheEarliestClock() {
+    hear(Map.of("b", -HOUR));
+    assertThat(error()).isEqualTo(-HOUR);
+    assertThat(clock.doubtMillis()).isEqualTo(HOUR);
+  }
+
+  @Test
+  void aStartingNodeTakesTheTimeFromOneWhoseClockIsWrong() {
+    long right = EPOCH_MILLIS + millis;
+    NodeHeartbeat beat =
+        new NodeHeartbeat(1, 1).withClocks(right - HOUR, right - HOUR, Optional.of(right));
+    comparison.onTime("b", beat, clock.nanos());
+    assertThat(clock.mayDate()).isTrue();
+    assertThat(error()).isZero();
+    assertThat(clock.doubtMillis()).isZero();
+  }
+
+  /** Only the monotonic clock can tell which of the two is right, and it must not drift away. */
+  @Test
+  void besideOneOtherClockANodeKeepsToTheOneThatItHasFollowed() {
+    hearForLong(Map.of("b", 0L, "c", 0L));
+    wrongMillis = HOUR;
+    for (long gained = 0; gained <= 45_000; gained += 500) hear(Map.of("b", gained));
+    assertThat(error()).isEqualTo(45_000);
+  }
+
+  @Test
+  void afterAJumpANodeWaitsForTheOthersAndThenBelievesThem() {
+    hearForLong(Map.of("b", 0L, "c", 0L));
+    wrongMillis = HOUR;
+    assertThat(clock.mayDate()).isFalse();
+    hear(Map.of("b", 0L, "c", 0L));
+    assertThat(clock.mayDate()).isTrue();
+    assertThat(clock.doubtMillis()).isZero();
+  }
+
+  @Test
+  void ifItHearsNobodyItsJumpMayBeRight() {
+    hearForLong(Map.of("b", 0L, "c", 0L));
+    millis += 100;
+    wrongMillis = HOUR;
+    hear(Map.of());
+    assertThat(clock.mayDate()).isTrue();
+    assertThat(error()).isZero();
+    assertThat(clock.doubtMillis()).isEqualTo(HOUR);
+  }
+
+  @Test
+  void theRawClockShowsLargeJumpsButNoSmallError() {
+    wrongMillis = 9000;
+    hearForLong(Map.of("b", 0L, "c", 0L));
+    assertThat(clock.raw().wallMillis()).isEqualTo(EPOCH_MILLIS + millis);
+    wrongMillis = HOUR;
+    hear(Map.of("b", 0L, "c", 0L));
+    assertThat(clock.raw().wallMillis()).isEqualTo(EPOCH_MILLIS + millis + HOUR);
   }
 
   @Test

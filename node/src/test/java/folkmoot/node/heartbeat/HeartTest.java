@@ -3,12 +3,13 @@ package folkmoot.node.heartbeat;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.node.health.NodeHealth;
-import folkmoot.node.time.AgreedClock;
 import folkmoot.node.time.Clock;
+import folkmoot.node.time.NodeClock;
 import folkmoot.node.time.SettledTime;
 import folkmoot.node.transport.Transport;
 import folkmoot.protocol.membership.ClockRule;
 import folkmoot.protocol.membership.NodeHeartbeat;
+import folkmoot.protocol.metrics.Meters;
 import folkmoot.protocol.raft.Voter;
 import java.time.Duration;
 import java.util.List;
@@ -39,7 +40,7 @@ class HeartTest {
               new HeartbeatTargets("a", group -> Optional.empty(), () -> false),
               new ClockComparison(
                   "a",
-                  new AgreedClock(Clock.system(), ClockRule.STANDARD),
+                  new NodeClock(Clock.system(), () -> 0, ClockRule.STANDARD, Meters.NONE),
                   ClockRule.STANDARD,
                   Set::of,
                   new NodeHealth()),

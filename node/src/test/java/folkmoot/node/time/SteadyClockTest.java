@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.gateway.metrics.PrometheusMeters;
+import folkmoot.protocol.membership.ClockRule;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,7 +36,7 @@ class SteadyClockTest {
 
   private final Machine machine = new Machine();
   private final PrometheusMeters meters = new PrometheusMeters();
-  private final Clock clock = new SteadyClock(machine, meters);
+  private final Clock clock = new NodeClock(machine, () -> 0, ClockRule.STANDARD, meters);
 
   @AfterEach
   void close() {
@@ -58,7 +59,7 @@ class SteadyClockTest {
       machine.wrongMillis = jump;
       assertThat(errorAfter(0)).isZero();
       assertThat(errorAfter(29_999)).isZero();
-      assertThat(clock.raw().wallMillis()).isEqualTo(machine.rightMillis + jump);
+      assertThat(clock.doubtMillis()).isEqualTo(Math.max(0, jump));
       machine.wrongMillis = 0;
     }
     assertThat(meters.scrape()).asString(UTF_8).contains("folkmoot_clock_jumps_total 2");

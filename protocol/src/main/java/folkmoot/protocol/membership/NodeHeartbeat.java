@@ -12,15 +12,20 @@ import java.util.Optional;
  * @param number of this beat of the speaker, ascending over all its starts
  * @param echoed the highest number of the hearer that the speaker has heard; 0 for none
  * @param replicas empty as long as neither node lists a replica to the other
- * @param wallMillis what the clock of the speaker shows, right or wrong; only some heartbeats tell
- * @param confirmed true if that clock still has the time on which a majority has last agreed
+ * @param wallMillis the {@linkplain ClockRule steady clock} of the speaker, right or wrong; only
+ *     some heartbeats tell
+ * @param confirmed true if that clock is near the time on which a majority has agreed
+ * @param shownMillis its wall clock with all jumps, if that differs from the steady one
+ * @param agreedMillis the time on which a majority has agreed, if that differs from the steady one
  */
 public record NodeHeartbeat(
     long number,
     long echoed,
     @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Replicas> replicas,
     @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Long> wallMillis,
-    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Boolean> confirmed)
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Boolean> confirmed,
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Long> shownMillis,
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Long> agreedMillis)
     implements WireMessage {
   /**
    * Says for which replicas of the sender this heartbeat counts.
@@ -38,16 +43,30 @@ public record NodeHeartbeat(
       @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<List<Long>> ids) {}
 
   public NodeHeartbeat(long number, long echoed, Optional<Replicas> replicas) {
-    this(number, echoed, replicas, Optional.empty(), Optional.empty());
+    this(
+        number,
+        echoed,
+        replicas,
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
   }
 
-  public NodeHeartbeat withClock(long millis, boolean isConfirmed) {
+  public NodeHeartbeat withClocks(long steady, long shown, Optional<Long> agreed) {
     return new NodeHeartbeat(
-        number, echoed, replicas, Optional.of(millis), Optional.of(isConfirmed));
+        number,
+        echoed,
+        replicas,
+        Optional.of(steady),
+        Optional.of(agreed.isPresent() && ClockRule.agrees(steady, agreed.get(), false)),
+        Optional.of(shown).filter(millis -> millis != steady),
+        agreed.filter(millis -> millis != steady));
   }
 
   public NodeHeartbeat withoutReplicas() {
-    return new NodeHeartbeat(number, echoed, Optional.empty(), wallMillis, confirmed);
+    return new NodeHeartbeat(
+        number, echoed, Optional.empty(), wallMillis, confirmed, shownMillis, agreedMillis);
   }
 
   public NodeHeartbeat(long number, long echoed) {

@@ -96,7 +96,7 @@ final class Archives implements Workload {
     return new ArchiveRule() {
       @Override
       public Duration restAfter(Duration pause) {
-        return run.nowNanos() < 20_000_000_000L ? pause : planned.restAfter(pause);
+        return run.nowNanos() - run.beganNanos < 20_000_000_000L ? pause : planned.restAfter(pause);
       }
     };
   }
@@ -115,7 +115,10 @@ final class Archives implements Workload {
             Map<String, Integer> committed = new HashMap<>();
             run.invariants.all().forEach((id, of) -> committed.put(id, of.committed().size()));
             firstAndLast[isFirst ? 0 : 1] =
-                new Moment(node.machine.wallMillis(), soundTime, committed);
+                new Moment(
+                    run.cluster.running(node.machine).actors.clock.wallMillis(),
+                    soundTime,
+                    committed);
           }
           return true;
         };

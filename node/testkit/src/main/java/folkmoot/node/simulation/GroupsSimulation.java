@@ -255,6 +255,8 @@ public final class GroupsSimulation extends SimulationDriver {
 
   private void addUsers() {
     HoldRules holds = plan.nodes().holds();
+    if (plan.has(WorkloadKind.LIFETIMES))
+      workloads.add(new LifetimeJudge(this, worldOf("lifetimes")));
     if (plan.has(PINNED_FORMAT))
       workloads.add(
           new PinnedFormat(

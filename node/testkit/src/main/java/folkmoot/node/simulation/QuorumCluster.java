@@ -7,13 +7,10 @@ import folkmoot.node.quorum.PartitionContent;
 import folkmoot.node.quorum.QuorumObserver;
 import folkmoot.node.simulation.machine.Machines;
 import folkmoot.node.simulation.machine.SimulatedMachine;
-import folkmoot.node.time.Clock;
-import folkmoot.node.time.SteadyClock;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceSettings;
 import folkmoot.protocol.engine.quorum.QuorumStrategy;
 import folkmoot.protocol.membership.ClockRule;
-import folkmoot.protocol.metrics.Meters;
 import folkmoot.protocol.quorum.ConflictPolicy;
 import folkmoot.protocol.quorum.KeyState;
 import folkmoot.protocol.quorum.QuorumRules;
@@ -44,23 +41,6 @@ final class QuorumCluster extends KeyspaceCluster {
       int partBytes,
       QuorumObserver observer,
       boolean hasRealCatalog) {}
-
-  private record CoarseClock(Clock exact, int stepMillis) implements Clock {
-    @Override
-    public long nanos() {
-      return exact.nanos();
-    }
-
-    @Override
-    public long wallMillis() {
-      return exact.wallMillis() / stepMillis * stepMillis;
-    }
-
-    @Override
-    public Clock raw() {
-      return new CoarseClock(exact.raw(), stepMillis);
-    }
-  }
 
   private final Parts parts;
 
@@ -136,17 +116,15 @@ final class QuorumCluster extends KeyspaceCluster {
         world,
         NodeRules.STANDARD.with(parts.rules()).with(clocks),
         parts.hasRealCatalog()) {
-      private final Clock clock =
-          new CoarseClock(new SteadyClock(running, Meters.NONE), parts.clockMillis());
-
       @Override
       List<Engine> engines(Engines factory) {
         return withCatalog(factory, factory.quorum());
       }
 
+      /** The time of the node moves in steps, so that writes get equal times. */
       @Override
-      public Clock clock() {
-        return clock;
+      public long skippedMillis() {
+        return -(running.wallMillis() % parts.clockMillis());
       }
 
       @Override

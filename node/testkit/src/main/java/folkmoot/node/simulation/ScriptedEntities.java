@@ -8,7 +8,6 @@ import folkmoot.gateway.json.JsonWriter;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.entities.StateAnswer;
 import folkmoot.gateway.routes.entities.TypeHistory;
-import folkmoot.node.NodeRules;
 import folkmoot.node.entity.EntityCode;
 import folkmoot.node.simulation.machine.Machines;
 import folkmoot.node.simulation.machine.SimulatedConnections;
@@ -96,8 +95,6 @@ public final class ScriptedEntities implements AutoCloseable {
                 settings.maxBacklog(),
                 rules,
                 false));
-    // A skip stands for time that passes. Nodes that compared their clocks would doubt it at first.
-    nodes.use(NodeRules.STANDARD.with(WrongClocks.NOT_COMPARED));
     nodes.installActivities(settings.activities());
     calls = new EntityCalls(nodes);
     queries = new EntityQueries(nodes, 1000, Duration.ofSeconds(20));
@@ -239,7 +236,7 @@ public final class ScriptedEntities implements AutoCloseable {
           step++) runUntil(() -> false, STEP);
       long next = Math.min(end, nodes.nextTimerMillis().orElse(end));
       long jump = Math.max(0, next - LEAD_MILLIS - nodes.wallMillis());
-      nodes.cluster.members().forEach(machine -> machine.skip(jump));
+      nodes.cluster.members().forEach(machine -> machine.pass(jump));
       runUntil(() -> false, Duration.ofMillis(Math.max(0, next - nodes.wallMillis())).plus(STEP));
     }
   }

@@ -270,9 +270,14 @@ class SimulatedEnvironment implements NodeEnvironment {
 
       @Override
       public long wallMillis() {
-        return machine.wallMillis() + wrongMillis;
+        return machine.wallMillis() - machine.passedMillis() + wrongMillis;
       }
     };
+  }
+
+  @Override
+  public long skippedMillis() {
+    return machine.passedMillis();
   }
 
   /**

@@ -57,6 +57,9 @@ abstract class SimulationDriver {
   /** Is present if the calls of this seed have stamps. */
   Optional<LateCalls> late = Optional.empty();
 
+  /** The load has begun at this virtual time. */
+  long beganNanos;
+
   private final LivelockInvariant livelock;
 
   SimulationDriver(long seed, Optional<Consumer<String>> trace) {

@@ -80,6 +80,7 @@ final class SubscriptionJudge implements EntityObserver {
             run.stored(),
             run.message(),
             run.nowMillis(),
+            run.doubtMillis(),
             run.seed(),
             run.participants(),
             run.listed(),

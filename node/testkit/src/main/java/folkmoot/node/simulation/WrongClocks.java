@@ -10,7 +10,7 @@ import java.util.Optional;
  * other judge makes an allowance for it, and the time of no log may follow.
  */
 final class WrongClocks implements Workload {
-  /** Nodes of release 1.0.0 follow this rule. */
+  /** With this rule, each node goes by its own steady clock. */
   static final ClockRule NOT_COMPARED =
       new ClockRule() {
         @Override
@@ -47,7 +47,7 @@ final class WrongClocks implements Workload {
             .filter(SimulatedMachine::isAlive)
             .map(cluster::running)
             .or(world::anyNode)
-            .filter(node -> node.actors.clock.agreedOffset().isPresent());
+            .filter(node -> node.actors.clock.isKnown());
     if (chosen.isEmpty()) {
       world.within(200, this::setWrong);
       return;

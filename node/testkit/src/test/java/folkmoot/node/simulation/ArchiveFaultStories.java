@@ -213,14 +213,14 @@ final class ArchiveFaultStories {
     assertThat(archive.restoreNext()).containsOnlyKeys("new");
   }
 
-  /** All clocks of the nodes are a day ahead for more than an hour of the archive. */
+  /** All nodes go by a time that is a day ahead, for more than an hour of the archive. */
   static void wrongClocks(ArchivedCluster archive) throws IOException {
     start(archive);
     PointName early = archive.awaitPoint();
     archive.awaitPoint();
-    archive.cluster.members().forEach(machine -> machine.skip(86_400_000));
+    archive.cluster.members().forEach(machine -> machine.pass(86_400_000));
     archive.cluster.pass(3500);
-    archive.cluster.members().forEach(machine -> machine.skip(-86_400_000));
+    archive.cluster.members().forEach(machine -> machine.pass(-86_400_000));
     archive.cluster.pass(5000);
     PointName wanted = archive.awaitPoint();
     archive.awaitPoint();

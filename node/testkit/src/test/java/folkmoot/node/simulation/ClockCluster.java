@@ -7,14 +7,17 @@ import folkmoot.node.raft.RaftReplica;
 import folkmoot.node.simulation.machine.SimulatedMachine;
 import folkmoot.node.transport.Transport;
 import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.client.IdempotencyKey;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.Role;
 import folkmoot.protocol.membership.NodeHeartbeat;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 
 /** Runs nodes whose clocks a {@link ClockStory} sets wrong. It counts nodes from 0. */
 final class ClockCluster extends SplitStoryCluster {
@@ -33,8 +36,9 @@ final class ClockCluster extends SplitStoryCluster {
   private final Map<Integer, Long> wrongMillis = new TreeMap<>();
   private final Map<String, Integer> leaders = new TreeMap<>();
 
-  ClockCluster(long seed, NodeRules rules) {
-    super(seed, 3, rules);
+  ClockCluster(long seed, int nodes, NodeRules rules) {
+    super(seed, nodes, rules);
+    members().forEach(SimulatedMachine::useTimeService);
     onEnvironment =
         environment -> {
           int node = members().indexOf(environment.machine);
@@ -46,15 +50,38 @@ final class ClockCluster extends SplitStoryCluster {
   /** Puts keys that live for half an hour into three partitions. */
   void begin() {
     start(3);
+    putKeys(HOUR / 2);
+  }
+
+  void putKeys(long ttlMillis) {
     for (int key = 0; key < KEYS; key++) {
-      Operation put = new Operation.PutFor("k" + key, new byte[] {'1'}, HOUR / 2, MAJORITY);
+      Operation put = new Operation.PutFor("k" + key, new byte[] {'1'}, ttlMillis, MAJORITY);
       reply(execute(0, put, OPTIONS), ClientReply.Written.class);
     }
+  }
+
+  void setAllClocks(long aheadMillis) {
+    nodes().forEach(node -> setClock(node, aheadMillis));
+  }
+
+  /** Gives all partitions to one node. */
+  void letLead(int leader) {
+    avoiding.clear();
+    nodes().filter(node -> node != leader).forEach(avoiding::add);
+    until("it leads", () -> IntStream.range(0, 3).allMatch(each -> leads(leader, each)));
+  }
+
+  private boolean leads(int node, int partition) {
+    return Objects.equals(leaders.get(group(partition)), node);
   }
 
   void setClock(int node, long aheadMillis) {
     wrongMillis.put(node, aheadMillis);
     node(node).ifPresent(running -> running.environment.wrongMillis = aheadMillis);
+  }
+
+  IdempotencyKey callersKey(String name) {
+    return stampedKey(name).stamped(Optional.empty());
   }
 
   void restart(int node) {
@@ -69,13 +96,17 @@ final class ClockCluster extends SplitStoryCluster {
     return node(node).orElseThrow().actors.health.clockSkew();
   }
 
-  /** A write moves the time of its log. */
   void requireAllKeys() {
+    requireKeys(KEYS);
+  }
+
+  /** A write moves the time of its log. */
+  void requireKeys(int count) {
     for (int partition = 0; partition < 3; partition++)
       put(0, keyIn(partition, 3, "other"), "1", MAJORITY);
     assertThat(content().keySet().stream().filter(key -> key.startsWith("k")))
         .as("the keys that have not expired")
-        .hasSize(KEYS);
+        .hasSize(count);
   }
 
   @Override

@@ -44,16 +44,18 @@ class ClockStoriesTest {
   }
 
   @Test
-  void soDoesOneThatTakesTheTimeOnlyFromAMajority() {
-    requireFound(
-        ClockStory.RESTART_AHEAD_WHILE_A_NODE_IS_DOWN,
-        "have not expired",
-        new ClockRule() {
-          @Override
-          public boolean passesOn(boolean isConfirmed) {
-            return false;
-          }
-        });
+  void soDoesOneThatFollowsAJumpAtOnce() {
+    requireFound(ClockStory.SHORT_JUMP_OF_ALL, "have not expired", ClockMutants.CREDULOUS);
+  }
+
+  @Test
+  void soDoesOneWithoutDoubt() {
+    requireFound(ClockStory.SUSPEND_OF_ALL, "have not expired", ClockMutants.WITHOUT_DOUBT);
+  }
+
+  @Test
+  void soDoesOneThatAllowsTenSeconds() {
+    requireFound(ClockStory.NINE_SECONDS_AHEAD, "have not expired", ClockMutants.LENIENT);
   }
 
   @Test

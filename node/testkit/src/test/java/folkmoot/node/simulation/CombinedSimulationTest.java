@@ -11,7 +11,6 @@ import folkmoot.node.simulation.GroupsSimulation.Plan;
 import folkmoot.node.simulation.machine.SimulatedMachine;
 import folkmoot.node.store.DiskBudget;
 import folkmoot.protocol.archive.ArchiveRule;
-import folkmoot.protocol.membership.ClockRule;
 import folkmoot.protocol.once.Keyed;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -125,14 +124,13 @@ class CombinedSimulationTest {
   static Stream<MutantHunt> brokenRules() {
     return Stream.of(
         with(WorkloadKind.WRONG_CLOCK)
-            .hunt(
-                "combined: all clocks agree",
-                new ClockRule() {
-                  @Override
-                  public boolean agrees(long offset, long other, boolean wasWrong) {
-                    return true;
-                  }
-                }),
+            .hunt("combined: each node goes by its own clock", WrongClocks.NOT_COMPARED),
+        with(WorkloadKind.LIFETIMES)
+            .hunt("combined: the time of a node only moves forward", ClockMutants.ONLY_FORWARD),
+        with(WorkloadKind.LIFETIMES)
+            .hunt("combined: a clock may be wrong by ten seconds", ClockMutants.LENIENT),
+        with(WorkloadKind.LIFETIMES, WorkloadKind.CLOCK_JUMPS)
+            .hunt("combined: lifetimes begin without doubt", ClockMutants.WITHOUT_DOUBT),
         with(WorkloadKind.CLOCK_JUMPS, WorkloadKind.ENTITIES)
             .hunt(
                 "combined: the keys of callers have no share",

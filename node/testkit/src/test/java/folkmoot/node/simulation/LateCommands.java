@@ -100,8 +100,8 @@ public final class LateCommands implements AutoCloseable {
                 100,
                 rules.entities(),
                 false));
-    // Each jump must reach the log at once, as beside nodes of 1.0.0.
-    nodes.use(rules.nodes().with(WrongClocks.NOT_COMPARED));
+    // Each jump must reach the log at once.
+    nodes.use(rules.nodes().with(ClockMutants.CREDULOUS));
     nodes.startAll();
     nodes.raiseFormat(Format.STAMPS);
     pass(3000);

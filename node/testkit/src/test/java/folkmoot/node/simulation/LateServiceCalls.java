@@ -280,7 +280,7 @@ public final class LateServiceCalls implements AutoCloseable {
   }
 
   private void skip(Duration time) {
-    nodes.cluster.members().forEach(machine -> machine.skip(time.toMillis()));
+    nodes.cluster.members().forEach(machine -> machine.pass(time.toMillis()));
     pass(1000);
   }
 

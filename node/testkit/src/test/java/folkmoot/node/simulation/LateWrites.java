@@ -85,7 +85,7 @@ final class LateWrites {
             world,
             conditions,
             GroupInvariants.of(RaftCluster.GROUP, invariants),
-            NodeRules.STANDARD.with(rules),
+            NodeRules.STANDARD.with(rules).with(ClockMutants.CREDULOUS),
             Optional.empty());
     cluster.startAll();
   }

@@ -155,7 +155,7 @@ class SplitStoryCluster extends SimulatedCluster {
     KeyspaceSettings settings =
         new KeyspaceSettings(
             strategy.strategy(),
-            3,
+            Math.min(3, members().size()),
             partitions,
             new TreeSet<>(nodeIds),
             Optional.empty(),

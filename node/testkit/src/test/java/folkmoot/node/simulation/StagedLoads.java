@@ -260,7 +260,7 @@ final class StagedLoads {
 
   private void abandonedLoad() {
     stageAndSeal();
-    cluster.members().forEach(machine -> machine.skip(LoadStep.LIFETIME_MILLIS));
+    cluster.members().forEach(machine -> machine.pass(LoadStep.LIFETIME_MILLIS));
     until("the files are deleted", this::hasNoStagedFiles);
     pass(2000);
     require(await(steps().adopt(content)) instanceof LoadSteps.Refused, "the load has ended");

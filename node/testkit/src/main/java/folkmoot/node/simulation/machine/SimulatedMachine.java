@@ -25,6 +25,8 @@ public final class SimulatedMachine implements Clock {
   private final SeededRandom seededRandom;
   private final Machines machines;
   private long wallAheadMillis;
+  private boolean hasTimeService;
+  private long passedMillis;
   private double pace;
   private long incarnation;
   private long startsOnLostDisks;
@@ -161,6 +163,24 @@ public final class SimulatedMachine implements Clock {
     wallAheadMillis += millis;
   }
 
+  /** Lets time pass in which nothing runs. Its node sees no jump, so all machines must do it. */
+  public void pass(long millis) {
+    passedMillis += millis;
+  }
+
+  public long passedMillis() {
+    return passedMillis;
+  }
+
+  /**
+   * Sets its wall clock to the true time, and keeps it at the true pace from now on. Only its
+   * monotonic clock still drifts.
+   */
+  public void useTimeService() {
+    hasTimeService = true;
+    wallAheadMillis = 0;
+  }
+
   /** From now on its clock runs at this pace; 1 is right. */
   void drift(double nowPace) {
     log.note("the clock of %s runs at %.3f", this, nowPace);
@@ -227,7 +247,9 @@ public final class SimulatedMachine implements Clock {
 
   @Override
   public long wallMillis() {
-    return wallAheadMillis + nanos() / 1_000_000;
+    return wallAheadMillis
+        + passedMillis
+        + (hasTimeService ? time.nowNanos() : nanos()) / 1_000_000;
   }
 
   @Override

@@ -1,0 +1,174 @@
+package folkmoot.node.simulation;
+
+import folkmoot.gateway.services.ServiceClient;
+import folkmoot.node.simulation.machine.SimulatedMachine;
+import folkmoot.node.time.NodeClock;
+import folkmoot.protocol.catalog.KeyspaceSettings;
+import folkmoot.protocol.client.CatalogRequest;
+import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.data.Transaction;
+import folkmoot.protocol.data.Transaction.Step;
+import folkmoot.protocol.engine.raft.RaftStrategy;
+import folkmoot.protocol.raft.LogEntry;
+import folkmoot.protocol.store.StoreCommand;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+
+/**
+ * Requires that by the true time no lifetime ends more than a second early, while a majority of the
+ * wall clocks is right. After all clocks have stepped, their new time is the true one.
+ *
+ * <p>It puts keys with a TTL, and reads from the log by which time each has begun. A lifetime of
+ * any length could have begun there. So from then on neither that log nor the time of any node,
+ * which fires timers, may gain more than a second on the true time.
+ *
+ * <p>Before the other workloads start, one monotonic clock gains what 50 ppm give in two days.
+ */
+final class LifetimeJudge implements Workload {
+  static final String KEYSPACE = "lifetimes";
+
+  private static final long MOST_EARLY_MILLIS = 1000;
+  private static final long TTL_MILLIS = 1500;
+  private static final Duration DRIFT = Duration.ofSeconds(20);
+  private static final double DRIFTING_PACE = 1.45;
+
+  /** A right clock is so far ahead of the virtual time, and a wrong one by none or twice of it. */
+  private static final long RIGHT_MILLIS = 2500;
+
+  private final GroupsSimulation run;
+  private final ServicesWorld world;
+  private final List<SimulatedMachine> machines;
+  private final SimulatedMachine drifting;
+
+  /** Of all lifetimes so far, the least time by which one has begun less the true time. */
+  private long leastLeadMillis = Long.MAX_VALUE / 2;
+
+  private int entries;
+  private long logMillis;
+  private boolean hadWrongMajority;
+
+  LifetimeJudge(GroupsSimulation run, ServicesWorld world) {
+    this.run = run;
+    this.world = world;
+    this.machines = world.cluster().members();
+    this.drifting = machines.get(world.chance().nextInt(3));
+    for (SimulatedMachine machine : machines) {
+      machine.useTimeService();
+      machine.skip(RIGHT_MILLIS);
+    }
+    // The first two make a clock wrong themselves, and a single copy hears no other clock.
+    if (!run.plan.has(WorkloadKind.WRONG_CLOCK, WorkloadKind.CLOCK_JUMPS, WorkloadKind.ALTER))
+      machines.get(world.chance().nextInt(3)).skip((world.chance().nextInt(3) - 1) * RIGHT_MILLIS);
+  }
+
+  @Override
+  public void start() {
+    create();
+    world.cluster().machines().drift(drifting, DRIFTING_PACE);
+    run.go(DRIFT);
+    for (SimulatedMachine machine : machines)
+      world.cluster().machines().drift(machine, 0.99 + 0.02 * world.chance().nextDouble());
+    run.beganNanos = run.nowNanos();
+    put();
+    look();
+  }
+
+  /** A lifetime that was begun in doubt can end early only when the doubt has ended. */
+  @Override
+  public List<String> unfinished() {
+    List<String> open = new ArrayList<>();
+    for (SimulatedMachine machine : machines)
+      if (clockOf(machine).filter(clock -> clock.doubtMillis() > 0).isPresent())
+        open.add(machine + " doubts its time");
+    return open;
+  }
+
+  private void create() {
+    if (exists()) return;
+    KeyspaceSettings settings =
+        new KeyspaceSettings(
+            RaftStrategy.RAFT.strategy(), KeyspaceSettings.USUAL, 1, new TreeSet<>());
+    world.tellCatalog(
+        new CatalogRequest.Create(
+            KEYSPACE, settings, Duration.ofSeconds(1), world.system().nobody()));
+    world.within(300, this::create);
+  }
+
+  private boolean exists() {
+    return world.catalogs().latest().find(KEYSPACE).isPresent();
+  }
+
+  private void put() {
+    if (world.isHealed()) return;
+    world.within(300, this::put);
+    boolean isStepping =
+        machines.stream().anyMatch(machine -> machine.wallMillis() < trueMillis() - RIGHT_MILLIS);
+    if (!exists() || isStepping) return;
+    byte[] sent = ByteBuffer.allocate(Long.BYTES).putLong(trueMillis()).array();
+    Transaction put =
+        new Transaction(List.of(), List.of(new Step.PutFor("k", sent, TTL_MILLIS)), List.of(), 0);
+    world.ask(
+        KEYSPACE,
+        ServiceClient.write(put),
+        ClientReply.Ran.class,
+        ran -> {
+          if (ran.filter(it -> it.served().nodeId().equals(drifting.voter.nodeId())).isPresent())
+            world.count("lifetime_at_drifted_leader");
+        });
+  }
+
+  private void look() {
+    hadWrongMajority |=
+        machines.stream().filter(machine -> machine.wallMillis() > trueMillis()).count() > 1;
+    if (hadWrongMajority) return;
+    world.after(Duration.ofMillis(50), this::look);
+    if (exists()) world.invariants().find(world.group(KEYSPACE)).ifPresent(this::read);
+    for (SimulatedMachine machine : machines)
+      clockOf(machine)
+          .filter(NodeClock::isKnown)
+          .ifPresent(clock -> requireNoEarlyEnd(machine.toString(), clock.wallMillis()));
+  }
+
+  private void read(RaftInvariants group) {
+    for (List<LogEntry> log = group.committed(); entries < log.size(); entries++) {
+      LogEntry entry = log.get(entries);
+      logMillis = Math.max(logMillis, entry.timeMillis());
+      requireNoEarlyEnd("entry " + entry.index(), logMillis);
+      StoreCommand command = History.command(entry).orElse(null);
+      if (command instanceof StoreCommand.Once once) command = once.change();
+      if (command instanceof StoreCommand.Transact(Transaction transaction)
+          && transaction.then().getFirst() instanceof Step.PutFor put) begin(put);
+    }
+  }
+
+  private void begin(Step.PutFor put) {
+    long begunMillis = logMillis + put.ttlMillis() - TTL_MILLIS;
+    leastLeadMillis =
+        Math.min(leastLeadMillis, begunMillis - ByteBuffer.wrap(put.value()).getLong());
+    world.count("lifetime_judged");
+    if (put.ttlMillis() > TTL_MILLIS) world.count("lifetime_in_doubt");
+  }
+
+  private void requireNoEarlyEnd(String where, long millis) {
+    long earlyMillis = millis - trueMillis() - leastLeadMillis;
+    world
+        .log()
+        .check(
+            earlyMillis <= MOST_EARLY_MILLIS,
+            "lifetimes: by the time of %s, a lifetime ends %s ms early",
+            where,
+            earlyMillis);
+  }
+
+  private long trueMillis() {
+    return world.wallMillis() + RIGHT_MILLIS;
+  }
+
+  private Optional<NodeClock> clockOf(SimulatedMachine machine) {
+    return world.cluster().node(machine).map(node -> node.actors.clock);
+  }
+}
