@@ -1,13 +1,14 @@
 package folkmoot.node.simulation;
 
-import folkmoot.gateway.services.ServiceClient;
+import folkmoot.gateway.Answer;
+import folkmoot.gateway.client.RequestOptions;
 import folkmoot.node.simulation.machine.SimulatedMachine;
 import folkmoot.node.time.NodeClock;
 import folkmoot.protocol.catalog.KeyspaceSettings;
 import folkmoot.protocol.client.CatalogRequest;
 import folkmoot.protocol.client.ClientReply;
-import folkmoot.protocol.data.Transaction;
-import folkmoot.protocol.data.Transaction.Step;
+import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.client.WriteConcern;
 import folkmoot.protocol.engine.raft.RaftStrategy;
 import folkmoot.protocol.raft.LogEntry;
 import folkmoot.protocol.store.StoreCommand;
@@ -33,6 +34,7 @@ final class LifetimeJudge implements Workload {
 
   private static final long MOST_EARLY_MILLIS = 1000;
   private static final long TTL_MILLIS = 1500;
+  private static final Duration TIMEOUT = Duration.ofSeconds(1);
   private static final Duration DRIFT = Duration.ofSeconds(20);
   private static final double DRIFTING_PACE = 1.45;
 
@@ -93,8 +95,7 @@ final class LifetimeJudge implements Workload {
         new KeyspaceSettings(
             RaftStrategy.RAFT.strategy(), KeyspaceSettings.USUAL, 1, new TreeSet<>());
     world.tellCatalog(
-        new CatalogRequest.Create(
-            KEYSPACE, settings, Duration.ofSeconds(1), world.system().nobody()));
+        new CatalogRequest.Create(KEYSPACE, settings, TIMEOUT, world.system().nobody()));
     world.within(300, this::create);
   }
 
@@ -107,18 +108,24 @@ final class LifetimeJudge implements Workload {
     world.within(300, this::put);
     boolean isStepping =
         machines.stream().anyMatch(machine -> machine.wallMillis() < trueMillis() - RIGHT_MILLIS);
-    if (!exists() || isStepping) return;
+    if (isStepping) return;
     byte[] sent = ByteBuffer.allocate(Long.BYTES).putLong(trueMillis()).array();
-    Transaction put =
-        new Transaction(List.of(), List.of(new Step.PutFor("k", sent, TTL_MILLIS)), List.of(), 0);
-    world.ask(
-        KEYSPACE,
-        ServiceClient.write(put),
-        ClientReply.Ran.class,
-        ran -> {
-          if (ran.filter(it -> it.served().nodeId().equals(drifting.voter.nodeId())).isPresent())
-            world.count("lifetime_at_drifted_leader");
-        });
+    Operation put = new Operation.PutFor("k", sent, TTL_MILLIS, new WriteConcern.Majority());
+    RequestOptions options = RequestOptions.of(TIMEOUT);
+    world
+        .anyNode()
+        .map(node -> node.actors.client)
+        .ifPresent(store ->
+            store
+                .keyspaces()
+                .find(KEYSPACE)
+                .ifPresent(keyspace -> store.execute(keyspace, put, options, this::onAnswer)));
+  }
+
+  private void onAnswer(Answer answer) {
+    if (answer.clientReply().orElse(null) instanceof ClientReply.Written written
+        && written.served().nodeId().equals(drifting.voter.nodeId()))
+      world.count("lifetime_at_drifted_leader");
   }
 
   private void look() {
@@ -140,12 +147,11 @@ final class LifetimeJudge implements Workload {
       requireNoEarlyEnd("entry " + entry.index(), logMillis);
       StoreCommand command = History.command(entry).orElse(null);
       if (command instanceof StoreCommand.Once once) command = once.change();
-      if (command instanceof StoreCommand.Transact(Transaction transaction)
-          && transaction.then().getFirst() instanceof Step.PutFor put) begin(put);
+      if (command instanceof StoreCommand.PutFor put) begin(put);
     }
   }
 
-  private void begin(Step.PutFor put) {
+  private void begin(StoreCommand.PutFor put) {
     long begunMillis = logMillis + put.ttlMillis() - TTL_MILLIS;
     leastLeadMillis =
         Math.min(leastLeadMillis, begunMillis - ByteBuffer.wrap(put.value()).getLong());
