@@ -169,6 +169,20 @@ class ClockJumpTest {
     assertThat(millisOf(0, "k")).isLessThan(now(0));
   }
 
+  @Test
+  void aValueThatAnOnlyCopyTakesAfterASuspendLivesAsLongAsWasAsked() {
+    nodes.cluster.moveTo(nodes.ids(0, 1));
+    assertThat(nodes.moveEnds()).isTrue();
+    nodes.cluster.moveTo(nodes.ids(0));
+    assertThat(nodes.moveEnds()).isTrue();
+    nodes.machine(0).skip(DAY);
+    nodes.answer(0, with("ttl", "45000", "k", "1"));
+    nodes.go(Duration.ofSeconds(44));
+    assertThat(read(0, "k")).contains("\"value\":1");
+    nodes.go(Duration.ofSeconds(2));
+    assertThat(read(0, "k")).doesNotContain("\"value\"");
+  }
+
   /** The node cannot know that its clock is wrong until it hears the others. */
   private void writeAfterAStartDuringAJump(String key) {
     nodes.crash(0);
