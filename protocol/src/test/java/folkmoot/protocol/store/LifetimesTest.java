@@ -11,7 +11,6 @@ import folkmoot.protocol.once.Keeping;
 import folkmoot.protocol.once.Keyed;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.function.LongFunction;
 import org.junit.jupiter.api.Test;
 
@@ -39,11 +38,7 @@ class LifetimesTest {
   @Test
   void keysLiveLongerWhereverTheyArePut() {
     requireLonger(LifetimesTest::put);
-    requireLonger(ttl ->
-        new StoreCommand.When(
-            new Precondition(
-                Optional.empty(), Optional.of(new Precondition.Tags(true, new TreeSet<>()))),
-            put(ttl)));
+    requireLonger(ttl -> new StoreCommand.When(Precondition.absent(), put(ttl)));
     requireLonger(ttl -> new StoreCommand.Bundle(List.of(new StoreCommand.Delete("d"), put(ttl))));
   }
 
