@@ -404,12 +404,19 @@ class EntityRepairsTest {
     assertThat(get(keyspace, "parked").json().get("parked")).containsExactly(parked);
 
     String first = parked.get("id").asText();
+    String message = "messages/job/" + id + "/" + parked.get("nonce").asText();
+    send(keyspace, "POST entity-pause", "");
     assertThat(send(keyspace, "POST parked/" + first + "/retry", "")).hasToString(DONE);
+    assertThat(get(keyspace, message)).hasToString("200 {'place':'calls'}");
+    send(keyspace, "DELETE entity-pause", "");
     String second =
         awaitDetails(keyspace, id, "/parked/0/activity", "work").at("/parked/0/id").asText();
     assertThat(second).isNotEqualTo(first);
+    assertThat(get(keyspace, message).toString())
+        .startsWith("200 {'place':'parked','id':'" + second + "','error':");
     assertThat(attemptsOf(id)).hasSize(2).containsOnly(attemptsOf(id).get(0));
     assertThat(send(keyspace, "DELETE parked/" + second, "")).hasToString(DONE);
+    assertThat(get(keyspace, message)).hasToString("200 {'place':'gone'}");
     assertThat(get(keyspace, "entities/job/" + id + "?details=true").toString())
         .contains("{'status':'reject','ends':0}", "'calls':[],'parked':[]");
   }

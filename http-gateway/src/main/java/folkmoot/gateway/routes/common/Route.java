@@ -106,6 +106,8 @@ public enum Route {
       "POST",
       Right.KEYSPACE_ADMIN,
       Trait.OPERATES_CLUSTER),
+  MESSAGE(
+      "/v1/keyspaces/{keyspace}/messages/{type}/{id}/{nonce}", Subject.ENTITIES, "GET", Right.DATA),
 
   CALLS("/v1/keyspaces/{keyspace}/calls", Subject.ENTITIES, "GET", Right.DATA),
   CALL(

@@ -129,6 +129,7 @@ public final class EntityRoute {
       case PARKED -> parked.list(request);
       case PARKED_COMMAND -> parked.remove(request, segments[0], false);
       case PARKED_RETRY -> parked.remove(request, segments[0], true);
+      case MESSAGE -> new MessageRoute(shared).serve(request, entity(segments), segments[2]);
       default -> throw new IllegalStateException("no case for the route " + route);
     };
   }

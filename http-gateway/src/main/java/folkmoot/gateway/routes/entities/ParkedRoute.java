@@ -95,18 +95,23 @@ record ParkedRoute(RouteDependencies shared) {
         });
   }
 
+  static String idOf(int partition, StreamEvent event) {
+    return new Place(partition, event.version()).toString();
+  }
+
   static JsonWriter written(int partition, StreamEvent event) {
     Parked parked = Parked.decode(event.data());
     Message message = parked.message();
     JsonWriter json =
         new JsonWriter(message.body().length + 256)
-            .field("id", new Place(partition, event.version()).toString())
+            .field("id", idOf(partition, event))
             .field("type", message.to().type())
             .field("entity", message.to().id())
             .field("command", message.command())
             .raw("body", message.body())
             .field("error", parked.error())
-            .field("at", event.atMillis());
+            .field("at", event.atMillis())
+            .field("nonce", MessageRoute.nonceOf(message));
     return message.attached(Attachment.FailedActivity.class).isPresent() && message.namesActivity()
         ? json.field("activity", message.command().substring(Call.ACTIVITY.length()))
         : json;
