@@ -37,7 +37,7 @@ public final class EventsRoute {
   private static final ByteString END = ByteString.fromString("\n\n");
 
   /** Holds a view as it is sent, so that it is written once for all who may see all keys. */
-  private record Snapshot(Assessment assessment, ByteString view) {}
+  private record Snapshot(Assessment assessment, ViewJson view) {}
 
   /** Tells how far a stream has come. */
   private record StreamPosition(boolean isFirst, long lastEventId) {}
@@ -98,7 +98,7 @@ public final class EventsRoute {
             request.clearance().mayRead(AccessGrant.ALL)
                 ? all
                 : snapshot(MonitorClient.visibleTo(request, all.assessment())))
-        .thenApply(snapshot -> Optional.of(chunk(snapshot, position.lastEventId())));
+        .thenApply(snapshot -> Optional.of(chunk(request, snapshot, position.lastEventId())));
   }
 
   private synchronized CompletableFuture<Snapshot> next() {
@@ -107,10 +107,11 @@ public final class EventsRoute {
   }
 
   private Snapshot snapshot(Assessment assessment) {
-    return new Snapshot(assessment, event("event: view", monitor.view(assessment)));
+    return new Snapshot(assessment, monitor.view(assessment));
   }
 
-  private static Pair<StreamPosition, ByteString> chunk(Snapshot snapshot, long lastEventId) {
+  private static Pair<StreamPosition, ByteString> chunk(
+      RequestInfo request, Snapshot snapshot, long lastEventId) {
     List<ClusterEvent> events = snapshot.assessment().events();
     long latest = events.isEmpty() ? 0 : events.getLast().id();
     ByteString chunk = ByteString.emptyByteString();
@@ -118,16 +119,19 @@ public final class EventsRoute {
       // A higher id than the latest is one of a former disk of this node.
       long after = lastEventId > latest ? 0 : lastEventId;
       for (ClusterEvent event : events)
-        if (event.id() > after)
-          chunk = chunk.concat(event("id: " + event.id() + "\nevent: happened", event));
+        if (event.id() > after) chunk = chunk.concat(happened(event));
     }
-    return Pair.create(new StreamPosition(false, latest), chunk.concat(snapshot.view()));
+    ByteString view = event("event: view", snapshot.view().withGrantsOf(request.clearance()));
+    return Pair.create(new StreamPosition(false, latest), chunk.concat(view));
   }
 
-  private static ByteString event(String head, Record data) {
-    return ByteString.fromString(head + "\ndata: ")
-        .concat(ByteString.fromArrayUnsafe(RecordJson.of(data)))
-        .concat(END)
-        .compact();
+  private static ByteString happened(ClusterEvent event) {
+    return event(
+        "id: " + event.id() + "\nevent: happened",
+        ByteString.fromArrayUnsafe(RecordJson.of(event)));
+  }
+
+  private static ByteString event(String head, ByteString data) {
+    return ByteString.fromString(head + "\ndata: ").concat(data).concat(END);
   }
 }

@@ -94,18 +94,22 @@ public final class MonitorClient {
     return clearance.mayRead(AccessGrant.ALL) ? all : new Redaction(clearance::mayRead).apply(all);
   }
 
-  ClusterView view(Assessment assessment) {
-    return ClusterView.of(assessment, faultsEnabled);
+  ViewJson view(Assessment assessment) {
+    return ViewJson.of(ClusterView.of(assessment, faultsEnabled));
   }
 
   /** Answers 200 with a record as JSON. */
   CompletionStage<HttpResponse> ok(RequestInfo request, Record body) {
+    return ok(request, RecordJson.of(body));
+  }
+
+  CompletionStage<HttpResponse> ok(RequestInfo request, byte[] json) {
     return CompletableFuture.completedFuture(
         responses.bytes(
             request,
             200,
             ContentTypes.APPLICATION_JSON,
-            RecordJson.of(body),
+            json,
             List.of(Responses.header("X-Served-By", responses.self()))));
   }
 }

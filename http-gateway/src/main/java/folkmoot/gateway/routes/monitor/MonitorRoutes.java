@@ -36,7 +36,10 @@ public final class MonitorRoutes {
 
   public CompletionStage<HttpResponse> cluster(RequestInfo request) throws BadRequest {
     Parameters.requireNone(request.target());
-    return monitor.serve(request, true, now -> monitor.ok(request, monitor.view(now)));
+    return monitor.serve(
+        request,
+        true,
+        now -> monitor.ok(request, monitor.view(now).withGrantsOf(request.clearance()).toArray()));
   }
 
   public CompletionStage<HttpResponse> alerts(RequestInfo request) throws BadRequest {
