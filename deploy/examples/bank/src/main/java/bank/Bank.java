@@ -33,6 +33,9 @@ public final class Bank implements EntityProvider {
   /** The state and the reply. Each deposit and each transfer is a booking. */
   public record Account(long balance, long bookings) {}
 
+  /** The event of a booking. The amount of a transfer is negative. */
+  public record Booked(long amount, long balance) {}
+
   public static final EntityType<Command, Account, Account> TYPE =
       EntityType.of(
               "bank-account",
@@ -41,6 +44,7 @@ public final class Bank implements EntityProvider {
               Account.class,
               new Account(0, 0),
               Bank::handle)
+          .events(Duration.ofDays(1))
           .strict()
           .expect("no_funds"); // An order is dropped if the money is missing when it is due.
 
@@ -52,11 +56,11 @@ public final class Bank implements EntityProvider {
   private static Effect<Account, Account> handle(
       EntityContext<Command> context, Account account, Command command) {
     return switch (command) {
-      case Deposit deposit -> book(account, deposit.amount(), 1);
+      case Deposit deposit -> book(context, account, deposit.amount(), 1);
       case Transfer transfer -> {
         // A rejection drops this message, too.
         context.send(TYPE, transfer.to(), new Deposit(transfer.amount()));
-        yield book(account, transfer.amount(), -1);
+        yield book(context, account, transfer.amount(), -1);
       }
       case Order order when !order.isValid() ->
           Effect.reject("invalid_order", "Name an account and an amount of 1 or more");
@@ -72,11 +76,13 @@ public final class Bank implements EntityProvider {
     };
   }
 
-  private static Effect<Account, Account> book(Account account, long amount, int sign) {
+  private static Effect<Account, Account> book(
+      EntityContext<Command> context, Account account, long amount, int sign) {
     if (amount < 1) return Effect.reject("invalid_amount", "An amount is 1 or more");
     long balance = Math.addExact(account.balance(), sign * amount);
     if (balance < 0) return Effect.reject("no_funds", "The balance is too low");
     Account next = new Account(balance, account.bookings() + 1);
+    context.emit(new Booked(sign * amount, balance));
     return Effect.persist(next, next);
   }
 }

@@ -2,6 +2,7 @@ package folkmoot.deploy.endtoend;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
@@ -25,7 +26,7 @@ class OlderRollbackTo18IT extends RollingBack {
   @BeforeAll
   void startTheFifthRelease() throws IOException, InterruptedException {
     fifth = Release.launcher(Release.OF_FORMAT_18);
-    startWithData(fifth);
+    startWithData(fifth, List.of(BankWithoutEvents.class));
     assertAllRun(fifth);
     awaitFormat("{\"inUse\":18,");
   }

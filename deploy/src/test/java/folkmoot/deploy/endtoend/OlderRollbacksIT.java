@@ -35,6 +35,8 @@ class OlderRollbacksIT extends ChangingReleases {
     fourth = Release.launcher(Release.OF_FORMAT_17);
     fourthFormat = Release.format(fourth);
     PluginJar.install(Tickets.class, ground.file("plugins"));
+    for (String folder : List.of("plugins", "bank"))
+      PluginJar.install(BankWithoutEvents.class, ground.file(folder));
   }
 
   /** Ordinary traffic raises the format beyond this release, unless the format is held. */
@@ -56,6 +58,7 @@ class OlderRollbacksIT extends ChangingReleases {
     awaitAnswer("GET", "/key/lost", "", "\"value\":2,");
 
     moot(old, "down");
+    ground.export("PLUGINS_DIR", ground.file("bank").toString());
     // The next test needs a format below 12.
     requireSuccess(ground.moot(Map.of("MAX_FORMAT", "11"), "restart", "n1", "--timeout", TIMEOUT));
     requireSuccess(ground.moot(NO_HOLD, "up", "--timeout", TIMEOUT));

@@ -138,13 +138,12 @@ class PinnedFormatIT extends ClusterUnderLoad {
         settings.put(setting[0], setting[1]);
       }
     settings.put("folkmoot.max-format", maxFormat);
-    settings.put("folkmoot.entities.example-jar", ground.installation().exampleBank().toString());
     return EmbeddedNode.builder(ground.file("node-" + number))
         .nodeId("node-" + number)
         .ports(ground.port(number), ground.remotePort(number))
         .peers(ports.stream().map(port -> "127.0.0.1:" + port).toArray(String[]::new))
         .settings(ConfigFactory.parseMap(settings))
-        .entities(Tickets.TYPE, Tallies.TYPE)
+        .entities(Tickets.TYPE, Tallies.TYPE, BankWithoutEvents.TYPE)
         .start();
   }
 }
