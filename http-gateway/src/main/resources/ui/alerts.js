@@ -3,6 +3,7 @@ import { html, nothing } from './lit-html.js';
 import { send } from './api.js';
 import { atEveryNode, sendAll } from './cut.js';
 import { update } from './redraw.js';
+import { may, needs } from './rights.js';
 import { badge, clock, commands, number, problem, prose, seconds, table } from './widgets.js';
 
 const state = { run: null };
@@ -85,10 +86,11 @@ export function alertsPanel(scene) {
     html`<button class=${isAdvised(name) ? 'primary' : ''} @click=${() => start(scene.target, name)}>
       Run ${name}
     </button>`;
+  const runbooks = html`<div class="row">${[...new Set(alerts.map((alert) => alert.runbook))].map(button)}</div>
+    ${state.run ? result(state.run, scene.targets) : nothing}`;
   return html`<section id="runbooks">
       <h2>Runbooks <small>check the live cluster and change nothing</small></h2>
-      <div class="row">${[...new Set(alerts.map((alert) => alert.runbook))].map(button)}</div>
-      ${state.run ? result(state.run, scene.targets) : nothing}
+      ${may('admin', '*') ? runbooks : needs('A runbook', 'admin', '*')}
     </section>
     <section id="alert-states">
       <h2>Alerts <small>of ${scene.view.observer}</small></h2>

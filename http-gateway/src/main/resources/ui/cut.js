@@ -3,6 +3,7 @@ import { html, nothing } from './lit-html.js';
 import { send } from './api.js';
 import { divergenceNote, side } from './availability.js';
 import { update } from './redraw.js';
+import { may, needs } from './rights.js';
 import { checkbox, commands, foldedCommands, list, problem, seconds, select } from './widgets.js';
 
 const state = {
@@ -52,9 +53,8 @@ export function cutQuestion({ view, target, live }) {
   state.basis = basis;
   const call = cutCall(target, state.nodes, parseInt(state.duration), state.oneWay);
   const { sides = [], absent = [] } = state.forecast ?? {};
-  return html`<section id="forecast" class="question">
-    <h2>Cut off ${list(state.nodes)}?</h2>
-    <div class="row">
+  const cancel = html`<button @click=${() => choose([], target)}>Cancel</button>`;
+  const controls = html`<div class="row">
       ${select('for', ['10 s', '30 s', '120 s', '600 s'], state.duration, (duration) => update(state, { duration }))}
       ${checkbox('only what they send', state.oneWay, (oneWay) => update(state, { oneWay }))}
       <button
@@ -64,14 +64,21 @@ export function cutQuestion({ view, target, live }) {
       >
         Cut
       </button>
-      <button @click=${() => choose([], target)}>Cancel</button>
+      ${cancel}
     </div>
     <div class="row">
       ${select('or limit their links to', ['1 Mbit/s', '2 Mbit/s', '10 Mbit/s', '100 Mbit/s'], state.bandwidth, (bandwidth) => update(state, { bandwidth }))}
-      <button class="danger" ?disabled=${!view.faultsEnabled || state.isSending} @click=${() => cut(throttleCall(call))}>
+      <button
+        class="danger"
+        ?disabled=${!view.faultsEnabled || state.isSending}
+        @click=${() => cut(throttleCall(call))}
+      >
         Throttle
       </button>
-    </div>
+    </div>`;
+  return html`<section id="forecast" class="question">
+    <h2>Cut off ${list(state.nodes)}?</h2>
+    ${may('admin', '*') ? controls : html`${needs('A cut', 'admin', '*')} ${cancel}`}
     ${view.faultsEnabled ? nothing : html`<p>This is only a forecast: the node does not have FAULTS_ENABLED=true.</p>`}
     ${problem(state.error)} ${sides.map((each) => side(each, `${list(each.nodes)}, after the cut`))}
     ${divergenceNote(sides)}
@@ -101,14 +108,14 @@ export function activeFaults({ nodes, targets, live }) {
   if (faults.length === 0 && nodes.every((node) => node.fresh)) state.healError = '';
   if (faults.length === 0) return problem(state.healError);
   const calls = atEveryNode(targets, 'DELETE', '/v1/faults');
+  const heal = async () => update(state, { healError: await sendAll(calls) });
+  const healing = html`${foldedCommands(...calls)}
+    <button class="primary" ?disabled=${!live} @click=${heal}>Heal</button>`;
   return html`<div id="faults" class="banner row">
     <div class="grow">
       ${faults.map((fault) => html`<p><b>Injected fault:</b> ${fault.text.replace(/ for \d+ ms$/, '')}. It ends in ${seconds(fault.remainingMs)}.</p>`)}
       ${problem(state.healError)}
     </div>
-    ${foldedCommands(...calls)}
-    <button class="primary" ?disabled=${!live} @click=${async () => update(state, { healError: await sendAll(calls) })}>
-      Heal
-    </button>
+    ${may('admin', '*') ? healing : nothing}
   </div>`;
 }

@@ -33,6 +33,18 @@ function indented(tokens, isOneLine) {
 }
 
 /**
+ * Returns the items of a valid array, each as indented text.
+ * @param {string} json
+ * @returns {string[]}
+ */
+export function itemsOf(json) {
+  const tokens = json.match(TOKEN).values();
+  const items = [];
+  while (['[', ','].includes(tokens.next().value)) items.push(indented(tokens, false));
+  return items;
+}
+
+/**
  * Parses valid JSON, but leaves the values of some fields as indented text.
  * @param {string} json
  * @param {string[]} names  of those fields, at any depth

@@ -1,8 +1,10 @@
 // Lists keys by prefix. Shows one key as each replica has it, and as each read level returns it.
 import { html, nothing } from './lit-html.js';
 import { keyPath, send } from './api.js';
+import { itemsOf, parseKeeping, withVisibleDirections } from './json.js';
 import { loadPage, shownPage } from './listing.js';
 import { update } from './redraw.js';
+import { may } from './rights.js';
 import {
   badge,
   clock,
@@ -12,7 +14,8 @@ import {
   problem,
   prose,
   select,
-  shortened,
+  sentence,
+  stored,
   submitting,
   table,
 } from './widgets.js';
@@ -40,18 +43,13 @@ const LEVELS = {
 
 const state = { keyspace: 'default', key: '', result: null, error: '', page: null };
 
-/** Parses an answer, and keeps the digits of its numbers where the browser can. */
-function exact(answer) {
-  return JSON.parse(answer.text, (name, value, context) =>
-    typeof value === 'number' && context ? JSON.rawJSON(context.source) : value,
-  );
-}
+/** @type {(answer: import('./api.js').Answer) => any} */
+const exact = (answer) => parseKeeping(answer.text, ['value', 'siblings']);
 
-function valueOf(body) {
-  const code = (value) => html`<code class="text">${shortened(JSON.stringify(value), 300)}</code>`;
-  return body.siblings
-    ? html`${badge('warning', `${body.siblings.length} siblings`)} ${body.siblings.map(code)}`
-    : code(body.value);
+function valueOf({ value, siblings }) {
+  if (!siblings) return stored(value ?? 'null');
+  const values = itemsOf(siblings);
+  return html`${badge('warning', `${values.length} siblings`)} ${values.map(stored)}`;
 }
 
 function copyRows(copies) {
@@ -76,7 +74,7 @@ function copyRows(copies) {
 function levelRow(level, answer) {
   const value = answer.ok ? valueOf(exact(answer)) : prose(answer.error);
   const age = parseInt(answer.headers.get('X-Staleness-Ms'));
-  return [level, value, answer.headers.get('X-Served-By') ?? '–', number(answer.ms, 'ms'), number(age, 'ms')];
+  return [level, value, sentence(answer.headers.get('X-Served-By') ?? '–'), number(answer.ms, 'ms'), number(age, 'ms')];
 }
 
 async function levelsOfPlugin(node, keyspace) {
@@ -88,7 +86,8 @@ async function inspect(node, { keyspace, strategy }) {
   if (/^\.\.?$/.test(state.key))
     return update(state, { error: 'A browser cannot name the keys . and .. in a path. Use moot get.' });
   const path = keyPath(keyspace, state.key);
-  const result = { node, timeMs: Date.now(), calls: [{ node, path: `${path}/replicas` }], copies: [], levels: [] };
+  const calls = [{ node, path: `${path}/replicas` }];
+  const result = { keyspace, key: state.key, node, timeMs: Date.now(), calls, copies: [], levels: [] };
   update(state, { result, error: '' });
   // The copies come first and the weakest level next, because a stronger read may repair them.
   const copies = await send(result.calls[0]);
@@ -117,12 +116,15 @@ function browse(node, chosen) {
     path: `/v1/keyspaces/${chosen.keyspace}/keys?prefix=${encodeURIComponent(state.key)}`,
     field: 'items',
     headings: ['key'],
-    row: ({ key }) => [html`<button class="text" @click=${() => open(key)}>${key}</button>`],
+    row: ({ key }) => [html`<button class="text" @click=${() => open(key)}>${withVisibleDirections(key)}</button>`],
   });
 }
 
-function shown({ node, timeMs, copies, levels, calls, error }) {
-  return html`<h3>At each replica <small>asked through ${node} at ${clock(timeMs)}</small></h3>
+function shown({ keyspace, key, node, timeMs, copies, levels, calls, error }) {
+  return html`<h3>
+      <bdi>${withVisibleDirections(key)}</bdi> in ${keyspace} <small>asked through ${node} at ${clock(timeMs)}</small>
+    </h3>
+    <h3>At each replica</h3>
     ${problem(error)} ${table('Copies', ['node', 'copy', 'value', 'version'], copies)}
     <h3>At each level</h3>
     ${table('Levels', ['level', 'value', 'served by', 'took', 'at most so old'], levels)} ${foldedCommands(...calls)}`;
@@ -130,22 +132,26 @@ function shown({ node, timeMs, copies, levels, calls, error }) {
 
 /** @param {import('./app.js').Scene} scene */
 export function keyPanel({ view, target }) {
-  const offered = view.keyspaces.filter(({ keyspace, content }) => keyspace !== '_services' && content !== 'entities');
+  const offered = view.keyspaces.filter(
+    ({ keyspace, content }) => keyspace !== '_services' && content !== 'entities' && may('read', keyspace),
+  );
   const chosen = offered.find(({ keyspace }) => keyspace === state.keyspace) ?? offered[0];
+  if (!chosen)
+    return html`<section id="copies"><p>There is no keyspace of keys that this token may read.</p></section>`;
   return html`<section id="copies">
     <h2>One key over all replicas</h2>
     <form class="row" @submit=${submitting(() => inspect(target, chosen))}>
       ${select(
         'Keyspace',
         offered.map(({ keyspace }) => keyspace),
-        chosen?.keyspace,
+        chosen.keyspace,
         (keyspace) => update(state, { keyspace, page: null }),
       )}
       <label class="grow"
         >Key <input name="key" required autocapitalize="off" .value=${state.key} @input=${into(state, 'key')}
       /></label>
-      <button class="primary" ?disabled=${!chosen}>Read</button>
-      <button type="button" ?disabled=${!chosen} @click=${() => browse(target, chosen)}>List keys with this prefix</button>
+      <button class="primary">Read</button>
+      <button type="button" @click=${() => browse(target, chosen)}>List keys with this prefix</button>
     </form>
     ${problem(state.error)} ${state.result ? shown(state.result) : nothing} ${shownPage(state, target)}
   </section>`;

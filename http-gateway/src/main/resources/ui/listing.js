@@ -16,21 +16,35 @@ import { foldedCommands, problem, table } from './widgets.js';
  * @property {(item: any) => any[]} row
  * @property {(item: any) => Promise<void>} [complete]  reads what an item lacks, while the list is shown already
  *
- * @typedef {{listing: Listing, call: import('./api.js').Call, items: any[], cursor: ?string, error: string}} Page
+ * @typedef {object} Page
+ * @property {Listing} listing
+ * @property {string[]} trail  the cursors that have led to this page, its own last
+ * @property {number} visit  the one in which it was read
+ * @property {import('./api.js').Call} call
+ * @property {?any[]} items
+ * @property {?string} cursor  that of the next page
+ * @property {string} error
  */
 
 const PAGE_ITEMS = 25;
+const MAX_TRAIL = 1000;
+
+/** Counts the changes of the address. Whoever comes back to a list may have changed its items meanwhile. */
+let visit = 0;
+for (const event of ['hashchange', 'pageshow']) addEventListener(event, () => visit++);
 
 /**
  * Reads a page into `state.page`. A late answer does not replace that of a newer request.
  * @param {{page: ?Page}} state
  * @param {string} node
  * @param {Listing} listing
+ * @param {string[]} trail
  */
-export async function loadPage(state, node, listing, cursor = '') {
+export async function loadPage(state, node, listing, trail = []) {
+  const cursor = trail.at(-1) ?? '';
   const after = cursor && `&${listing.isNumbered ? 'after' : 'cursor'}=${encodeURIComponent(cursor)}`;
   const call = { node, path: listing.isWhole ? listing.path : `${listing.path}&limit=${PAGE_ITEMS}${after}` };
-  const page = { listing, call, items: null, cursor: null, error: '' };
+  const page = { listing, trail, visit, call, items: null, cursor: null, error: '' };
   update(state, { page });
   const answer = await send(call);
   const json = answer.json && listing.kept ? parseKeeping(answer.text, listing.kept, { isOneLine: true }) : answer.json;
@@ -46,10 +60,12 @@ export async function loadPage(state, node, listing, cursor = '') {
  */
 export function shownPage(state, node) {
   if (!state.page) return nothing;
-  const { listing, call, items, cursor, error } = state.page;
+  if (state.page.visit !== visit) loadPage(state, node, state.page.listing, state.page.trail);
+  const { listing, trail, call, items, cursor, error } = state.page;
   if (!items) return html`<p class="muted">Reading…</p>`;
-  const none = html`<p class="muted">${cursor ? 'This page is empty.' : 'There are none.'}</p>`;
+  const none = html`<p class="muted">${cursor || trail.length ? 'This page is empty.' : 'There are none.'}</p>`;
+  const turn = (label, to) => html`<button @click=${() => loadPage(state, node, listing, to)}>${label}</button>`;
   return html`${error ? problem(error) : items.length ? table(listing.field, listing.headings, items.map(listing.row)) : none}
-  ${cursor ? html`<button @click=${() => loadPage(state, node, listing, cursor)}>Next page</button>` : nothing}
-  ${foldedCommands(call)}`;
+  ${trail.length ? turn('Previous page', trail.slice(0, -1)) : nothing}
+  ${cursor ? turn('Next page', [...trail, cursor].slice(-MAX_TRAIL)) : nothing} ${foldedCommands(call)}`;
 }

@@ -1,37 +1,63 @@
 // Sends any request to any node, and shows the same request as a curl command.
 import { html, nothing } from './lit-html.js';
 import { send } from './api.js';
+import { faultOfHeaders, headersOf } from './headers.js';
+import { withVisibleDirections } from './json.js';
 import { update } from './redraw.js';
+import { may } from './rights.js';
 import { badge, commands, into, number, problem, select, shortened, submitting } from './widgets.js';
 
-const example = (method, path, body = '', headers = '') => ({ method, path, body, headers });
-const EXAMPLES = {
-  'write a key': example('PUT', '/key/name?w=majority', '"Alice"'),
-  'read it, strong': example('GET', '/key/name?consistency=strong'),
-  'read it, eventual': example('GET', '/key/name?consistency=eventual'),
-  'write it only if it is new': example('PUT', '/key/name', '"Bob"', 'If-None-Match: *'),
-  'create a CRDT keyspace': example('POST', '/v1/keyspaces', '{"name":"stock","strategy":"crdt"}'),
-  'count in it': example('POST', '/v1/keyspaces/stock/keys/sold/ops', '{"type":"pn_counter","op":"increment"}'),
-  'create a quorum keyspace': example('POST', '/v1/keyspaces', '{"name":"carts","strategy":"multi_master"}'),
-  'write a sibling in it': example('PUT', '/v1/keyspaces/carts/keys/ann', '["milk"]', 'X-Causal-Context:'),
-  'create a PBFT keyspace': example('POST', '/v1/keyspaces', '{"name":"ledger","strategy":"pbft"}'),
-  'make a PBFT member lie': example('POST', '/v1/faults', '{"kind":"byzantine","groups":[["n2"]],"mode":"equivocate"}'),
-};
+/** PBFT needs so many nodes to bear one that lies. */
+const PBFT_NODES = 4;
 
-const state = { example: 'write a key', ...EXAMPLES['write a key'], node: '', sent: null };
+/** @typedef {{method: string, path: string, body: string, headers: string}} Example */
+
+/** @type {(method: string, path: string, body?: string, headers?: string) => Example} */
+const example = (method, path, body = '', headers = '') => ({ method, path, body, headers });
+
+/** @type {(name: string, strategy: string) => Example} */
+const creation = (name, strategy) => example('POST', '/v1/keyspaces', JSON.stringify({ name, strategy }));
+
+/**
+ * Returns the examples that can work with this cluster and this token.
+ * @type {(view: any) => Map<string, Example>}
+ */
+function examplesFor({ nodes, faultsEnabled }) {
+  const hasPbft = nodes.length >= PBFT_NODES;
+  const increment = '{"type":"pn_counter","op":"increment"}';
+  const sibling = example('PUT', '/v1/keyspaces/carts/keys/ann', '["milk"]', 'X-Causal-Context:');
+  const lie = example('POST', '/v1/faults', '{"kind":"byzantine","groups":[["n2"]],"mode":"equivocate"}');
+  /** @type {[string, Example, boolean][]} */
+  const all = [
+    ['write a key', example('PUT', '/key/name?w=majority', '"Alice"'), may('write', 'default')],
+    ['read it, strong', example('GET', '/key/name?consistency=strong'), may('read', 'default')],
+    ['read it, eventual', example('GET', '/key/name?consistency=eventual'), may('read', 'default')],
+    ['write it only if it is new', example('PUT', '/key/name', '"Bob"', 'If-None-Match: *'), may('write', 'default')],
+    ['create a CRDT keyspace', creation('stock', 'crdt'), may('admin', 'stock')],
+    ['count in it', example('POST', '/v1/keyspaces/stock/keys/sold/ops', increment), may('write', 'stock')],
+    ['create a quorum keyspace', creation('carts', 'multi_master'), may('admin', 'carts')],
+    ['write a sibling in it', sibling, may('write', 'carts')],
+    ['create a PBFT keyspace', creation('ledger', 'pbft'), hasPbft && may('admin', 'ledger')],
+    ['make a PBFT member lie', lie, hasPbft && faultsEnabled && may('admin', '*')],
+    ['read the alerts', example('GET', '/v1/alerts'), true],
+  ];
+  return new Map(all.filter(([, , isOffered]) => isOffered).map(([name, request]) => [name, request]));
+}
+
+const state = { example: '', ...example('GET', ''), node: '', sent: null };
 
 const hasBody = () => ['PUT', 'POST'].includes(state.method);
 
 function callOf(node) {
-  const lines = state.headers.split('\n').filter((line) => line.trim());
-  const headers = lines.map((line) => line.split(':')).map(([name, ...value]) => [name.trim(), value.join(':').trim()]);
-  return { node, method: state.method, path: state.path, headers, body: hasBody() ? state.body : undefined };
+  const { method, path, headers, body } = state;
+  return { node, method, path, headers: headersOf(headers), body: hasBody() ? body : undefined };
 }
 
 async function submit(call) {
   const sent = { answer: null };
   update(state, { sent });
-  update(sent, { answer: await send(call) });
+  const fault = await faultOfHeaders(state.headers, call.node);
+  update(sent, { answer: fault ? { status: 0, error: `Nothing was sent. ${fault}` } : await send(call) });
 }
 
 function shown({ answer }) {
@@ -42,20 +68,21 @@ function shown({ answer }) {
       ${badge(answer.ok ? 'ok' : 'critical', answer.status)} ${answer.error}
       <small>after ${number(answer.ms, 'ms')}</small>
     </h3>
-    <pre id="answer">${shortened(answer.text, 20_000)}</pre>
+    <pre id="answer">${withVisibleDirections(shortened(answer.text, 20_000))}</pre>
     <pre>${headers.map(([name, value]) => `${name}: ${value}`).join('\n')}</pre>`;
 }
 
 /** @param {import('./app.js').Scene} scene */
-export function requestPanel({ target, targets }) {
+export function requestPanel({ view, target, targets }) {
+  const examples = examplesFor(view);
+  const choose = (name) => update(state, { example: name, ...examples.get(name) });
+  if (!state.example) choose(examples.keys().next().value);
   const call = callOf(state.node || target);
   return html`<section id="request">
     <h2>
       Send a request <small><a href="openapi.yaml">openapi.yaml</a> describes all of them</small>
     </h2>
-    <p>
-      ${select('Example', Object.keys(EXAMPLES), state.example, (name) => update(state, { example: name, ...EXAMPLES[name] }))}
-    </p>
+    <p>${select('Example', [...examples.keys()], state.example, choose)}</p>
     <form @submit=${submitting(() => submit(call))}>
       <div class="row">
         ${select('Node', [...new Set([...targets, call.node])], call.node, (node) => update(state, { node }))}

@@ -2,6 +2,7 @@
 import { html } from './lit-html.js';
 import { loadPage, shownPage } from './listing.js';
 import { update } from './redraw.js';
+import { may, needs } from './rights.js';
 import { into, number, prose, seconds, select, submitting } from './widgets.js';
 
 const LISTS = {
@@ -27,6 +28,8 @@ function load(node) {
 
 /** @param {import('./app.js').Scene} scene */
 export function servicesPanel({ target }) {
+  if (!may('read', '_services'))
+    return html`<section id="service-lists">${needs('This panel', 'read', '_services')}</section>`;
   return html`<section id="service-lists">
     <h2>Locks, streams and sagas</h2>
     <form class="row" @submit=${submitting(() => load(target))}>

@@ -7,7 +7,7 @@ const SILENCE_MS = 6000;
 const HOME = new URL('.', location).href.slice(0, -1);
 
 /** Describes the node that served the page. */
-export const home = { id: '', clusterId: '', error: '', tokenRefusal: '', hasNewPeers: false };
+export const home = { id: '', clusterId: '', grants: null, error: '', tokenRefusal: '', hasNewPeers: false };
 
 const addresses = new Map();
 const followed = new Set();
@@ -115,6 +115,7 @@ function accept(stream, view, happened) {
   if (stream.url === HOME) {
     if (view.clusterId && home.clusterId && view.clusterId !== home.clusterId) reset();
     Object.assign(home, { id: view.observer, clusterId: view.clusterId || home.clusterId, error: '' });
+    home.grants = view.grants;
     // Behind a load balancer, another node may have answered here before.
     for (const [id, url] of addresses) if (url === HOME) addresses.delete(id);
   } else if (!view.clusterId || view.clusterId !== home.clusterId) {

@@ -1,6 +1,7 @@
 // Draws the nodes and their links. A line through the picture chooses the nodes to cut off.
 import { html, nothing, svg } from './lit-html.js';
 import { choose, chosenNodes } from './cut.js';
+import { may } from './rights.js';
 import { update } from './redraw.js';
 import { tourKeyspace } from './tour.js';
 import { badge, checkbox, list, seconds, shortened, table, toneOf } from './widgets.js';
@@ -146,9 +147,10 @@ function row(node, { nodes, target, view }, canChoose) {
 /** @param {import('./app.js').Scene} scene */
 export function topology(scene) {
   const canChoose = scene.live && scene.observer.direct && scene.nodes.length > 1;
-  const invitation = scene.view.faultsEnabled
-    ? 'draw a line between them to cut the network'
-    : 'draw a line to see what a partition would do';
+  const invitation =
+    scene.view.faultsEnabled && may('admin', '*')
+      ? 'draw a line between them to cut the network'
+      : 'draw a line to see what a partition would do';
   return html`<section id="nodes">
     <h2>Nodes <small>${canChoose ? invitation : ''}</small></h2>
     ${picture(scene, canChoose)}

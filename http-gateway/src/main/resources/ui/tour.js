@@ -3,6 +3,7 @@ import { html, nothing } from './lit-html.js';
 import { keyPath, send } from './api.js';
 import { atEveryNode, cutCall, sendAll } from './cut.js';
 import { update } from './redraw.js';
+import { may } from './rights.js';
 import { pause } from './streams.js';
 import { badge, foldedCommands, problem, table } from './widgets.js';
 
@@ -95,7 +96,7 @@ async function play(scene) {
 
 /** @param {import('./app.js').Scene} scene */
 export function tourButton({ view, nodes, observer, live }) {
-  if (!view.faultsEnabled || nodes.length < 3) return nothing;
+  if (!view.faultsEnabled || nodes.length < 3 || !may('admin', '*')) return nothing;
   const isHealthy = live && observer.direct && view.nodes.every((node) => node.reachable);
   const open = () => update(state, { isOpen: true, text: '', error: '', rows: [], calls: [] });
   return html`<button ?disabled=${!isHealthy || state.keyspace} @click=${open}>Show me a failover</button>`;

@@ -51,7 +51,23 @@ export const sentence = (text) =>
     .map((part, index) => (index % 2 ? html`<span class="badge">${part}</span>` : part));
 
 /** Shows a longer text in a table. */
-export const prose = (text) => html`<span class="text">${typeof text === 'string' ? withVisibleDirections(text) : text}</span>`;
+export const prose = (text) =>
+  html`<span class="text">${typeof text === 'string' ? withVisibleDirections(text) : text}</span>`;
+
+const UNFOLDED_CHARACTERS = 1000;
+
+/**
+ * Shows all of a value that `parseKeeping` has kept. A long one is folded.
+ * @param {string} json
+ */
+export function stored(json) {
+  const whole = html`<code class="text">${json}</code>`;
+  if (json.length <= UNFOLDED_CHARACTERS) return whole;
+  return html`<details>
+    <summary class="text">${shortened(json, 80)} (${number(json.length)} characters)</summary>
+    ${whole}
+  </details>`;
+}
 
 /** Shows rows, each of which begins with its name. On a phone, each cell has its heading above it. */
 export function table(label, headings, rows) {

@@ -20,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,6 +33,30 @@ final class Chromium implements AutoCloseable {
 
   /** Skips the test if a program is missing, unless {@code REQUIRE_BROWSER} is set. */
   Chromium() {
+    this(System.getenv());
+  }
+
+  /** Returns a browser whose user has imported the certificate of a CA into this home folder. */
+  static Chromium trusting(Path authority, Path home) throws IOException {
+    if (System.getenv("REQUIRE_BROWSER") == null)
+      assumeTrue(program("certutil").isPresent(), "certutil is on the PATH");
+    String store = "sql:" + Files.createDirectories(home.resolve(".pki/nssdb"));
+    certutil("-d", store, "-N", "--empty-password");
+    certutil("-d", store, "-A", "-t", "C,,", "-n", "folkmoot", "-i", authority.toString());
+    Map<String, String> environment = new HashMap<>(System.getenv());
+    environment.put("HOME", home.toString());
+    return new Chromium(environment);
+  }
+
+  private static void certutil(String... words) throws IOException {
+    List<String> command = new ArrayList<>(List.of("certutil"));
+    command.addAll(List.of(words));
+    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+    String said = new String(process.getInputStream().readAllBytes(), UTF_8);
+    assertThat(process.onExit().join().exitValue()).as(said).isZero();
+  }
+
+  private Chromium(Map<String, String> environment) {
     Optional<Path> chromium = program("chromium").or(() -> program("google-chrome"));
     Optional<Path> node = program("node");
     if (System.getenv("REQUIRE_BROWSER") == null)
@@ -52,6 +77,7 @@ final class Chromium implements AutoCloseable {
             .launch(
                 new BrowserType.LaunchOptions()
                     .setExecutablePath(chromium.orElseThrow())
+                    .setEnv(environment)
                     .setArgs(
                         List.of(
                             "--disable-gpu",
@@ -70,11 +96,7 @@ final class Chromium implements AutoCloseable {
   BrowserContext window(int width, ColorScheme scheme) {
     BrowserContext window =
         browser.newContext(
-            new Browser.NewContextOptions()
-                .setViewportSize(width, 900)
-                .setColorScheme(scheme)
-                // A secure cluster of a test has a CA of its own.
-                .setIgnoreHTTPSErrors(true));
+            new Browser.NewContextOptions().setViewportSize(width, 900).setColorScheme(scheme));
     window.setDefaultTimeout((double) PATIENCE.toMillis());
     window.onWebError(error -> problems.add(error.error()));
     window.onConsoleMessage(message -> {

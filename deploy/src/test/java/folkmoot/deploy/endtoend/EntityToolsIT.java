@@ -7,6 +7,7 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.LocatorAssertions;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.ColorScheme;
+import com.typesafe.config.ConfigFactory;
 import folkmoot.client.SortKey;
 import folkmoot.deploy.cluster.Installation;
 import folkmoot.deploy.command.Shell;
@@ -22,9 +23,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -81,7 +84,7 @@ class EntityToolsIT {
           .events(DAY)
           .sortedIndex("by-day", show -> SortKey.of(show.day()));
 
-  private static EmbeddedNode node;
+  static EmbeddedNode node;
   private static Shell shell;
 
   private static Effect<Order, String> handle(
@@ -97,8 +100,11 @@ class EntityToolsIT {
 
   @BeforeAll
   static void start(@TempDir Path folder) {
+    Path bank = new Installation(Path.of(System.getProperty("moot.distribution"))).exampleBank();
     node =
         EmbeddedNode.builder(folder)
+            .settings(
+                ConfigFactory.parseMap(Map.of("folkmoot.entities.example-jar", bank.toString())))
             .ports(FreePorts.next(), FreePorts.next())
             .timeout(PATIENCE)
             .entities(TYPE, SHOW)
@@ -117,6 +123,9 @@ class EntityToolsIT {
   static void stop() {
     node.close();
   }
+
+  @Nested
+  class TruthfulPage extends TruthfulPageScenarios {}
 
   private static EntityRef<Command, Order, String> stuckOrder(String keyspace) {
     node.client().createKeyspace(keyspace, Map.of("content", "entities")).join();
@@ -200,7 +209,7 @@ class EntityToolsIT {
     node.client().call("PUT", "/v1/keyspaces/" + keyspace + "/feeds/show/report", "").join();
   }
 
-  private static String moot(int exitCode, String line) {
+  static String moot(int exitCode, String line) {
     return moot(exitCode, line.split(" ", -1));
   }
 
@@ -312,7 +321,8 @@ class EntityToolsIT {
 
   private static void endWhatItWaitsFor(Page page, EntityRef<Command, Order, String> order) {
     click(page, "[aria-label^=Calls]", "Retry");
-    expect(page, "#outcome [role=status]").isVisible();
+    // If an attempt is under way at this moment, the retry begins none.
+    expect(page, "#outcome").containsText(Pattern.compile("has failed: .*The bank|No attempt"));
     click(page, "[aria-label^=Calls]", "Delete…");
     Chromium.inspect(page, "entity-question");
     click(page, "#repair", "Send this request");
