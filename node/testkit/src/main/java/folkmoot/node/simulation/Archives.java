@@ -11,6 +11,7 @@ import folkmoot.node.archive.PointName;
 import folkmoot.node.journal.JournalSettings;
 import folkmoot.node.simulation.SimulatedTarget.Health;
 import folkmoot.node.simulation.machine.SimulatedMachine;
+import folkmoot.node.time.Clock;
 import folkmoot.protocol.Format;
 import folkmoot.protocol.archive.ArchiveRule;
 import folkmoot.protocol.backup.ArchiveStatus;
@@ -52,7 +53,18 @@ final class Archives implements Workload {
   private static final Duration SLOWEST_COMMIT = Duration.ofSeconds(2);
 
   /** Says what was committed when an archiver read the catalog, as a round does first and last. */
-  private record Moment(long wallMillis, Duration soundTime, Map<String, Integer> committed) {}
+  private record Moment(
+      Clock clock,
+      long wallMillis,
+      long nanos,
+      Duration soundTime,
+      Map<String, Integer> committed) {
+    /** Returns the time of the node at that moment, less what it has been set back since. */
+    long correctedMillis() {
+      return Math.min(
+          wallMillis, clock.wallMillis() - Math.ceilDiv(clock.nanos() - nanos, 1_000_000));
+    }
+  }
 
   private final GroupsSimulation run;
   private final ServicesWorld world;
@@ -114,11 +126,9 @@ final class Archives implements Workload {
           if (isFirst || submit.operation() == Archive.READ_CATALOG_AGAIN) {
             Map<String, Integer> committed = new HashMap<>();
             run.invariants.all().forEach((id, of) -> committed.put(id, of.committed().size()));
+            Clock clock = run.cluster.running(node.machine).actors.clock;
             firstAndLast[isFirst ? 0 : 1] =
-                new Moment(
-                    run.cluster.running(node.machine).actors.clock.wallMillis(),
-                    soundTime,
-                    committed);
+                new Moment(clock, clock.wallMillis(), clock.nanos(), soundTime, committed);
           }
           return true;
         };
@@ -287,7 +297,7 @@ final class Archives implements Workload {
       completePoints++;
       newestPoint = Collections.max(List.of(newestPoint, begin.soundTime()));
     }
-    boolean hasTime = name.timeMillis() >= end.wallMillis() || run.late.isPresent();
+    boolean hasTime = name.timeMillis() >= end.correctedMillis() || run.late.isPresent();
     run.log.check(hasTime, "archive: %s is dated before its reads", name.file());
     read(() -> {
       ArchivePoint point = target.files.read(name);

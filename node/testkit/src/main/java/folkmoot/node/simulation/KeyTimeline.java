@@ -67,7 +67,7 @@ final class KeyTimeline {
       case Operation.PutFor put ->
           done instanceof StoreCommand.PutFor it
               && it.key().equals(put.key())
-              && it.ttlMillis() == put.ttlMillis()
+              && it.ttlMillis() >= put.ttlMillis()
               && Arrays.equals(it.value(), put.value());
       case Operation.Conditional when ->
           done instanceof StoreCommand.When it

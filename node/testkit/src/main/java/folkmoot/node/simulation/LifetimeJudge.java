@@ -1,12 +1,10 @@
 package folkmoot.node.simulation;
 
-import folkmoot.gateway.Answer;
 import folkmoot.gateway.client.RequestOptions;
 import folkmoot.node.simulation.machine.SimulatedMachine;
 import folkmoot.node.time.NodeClock;
 import folkmoot.protocol.catalog.KeyspaceSettings;
 import folkmoot.protocol.client.CatalogRequest;
-import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.WriteConcern;
 import folkmoot.protocol.engine.raft.RaftStrategy;
@@ -27,7 +25,8 @@ import java.util.TreeSet;
  * any length could have begun there. So from then on neither that log nor the time of any node,
  * which fires timers, may gain more than a second on the true time.
  *
- * <p>Before the other workloads start, one monotonic clock gains what 50 ppm give in two days.
+ * <p>Before the other workloads start, the monotonic clocks gain what 50 ppm give in two days. The
+ * true time runs slow for that, since timers that fast would disturb elections.
  */
 final class LifetimeJudge implements Workload {
   static final String KEYSPACE = "lifetimes";
@@ -35,16 +34,18 @@ final class LifetimeJudge implements Workload {
   private static final long MOST_EARLY_MILLIS = 1000;
   private static final long TTL_MILLIS = 1500;
   private static final Duration TIMEOUT = Duration.ofSeconds(1);
-  private static final Duration DRIFT = Duration.ofSeconds(20);
-  private static final double DRIFTING_PACE = 1.45;
-
-  /** A right clock is so far ahead of the virtual time, and a wrong one by none or twice of it. */
-  private static final long RIGHT_MILLIS = 2500;
+  private static final long GAIN_MILLIS = 9000;
+  private static final long WRONG_MILLIS = 2500;
+  private static final Duration STEP = Duration.ofMillis(50);
+  private static final long GAIN_OF_A_STEP_MILLIS = 20;
 
   private final GroupsSimulation run;
   private final ServicesWorld world;
   private final List<SimulatedMachine> machines;
-  private final SimulatedMachine drifting;
+  private final boolean allClocksAreRight;
+
+  /** The true time is so far ahead of the virtual one. No clock gets behind that. */
+  private long aheadMillis = WRONG_MILLIS + GAIN_MILLIS;
 
   /** Of all lifetimes so far, the least time by which one has begun less the true time. */
   private long leastLeadMillis = Long.MAX_VALUE / 2;
@@ -57,26 +58,31 @@ final class LifetimeJudge implements Workload {
     this.run = run;
     this.world = world;
     this.machines = world.cluster().members();
-    this.drifting = machines.get(world.chance().nextInt(3));
     for (SimulatedMachine machine : machines) {
       machine.useTimeService();
-      machine.skip(RIGHT_MILLIS);
+      machine.skip(aheadMillis);
     }
-    // The first two make a clock wrong themselves, and a single copy hears no other clock.
-    if (!run.plan.has(WorkloadKind.WRONG_CLOCK, WorkloadKind.CLOCK_JUMPS, WorkloadKind.ALTER))
-      machines.get(world.chance().nextInt(3)).skip((world.chance().nextInt(3) - 1) * RIGHT_MILLIS);
+    boolean hasOtherFaults = run.plan.has(WorkloadKind.WRONG_CLOCK, WorkloadKind.CLOCK_JUMPS);
+    // Two wrong clocks may be a majority, and a single copy may start without hearing another one.
+    int wrong =
+        hasOtherFaults || run.plan.has(WorkloadKind.ALTER) ? 0 : world.chance().nextInt(3) - 1;
+    machines.get(world.chance().nextInt(3)).skip(wrong * WRONG_MILLIS);
+    this.allClocksAreRight = wrong == 0 && !hasOtherFaults;
   }
 
   @Override
   public void start() {
     create();
-    world.cluster().machines().drift(drifting, DRIFTING_PACE);
-    run.go(DRIFT);
+    put();
+    look();
+    while (aheadMillis > WRONG_MILLIS && world.log().none()) {
+      run.go(STEP);
+      aheadMillis -= GAIN_OF_A_STEP_MILLIS;
+      machines.forEach(machine -> machine.skip(-GAIN_OF_A_STEP_MILLIS));
+    }
     for (SimulatedMachine machine : machines)
       world.cluster().machines().drift(machine, 0.99 + 0.02 * world.chance().nextDouble());
     run.beganNanos = run.nowNanos();
-    put();
-    look();
   }
 
   /** A lifetime that was begun in doubt can end early only when the doubt has ended. */
@@ -105,9 +111,9 @@ final class LifetimeJudge implements Workload {
 
   private void put() {
     if (world.isHealed()) return;
-    world.within(300, this::put);
+    world.within(run.beganNanos == 0 ? 3000 : 300, this::put);
     boolean isStepping =
-        machines.stream().anyMatch(machine -> machine.wallMillis() < trueMillis() - RIGHT_MILLIS);
+        machines.stream().anyMatch(machine -> machine.wallMillis() < trueMillis() - WRONG_MILLIS);
     if (isStepping) return;
     byte[] sent = ByteBuffer.allocate(Long.BYTES).putLong(trueMillis()).array();
     Operation put = new Operation.PutFor("k", sent, TTL_MILLIS, new WriteConcern.Majority());
@@ -119,20 +125,14 @@ final class LifetimeJudge implements Workload {
             store
                 .keyspaces()
                 .find(KEYSPACE)
-                .ifPresent(keyspace -> store.execute(keyspace, put, options, this::onAnswer)));
-  }
-
-  private void onAnswer(Answer answer) {
-    if (answer.clientReply().orElse(null) instanceof ClientReply.Written written
-        && written.served().nodeId().equals(drifting.voter.nodeId()))
-      world.count("lifetime_at_drifted_leader");
+                .ifPresent(keyspace -> store.execute(keyspace, put, options, answer -> {})));
   }
 
   private void look() {
     hadWrongMajority |=
         machines.stream().filter(machine -> machine.wallMillis() > trueMillis()).count() > 1;
     if (hadWrongMajority) return;
-    world.after(Duration.ofMillis(50), this::look);
+    world.after(STEP, this::look);
     if (exists()) world.invariants().find(world.group(KEYSPACE)).ifPresent(this::read);
     for (SimulatedMachine machine : machines)
       clockOf(machine)
@@ -156,7 +156,11 @@ final class LifetimeJudge implements Workload {
     leastLeadMillis =
         Math.min(leastLeadMillis, begunMillis - ByteBuffer.wrap(put.value()).getLong());
     world.count("lifetime_judged");
-    if (put.ttlMillis() > TTL_MILLIS) world.count("lifetime_in_doubt");
+    if (put.ttlMillis() == TTL_MILLIS) return;
+    world.count("lifetime_in_doubt");
+    world
+        .log()
+        .check(!allClocksAreRight, "lifetimes: a key gets %s ms without a cause", put.ttlMillis());
   }
 
   private void requireNoEarlyEnd(String where, long millis) {
@@ -171,7 +175,7 @@ final class LifetimeJudge implements Workload {
   }
 
   private long trueMillis() {
-    return world.wallMillis() + RIGHT_MILLIS;
+    return world.wallMillis() + aheadMillis;
   }
 
   private Optional<NodeClock> clockOf(SimulatedMachine machine) {

@@ -124,13 +124,25 @@ final class LockJudge implements Workload {
               applied.succeeded() ? "succeeds" : "fails",
               holder);
       if (!applied.succeeded()) continue;
-      untilMillis = applied.millis() + request.ttlMillis();
+      untilMillis = applied.millis() + lifetime(request, steps);
       if (request.kind() == Kind.ACQUIRE) {
         holder = applied.index();
         world.count("lock_acquired");
       }
     }
     judgeResource();
+  }
+
+  /** A leader that doubts its time gives more than was asked, see {@link LifetimeJudge}. */
+  private long lifetime(Request request, List<Step> steps) {
+    long given =
+        switch (steps.getFirst()) {
+          case Step.PutFor put -> put.ttlMillis();
+          case Step.Extend extend -> extend.ttlMillis();
+          default -> 0;
+        };
+    world.log().check(given >= request.ttlMillis(), "lock: %s gets only %s ms", request, given);
+    return given;
   }
 
   private void judgeResource() {

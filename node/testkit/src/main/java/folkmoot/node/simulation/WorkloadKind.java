@@ -48,7 +48,7 @@ public enum WorkloadKind {
   ARCHIVE("point_replayed", "point_expired", "point_refused", "target_hanging", "target_full"),
   CLOCK_JUMPS("write_after_clock_jump", "late_attempt", "late_commit", "stamp_too_old"),
   WRONG_CLOCK("write_after_wrong_clock", "wrong_clock_at_leader", "wrong_clock_named"),
-  LIFETIMES("lifetime_judged", "lifetime_at_drifted_leader", "lifetime_in_doubt"),
+  LIFETIMES("lifetime_judged", "lifetime_in_doubt"),
   DAMAGE("write_after_disk_damaged", "repaired", "rebuilt", "crash_while_recovering"),
   FULL_DISKS("write_after_low_disk", "full_spare", "full_target", "copy_waits_for_room"),
   SLOW_DISK("write_after_lasting_slow_disk"),
