@@ -156,7 +156,7 @@ final class LifetimeJudge implements Workload {
     leastLeadMillis =
         Math.min(leastLeadMillis, begunMillis - ByteBuffer.wrap(put.value()).getLong());
     world.count("lifetime_judged");
-    if (put.ttlMillis() == TTL_MILLIS) return;
+    if (put.ttlMillis() <= TTL_MILLIS + MOST_EARLY_MILLIS) return;
     world.count("lifetime_in_doubt");
     world
         .log()

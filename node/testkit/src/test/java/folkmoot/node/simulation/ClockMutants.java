@@ -37,6 +37,15 @@ final class ClockMutants {
         }
       };
 
+  /** A node goes by its own steady clock, whatever the others show. */
+  static final ClockRule HEADSTRONG =
+      new ClockRule() {
+        @Override
+        public long follow(long offset, long own, Collection<Span> clocks, Span bounds) {
+          return own;
+        }
+      };
+
   /** A node goes by its own clock unless that raises an alert. */
   static final ClockRule LENIENT =
       new ClockRule() {

@@ -124,7 +124,7 @@ class CombinedSimulationTest {
   static Stream<MutantHunt> brokenRules() {
     return Stream.of(
         with(WorkloadKind.WRONG_CLOCK)
-            .hunt("combined: each node goes by its own clock", WrongClocks.NOT_COMPARED),
+            .hunt("combined: each node goes by its own clock", ClockMutants.HEADSTRONG),
         with(WorkloadKind.LIFETIMES)
             .hunt("combined: the time of a node only moves forward", ClockMutants.ONLY_FORWARD),
         with(WorkloadKind.LIFETIMES)
