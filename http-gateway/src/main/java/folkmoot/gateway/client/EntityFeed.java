@@ -1,6 +1,8 @@
 package folkmoot.gateway.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
 
 import folkmoot.gateway.Answer;
 import folkmoot.protocol.ByteReader;
@@ -30,6 +32,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 
 /**
@@ -103,20 +106,16 @@ public record EntityFeed(
     all().write((calls, done) -> create(calls, keyOf(consumer), done), any -> then.run());
   }
 
-  /** It compares the key of the feed, so two creations cannot pass the limit together. */
+  /** It reads the count of creations before the consumers, so that it misses none of them. */
   private void create(PartitionCalls calls, String key, Consumer<Boolean> then) {
-    Consumer<Boolean> onWritten =
-        isDone -> {
-          if (isDone) then.accept(true);
-          else create(calls, key, then);
-        };
     BiConsumer<Item, List<Item>> onRead =
         (feed, others) -> {
-          List<Comparison> conditions =
-              List.of(unchanged(key, 0), unchanged(feed.key(), feed.version()));
           if (others.stream().anyMatch(other -> other.key().equals(key))) then.accept(false);
           else if (others.size() < EntityLimits.CONSUMERS)
-            write(calls, conditions, rule.creation(type, key), onWritten);
+            count(
+                calls,
+                feed,
+                count -> add(calls, key, count, EntityLimits.CONSUMERS - others.size(), then));
           else
             calls.refuse(
                 "too_many_consumers",
@@ -124,6 +123,38 @@ public record EntityFeed(
         };
     calls.read(
         EventKeys.feed(type), feed -> consumers(calls, others -> onRead.accept(feed, others)));
+  }
+
+  /** A count begins at 1, so that a creation notices if an older node has set it to 0. */
+  private static void count(PartitionCalls calls, Item feed, LongConsumer then) {
+    long count = Counters.decode(feed.value());
+    if (count > 0) then.accept(count);
+    else
+      calls.write(
+          List.of(unchanged(feed.key(), feed.version()), EntityKeys.notPaused()),
+          List.of(new Step.Put(feed.key(), Counters.encode(1))),
+          any -> then.accept(1));
+  }
+
+  /**
+   * Creations do not conflict while there is room for all of them. One that has read the count 11
+   * and 60 consumers of 64 succeeds as long as the count is below 15.
+   */
+  private void add(PartitionCalls calls, String key, long count, int room, Consumer<Boolean> then) {
+    String feed = EventKeys.feed(type);
+    List<Comparison> conditions =
+        List.of(
+            unchanged(key, 0),
+            Comparison.ofValue(feed, Comparison.Relation.GE, Counters.encode(count)),
+            Comparison.ofValue(feed, Comparison.Relation.LT, Counters.encode(count + room)));
+    write(
+        calls,
+        conditions,
+        rule.creation(type, key),
+        isDone -> {
+          if (isDone) then.accept(true);
+          else create(calls, key, then);
+        });
   }
 
   /** Tells {@code then} whether any partition had the consumer. */
@@ -145,22 +176,17 @@ public record EntityFeed(
     Consumer<Boolean> onWritten =
         isDone -> {
           if (isDone) then.accept(true);
-          else reset(calls, key, toNow, then);
+          else consumer(calls, key, own -> reset(calls, key, toNow, then));
         };
-    consumer(
-        calls,
-        key,
-        own -> {
-          List<Comparison> same = List.of(unchanged(key, own.version()));
-          if (!toNow) write(calls, same, rule.creation(type, key), onWritten);
-          else
-            calls.read(
-                StreamKeys.LAST_POSITION,
-                last -> {
-                  byte[] position = Counters.encode(Counters.decode(last.value()));
-                  write(calls, same, List.of(new Step.Put(key, position)), onWritten);
-                });
-        });
+    List<Comparison> exists = List.of(Comparison.of(key, Comparison.Relation.EXISTS));
+    if (!toNow) write(calls, exists, rule.creation(type, key), onWritten);
+    else
+      calls.read(
+          StreamKeys.LAST_POSITION,
+          last -> {
+            byte[] position = Counters.encode(Counters.decode(last.value()));
+            write(calls, exists, List.of(new Step.Put(key, position)), onWritten);
+          });
   }
 
   /** Reads the events among the next {@code limit} positions of a partition. */
@@ -251,21 +277,28 @@ public record EntityFeed(
         };
     all()
         .<Boolean>read(
-            (calls, done) -> consumers(calls, all -> peek(calls, all.iterator(), note, done)),
+            (calls, done) -> consumers(calls, all -> peek(calls, byPosition(all), note, done)),
             any -> then.accept(lags));
+  }
+
+  private static Iterator<List<Item>> byPosition(List<Item> consumers) {
+    return consumers.stream()
+        .collect(groupingBy(own -> Counters.decode(own.value()), TreeMap::new, toList()))
+        .values()
+        .iterator();
   }
 
   private static void peek(
       PartitionCalls calls,
-      Iterator<Item> consumers,
+      Iterator<List<Item>> positions,
       BiConsumer<Item, ClientReply.Page> note,
       Consumer<Boolean> then) {
-    if (consumers.hasNext()) {
-      Item own = consumers.next();
-      Consumer<ClientReply.Page> onPage = page -> note.accept(own, page);
+    if (positions.hasNext()) {
+      List<Item> consumers = positions.next();
+      Consumer<ClientReply.Page> onPage = page -> consumers.forEach(own -> note.accept(own, page));
       calls.scan(
-          positionsAfter(own, 256, 64 << 10),
-          onPage.andThen(any -> peek(calls, consumers, note, then)));
+          positionsAfter(consumers.getFirst(), 256, 64 << 10),
+          onPage.andThen(any -> peek(calls, positions, note, then)));
     } else then.accept(true);
   }
 

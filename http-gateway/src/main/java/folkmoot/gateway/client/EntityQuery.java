@@ -2,13 +2,11 @@ package folkmoot.gateway.client;
 
 import folkmoot.gateway.Answer;
 import folkmoot.protocol.catalog.Keyspace;
-import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.entity.IndexKeys;
-import folkmoot.protocol.entity.IndexList;
 import folkmoot.protocol.entity.IndexRule;
 import folkmoot.protocol.entity.OfferedCode;
 import folkmoot.protocol.entity.RolloutRule;
@@ -19,8 +17,6 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
@@ -62,12 +58,6 @@ public record EntityQuery(
 
   public record Failed(Answer answer) implements Result {}
 
-  /** Has the stored name of an index, and the start that all keys of a scan share. */
-  private record IndexScan(String index, String start, ScanRange range) {}
-
-  @SuppressWarnings("ArrayRecordComponent") // Nobody calls equals.
-  private record Key(long version, byte[] bytes) {}
-
   /** Lists by id. The bounds are ids, too. */
   public void list(
       String idPrefix, ScanRange.Bounds bounds, ReadLevel level, Consumer<Result> then) {
@@ -97,22 +87,13 @@ public record EntityQuery(
       String name,
       String value,
       Consumer<Result> then) {
-    readLists(
-        then,
-        before -> {
-          String sorted = IndexKeys.sorted(name);
-          boolean isSorted =
-              IntStream.range(0, before.size() / 2)
-                  .anyMatch(partition -> listOf(before, partition).names().contains(sorted));
-          String index = isSorted ? sorted : name;
+    String sorted = IndexKeys.sorted(name);
+    ScanRange.Bounds all = ScanRange.Bounds.NONE.with(ScanRange.Content.VALUES_AND_TARGETS);
+    new IndexRead(this, rule, code, then)
+        .start(list -> {
+          String index = list.names().contains(sorted) ? sorted : name;
           String entries = IndexKeys.entries(type, index, value);
-          ScanRange range =
-              range(
-                  entries,
-                  "",
-                  ScanRange.Bounds.NONE.with(ScanRange.Content.VALUES_AND_TARGETS),
-                  after);
-          scanIndex(rule, code, new IndexScan(index, entries, range), before, then);
+          return new IndexRead.Scan(index, entries, range(entries, "", all, after));
         });
   }
 
@@ -132,93 +113,11 @@ public record EntityQuery(
             prefix,
             bounds.with(ScanRange.Content.VALUES_AND_TARGETS),
             after.map(rule::resumesAfter));
-    readLists(
-        then, before -> scanIndex(rule, code, new IndexScan(index, entries, range), before, then));
-  }
-
-  /**
-   * The index must be complete before the scan, and its list unchanged after it: newer code may
-   * take the name off, and a restore may begin.
-   */
-  private void scanIndex(
-      IndexRule rule,
-      Collection<OfferedCode> code,
-      IndexScan scan,
-      List<Key> before,
-      Consumer<Result> then) {
-    if (!isComplete(rule, code, scan.index(), before))
-      then.accept(incomplete(scan.index(), before));
-    else
-      store.scan(
-          keyspace.groups(),
-          new Operation.Scan(scan.range(), ReadLevel.STRONG),
-          options,
-          answer -> {
-            if (!(answer instanceof Answer.Merged)) then.accept(new Failed(answer));
-            else
-              readLists(
-                  then,
-                  now ->
-                      then.accept(
-                          versions(now).equals(versions(before))
-                              ? page(answer, scan.start(), Optional.of(scan.index()))
-                              : new Incomplete(true)));
-          });
-  }
-
-  /** Reads the list and the mark of restores in each partition, in this order. */
-  private void readLists(Consumer<Result> onFailure, Consumer<List<Key>> then) {
-    List<String> keys = List.of(IndexKeys.list(type), EntityKeys.PAUSED);
-    int count = keys.size() * keyspace.groups().size();
-    if (!store.fanOut().tryEnter(keyspace.groups().size())) {
-      onFailure.accept(new Failed(FanOutBudget.TOO_MANY));
-      return;
-    }
-    SortedMap<Integer, Answer> answers = new TreeMap<>();
-    for (int next = 0; next < count; next++) {
-      int place = next;
-      store.submit(
-          keyspace.groups().get(place / 2).id(),
-          new Operation.Read(keys.get(place % 2), ReadLevel.STRONG, 0),
-          options,
-          answer -> {
-            if (place % 2 == 0) store.fanOut().leave();
-            answers.put(place, answer);
-            if (answers.size() < count) return;
-            answers.values().stream()
-                .filter(each -> key(each).isEmpty())
-                .findFirst()
-                .ifPresentOrElse(
-                    failure -> onFailure.accept(new Failed(failure)),
-                    () ->
-                        then.accept(
-                            answers.values().stream()
-                                .flatMap(each -> key(each).stream())
-                                .toList()));
-          });
-    }
-  }
-
-  private static Optional<Key> key(Answer answer) {
-    ClientReply reply = answer.clientReply().orElse(null);
-    if (reply instanceof ClientReply.Found found)
-      return Optional.of(new Key(found.version(), found.value()));
-    return reply instanceof ClientReply.Absent
-        ? Optional.of(new Key(0, new byte[0]))
-        : Optional.empty();
-  }
-
-  private static List<Long> versions(List<Key> keys) {
-    return keys.stream().map(Key::version).toList();
-  }
-
-  private static IndexList listOf(List<Key> keys, int partition) {
-    return Stored.read(() -> IndexList.decode(keys.get(2 * partition).bytes()))
-        .orElse(IndexList.NONE);
+    new IndexRead(this, rule, code, then).start(list -> new IndexRead.Scan(index, entries, range));
   }
 
   /** Returns the code that hosts a partition, of that which the nodes offer. */
-  private Optional<OfferedCode> hostCode(Collection<OfferedCode> offered, int partition) {
+  Optional<OfferedCode> hostCode(Collection<OfferedCode> offered, int partition) {
     return RolloutRule.STANDARD.hostCode(
         offered, Optional.ofNullable(keyspace.pins().get(type)), partition);
   }
@@ -245,23 +144,8 @@ public record EntityQuery(
         .toList();
   }
 
-  private boolean isComplete(
-      IndexRule rule, Collection<OfferedCode> code, String index, List<Key> keys) {
-    return IntStream.range(0, keys.size() / 2)
-        .allMatch(partition ->
-            rule.isComplete(listOf(keys, partition), index, keys.get(2 * partition + 1).version())
-                && rule.isCurrent(
-                    listOf(keys, partition), hostCode(code, partition).stream().toList()));
-  }
-
-  private static Incomplete incomplete(String index, List<Key> keys) {
-    return new Incomplete(
-        IntStream.range(0, keys.size() / 2)
-            .anyMatch(partition -> listOf(keys, partition).names().contains(index)));
-  }
-
   /** A member of a PBFT group that lies can store anything, so what cannot be read is left out. */
-  private Result page(Answer answer, String start, Optional<String> index) {
+  Result page(Answer answer, String start, Optional<String> index) {
     if (!(answer instanceof Answer.Merged scan)) return new Failed(answer);
     List<Entity> entities = new ArrayList<>();
     String last = "";

@@ -9,10 +9,12 @@ import folkmoot.protocol.heap.Share;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Limits the scans, range deletions and transactions that ask several partitions at once, so that
- * they leave room for other requests. Any thread may call it.
+ * they leave room for other requests. A request enters once, before its first step, so that no work
+ * is done for one that is refused. Any thread may call it.
  */
 public final class FanOutBudget {
   public static final Answer NO_ROOM =
@@ -49,6 +51,20 @@ public final class FanOutBudget {
     return true;
   }
 
+  /**
+   * Admits a scan, or returns its refusal. While others of its keyspace fill the room, it would
+   * probably be read in vain.
+   */
+  synchronized Optional<Answer> enterScan(String keyspace, int count) {
+    if (largeScans.containsKey(keyspace) && !bytes.hasRoom()) return Optional.of(NO_ROOM);
+    return tryEnter(count) ? Optional.empty() : Optional.of(TOO_MANY);
+  }
+
+  /** Counts the new partitions of a request that was admitted before a split. */
+  synchronized void enterAgain(int count) {
+    partitions += count;
+  }
+
   /** One partition has given its last answer. */
   void leave() {
     leave(1);
@@ -56,11 +72,6 @@ public final class FanOutBudget {
 
   public synchronized void leave(int count) {
     partitions -= count;
-  }
-
-  /** Tells whether another scan would probably be read in vain, as it would find no room. */
-  synchronized boolean isFullOf(String keyspace) {
-    return largeScans.containsKey(keyspace) && !bytes.hasRoom();
   }
 
   synchronized void countLargeScans(String keyspace, int change) {

@@ -33,10 +33,13 @@ public interface FeedRule {
     return all;
   }
 
-  /** The key of the feed stops a deletion of events that has not seen the new consumer. */
+  /**
+   * The key of the feed stops a deletion of events that has not seen the new consumer. It also
+   * counts the creations, except that nodes of 1.1.0 and earlier set it to 0.
+   */
   default List<Step> creation(String type, String consumerKey) {
-    byte[] zero = Counters.encode(0);
-    return List.of(new Step.Put(consumerKey, zero), new Step.Put(EventKeys.feed(type), zero));
+    return List.of(
+        new Step.Put(consumerKey, Counters.encode(0)), new Step.Increment(EventKeys.feed(type), 1));
   }
 
   /**

@@ -20,14 +20,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Takes the steps of a load beside the log of one partition. Each can be repeated. It needs no
  * threads of its own, so the simulator runs it, too.
+ *
+ * @param timeout gives the time for an operation that begins now
  */
-public record LoadSteps(StoreClient store, Keyspace.Group group, LoadRule rule, Duration timeout) {
+public record LoadSteps(
+    StoreClient store, Keyspace.Group group, LoadRule rule, Supplier<Duration> timeout) {
   private static final String ENDED = "This load has ended";
 
   /** A request of this age is answered only from a key that is remembered, and is never applied. */
@@ -140,7 +144,8 @@ public record LoadSteps(StoreClient store, Keyspace.Group group, LoadRule rule, 
       return CompletableFuture.completedFuture(new Refused("A load needs a newer format"));
     CompletableFuture<Answer> answer = new CompletableFuture<>();
     Operation write = new Operation.Loading(step, new WriteConcern.Majority());
-    store.submit(group.id(), write, RequestOptions.of(timeout).withKey(key), answer::complete);
+    store.submit(
+        group.id(), write, RequestOptions.of(timeout.get()).withKey(key), answer::complete);
     return answer.thenApply(told -> {
       ClientReply reply = told.clientReply().orElse(null);
       if (reply instanceof ClientReply.Written written) return new Done(written.version());
@@ -157,7 +162,7 @@ public record LoadSteps(StoreClient store, Keyspace.Group group, LoadRule rule, 
   /** The gateway asks its own copy in place of one that cannot serve, which does not count. */
   private CompletableFuture<Told> ask(LoadCall call, String node) {
     CompletableFuture<Answer> answer = new CompletableFuture<>();
-    store.submitAt(group.id(), node, call.toCall(), timeout, answer::complete);
+    store.submitAt(group.id(), node, call.toCall(), timeout.get(), answer::complete);
     return answer.thenApply(told ->
         new Told(
             node,

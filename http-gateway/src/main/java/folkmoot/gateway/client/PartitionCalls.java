@@ -1,6 +1,8 @@
 package folkmoot.gateway.client;
 
 import folkmoot.gateway.Answer;
+import folkmoot.gateway.KeyspaceCache;
+import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientReply;
@@ -13,6 +15,7 @@ import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.data.ScanRange.Item;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.data.Transaction.Step;
+import folkmoot.protocol.engine.EngineType;
 import folkmoot.protocol.entity.EntityKeys;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,19 +24,28 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Reads and writes one partition linearizably, step after step. Each step goes on in the thread of
- * the gateway, or ends all with {@code onFailure}.
+ * the gateway, or ends all with {@code onFailure}. All steps share the timeout.
  */
 record PartitionCalls(
     StoreClient store, String group, RequestOptions options, Consumer<Answer> onFailure) {
+  PartitionCalls {
+    options = options.forSeveralSteps();
+  }
+
   /** Does the same in all partitions of a keyspace at once, and begins again after a split. */
   record All(
       StoreClient store, Keyspace keyspace, RequestOptions options, Consumer<Answer> onFailure) {
+    All {
+      options = options.forSeveralSteps();
+    }
+
     /** Passes the results on in the order of the partitions. */
     <T> void read(BiConsumer<PartitionCalls, Consumer<T>> work, Consumer<List<T>> then) {
-      run(work, false, then);
+      enter(work, false, then);
     }
 
     /**
@@ -41,16 +53,18 @@ record PartitionCalls(
      * is unknown.
      */
     void write(BiConsumer<PartitionCalls, Consumer<Boolean>> work, Consumer<List<Boolean>> then) {
-      run(work, true, then);
+      enter(work, true, then);
+    }
+
+    private <T> void enter(
+        BiConsumer<PartitionCalls, Consumer<T>> work, boolean writes, Consumer<List<T>> then) {
+      if (store.fanOut().tryEnter(keyspace.groups().size())) run(work, writes, then);
+      else onFailure.accept(FanOutBudget.TOO_MANY);
     }
 
     private <T> void run(
         BiConsumer<PartitionCalls, Consumer<T>> work, boolean writes, Consumer<List<T>> then) {
       List<Keyspace.Group> groups = keyspace.groups();
-      if (!store.fanOut().tryEnter(groups.size())) {
-        onFailure.accept(FanOutBudget.TOO_MANY);
-        return;
-      }
       SortedMap<Integer, T> results = new TreeMap<>();
       List<Answer> failures = new ArrayList<>();
       Runnable onEnd =
@@ -58,10 +72,11 @@ record PartitionCalls(
             store.fanOut().leave();
             if (results.size() + failures.size() < groups.size()) return;
             Catalog now = store.inheritance().catalog();
-            if (now.heirOf(groups.get(0).id()).isPresent())
-              new All(store, now.find(keyspace.name()).orElseThrow(), options, onFailure)
-                  .run(work, writes, then);
-            else if (failures.isEmpty()) then.accept(List.copyOf(results.values()));
+            if (now.heirOf(groups.get(0).id()).isPresent()) {
+              Keyspace split = now.find(keyspace.name()).orElseThrow();
+              store.fanOut().enterAgain(split.groups().size());
+              new All(store, split, options, onFailure).run(work, writes, then);
+            } else if (failures.isEmpty()) then.accept(List.copyOf(results.values()));
             else
               onFailure.accept(
                   writes && results.containsValue(true) ? new Answer.Timeout() : failures.get(0));
@@ -87,6 +102,34 @@ record PartitionCalls(
           else onFailure.accept(answer);
         };
     store.submit(group, new Operation.Read(key, ReadLevel.STRONG, 0), options, onAnswer);
+  }
+
+  /** Reads small keys in their order, and in one step if the partition can. */
+  void read(List<String> keys, Consumer<List<Item>> then) {
+    if (hasBundles())
+      submit(
+          new Operation.ReadMany(keys, BundleSplit.MAX_READ_BYTES),
+          ClientReply.Page.class,
+          page -> readRest(keys, page.items(), then));
+    else readRest(keys, List.of(), then);
+  }
+
+  private void readRest(List<String> keys, List<Item> found, Consumer<List<Item>> then) {
+    if (found.size() == keys.size()) then.accept(found);
+    else
+      read(
+          keys.get(found.size()),
+          next -> readRest(keys, Stream.concat(found.stream(), Stream.of(next)).toList(), then));
+  }
+
+  private boolean hasBundles() {
+    KeyspaceCache known = store.keyspaces();
+    return known.level() >= Format.BUNDLES.level()
+        && known
+            .strategy(group)
+            .flatMap(known.types()::find)
+            .filter(EngineType::hasBundles)
+            .isPresent();
   }
 
   void scan(ScanRange range, Consumer<ClientReply.Page> then) {

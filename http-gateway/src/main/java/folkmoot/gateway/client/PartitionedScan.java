@@ -71,7 +71,6 @@ final class PartitionedScan {
    * Takes the answer of one group, on the thread of the gateway. The first failure ends the scan.
    */
   void add(Answer answer) {
-    budget.leave();
     if (hasEnded) return;
     if (!(answer instanceof Answer.Replied replied
         && replied.reply() instanceof ClientReply.Page page)) {
@@ -134,11 +133,17 @@ final class PartitionedScan {
   }
 
   private void end(Answer answer) {
+    close();
+    caller.accept(answer);
+  }
+
+  /** Gives back its room. A caller that does not ask all groups must call it. */
+  void close() {
+    if (hasEnded) return;
     hasEnded = true;
     items.clear();
     budget.release(heldBytes);
     if (heldBytes > 0) budget.countLargeScans(keyspace, -1);
-    caller.accept(answer);
   }
 
   /** What one of so many groups is asked: about twice its share, so that few are asked twice. */

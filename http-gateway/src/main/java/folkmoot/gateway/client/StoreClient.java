@@ -62,8 +62,20 @@ public record StoreClient(
     else if (mayCross(keyspace, options.mayForward())
         && keyspaces.level() >= Format.ACROSS_PARTITIONS.level())
       coordinator.transact(
-          this, keyspace, asTransaction(operation), OptionalInt.empty(), options, answer);
+          this,
+          keyspace,
+          asTransaction(operation),
+          OptionalInt.empty(),
+          options.withTimeout(left(options)),
+          answer);
     else answer.accept(new Answer.Replied(GroupLookup.refusal(keyspace, groups)));
+  }
+
+  /** Returns the time for a step that begins now. */
+  public Duration left(RequestOptions options) {
+    return options.deadline().isPresent()
+        ? options.deadline().get().left(options.timeout(), coordinator.nanos())
+        : options.timeout();
   }
 
   /**
@@ -105,16 +117,18 @@ public record StoreClient(
       RequestOptions options,
       Consumer<Answer> answer) {
     String keyspace = Keyspace.nameOf(groups.get(0).id());
-    if (fanOut.isFullOf(keyspace)) {
-      answer.accept(FanOutBudget.NO_ROOM);
-      return;
-    }
-    if (!fanOut.tryEnter(groups.size())) {
-      answer.accept(FanOutBudget.TOO_MANY);
+    Optional<Answer> refusal = fanOut.enterScan(keyspace, groups.size());
+    if (refusal.isPresent()) {
+      answer.accept(refusal.get());
       return;
     }
     PartitionedScan merging = new PartitionedScan(scan, keyspace, groups.size(), fanOut, answer);
-    for (Keyspace.Group group : groups) submit(group.id(), merging.share(), options, merging::add);
+    Consumer<Answer> onPage =
+        page -> {
+          fanOut.leave();
+          merging.add(page);
+        };
+    for (Keyspace.Group group : groups) submit(group.id(), merging.share(), options, onPage);
   }
 
   /** A number of copies below a majority lets the leader answer before the commit. */
@@ -150,7 +164,7 @@ public record StoreClient(
       if (options.token().of(ancestor.group()).provisional()) open.add(ancestor.group());
     confirm(
         List.copyOf(open),
-        options,
+        options.forSeveralSteps(),
         answer,
         confirmed ->
             sendInSession(
@@ -216,6 +230,7 @@ public record StoreClient(
         group,
         BARRIER,
         RequestOptions.of(options.timeout(), true, options.trace())
+            .withDeadline(options.deadline().orElseThrow())
             .withToken(others.instead(group, judged.of(group))),
         answer -> {
           ClientReply reply = answer.clientReply().orElse(null);
@@ -234,6 +249,11 @@ public record StoreClient(
 
   private void send(
       String group, Operation operation, RequestOptions options, Consumer<Answer> answer) {
+    Duration left = left(options);
+    if (left.isZero() && options.timeout().isPositive()) {
+      gateway.tell(new Gateway.Run(() -> answer.accept(new Answer.Timeout())));
+      return;
+    }
     boolean isInSession =
         operation instanceof Operation.Query
             || operation instanceof Operation.Write
@@ -244,7 +264,7 @@ public record StoreClient(
             operation,
             options.isDefaultConcern(),
             options.mayForward(),
-            options.timeout(),
+            left,
             options.key(),
             options.token(),
             options.trace(),

@@ -14,7 +14,6 @@ import folkmoot.gateway.routes.common.Body;
 import folkmoot.gateway.routes.common.CatalogAsker;
 import folkmoot.gateway.routes.common.FormatGate;
 import folkmoot.gateway.routes.common.Idempotency;
-import folkmoot.gateway.routes.common.Parameters;
 import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.Responses;
 import folkmoot.gateway.routes.common.Route;
@@ -31,7 +30,6 @@ import folkmoot.gateway.routes.monitor.RunbookRoute;
 import folkmoot.gateway.routes.multi.MultiRoute;
 import folkmoot.gateway.routes.services.ServiceRoutes;
 import folkmoot.protocol.Format;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -48,8 +46,6 @@ final class Routes {
 
   private final Responses responses;
   private final FormatGate gate;
-  private final Duration defaultTimeout;
-  private final Duration maxTimeout;
   private final int maxJsonDepth;
   private final MultiRoute multi;
   private final DataRoutes data;
@@ -83,12 +79,12 @@ final class Routes {
     this.responses = shared.responses();
     CatalogAsker catalog =
         new CatalogAsker(shared.system(), settings.waits(), backends.catalog(), responses);
-    this.gate = new FormatGate(backends.keyspaces(), catalog, responses, System::nanoTime);
+    this.gate =
+        new FormatGate(
+            backends.keyspaces(), catalog, responses, backends.store().coordinator()::nanos);
     this.keyspaces =
         new KeyspaceRoute(settings, gate, gateway, responses, backends.keyspaces().types());
     this.multi = new MultiRoute(shared, pipeline, accounts::holdRequest);
-    this.defaultTimeout = settings.waits().defaultTimeout();
-    this.maxTimeout = settings.waits().maxTimeout();
     this.maxJsonDepth = settings.limits().maxJsonDepth();
 
     this.backups = new BackupRoutes(shared, keyspaces, gate);
@@ -174,14 +170,10 @@ final class Routes {
             || !request.route().fitsInLine()
         ? dispatch(request, body)
         : gate.require(
-            Format.ATTEMPT_AGE, request, timeoutOfGate(request), passed -> dispatch(passed, body));
-  }
-
-  /** A repetition waits for the format no longer than its client waits for the attempt. */
-  private Duration timeoutOfGate(RequestInfo request) throws BadRequest {
-    String asked = request.target().parameters().get("timeout");
-    Duration timeout = asked == null ? defaultTimeout : Parameters.timeout(asked, maxTimeout);
-    return timeout.compareTo(defaultTimeout) < 0 ? timeout : defaultTimeout;
+            Format.ATTEMPT_AGE,
+            request,
+            gate.catalog().patience(request),
+            passed -> dispatch(passed, body));
   }
 
   private CompletionStage<HttpResponse> dispatch(RequestInfo request, Body body) throws BadRequest {

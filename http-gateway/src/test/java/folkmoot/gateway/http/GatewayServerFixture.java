@@ -123,6 +123,10 @@ final class GatewayServerFixture implements AutoCloseable {
   /** The actors that the routes ask directly. */
   final List<ActorRef<?>> askedParts = new ArrayList<>();
 
+  /** Each operation uses up so much of the time of its request, although it is answered at once. */
+  volatile Duration stepTime = Duration.ZERO;
+
+  private final AtomicLong spentNanos = new AtomicLong();
   private final ActorRef<Gateway.Command> gateway;
   private volatile LongSupplier clock = System::nanoTime;
 
@@ -148,7 +152,10 @@ final class GatewayServerFixture implements AutoCloseable {
             Gateway.create(
                 settings,
                 new Gateway.Dependencies(
-                    engine::tell,
+                    request -> {
+                      spentNanos.addAndGet(stepTime.toNanos());
+                      engine.tell(request);
+                    },
                     forwarder,
                     new AttemptAges(IdempotencyRule.strict(), () -> 0, () -> Release.FIRST_LEVEL),
                     RoundTrips.NONE,
@@ -169,7 +176,11 @@ final class GatewayServerFixture implements AutoCloseable {
             keyspaces,
             new FanOutBudget(settings.limits().maxInFlight() / 2, heap),
             new Coordinator(
-                HoldRules.STANDARD, SplitRules.STANDARD, System::nanoTime, RoundTrips.NONE, 1));
+                HoldRules.STANDARD,
+                SplitRules.STANDARD,
+                () -> System.nanoTime() + spentNanos.get(),
+                RoundTrips.NONE,
+                1));
     services = new ServiceClient(store, watch -> {});
     ActorRef<CatalogRequest> catalog = kit.spawn(FakeCatalog.create(keyspaces, ready));
     ActorRef<WatchRequest> watching = kit.spawn(watches.create());

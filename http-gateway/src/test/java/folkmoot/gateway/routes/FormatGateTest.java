@@ -39,8 +39,6 @@ import org.junit.jupiter.api.Test;
 class FormatGateTest {
   private static final ActorTestKit KIT = ActorTestKit.create();
   private static final Duration TIMEOUT = Duration.ofMinutes(10);
-  private static final RequestInfo REQUEST =
-      RequestInfo.of(HttpRequest.POST("/"), new RequestIds("node-1", 0));
   private static final CatalogReply RAISED = new CatalogReply.Shown(List.of());
   private static final CatalogReply REFUSED =
       new CatalogReply.NotAllUpdated(
@@ -61,6 +59,10 @@ class FormatGateTest {
   @AfterAll
   static void stop() {
     KIT.shutdownTestKit();
+  }
+
+  private static RequestInfo request() {
+    return RequestInfo.of(HttpRequest.POST("/"), new RequestIds("node-1", 0));
   }
 
   private void foundAt(Format format) {
@@ -98,16 +100,26 @@ class FormatGateTest {
   }
 
   private CompletionStage<HttpResponse> require() throws BadRequest {
-    return gate.require(Format.VERIFY, REQUEST, TIMEOUT, passed -> respond(200));
+    return gate.require(Format.VERIFY, request(), TIMEOUT, passed -> respond(200));
   }
 
   private CompletionStage<HttpResponse> requireEither() {
     return gate.requireEither(
-        Format.STAMPS, Format.VERIFY, REQUEST, TIMEOUT, isNewer -> respond(isNewer ? 201 : 200));
+        Format.STAMPS, Format.VERIFY, request(), TIMEOUT, isNewer -> respond(isNewer ? 201 : 200));
   }
 
   private CompletableFuture<HttpResponse> writeWithStamp() throws BadRequest {
-    return gate.preferBriefly(Format.STAMPS, REQUEST, passed -> respond(200)).toCompletableFuture();
+    return gate.preferBriefly(Format.STAMPS, request(), passed -> respond(200))
+        .toCompletableFuture();
+  }
+
+  @Test
+  void twoRaisesForOneRequestShareItsTimeout() {
+    requireEither();
+    nanos.addAndGet(TIMEOUT.minusMinutes(1).toNanos());
+    answer(Format.STAMPS, REFUSED);
+    var second = catalog.expectMessageClass(CatalogRequest.RaiseLevel.class, TIMEOUT);
+    assertThat(second.timeLeft()).isEqualTo(Duration.ofMinutes(1));
   }
 
   @Test
@@ -116,7 +128,8 @@ class FormatGateTest {
     assertThat(statusOf(require())).isEqualTo(200);
     assertThat(writeWithStamp()).isCompleted();
     assertThat(
-            statusOf(gate.prefer(Format.STAMPS, REQUEST, TIMEOUT, has -> respond(has ? 201 : 200))))
+            statusOf(
+                gate.prefer(Format.STAMPS, request(), TIMEOUT, has -> respond(has ? 201 : 200))))
         .isEqualTo(201);
     gate.preferInBackground(Format.STAMPS);
     gate.preferToSave(Format.STAMPS, 1 << 30);
@@ -138,7 +151,8 @@ class FormatGateTest {
   void aPreferredFormatThatDoesNotRiseLetsTheRequestGoOn() throws BadRequest {
     List<Integer> statuses = new ArrayList<>();
     for (CatalogReply reply : List.of(RAISED, REFUSED, SILENT)) {
-      var response = gate.prefer(Format.STAMPS, REQUEST, TIMEOUT, has -> respond(has ? 201 : 200));
+      var response =
+          gate.prefer(Format.STAMPS, request(), TIMEOUT, has -> respond(has ? 201 : 200));
       answer(Format.STAMPS, reply);
       statuses.add(statusOf(response));
     }

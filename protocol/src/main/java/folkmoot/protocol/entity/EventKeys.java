@@ -45,7 +45,7 @@ public final class EventKeys {
     return new ScanRange(consumers(type), Optional.empty(), 4 * EntityLimits.CONSUMERS, 1 << 17);
   }
 
-  /** Returns the key that is written with each new consumer, and that a deletion compares. */
+  /** Returns the key that counts the creations of consumers, and that a deletion compares. */
   public static String feed(String type) {
     return KeyKind.FEED.prefix + type;
   }

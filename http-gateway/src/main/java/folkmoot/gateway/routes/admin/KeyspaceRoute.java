@@ -132,7 +132,7 @@ public final class KeyspaceRoute {
    */
   public CompletionStage<HttpResponse> learn(
       RequestInfo request, String name, Function<Keyspace, CompletionStage<HttpResponse>> then) {
-    Duration timeout = settings.waits().defaultTimeout();
+    Duration timeout = gateway.left(request, catalog.patience(request));
     return catalog
         .consult(timeout, to -> new CatalogRequest.Show(Optional.of(name), timeout, to))
         .thenCompose(reply ->

@@ -57,7 +57,12 @@ record CutRoute(RouteDependencies shared, FormatGate gate) {
   private CompletionStage<HttpResponse> take(
       RequestInfo request, Keyspace keyspace, Duration timeout) {
     CompletableFuture<Cut.Result> result = new CompletableFuture<>();
-    new Cut(shared.submitter().store(), keyspace, timeout, result::complete).start();
+    new Cut(
+            shared.submitter().store(),
+            keyspace,
+            shared.submitter().left(request, timeout),
+            result::complete)
+        .start();
     return result.thenApply(ended -> {
       if (!(ended instanceof Cut.Taken taken))
         return shared.answers().failure(request, ((Cut.Failed) ended).why());

@@ -119,7 +119,7 @@ public record ImportRoute(PartitionRequest request) {
             write(records, now, isBulk),
             Idempotency.withStamp(
                 Idempotency.of(request.info(), "import", "", body), request.info()),
-            request.timeout()),
+            request.left()),
         answer -> {
           ClientReply reply = PartitionRequest.reply(answer);
           if (reply instanceof ClientReply.Ran ran && !ran.succeeded())
@@ -175,7 +175,7 @@ public record ImportRoute(PartitionRequest request) {
             now.number() == keyspace.number()
                 ? new Ancestry(now).restored(former, request.partition(), inherited)
                 : now;
-    return ofStreams(gate, passed -> record(step, gate.catalog(), request.timeout()));
+    return ofStreams(gate, passed -> record(step, gate.catalog(), request.left()));
   }
 
   private List<Integer> formerPartitions(int present) throws BadRequest {
@@ -217,7 +217,7 @@ public record ImportRoute(PartitionRequest request) {
 
   private CompletionStage<HttpResponse> renew(Operation write, JsonWriter success) {
     return request.after(
-        request.submit(write, Optional.empty(), request.timeout()),
+        request.submit(write, Optional.empty(), request.left()),
         answer ->
             PartitionRequest.reply(answer) instanceof ClientReply.Written
                 ? request.answer(200, success.field("count", 0))

@@ -49,7 +49,7 @@ record SnapshotExport(PartitionRequest request, ExportAnswer answer) {
     Operation scan =
         new Operation.Scan(new ScanRange("", Optional.empty(), 1, 1), ReadLevel.STRONG);
     return request.after(
-        request.submit(scan, Optional.empty(), request.timeout()),
+        request.submit(scan, Optional.empty(), request.left()),
         told ->
             PartitionRequest.reply(told) instanceof ClientReply.Page
                 ? askGroup(first)
@@ -120,7 +120,7 @@ record SnapshotExport(PartitionRequest request, ExportAnswer answer) {
         request.submit(
             new Operation.Scan(withPurpose(asked).asScan(), ReadLevel.STRONG),
             Optional.empty(),
-            request.timeout()),
+            request.left()),
         told ->
             PartitionRequest.reply(told) instanceof ClientReply.Page page
                 ? show(asked, page, List.of())

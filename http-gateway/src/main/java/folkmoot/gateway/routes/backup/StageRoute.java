@@ -41,7 +41,7 @@ final class StageRoute {
             request.shared().submitter().store(),
             request.group(),
             LoadRule.STANDARD,
-            request.timeout());
+            request::left);
   }
 
   CompletionStage<HttpResponse> serve(byte[] body, FormatGate gate) throws BadRequest {

@@ -77,13 +77,13 @@ final class BundleRun {
 
   private void submit(
       BundlePart part, boolean mayForward, CompletableFuture<Answer> answer, Runnable onEnd) {
-    Duration left = bundle.timeout().minusNanos(System.nanoTime() - beganNanos);
+    Duration left = shared.submitter().left(request, bundle.timeout());
     Consumer<Answer> end =
         told -> {
           answer.complete(told);
           onEnd.run();
         };
-    if (left.isNegative()) end.accept(new Answer.TooMany(PartQueues.MAX_OPEN));
+    if (left.isZero()) end.accept(new Answer.TooMany(PartQueues.MAX_OPEN));
     else
       part.submit(
           shared.submitter().store(),

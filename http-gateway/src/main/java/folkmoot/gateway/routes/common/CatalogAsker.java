@@ -7,6 +7,7 @@ import folkmoot.protocol.client.CatalogReply;
 import folkmoot.protocol.client.CatalogRequest;
 import folkmoot.protocol.client.ClientReply;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -45,6 +46,19 @@ public final class CatalogAsker {
       throw BadRequest.notOffered("Idempotency-Key of " + about, List.of()).ofIdempotencyKey();
     if (!exchange.mayForward()) throw BadRequest.notOffered("X-Forward of " + about, List.of());
     return Parameters.of(exchange.target(), Parameters.CATALOG, waits).timeout();
+  }
+
+  /**
+   * Returns how long a request may wait for the catalog before its route has read the parameters.
+   * The route refuses a timeout that is not valid.
+   */
+  public Duration patience(RequestInfo request) {
+    try {
+      Duration asked = new ServiceQuery(request.target().parameters()).timeout(waits);
+      return Collections.min(List.of(asked, waits.defaultTimeout()));
+    } catch (BadRequest invalid) {
+      return waits.defaultTimeout();
+    }
   }
 
   /** If the catalog is silent, the reply is {@code Unknown}. */

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
@@ -69,7 +70,7 @@ public final class FormatGate {
       int level, RequestInfo request, Duration timeout, Continuation<RequestInfo> then)
       throws BadRequest {
     if (keyspaces.level() >= level) return then.apply(request);
-    return raise(level, timeout)
+    return raise(level, left(request, timeout))
         .thenCompose(reply -> goOnOrRefuse(request, reply, raised -> then.apply(request)));
   }
 
@@ -92,10 +93,10 @@ public final class FormatGate {
       RequestInfo request,
       Duration timeout,
       Continuation<Boolean> then) {
-    return raise(newer, timeout)
+    return raise(newer, request, timeout)
         .thenCompose(reply ->
             reply instanceof CatalogReply.NotAllUpdated
-                ? raise(older, timeout)
+                ? raise(older, request, timeout)
                     .thenCompose(
                         second -> goOnOrRefuse(request, second, raised -> then.apply(false)))
                 : goOnOrRefuse(request, reply, raised -> then.apply(true)));
@@ -117,8 +118,9 @@ public final class FormatGate {
             .filter(known -> !withServices || known.find(Keyspace.SERVICES).isPresent());
     if (ready.isPresent()) return then.apply(ready.get());
     // Whatever becomes of the catalog, the request itself is not sent before its answer.
+    Duration left = left(request, timeout);
     return catalog
-        .consult(timeout, to -> new CatalogRequest.EnableSteps(withServices, timeout, to))
+        .consult(left, to -> new CatalogRequest.EnableSteps(withServices, left, to))
         .thenCompose(reply ->
             goOnOrRefuse(request, reply, raised -> then.apply(keyspaces.catalog().orElseThrow())));
   }
@@ -128,7 +130,7 @@ public final class FormatGate {
       Format format, RequestInfo request, Duration timeout, Continuation<Boolean> then)
       throws BadRequest {
     if (isInUse(format)) return then.apply(true);
-    return raise(format, timeout)
+    return raise(format, request, timeout)
         .thenCompose(
             reply -> then.respond(reply instanceof CatalogReply.Shown, request, responses));
   }
@@ -143,10 +145,13 @@ public final class FormatGate {
     if (isInUse(format) || keyspaces.find(Keyspace.DEFAULT).isEmpty()) return then.apply(request);
     SharedRaise shared = sharedRaises.get(format);
     shared.askIfDue(BRIEF_TIMEOUT, BRIEF_INTERVAL);
-    CompletableFuture<?> answer = shared.answer;
-    return answer.isDone() || shared.isCatalogSilent
-        ? then.apply(request)
-        : answer.thenCompose(any -> then.respond(request, request, responses));
+    CompletableFuture<Void> answer = shared.answer;
+    if (answer.isDone() || shared.isCatalogSilent) return then.apply(request);
+    Duration wait = left(request, catalog.patience(request).dividedBy(2));
+    return answer
+        .copy()
+        .completeOnTimeout(null, wait.toNanos(), TimeUnit.NANOSECONDS)
+        .thenCompose(any -> then.respond(request, request, responses));
   }
 
   /** Prefers a format that only saves space. No request waits for it or fails without it. */
@@ -168,8 +173,13 @@ public final class FormatGate {
    * Asks the catalog for a format, for a route that words its own refusal. The reply is {@code
    * Shown} if the cluster has the format, and else {@code NotAllUpdated} or {@code Unavailable}.
    */
-  public CompletionStage<CatalogReply> raise(Format format, Duration timeout) {
-    return raise(format.level(), timeout);
+  public CompletionStage<CatalogReply> raise(Format format, RequestInfo request, Duration timeout) {
+    return raise(format.level(), left(request, timeout));
+  }
+
+  /** The time of a raise is part of the time of its request. */
+  private Duration left(RequestInfo request, Duration timeout) {
+    return request.deadline().left(timeout, clockNanos.getAsLong());
   }
 
   private CompletionStage<CatalogReply> raise(int level, Duration timeout) {
@@ -211,7 +221,7 @@ public final class FormatGate {
    */
   private final class SharedRaise {
     final AtomicLong lostBytes = new AtomicLong();
-    volatile CompletableFuture<?> answer = CompletableFuture.completedFuture(null);
+    volatile CompletableFuture<Void> answer = CompletableFuture.completedFuture(null);
 
     /** The last request has had no answer, so waiting for the next would only delay the writes. */
     volatile boolean isCatalogSilent;
@@ -228,7 +238,7 @@ public final class FormatGate {
       if (now - dueNanos < 0) return;
       synchronized (this) {
         if (now - dueNanos < 0) return;
-        answer = raise(format, timeout).thenAccept(this::onReply).toCompletableFuture();
+        answer = raise(format.level(), timeout).thenAccept(this::onReply).toCompletableFuture();
         // This comes last, so that a thread that does not take the lock sees the new answer.
         dueNanos = now + interval.toNanos();
       }

@@ -1,5 +1,6 @@
 package folkmoot.gateway.routes.common;
 
+import folkmoot.gateway.client.Deadline;
 import folkmoot.protocol.catalog.Keyspace;
 import java.net.InetAddress;
 import java.util.List;
@@ -34,6 +35,7 @@ import org.apache.pekko.http.javadsl.model.headers.RawRequestURI;
  * @param clearance what it may do
  * @param headers the value of any header, by its name in lower case
  * @param isClosed tells whether the client has closed its connection
+ * @param deadline that all its steps share
  * @param keyspace that it is about, once that is known
  * @param traceContext of its span, if it is a command or starts a saga
  */
@@ -54,6 +56,7 @@ public record RequestInfo(
     Clearance clearance,
     Function<String, Optional<String>> headers,
     BooleanSupplier isClosed,
+    Deadline deadline,
     Optional<Keyspace> keyspace,
     Optional<String> traceContext) {
   /** Stands for a header that comes twice. No header can have this value. */
@@ -134,6 +137,7 @@ public record RequestInfo(
         new Clearance(),
         name -> request.getHeader(name).map(HttpHeader::value),
         request.getAttribute(IS_CLOSED).orElse(() -> false),
+        new Deadline(),
         Optional.empty(),
         Optional.empty());
   }
@@ -160,6 +164,7 @@ public record RequestInfo(
         clearance,
         name -> Optional.empty(),
         () -> false,
+        new Deadline(),
         Optional.empty(),
         Optional.empty());
   }
@@ -211,6 +216,7 @@ public record RequestInfo(
         clearance,
         headers,
         isClosed,
+        deadline,
         about,
         span);
   }

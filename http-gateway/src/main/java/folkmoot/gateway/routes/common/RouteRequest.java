@@ -49,6 +49,11 @@ public abstract class RouteRequest {
     return timeout;
   }
 
+  /** Returns the time for a step that begins now, and that does not take {@link #options}. */
+  public Duration left() {
+    return shared.submitter().left(info, timeout);
+  }
+
   /**
    * Returns the options for its operations, from its timeout and its headers.
    *

@@ -72,7 +72,8 @@ public record StoreCalls(
       throws BadRequest {
     CompletableFuture<RangeDeletion.Result> result = new CompletableFuture<>();
     RequestOptions options =
-        options(request, asked.timeout().dividedBy(2))
+        options(request, asked.timeout())
+            .withTimeout(left(request, asked.timeout()).dividedBy(2))
             .withKey(marked(key, request, asked.timeout()))
             .withDefaultConcern(asked.concern().isEmpty());
     new RangeDeletion(store, concern, options, result::complete)
@@ -117,7 +118,13 @@ public record StoreCalls(
 
   public RequestOptions options(RequestInfo request, Duration timeout) throws BadRequest {
     return RequestOptions.of(timeout, request.mayForward(), request.requestId())
-        .withToken(tokens.of(request));
+        .withToken(tokens.of(request))
+        .withDeadline(request.deadline());
+  }
+
+  /** Returns the time for a step that begins now: at most {@code timeout}, and zero if too late. */
+  public Duration left(RequestInfo request, Duration timeout) {
+    return request.deadline().left(timeout, store.coordinator().nanos());
   }
 
   /** Before the catalog is known, the node itself tells why it cannot serve. */

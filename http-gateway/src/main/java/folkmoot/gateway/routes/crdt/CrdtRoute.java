@@ -104,7 +104,7 @@ public final class CrdtRoute {
         .toEngine(request, merge, asked.timeout())
         .thenCompose(answer ->
             needsCompactForm(answer)
-                ? repeatCompact(request, merge, asked.timeout().dividedBy(2), answer)
+                ? repeatCompact(request, merge, asked.timeout(), answer)
                 : CompletableFuture.completedFuture(answer(request, key, asked.breadth(), answer)));
   }
 
@@ -115,7 +115,7 @@ public final class CrdtRoute {
         && refused.reason().endsWith(CrdtStrategy.NEEDS_COMPACT_FORM);
   }
 
-  /** Repeats an update once the catalog allows the compact form. Each of both has the timeout. */
+  /** Repeats an update once the catalog allows the compact form. */
   private CompletionStage<HttpResponse> repeatCompact(
       RequestInfo request, Operation.Merge merge, Duration timeout, Answer refusal) {
     Continuation<CatalogReply> then =
@@ -132,7 +132,7 @@ public final class CrdtRoute {
               .toEngine(request, merge, timeout)
               .thenApply(answer -> answer(request, merge.key(), merge.breadth(), answer));
         };
-    return gate.raise(Format.COMPACT_FORM, timeout)
+    return gate.raise(Format.COMPACT_FORM, request, timeout.dividedBy(2))
         .thenCompose(reply -> then.respond(reply, request, responses));
   }
 

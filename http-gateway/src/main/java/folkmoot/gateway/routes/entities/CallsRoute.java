@@ -27,6 +27,7 @@ import folkmoot.protocol.entity.Stored;
 import folkmoot.protocol.stream.StreamKeys;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -155,9 +156,14 @@ record CallsRoute(RouteDependencies shared, FormatGate gate) {
     List<CompletionStage<List<JsonWriter>>> parts = new ArrayList<>();
     for (List<StoredCall> calls : byQueue.values())
       parts.add(
-          askHost(Repairs.SHOW_CALLS, calls, request, RequestOptions.of(PATIENCE))
+          askHost(Repairs.SHOW_CALLS, calls, request, briefly(request))
               .thenApply(answer -> written(calls, answer)));
     return QueueRequest.all(parts).thenApply(all -> all.stream().flatMap(List::stream).toList());
+  }
+
+  /** A request goes on without the answer of a host, so it keeps half of its time. */
+  private static RequestOptions briefly(QueueRequest request) {
+    return RequestOptions.of(Collections.min(List.of(PATIENCE, request.left().dividedBy(2))));
   }
 
   /** Its result is empty if no node has the type. The calls must be of one queue. */
@@ -268,8 +274,7 @@ record CallsRoute(RouteDependencies shared, FormatGate gate) {
    * A host that misses the news finds the call gone at its next attempt. An older one would not.
    */
   private CompletionStage<HttpResponse> cancel(StoredCall call, QueueRequest request) {
-    RequestOptions briefly = RequestOptions.of(PATIENCE);
-    return askHost(Repairs.SHOW_CALLS, List.of(call), request, briefly)
+    return askHost(Repairs.SHOW_CALLS, List.of(call), request, briefly(request))
         .thenCompose(answer ->
             answer.filter(EntityRoute::isOfOlderHost).isPresent()
                 ? request.refusal(EntityRoute.olderHost())
@@ -288,7 +293,7 @@ record CallsRoute(RouteDependencies shared, FormatGate gate) {
         .submit(call.partition(), cancellation, ClientReply.Ran.class)
         .thenCompose(ran ->
             ran.succeeded()
-                ? askHost(Repairs.STOP_CALLS, List.of(call), request, RequestOptions.of(PATIENCE))
+                ? askHost(Repairs.STOP_CALLS, List.of(call), request, briefly(request))
                     .thenCompose(any -> request.answer(200, done))
                 : request.refusal(notFound()));
   }

@@ -70,7 +70,7 @@ record ControlRoute(ControlRequest request) {
     if (offered.isEmpty() && !keyspace.pins().containsKey(type))
       throw new BadRequest(404, "No node has the entity type " + type, EntityRefusals.UNKNOWN_TYPE);
     if (pin.isPresent()) requireCode(type, pin.get(), offered);
-    Duration timeout = request.timeout();
+    Duration timeout = request.left();
     return request
         .gate
         .catalog()

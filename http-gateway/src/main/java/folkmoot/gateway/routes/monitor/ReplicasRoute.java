@@ -63,10 +63,10 @@ public final class ReplicasRoute {
     Idempotency.requireNone(request);
     Operation read = new Operation.Read(key, ReadLevel.EVENTUAL, 0);
     return gateway
-        .describe(request, group(request, key), true, 0, timeout)
+        .describe(request, group(request, key), true, 0, gateway.left(request, timeout))
         .thenCompose(answer ->
             answer instanceof Answer.Replied replied && replied.reply() instanceof NodeStatus status
-                ? ask(request, key, status.replicas(), read, timeout)
+                ? ask(request, key, status.replicas(), read, gateway.left(request, timeout))
                 : CompletableFuture.completedFuture(answers.failure(request, answer)));
   }
 

@@ -105,6 +105,7 @@ public final class LockRoute {
     if (data.length > MAX_DATA_BYTES) throw BadRequest.tooLarge("Data", MAX_DATA_BYTES);
     Lease lease = Lease.of(fields);
     Duration wait = Duration.ofMillis(fields.number("waitMs", 0, KeyPoller.MAX_WAIT_MILLIS, 0));
+    request.allowWait(wait);
     // A repetition may have less time to wait, so waitMs is left out.
     byte[] asked =
         new ByteWriter()

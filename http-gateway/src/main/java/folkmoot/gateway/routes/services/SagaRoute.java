@@ -116,6 +116,7 @@ final class SagaRoute {
     request.query().allow("waitMs");
     Duration wait =
         Duration.ofMillis(request.query().number("waitMs", 0, KeyPoller.MAX_WAIT_MILLIS, 0));
+    request.allowWait(wait);
     return StoredSaga.read(
         request,
         id,

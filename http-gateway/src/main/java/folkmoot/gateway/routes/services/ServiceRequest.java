@@ -73,9 +73,14 @@ final class ServiceRequest extends RouteRequest {
     return System.nanoTime() - beganNanos >= age.toNanos();
   }
 
-  /** Tells whether it is too late to begin another operation. */
+  /** Adds to its deadline the time for which the client has asked to wait. */
+  void allowWait(Duration wait) {
+    info.deadline().allow(timeout.plus(wait));
+  }
+
+  /** Tells whether half of its time is over. The deadline might cut off a further round. */
   boolean isOverdue() {
-    return isOlderThan(timeout);
+    return left().compareTo(timeout.dividedBy(2)) < 0;
   }
 
   CompletionStage<HttpResponse> read(
@@ -125,9 +130,9 @@ final class ServiceRequest extends RouteRequest {
 
   /** Goes on when this node knows all keyspaces that were created before. */
   CompletionStage<HttpResponse> withLatestKeyspaces(Continuation<KeyspaceCache> then) {
+    Duration left = left();
     return after(
-        gate.catalog()
-            .consult(timeout, to -> new CatalogRequest.Show(Optional.empty(), timeout, to)),
+        gate.catalog().consult(left, to -> new CatalogRequest.Show(Optional.empty(), left, to)),
         reply ->
             reply instanceof CatalogReply.Shown
                 ? then.apply(gate.keyspaces())

@@ -254,7 +254,7 @@ final class Backups implements Workload {
       Backups.this.<Result>repeat(
           (store, told) -> {
             Keyspace.Group group = cross.keyspaceAt(store).groups().get(number);
-            new LoadSteps(store, group, run.plan.nodes().loads(), TIMEOUT)
+            new LoadSteps(store, group, run.plan.nodes().loads(), () -> TIMEOUT)
                 .take(step, result -> world.within(5, () -> told.accept(result)));
           },
           result ->

@@ -183,7 +183,10 @@ final class ArchiveFaultStories {
   private static long take(SplitStoryCluster cluster, LoadSteps.Choice step) {
     var steps =
         new LoadSteps(
-            cluster.client(0), cluster.keyspace().groups().get(0), LoadRule.STANDARD, TIMEOUT);
+            cluster.client(0),
+            cluster.keyspace().groups().get(0),
+            LoadRule.STANDARD,
+            () -> TIMEOUT);
     LoadSteps.Result result;
     do {
       cluster.pass(200);

@@ -328,7 +328,7 @@ final class StagedLoads {
   }
 
   private LoadSteps steps() {
-    return new LoadSteps(cluster.node(0).orElseThrow().actors.client, group(), rule, TIMEOUT);
+    return new LoadSteps(cluster.node(0).orElseThrow().actors.client, group(), rule, () -> TIMEOUT);
   }
 
   // ---- the judgement
