@@ -14,6 +14,7 @@ import folkmoot.node.archive.ArchiveTarget;
 import folkmoot.node.tls.PemFile;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.Authenticator;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -27,12 +28,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -40,6 +45,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Reaches stores on the loopback address over TLS, and through a proxy. */
 @Tag("slow")
 @Tag("long")
+@Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class S3ConnectionsTest {
   private static final String PASSWORD = "secret";
   private static final Duration SILENCE = Duration.ofSeconds(3);
@@ -109,8 +115,7 @@ class S3ConnectionsTest {
   }
 
   private static ArchiveTarget open(Map<String, String> variables) {
-    return new S3Target(
-        "archive", "", SILENCE, Duration.ofMinutes(2), new S3Variables(variables::get));
+    return new S3Target("archive", "", SILENCE, System::nanoTime, new S3Variables(variables::get));
   }
 
   @Test
@@ -126,6 +131,95 @@ class S3ConnectionsTest {
     assertThat(requests).containsExactly("PUT /archive/a/1 " + content.length);
     assertThatThrownBy(() -> stalled.join().getRequestBody().readAllBytes())
         .isInstanceOf(IOException.class);
+  }
+
+  /** A proxy that may need a password gets the older client. The server is that proxy. */
+  @Test
+  void aStalledUploadOfTheOlderClientIsClosedAndRepeated() throws IOException {
+    byte[] content = new byte[32 << 20];
+    CompletableFuture<HttpExchange> stalled = new CompletableFuture<>();
+    serve(
+        HttpServer.create(LOOPBACK, 0),
+        exchange -> {
+          if (!stalled.complete(exchange)) accept(exchange);
+        });
+    System.setProperty("http.proxyHost", "127.0.0.1");
+    System.setProperty("http.proxyPort", Integer.toString(server.getAddress().getPort()));
+    setEndpoint("http://store.localhost");
+    Authenticator.setDefault(new Authenticator() {});
+    try (ArchiveTarget target = open(Map.of())) {
+      target.put("a/1", content);
+    } finally {
+      Authenticator.setDefault(null);
+    }
+    assertThat(requests)
+        .containsExactly("PUT http://store.localhost/archive/a/1 " + content.length);
+  }
+
+  /** Amazon sends spaces while it joins the parts. Here that takes 200 s of a manual clock. */
+  @ParameterizedTest
+  @CsvSource({"'', <?xml version=\"1.0\"?><R/>", "<?xml version=\"1.0\"?>, <R/>"})
+  void anAnswerThatAdvancesIsAwaited(String start, String end) throws IOException {
+    ManualClock clock = new ManualClock();
+    serve(
+        HttpServer.create(LOOPBACK, 0),
+        exchange -> {
+          if (!exchange.getRequestMethod().equals("POST")) {
+            accept(exchange);
+            return;
+          }
+          exchange.getRequestBody().transferTo(OutputStream.nullOutputStream());
+          exchange.sendResponseHeaders(200, 0);
+          try (OutputStream answer = exchange.getResponseBody()) {
+            if (exchange.getRequestURI().getQuery().contains("uploadId")) {
+              requests.add("complete");
+              answer.write(start.getBytes(UTF_8));
+              clock.sendSpaces(answer, 400);
+              answer.write(end.getBytes(UTF_8));
+            } else answer.write("<R><UploadId>1</UploadId></R>".getBytes(UTF_8));
+          }
+        });
+    Path large = Files.write(folder.resolve("large"), new byte[9 << 20]);
+    try (var target = new S3Target("archive", "", SILENCE, clock, new S3Variables(name -> null))) {
+      target.put("a/1", large, done -> {});
+    }
+    assertThat(requests).containsOnlyOnce("complete").last().isEqualTo("complete");
+  }
+
+  /** The thread of the call reads it to look for silence, and other threads to note progress. */
+  private static final class ManualClock implements LongSupplier {
+    private final Thread caller = Thread.currentThread();
+    private final Semaphore looks = new Semaphore(0);
+    private final Semaphore notes = new Semaphore(0);
+    private final AtomicLong nanos = new AtomicLong();
+
+    @Override
+    public long getAsLong() {
+      long now = nanos.get();
+      (Thread.currentThread().equals(caller) ? looks : notes).release();
+      return now;
+    }
+
+    /** Lets half a second pass after each space, and ends when the caller has seen that. */
+    void sendSpaces(OutputStream answer, int count) throws IOException {
+      for (int sent = 0; sent < count; sent++) {
+        notes.drainPermits();
+        answer.write(' ');
+        answer.flush();
+        await(notes);
+        nanos.addAndGet(Duration.ofMillis(500).toNanos());
+      }
+      looks.drainPermits();
+      await(looks);
+    }
+
+    private static void await(Semaphore reads) throws IOException {
+      try {
+        reads.acquire();
+      } catch (InterruptedException ended) {
+        throw new IOException(ended);
+      }
+    }
   }
 
   /** The SDK reads an empty body as an empty list. Zero stands for a body without a length. */

@@ -149,10 +149,10 @@ class S3TargetTest {
         new S3Target(
             "archive",
             "",
-            Duration.ofMinutes(1),
-            Duration.ofMillis(300),
+            Duration.ofMillis(100),
+            System::nanoTime,
             new S3Variables(name -> null))) {
-      assertAllCallsFail(impatient, "has not answered");
+      assertAllCallsFail(impatient, "Timeout");
     }
   }
 

@@ -18,7 +18,8 @@ import org.apache.pekko.stream.stage.TimerGraphStageLogic;
 import org.apache.pekko.util.ByteString;
 
 /**
- * Reads a body that comes in pieces, up to a size and within a time.
+ * Reads a body that comes in pieces, up to a size. Its time begins again after each 64 KiB, so a
+ * slow link is no fault, but a trickle is.
  *
  * <p>It never cancels: Pekko HTTP tears down a connection whose body was cancelled before the
  * response is out, and the client would see a reset instead of the 413 or 408. Past the limit it
@@ -27,6 +28,9 @@ import org.apache.pekko.util.ByteString;
  */
 final class BodySink
     extends AbstractGraphStageWithMaterializedValue<SinkShape<ByteString>, CompletionStage<Body>> {
+  private static final int STEP_BYTES = 64 << 10;
+  private static final String SLOW = "slow";
+
   private final Inlet<ByteString> in = Inlet.create("BodySink.in");
   private final SinkShape<ByteString> shape = SinkShape.of(in);
   private final int limit;
@@ -97,7 +101,7 @@ final class BodySink
 
     @Override
     public void preStart() {
-      scheduleOnce("slow", within);
+      scheduleOnce(SLOW, within);
       pull(in);
     }
 
@@ -128,7 +132,9 @@ final class BodySink
     private void take(ByteString piece) {
       onPiece.run();
       if (seen + piece.size() <= limit) keep(piece);
+      boolean endsStep = (seen + piece.size()) / STEP_BYTES > seen / STEP_BYTES;
       seen += piece.size();
+      if (endsStep && seen <= limit) scheduleOnce(SLOW, within);
       if (seen > discardLimit && seen > limit) verdict.complete(new Body.TooLarge(limit));
       if (!verdict.isDone()) pull(in);
     }

@@ -16,12 +16,12 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.ResponseInputStream;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
-import software.amazon.awssdk.core.exception.ApiCallTimeoutException;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.CompleteMultipartUploadRequest;
@@ -41,20 +41,18 @@ public final class S3Target implements ArchiveTarget {
   private static final int MOST_PARTS = 10_000;
   private static final Duration SILENCE = Duration.ofSeconds(15);
 
-  /** This ends a request with all its attempts, even if some bytes keep trickling. */
-  private static final Duration REQUEST = Duration.ofMinutes(2);
-
   /** Lets {@link ArchiveTargets} find this module. */
   public static final class Provider implements ArchiveTargets.Buckets {
     @Override
     public ArchiveTarget open(String bucket, String prefix) {
-      return new S3Target(bucket, prefix, SILENCE, REQUEST, new S3Variables(System::getenv));
+      return new S3Target(
+          bucket, prefix, SILENCE, System::nanoTime, new S3Variables(System::getenv));
     }
   }
 
   private final String bucket;
   private final String root;
-  private final Duration timeout;
+  private final LongSupplier nanoClock;
   private final Duration silence;
   private final S3Variables variables;
   private volatile S3Client client;
@@ -62,12 +60,13 @@ public final class S3Target implements ArchiveTarget {
   /** Until then, a failed connection more likely means a wrong address than a bad moment. */
   private volatile boolean hasAnswered;
 
-  S3Target(String bucket, String root, Duration silence, Duration timeout, S3Variables variables) {
+  S3Target(
+      String bucket, String root, Duration silence, LongSupplier nanoClock, S3Variables variables) {
     this.silence = silence;
     this.variables = variables;
     this.bucket = bucket;
     this.root = root;
-    this.timeout = timeout;
+    this.nanoClock = nanoClock;
   }
 
   /** Other stores often lack signed chunks and the newer checksums. */
@@ -76,14 +75,13 @@ public final class S3Target implements ArchiveTarget {
     boolean usesPathStyle = variables.usesPathStyle();
     UploadClient http;
     try {
-      http = new UploadClient(silence, variables.trusted());
+      http = new UploadClient(silence, nanoClock, variables.trusted());
     } catch (GeneralSecurityException failed) {
       throw new IOException("this JVM has no TLS", failed);
     }
     client =
         S3Client.builder()
             .httpClient(http)
-            .overrideConfiguration(all -> all.apiCallTimeout(timeout))
             .forcePathStyle(usesPathStyle)
             .serviceConfiguration(s3 -> s3.chunkedEncodingEnabled(false))
             .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
@@ -304,17 +302,14 @@ public final class S3Target implements ArchiveTarget {
           || List.of("RequestTimeout", "InternalError").contains(codeOf(refused))
           || List.of(408, 429, 500, 502, 503, 504).contains(refused.statusCode());
     return hasAnswered
-        && (failed instanceof ApiCallTimeoutException
-            || Stream.iterate((Throwable) failed, Objects::nonNull, Throwable::getCause)
-                .anyMatch(IOException.class::isInstance));
+        && Stream.iterate((Throwable) failed, Objects::nonNull, Throwable::getCause)
+            .anyMatch(IOException.class::isInstance);
   }
 
   private String reason(Exception failed) {
     if (failed instanceof AwsServiceException refused)
       return ("the store answers " + refused.statusCode() + " " + codeOf(refused)).strip()
           + advice(refused);
-    if (failed instanceof ApiCallTimeoutException)
-      return "the store has not answered within " + timeout.toSeconds() + " s";
     String text = String.valueOf(failed.getMessage());
     if (text.startsWith("Unable to load region")) return "there is no region; set AWS_REGION";
     if (text.startsWith("Unable to load credentials"))

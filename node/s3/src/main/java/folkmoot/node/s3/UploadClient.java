@@ -1,9 +1,8 @@
 package folkmoot.node.s3;
 
 import java.io.ByteArrayInputStream;
-import java.io.FilterInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.net.Authenticator;
 import java.net.InetSocketAddress;
@@ -27,6 +26,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.LongSupplier;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import software.amazon.awssdk.http.AbortableInputStream;
@@ -51,17 +51,22 @@ final class UploadClient implements SdkHttpClient {
   private static final Set<String> OWN_HEADERS =
       Set.of("connection", "content-length", "expect", "host", "upgrade");
 
+  private static final int MAX_ANSWER_BYTES = 1 << 20;
+
   private final ProxyConfiguration proxy = ProxyConfiguration.builder().build();
   private final SdkHttpClient others;
   private final HttpClient uploads;
   private final Duration silence;
+  private final LongSupplier nanoClock;
 
   /**
    * @param silence a request without progress for so long fails, and its socket is closed
    * @param trusted replace the trust store of the JVM
    */
-  UploadClient(Duration silence, Optional<TrustManager[]> trusted) throws GeneralSecurityException {
+  UploadClient(Duration silence, LongSupplier nanoClock, Optional<TrustManager[]> trusted)
+      throws GeneralSecurityException {
     this.silence = silence;
+    this.nanoClock = nanoClock;
     var usual =
         UrlConnectionHttpClient.builder()
             .connectionTimeout(silence)
@@ -107,14 +112,21 @@ final class UploadClient implements SdkHttpClient {
   @Override
   public ExecutableHttpRequest prepareRequest(HttpExecuteRequest request) {
     SdkHttpRequest head = request.httpRequest();
-    long bytes = head.firstMatchingHeader("Content-Length").map(Long::parseLong).orElse(0L);
-    boolean isUpload = bytes > 0 && request.contentStreamProvider().isPresent();
-    if (isUpload && !needsOlderClient(head.getUri()))
-      return new Upload(head, request.contentStreamProvider().get(), bytes);
-    ExecutableHttpRequest usual = others.prepareRequest(request);
     boolean answersXml =
         head.method() == SdkHttpMethod.POST || head.rawQueryParameters().containsKey("list-type");
-    return answersXml ? new WholeAnswer(usual) : usual;
+    return answersXml ? new WholeAnswer(prepare(request)) : prepare(request);
+  }
+
+  private ExecutableHttpRequest prepare(HttpExecuteRequest request) {
+    SdkHttpRequest head = request.httpRequest();
+    long bytes = head.firstMatchingHeader("Content-Length").map(Long::parseLong).orElse(0L);
+    if (bytes == 0 || request.contentStreamProvider().isEmpty())
+      return others.prepareRequest(request);
+    Progress progress = new Progress(silence, nanoClock);
+    ContentStreamProvider content = progress.watched(request.contentStreamProvider().get());
+    if (!needsOlderClient(head.getUri())) return new Upload(head, content, bytes, progress);
+    var watched = HttpExecuteRequest.builder().request(head).contentStreamProvider(content);
+    return new OlderUpload(others.prepareRequest(watched.build()), progress);
   }
 
   /**
@@ -131,12 +143,13 @@ final class UploadClient implements SdkHttpClient {
 
   private final class Upload implements ExecutableHttpRequest {
     private final HttpRequest request;
+    private final Progress progress;
     private volatile Future<?> exchange = CompletableFuture.completedFuture(null);
     private volatile boolean isAborted;
-    private volatile long advancedNanos;
 
-    Upload(SdkHttpRequest head, ContentStreamProvider content, long bytes) {
-      var body = HttpRequest.BodyPublishers.ofInputStream(() -> watched(content.newStream()));
+    Upload(SdkHttpRequest head, ContentStreamProvider content, long bytes, Progress progress) {
+      this.progress = progress;
+      var body = HttpRequest.BodyPublishers.ofInputStream(content::newStream);
       var built =
           HttpRequest.newBuilder(head.getUri())
               .method(head.method().name(), HttpRequest.BodyPublishers.fromPublisher(body, bytes));
@@ -147,32 +160,33 @@ final class UploadClient implements SdkHttpClient {
       request = built.build();
     }
 
-    /** The client reads the next bytes only when the socket has taken the last ones. */
-    private InputStream watched(InputStream content) {
-      return new FilterInputStream(content) {
-        @Override
-        public int read(byte[] into, int offset, int length) throws IOException {
-          advancedNanos = System.nanoTime();
-          return super.read(into, offset, length);
-        }
-      };
+    /** Amazon sends spaces while it joins the parts of a file, which may take minutes. */
+    private HttpResponse.BodySubscriber<Void> readInto(ByteArrayOutputStream body) {
+      progress.note();
+      return HttpResponse.BodySubscribers.limiting(
+          HttpResponse.BodySubscribers.ofByteArrayConsumer(piece -> {
+            progress.note();
+            piece.ifPresent(body::writeBytes);
+          }),
+          MAX_ANSWER_BYTES);
     }
 
     @Override
     public HttpExecuteResponse call() throws IOException {
-      advancedNanos = System.nanoTime();
-      var sent = uploads.sendAsync(request, HttpResponse.BodyHandlers.ofByteArray());
+      progress.note();
+      var body = new ByteArrayOutputStream();
+      var sent = uploads.sendAsync(request, head -> readInto(body));
       exchange = sent;
       if (isAborted) sent.cancel(true);
       try {
-        HttpResponse<byte[]> answer = await(sent);
+        HttpResponse<Void> answer = await(sent);
         return HttpExecuteResponse.builder()
             .response(
                 SdkHttpResponse.builder()
                     .statusCode(answer.statusCode())
                     .headers(answer.headers().map())
                     .build())
-            .responseBody(AbortableInputStream.create(new ByteArrayInputStream(answer.body())))
+            .responseBody(AbortableInputStream.create(new ByteArrayInputStream(body.toByteArray())))
             .build();
       } finally {
         // This closes the connection of a request that has not ended.
@@ -180,10 +194,10 @@ final class UploadClient implements SdkHttpClient {
       }
     }
 
-    private HttpResponse<byte[]> await(CompletableFuture<HttpResponse<byte[]>> sent)
+    private HttpResponse<Void> await(CompletableFuture<HttpResponse<Void>> sent)
         throws IOException {
       while (true) {
-        long left = advancedNanos + silence.toNanos() - System.nanoTime();
+        long left = progress.left().toNanos();
         if (left <= 0)
           throw new SocketTimeoutException(
               "the upload has stalled for " + silence.toSeconds() + " s");

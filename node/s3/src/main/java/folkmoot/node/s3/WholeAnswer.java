@@ -27,9 +27,13 @@ record WholeAnswer(ExecutableHttpRequest request) implements ExecutableHttpReque
     long announced =
         answer.httpResponse().firstMatchingHeader("Content-Length").map(Long::parseLong).orElse(0L);
     if (body.length < announced) throw new EOFException("the answer broke off");
+    // A busy store sends spaces, and the parser refuses them before the declaration of XML.
+    int start = 0;
+    while (start < body.length && Character.isWhitespace(body[start])) start++;
     return HttpExecuteResponse.builder()
         .response(answer.httpResponse())
-        .responseBody(AbortableInputStream.create(new ByteArrayInputStream(body)))
+        .responseBody(
+            AbortableInputStream.create(new ByteArrayInputStream(body, start, body.length - start)))
         .build();
   }
 
