@@ -123,6 +123,15 @@ class SortedPagesTest {
   }
 
   @Test
+  void aRangeThatWasNarrowedToNothingIsEmpty() {
+    Range over = Range.between("other-1", "other-3").startingAt("other-5");
+    for (Range range : List.of(over, over.reverse())) {
+      assertThat(within(theater.entitiesPage(TYPE, range, 2, null)).items()).isEmpty();
+      assertThat(within(theater.findPage(TYPE, "by-date", range, 2, null)).items()).isEmpty();
+    }
+  }
+
+  @Test
   void idsAndKeysComeInPagesToo() {
     Range some = Range.prefix("other-").startingAt("other-2").endingBefore("other-5");
     assertThat(pages(cursor -> theater.entitiesPage(TYPE, some.reverse(), 2, cursor)))

@@ -91,7 +91,7 @@ class KeyspaceRoutesTest {
     assertThat(keys(path, "prefix=b&from=a&to=b2")).isEqualTo("b b1");
     assertThat(keys(path, "prefix=b&from=c") + keys(path, "from=b&to=b&reverse=true")).isEmpty();
     assertThat(http.get(path + "/keys?values=false").at("/items/0").has("value")).isFalse();
-    http.refused(400, "invalid_range", "GET " + path + "/keys?from=b&to=a", "");
+    assertThat(keys(path, "from=c&to=b") + keys(path, "from=c&to=b&reverse=true")).isEmpty();
     http.refused(400, "invalid_parameter", "GET " + path + "/keys?reverse=1", "");
     http.refused(
         400, hasLog ? "invalid_range" : "not_offered", "DELETE " + path + "/keys?prefix=", "");

@@ -22,14 +22,17 @@ public final class RangeQuery {
   public static ScanRange.Bounds bounds(Target target, ExportKind order) throws BadRequest {
     String from = key(target, "from").orElse("");
     Optional<String> to = key(target, "to");
-    if (to.isPresent() && order.compare(from, to.get()) > 0)
-      throw BadRequest.bad("from must not come after to, also with reverse=true", "invalid_range");
     ServiceQuery query = new ServiceQuery(target.parameters());
     return new ScanRange.Bounds(
-        from,
+        notAfter(from, to, order),
         to,
         query.flag("reverse", false),
         query.flag("values", true) ? ScanRange.Content.VALUES : ScanRange.Content.KEYS);
+  }
+
+  /** A range that ends before it begins is empty. Stores of all releases know it as from = to. */
+  public static String notAfter(String from, Optional<String> to, ExportKind order) {
+    return to.filter(end -> order.compare(from, end) > 0).orElse(from);
   }
 
   private static Optional<String> key(Target target, String name) throws BadRequest {

@@ -1,20 +1,19 @@
 package folkmoot.gateway.routes.entities;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import folkmoot.gateway.client.EntityQuery;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Cursors;
 import folkmoot.gateway.routes.common.Names;
+import folkmoot.gateway.routes.common.RangeQuery;
 import folkmoot.gateway.routes.common.ServiceQuery;
 import folkmoot.protocol.Format;
+import folkmoot.protocol.backup.ExportKind;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.entity.EntityLimits;
 import folkmoot.protocol.entity.IndexKeys;
 import folkmoot.protocol.entity.IndexRule;
 import folkmoot.protocol.entity.OfferedCode;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -51,11 +50,9 @@ public record EntityListing(
       throw BadRequest.bad(
           "The parameter value is too long: at most " + EntityLimits.INDEX_VALUE_BYTES + " bytes",
           INVALID);
-    String from = bound(asked, "from");
+    String least = bound(asked, "from");
     Optional<String> to = Optional.of(bound(asked, "to")).filter(text -> !text.isEmpty());
-    if (to.isPresent()
-        && Arrays.compareUnsigned(from.getBytes(UTF_8), to.get().getBytes(UTF_8)) > 0)
-      throw BadRequest.bad("from must not come after to, also with reverse=true", "invalid_range");
+    String from = RangeQuery.notAfter(least, to, ExportKind.SNAPSHOT);
     ScanRange.Bounds bounds =
         new ScanRange.Bounds(from, to, asked.flag("reverse", false), ScanRange.Content.VALUES);
     EntityListing first =
