@@ -203,6 +203,22 @@ class EntitiesTest {
   }
 
   @Test
+  void aStoredFailureAsksForANewKeyAndARejectionKeepsItsText() {
+    var full = bank.entity(Accounts.TYPE, "brimful");
+    assertThat(failure(full.ask(new Accounts.Transfer("cy", 1), "rejected")))
+        .hasMessageNotContaining("Idempotency-Key");
+    within(full.ask(new Accounts.Deposit(Long.MAX_VALUE)));
+    for (int attempt = 0; attempt < 2; attempt++)
+      assertThat(
+              send(
+                  "POST ~/entities/account/brimful/Deposit",
+                  "{'amount':1}",
+                  "Idempotency-Key",
+                  "failed"))
+          .contains("handler_failed", "with a new Idempotency-Key");
+  }
+
+  @Test
   void aRepetitionGetsTheFirstAnswer() {
     var cy = bank.entity(Accounts.TYPE, "cy");
     assertThat(failure(cy.ask(new Accounts.Transfer("cy", 1), "first")).reason())

@@ -1,11 +1,14 @@
 package folkmoot.gateway.routes.common;
 
 import folkmoot.client.transport.RetryRule;
+import folkmoot.gateway.json.JsonParts;
+import folkmoot.gateway.json.JsonWriter;
 import folkmoot.protocol.TextRule;
 import folkmoot.protocol.client.IdempotencyKey;
 import folkmoot.protocol.once.Digest;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -25,6 +28,9 @@ public final class Idempotency {
   private static final Pattern AGE = Pattern.compile("[0-9]{1,12}");
 
   private static final Pattern STAMP = Pattern.compile("[1-9][0-9]{0,17}");
+
+  private static final String NEW_KEY =
+      ". Once the cause is gone, send the call with a new Idempotency-Key";
 
   private Idempotency() {}
 
@@ -99,6 +105,27 @@ public final class Idempotency {
         .idempotencyKey()
         .filter(key -> !key.startsWith(RetryRule.OWN_KEY_PREFIX))
         .isPresent();
+  }
+
+  /**
+   * Adds to an error that is stored under the key of a caller that another try needs a new key. The
+   * text of a rejection is that of the user's handler, and stays as it is.
+   */
+  static byte[] withAdvice(RequestInfo request, byte[] error) {
+    if (!isOfCaller(request)) return error;
+    try {
+      Map<String, byte[]> fields = JsonParts.fields(error);
+      String code = fields.containsKey("code") ? JsonParts.string(fields.get("code")) : "";
+      if (!RetryRule.STORED_ERRORS.contains(code) || code.equals("command_rejected")) return error;
+      JsonWriter advised = new JsonWriter(error.length + NEW_KEY.length());
+      fields.forEach((name, value) -> {
+        if (name.equals("error")) advised.field(name, JsonParts.string(value) + NEW_KEY);
+        else advised.raw(name, value);
+      });
+      return advised.toBytes();
+    } catch (IllegalArgumentException ofPlugIn) {
+      return error;
+    }
   }
 
   /** Returns the key of a bundle. Its level is above that of ages, so its age always counts. */

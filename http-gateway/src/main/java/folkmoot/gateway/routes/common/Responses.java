@@ -57,10 +57,12 @@ public final class Responses {
     headers.add(header("X-Request-Id", request.requestId()));
     headers.addAll(served);
     headers.addAll(List.of(more));
+    boolean isRefusal = status / 100 == 4 && type.equals(ContentTypes.APPLICATION_JSON);
+    byte[] told = isRefusal ? Idempotency.withAdvice(request, body) : body;
     return HttpResponse.create()
         .withStatus(status)
         .withHeaders(headers)
-        .withEntity(HttpEntities.create(type, ByteString.fromArrayUnsafe(body)));
+        .withEntity(HttpEntities.create(type, ByteString.fromArrayUnsafe(told)));
   }
 
   /** An answer that goes on. */

@@ -16,7 +16,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
@@ -133,8 +132,7 @@ public final class TransactionBody {
 
   private static Relation relation(String name) throws BadRequest {
     for (Relation relation : Relation.values()) if (relation.label().equals(name)) return relation;
-    throw BadRequest.unknown(
-        "op \"" + name.toLowerCase(Locale.ROOT) + "\"", "unknown_op", RELATIONS);
+    throw BadRequest.unknown("op " + BadRequest.quoted(name), "unknown_op", RELATIONS);
   }
 
   private long version() throws BadRequest, InvalidJson {
