@@ -2,6 +2,8 @@ package folkmoot.node.s3;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import software.amazon.awssdk.http.ExecutableHttpRequest;
 import software.amazon.awssdk.http.HttpExecuteResponse;
 
@@ -11,21 +13,23 @@ record OlderUpload(ExecutableHttpRequest request, Progress progress)
   @Override
   public HttpExecuteResponse call() throws IOException {
     progress.note();
-    Thread watch = Thread.ofVirtual().name("upload-watch").start(this::abortOnSilence);
+    CountDownLatch answered = new CountDownLatch(1);
+    Thread.ofVirtual().name("upload-watch").start(() -> abortOnSilence(answered));
     try {
       return request.call();
     } finally {
-      watch.interrupt();
+      answered.countDown();
     }
   }
 
-  private void abortOnSilence() {
+  /** Once the answer has begun, the timeout of reads takes over. */
+  private void abortOnSilence(CountDownLatch answered) {
     try {
       for (Duration left = progress.left(); left.isPositive(); left = progress.left())
-        Thread.sleep(left);
+        if (answered.await(left.toNanos(), TimeUnit.NANOSECONDS)) return;
       request.abort();
-    } catch (InterruptedException answered) {
-      // The timeout of reads guards the rest of the answer.
+    } catch (InterruptedException ended) {
+      Thread.currentThread().interrupt();
     }
   }
 
