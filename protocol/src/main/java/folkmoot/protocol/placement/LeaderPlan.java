@@ -6,7 +6,6 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -80,10 +79,17 @@ public record LeaderPlan(
     return beyondShare(nodeId, led) + surplus.stream().filter(exact::contains).count();
   }
 
+  /**
+   * Counts the exact groups where the plan has them, since they go there in any case. A node
+   * without any share may keep one group: handing that over would spread nothing.
+   */
   private long beyondShare(String nodeId, SortedSet<String> led) {
-    Map<String, String> others = new TreeMap<>(leaders);
-    exact.forEach(others::remove);
-    int share = Math.max(1, Collections.frequency(others.values(), nodeId));
-    return Math.max(0, led.stream().filter(others::containsKey).count() - share);
+    long groups =
+        leaders.keySet().stream()
+            .filter(group ->
+                exact.contains(group) ? leaders.get(group).equals(nodeId) : led.contains(group))
+            .count();
+    int share = Math.max(1, Collections.frequency(leaders.values(), nodeId));
+    return Math.max(0, groups - share);
   }
 }

@@ -282,6 +282,27 @@ class EvenKeyspacesTest {
     assertThat(group.nodes()).allMatch(node -> plan().surplus(node, led).isEmpty());
   }
 
+  @ParameterizedTest
+  @CsvSource({"node-1", "node-2", "node-3"})
+  void nineGroupsGetThreeLeadersAtEachNode(String firstLeaderOfDefault) {
+    found(3, 1);
+    createOnRing("default", 3, 1);
+    String group = keyspace("default").groups().get(0).id();
+    assertThat(plan().surplus(firstLeaderOfDefault, new TreeSet<>(List.of(group))))
+        .as("a node keeps the only group")
+        .isEmpty();
+
+    create("orders", "raft", 8);
+    TreeMap<String, String> leaders = new TreeMap<>(plan().leaders());
+    leaders.put(group, firstLeaderOfDefault);
+    SortedSet<String> led = new TreeSet<>(leaders.keySet());
+    led.removeIf(each -> !leaders.get(each).equals(firstLeaderOfDefault));
+    plan().surplus(firstLeaderOfDefault, led).stream()
+        .limit(plan().excess(firstLeaderOfDefault, led))
+        .forEach(each -> leaders.put(each, plan().leaders().get(each)));
+    assertThat(perNode(leaders.values()).getMax()).isEqualTo(3);
+  }
+
   @Test
   void theOthersShareTheGroupsOfANodeThatAvoidsLeading() {
     found(9, 1);
