@@ -24,7 +24,7 @@ import java.util.OptionalLong;
  *
  * <p>It then moves no leaders for balance, and once per term it gives way to a node that it has
  * granted a pre-vote. It undoes one doubling when half the timeout would have been enough for 5 s
- * plus two timeouts.
+ * plus one timeout. With the defaults, the longest timeouts thus return in 44 s.
  */
 public interface BackOffRule {
 
@@ -45,7 +45,7 @@ public interface BackOffRule {
    */
   default BackOff afterTerm(
       BackOff before, long beganNanos, OptionalLong ledNanos, long now, Duration electionMax) {
-    long brief = Duration.ofSeconds(2).toNanos() + twoTimeouts(before, electionMax);
+    long brief = Duration.ofSeconds(2).toNanos() + 2 * timeoutNanos(before, electionMax);
     boolean hasLasted = ledNanos.isPresent() && now - ledNanos.getAsLong() > brief;
     return hasLasted ? before : raised(before, beganNanos, now);
   }
@@ -56,7 +56,7 @@ public interface BackOffRule {
    * was a partition or a pause, which says nothing about the next round trip.
    */
   default BackOff afterSilence(BackOff before, long silentNanos, long now, Duration electionMax) {
-    long timeout = factor(before) * electionMax.toNanos();
+    long timeout = timeoutNanos(before, electionMax);
     boolean isNearMiss = silentNanos > timeout && silentNanos <= 4 * timeout;
     return isNearMiss ? raised(before, now - silentNanos, now) : before;
   }
@@ -77,18 +77,21 @@ public interface BackOffRule {
     return isNeeded ? new BackOff(before.steps(), before.raisedNanos(), now) : before;
   }
 
-  /** Forgets one step for each five seconds and two timeouts in which it was not needed. */
+  /**
+   * Forgets one step for each five seconds and one timeout in which it was not needed. A wait that
+   * needs the step ends within one timeout, so it shows in time.
+   */
   default BackOff faded(BackOff before, long now, Duration electionMax) {
     BackOff left = before;
     while (left.steps() > 0) {
-      long quiet = Duration.ofSeconds(5).toNanos() + twoTimeouts(left, electionMax);
+      long quiet = Duration.ofSeconds(5).toNanos() + timeoutNanos(left, electionMax);
       if (now - left.neededNanos() < quiet) break;
       left = new BackOff(left.steps() - 1, left.raisedNanos(), left.neededNanos() + quiet);
     }
     return left;
   }
 
-  private long twoTimeouts(BackOff backOff, Duration electionMax) {
-    return 2L * factor(backOff) * electionMax.toNanos();
+  private long timeoutNanos(BackOff backOff, Duration electionMax) {
+    return factor(backOff) * electionMax.toNanos();
   }
 }

@@ -62,9 +62,15 @@ class BackOffRuleTest {
 
   @Test
   void stepsAreForgottenOneByOne() {
-    assertThat(RULE.factor(RULE.faded(failed(3), 10 * SECOND, MAX))).isEqualTo(4);
-    assertThat(RULE.factor(RULE.faded(failed(3), 11 * SECOND, MAX))).isEqualTo(2);
+    assertThat(RULE.factor(RULE.faded(failed(3), 9 * SECOND, MAX))).isEqualTo(4);
+    assertThat(RULE.factor(RULE.faded(failed(3), 10 * SECOND, MAX))).isEqualTo(2);
     assertThat(RULE.faded(failed(6), 80 * SECOND, MAX).steps()).isZero();
+  }
+
+  @Test
+  void theLongestTimeoutsReturnWithin45Seconds() {
+    BackOff longest = failed(6);
+    assertThat(RULE.factor(RULE.faded(longest, longest.neededNanos() + 45 * SECOND, MAX))).isOne();
   }
 
   @Test

@@ -29,6 +29,13 @@ import java.util.function.Consumer;
 final class EntityQueries {
   private static final Duration ATTEMPT = Duration.ofSeconds(2);
 
+  /**
+   * A page of an index takes five strong reads in each partition, and each of them up to 50 steps.
+   * The finder does not wait for its answers, so its pages grow with the entities: 140 in a second
+   * on eight partitions are nearly 300,000 steps. They are no {@linkplain LivelockInvariant storm}.
+   */
+  private static final int STEPS_OF_A_PAGE_IN_A_PARTITION = 250;
+
   private final EntityNodes nodes;
   private final Random chance;
   private final int pageSize;
@@ -123,6 +130,11 @@ final class EntityQueries {
           nodes.indexRule(),
           offered,
           result -> {
+            if (result instanceof EntityQuery.Page)
+              nodes
+                  .world
+                  .time()
+                  .discount((long) STEPS_OF_A_PAGE_IN_A_PARTITION * keyspace.groups().size());
             if (result instanceof EntityQuery.Incomplete && EntityListing.isInRollout(offered))
               nodes.askForFormat(node, Format.ENTITY_CONTROLS);
             onResult.accept(result);

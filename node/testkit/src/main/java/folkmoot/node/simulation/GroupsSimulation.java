@@ -58,12 +58,6 @@ public final class GroupsSimulation extends SimulationDriver {
   /** How long journals are given to say what they have. */
   private static final Duration INSPECTION = Duration.ofMillis(500);
 
-  /**
-   * A node moves no leaders while its timeouts have backed off. From the largest factor, and by a
-   * slow clock, they take so long to return.
-   */
-  private static final int BACK_OFF_SECONDS = 66;
-
   /** A throttled snapshot takes longer than so little log lasts. */
   private static final RaftSettings.Snapshots LITTLE_LOG =
       new RaftSettings.Snapshots(0, 1, 1024, 256, 1, 2, Duration.ofSeconds(2));
@@ -476,9 +470,8 @@ public final class GroupsSimulation extends SimulationDriver {
     awaited.add(settled::recovering);
     if (movesCopies() || plan.isCombined()) awaited.add(settled::unfinished);
     if (plan.isCombined()) awaited.add(() -> unserved().stream().map(Object::toString).toList());
+    if (movesCopies()) awaited.add(settled::unbalanced);
     super.settle();
-    // A node that has backed off moves no leaders, so only their balance gets more time.
-    if (movesCopies()) await(settled::unbalanced, SETTLE_SECONDS + BACK_OFF_SECONDS);
     settled.beginQuiet();
     go(QUIET);
     // While the target of an archive fails, the nodes must keep the logs of split partitions.

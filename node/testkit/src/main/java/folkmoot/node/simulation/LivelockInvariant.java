@@ -12,13 +12,8 @@ final class LivelockInvariant {
   /** Ten times what the busiest of 150 seeds had. */
   private static final long MOST_STEPS = 300_000;
 
-  /** The clients' own work grows with the data, but never twofold from one second to the next. */
-  private static final long MOST_STEPS_AFTER_SLOW_GROWTH = 1_000_000;
-
   private final VirtualTime time;
   private final ViolationLog log;
-  private long lastSteps;
-  private long mostEarlierSteps;
 
   LivelockInvariant(VirtualTime time, ViolationLog log) {
     this.time = time;
@@ -27,11 +22,8 @@ final class LivelockInvariant {
 
   /** True if no invariant is violated so far, this one among them. */
   boolean allIsWell() {
-    long steps = time.stepsOfThisSecond();
-    if (steps < lastSteps) mostEarlierSteps = Math.max(mostEarlierSteps, lastSteps);
-    lastSteps = steps;
-    long most = Math.min(MOST_STEPS_AFTER_SLOW_GROWTH, Math.max(MOST_STEPS, 2 * mostEarlierSteps));
-    if (steps > most) log.violated("no storm: more than %s steps within a second", most);
+    if (time.stepsOfThisSecond() > MOST_STEPS)
+      log.violated("no storm: more than %s steps within a second", MOST_STEPS);
     return log.none();
   }
 }

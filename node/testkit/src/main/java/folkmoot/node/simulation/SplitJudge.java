@@ -37,6 +37,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
@@ -72,6 +73,9 @@ final class SplitJudge {
 
   private long beganNanos;
   private long servedNanos;
+
+  /** The members of each partition when the running split began. */
+  private List<SortedSet<Voter>> replicas = List.of();
 
   /** A disk was given up during the running split. The moves of that repair go first. */
   private boolean hasMetRepair;
@@ -131,14 +135,11 @@ final class SplitJudge {
           .splits()
           .failure()
           .filter(cause -> cause != SplitFailure.CANCELLED)
-          .filter(cause -> cause != SplitFailure.MEMBERS || !hasMetRepair)
-          .ifPresent(cause ->
-              log.check(
-                  faultNanos >= beganNanos - AFTERMATH.toNanos(),
-                  "progress: a split of %s has failed without a fault: %s",
-                  name,
-                  cause.reason()));
-    if (running != latest.splits().runningNumber()) beganNanos = now;
+          .ifPresent(cause -> checkFailure(cause, latest, faultNanos));
+    if (running != latest.splits().runningNumber()) {
+      beganNanos = now;
+      replicas = replicasOf(latest);
+    }
     if (running == 0 || running != latest.splits().runningNumber()) hasMetRepair = false;
     running = latest.splits().runningNumber();
     if (latest.groups().stream().noneMatch(this::isSealed)) servedNanos = now;
@@ -148,6 +149,24 @@ final class SplitJudge {
         name,
         MOST_SEALED.toSeconds(),
         latest);
+  }
+
+  private void checkFailure(SplitFailure cause, Keyspace latest, long faultNanos) {
+    boolean blamesReplicas = cause == SplitFailure.MEMBERS;
+    log.check(
+        !blamesReplicas || !replicasOf(latest).equals(replicas),
+        "progress: a split of %s has failed for its replicas, which are still %s",
+        name,
+        replicas);
+    log.check(
+        faultNanos >= beganNanos - AFTERMATH.toNanos() || (blamesReplicas && hasMetRepair),
+        "progress: a split of %s has failed without a fault: %s",
+        name,
+        cause.reason());
+  }
+
+  private static List<SortedSet<Voter>> replicasOf(Keyspace keyspace) {
+    return keyspace.groups().stream().map(Keyspace.Group::members).toList();
   }
 
   /** A child serves nothing either, until it has applied an entry of its own. */

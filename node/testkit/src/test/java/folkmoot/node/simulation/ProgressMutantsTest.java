@@ -1,31 +1,53 @@
 package folkmoot.node.simulation;
 
 import static folkmoot.node.simulation.WorkloadKind.ALTER;
+import static folkmoot.node.simulation.WorkloadKind.ARCHIVE;
 import static folkmoot.node.simulation.WorkloadKind.BUNDLES;
+import static folkmoot.node.simulation.WorkloadKind.KEYS;
+import static folkmoot.node.simulation.WorkloadKind.REPAIRS;
 import static folkmoot.node.simulation.WorkloadKind.SLOW_DISK;
 import static folkmoot.node.simulation.WorkloadKind.SPLITS;
+import static folkmoot.node.simulation.WorkloadKind.TRANSACTIONS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import folkmoot.node.NodeRules;
 import folkmoot.node.simulation.GroupsSimulation.Plan;
 import folkmoot.protocol.Rules;
+import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.raft.BackOff;
+import folkmoot.protocol.raft.BackOffRule;
 import folkmoot.protocol.raft.ConfigurationEntry;
 import folkmoot.protocol.raft.ReconfigureRule;
 import folkmoot.protocol.split.SplitCommand;
+import folkmoot.protocol.split.Splits;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Combined seeds find splits and moves that harm no data, and only fail to get on. */
+/**
+ * Combined seeds find splits, moves and transfers of leaders that harm no data, and only fail to
+ * get on.
+ */
 @Tag("slow")
 @Tag("long")
 class ProgressMutantsTest {
   private static final Plan MOVES = Plan.combined(EnumSet.of(ALTER), Selection.ALL);
+
+  /** Only so much work beside a slow disk leads to the longest timeouts. */
+  private static final Plan SLOW_MOVES =
+      Plan.combined(
+          EnumSet.of(TRANSACTIONS, KEYS, ALTER, REPAIRS, ARCHIVE, SPLITS, SLOW_DISK),
+          Selection.ALL);
+
   private static final Plan SPLIT = Plan.combined(EnumSet.of(BUNDLES, SPLITS), Selection.ALL);
   private static final Plan SLOW_SPLIT =
       Plan.combined(EnumSet.of(BUNDLES, SPLITS, SLOW_DISK), Selection.ALL);
@@ -50,7 +72,27 @@ class ProgressMutantsTest {
             run -> true,
             NeverSwaps::new,
             "without a fault: Too few"),
-        hunt("a split stays sealed", SPLIT, run -> true, StaysSealed::new, "has been sealed"));
+        hunt("a split stays sealed", SPLIT, run -> true, StaysSealed::new, "has been sealed"),
+        new MutantHunt(
+            "progress: the longest timeouts need over a minute to return",
+            seed ->
+                new GroupsSimulation(seed, SLOW_MOVES, Optional.empty()).slowSync().toMillis()
+                    > 200,
+            seed ->
+                GroupsSimulation.run(seed, Rules.replace(SLOW_MOVES, new FadesSlowly()))
+                    .violations()
+                    .stream()
+                    .filter(found -> found.contains("leads too many"))
+                    .toList(),
+            seed -> GroupsSimulation.run(seed, SLOW_MOVES).violations()));
+  }
+
+  /** Each step waits for five seconds and two timeouts. */
+  private static final class FadesSlowly implements BackOffRule {
+    @Override
+    public BackOff faded(BackOff before, long now, Duration electionMax) {
+      return BackOffRule.super.faded(before, now, electionMax.multipliedBy(2));
+    }
   }
 
   private static final class MoveWaitsForAll implements ReconfigureRule {
@@ -111,6 +153,38 @@ class ProgressMutantsTest {
   @ParameterizedTest(name = "{0}")
   @MethodSource("hunts")
   void theSimulationFindsIt(MutantHunt hunt) {
-    assertThat(hunt.run().violation()).startsWith("progress: ");
+    hunt.run();
+  }
+
+  /** The catalog gives up a split although it has replaced no replica. No fault excuses that. */
+  @Test
+  void aSplitMayNotBlameReplicasThatHaveStayed() {
+    try (SplitStoryCluster cluster = new SplitStoryCluster(1, 3, NodeRules.STANDARD)) {
+      cluster.start(1);
+      SplitJudge judge = new SplitJudge(cluster, SplitStoryCluster.NAME, (step, machine) -> {});
+      Keyspace before = cluster.keyspace();
+      Keyspace running = before.with(before.splits().with(new Splits.Running(9, 2, false)));
+      long now = cluster.world.time().nowNanos();
+      judge.checkFailureAndSeal(running, now);
+      judge.checkFailureAndSeal(running.with(running.groups().get(0).nextStep()), now);
+      assertThat(cluster.world.findings().violations())
+          .singleElement()
+          .asString()
+          .contains("has failed for its replicas");
+    }
+  }
+
+  /** An actor gets 100,000 messages a second, and 50,000 more in each further one. */
+  @Test
+  void aStormMayNotGrowSlowly() {
+    GroupsSimulation run = new GroupsSimulation(1, SPLIT, Optional.empty());
+    run.workloads.addFirst(
+        () -> storm(run, run.cluster.system().spawn(Behaviors.ignore(), "storm"), 1000));
+    assertThat(run.runSeed().violations()).first().asString().startsWith("no storm");
+  }
+
+  private static void storm(GroupsSimulation run, ActorRef<String> actor, int messages) {
+    for (int sent = 0; sent < messages; sent++) actor.tell("");
+    run.world.after(10, () -> storm(run, actor, Math.min(messages + 5, 4000)));
   }
 }

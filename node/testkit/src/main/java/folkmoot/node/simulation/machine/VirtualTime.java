@@ -145,9 +145,14 @@ public final class VirtualTime {
     return steps;
   }
 
-  /** Those since the last whole second began. */
+  /** Returns those since the last whole second began, apart from the discounted ones. */
   public long stepsOfThisSecond() {
     return steps - stepsBeforeSecond;
+  }
+
+  /** Leaves steps out of the count of this second. */
+  public void discount(long askedForSteps) {
+    stepsBeforeSecond += askedForSteps;
   }
 
   /**
