@@ -119,11 +119,16 @@ public final class StoredBackups {
   }
 
   /**
-   * Tells whether a copy of the cluster has used the same target, so that its backups may be here.
+   * Says why the backups of a copy of the cluster may be here, if they may. Damage among the points
+   * must not keep anybody from the backups.
    */
-  public boolean isForked() {
+  public Optional<String> signOfFork() {
     try {
-      return ArchiveReader.isForked(new ArchiveFiles(target, clusterId));
+      return ArchiveReader.isForked(new ArchiveFiles(target, clusterId))
+          ? Optional.of("the archive is forked (see `moot archive --end-fork`)")
+          : Optional.empty();
+    } catch (ArchiveFiles.Damaged | ArchiveFiles.NewerFormat unread) {
+      return Optional.of("the archive may be forked (" + Terminal.plain(unread.getMessage()) + ")");
     } catch (IOException failed) {
       throw OpenArchive.failure(failed);
     }
@@ -159,8 +164,9 @@ public final class StoredBackups {
   /** Fetches the last backup that began up to a time. */
   public Manifest fetch(Optional<Instant> upTo, Path into, List<String> warnings)
       throws IOException {
-    if (isForked())
-      warnings.add("the archive is forked, so the backup may be that of a copy of the cluster");
+    signOfFork()
+        .ifPresent(
+            sign -> warnings.add(sign + ", so the backup may be that of a copy of the cluster"));
     Instant limit = upTo.orElse(Instant.MAX);
     for (Stored one : list()) {
       if (one.time().isAfter(limit)) continue;

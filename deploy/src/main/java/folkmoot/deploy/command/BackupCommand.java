@@ -183,8 +183,9 @@ final class BackupCommand extends BackupFileCommand {
 
   private List<String> deleteExpired(StoredBackups backups, String newName, Duration age) {
     try {
-      if (!backups.isForked()) return backups.deleteExpired(newName, age);
-      warnings.add("the archive is forked, so no backup expires: see `moot archive --end-fork`");
+      Optional<String> fork = backups.signOfFork();
+      if (fork.isEmpty()) return backups.deleteExpired(newName, age);
+      warnings.add(fork.get() + ", so no backup expires");
       return List.of();
     } catch (Failure failure) {
       throw Failure.of(

@@ -129,12 +129,12 @@ class ArchiveCommandTest {
     assertThat(moot(7, "backup FILE --archive TARGET --stored").get("gaps")).hasSize(1);
   }
 
-  @Test
-  void noBackupExpiresInAFork() throws IOException {
+  /** The second file is damaged, so nothing says whether its term has left out points. */
+  @ParameterizedTest
+  @CsvSource({"terms, 000000000002-000000000007-fork", "latest, 000000000002-000000000000"})
+  void noBackupExpiresInAFork(String folder, String file) throws IOException {
     Path expired = oldFile(ID, "000000001" + LONG_AGO + ".zip");
-    Files.createFile(
-        Files.createDirectories(target.resolve(ID + "/terms"))
-            .resolve("000000000002-000000000007-fork"));
+    Files.createFile(Files.createDirectories(target.resolve(ID + "/" + folder)).resolve(file));
     assertThat(moot(0, "backup --to TARGET --keep 7d").get("warnings").toString())
         .contains("forked");
     assertThat(moot(0, "backup FILE --archive TARGET --stored").get("warnings").toString())

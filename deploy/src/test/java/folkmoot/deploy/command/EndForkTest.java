@@ -18,6 +18,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Changes a claim of a recorded archive, so that its second term is a fork of the first one. */
 @Tag("slow")
@@ -43,7 +45,8 @@ class EndForkTest {
     }
   }
 
-  private void fork(Duration patience) throws IOException {
+  /** Returns the claim. No archiver has marked the fork. */
+  private Path fork(Duration patience) throws IOException {
     List<Path> files = files();
     Path claim = files.get(files.size() - 1);
     assertThat(claim.toString()).contains("terms/000000000002-");
@@ -64,7 +67,7 @@ class EndForkTest {
     checksum.update(target.relativize(claim).toString().getBytes(UTF_8));
     checksum.update(bytes.array(), 0, bytes.position());
     Files.write(claim, bytes.putInt((int) checksum.getValue()).array());
-    Files.createFile(Path.of(claim + "-fork"));
+    return claim;
   }
 
   private JsonNode archive(int code, String options) {
@@ -75,8 +78,19 @@ class EndForkTest {
   }
 
   @Test
-  void onlyTheChosenHistoryStays() throws IOException {
+  void aBackupDoesNotChooseAHistory() throws IOException {
     fork(Duration.ofMillis(1));
+    String backup = "backup " + home.resolve("point.zip") + " --archive " + target;
+    assertThat(shell.run(backup.split(" ", -1))).isEqualTo(2);
+    assertThat(shell.err()).contains("--history must name");
+    assertThat(shell.run((backup + " --history 1").split(" ", -1))).as(shell.err()).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void onlyTheChosenHistoryStays(boolean isMarked) throws IOException {
+    Path claim = fork(Duration.ofMillis(1));
+    if (isMarked) Files.createFile(Path.of(claim + "-fork"));
     assertThat(archive(2, "--check").toString())
         .contains("--history must name", "1 (points", "2 (points", "written by trial");
     JsonNode first = archive(0, "--history 1").get("periods");

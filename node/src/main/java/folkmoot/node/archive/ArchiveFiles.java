@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -116,6 +117,21 @@ public record ArchiveFiles(ArchiveTarget target, String clusterId) {
                 .filter(point -> point.id().compareTo(first) >= 0)
                 .ifPresent(points::add)));
     return points;
+  }
+
+  /** Returns the points that {@link #LATEST} names, even if their files are missing. */
+  List<PointName> namedPoints() throws IOException {
+    List<PointName> named = new ArrayList<>();
+    list(LATEST, file -> namedIn(file.name()).ifPresent(named::add));
+    return named;
+  }
+
+  Optional<PointName> namedIn(String latest) throws IOException {
+    try {
+      return PointName.parse(new String(read(latest), UTF_8));
+    } catch (Damaged damaged) {
+      throw new Damaged(damaged.getMessage() + "; it has no data, so you may delete it");
+    }
   }
 
   void delete(String file) throws IOException {

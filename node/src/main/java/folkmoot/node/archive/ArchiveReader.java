@@ -1,7 +1,5 @@
 package folkmoot.node.archive;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import folkmoot.protocol.archive.ArchiveRule;
 import folkmoot.protocol.archive.ArchivedPartition;
 import folkmoot.protocol.raft.LogPosition;
@@ -60,27 +58,22 @@ public final class ArchiveReader {
     this.rule = rule;
     this.threads = threads;
     this.history = history;
-    List<PointName> named = new ArrayList<>();
-    files.list(ArchiveFiles.LATEST, file -> namedIn(file.name()).ifPresent(named::add));
+    NavigableSet<PointName> found = allPoints(files);
+    claims = Claims.list(files);
+    boolean isForked = isForked(files, rule, claims, found);
+    if (history.isPresent() && !isForked)
+      throw new Histories.Ambiguous("the archive is not forked, so leave --history out");
+    histories = isForked ? Optional.of(new Histories(files, claims, found)) : Optional.empty();
+    points = histories.isPresent() ? histories.get().choose(history).points() : List.copyOf(found);
+  }
+
+  private static NavigableSet<PointName> allPoints(ArchiveFiles files) throws IOException {
+    List<PointName> named = files.namedPoints();
     NavigableSet<PointName> found = files.pointsFrom(new LogPosition(0, 0));
     // If a store has refused to replace the name, it is that of a point which may have expired.
     named.removeIf(name -> !found.isEmpty() && name.id().compareTo(found.first().id()) < 0);
     found.addAll(named);
-    claims = Claims.list(files);
-    if (history.isPresent() && !claims.isForked())
-      throw new Histories.Ambiguous("the archive is not forked, so leave --history out");
-    histories =
-        claims.isForked() ? Optional.of(new Histories(files, claims, found)) : Optional.empty();
-    points = histories.isPresent() ? histories.get().choose(history).points() : List.copyOf(found);
-  }
-
-  private Optional<PointName> namedIn(String file) throws IOException {
-    try {
-      return PointName.parse(new String(files.read(file), UTF_8));
-    } catch (ArchiveFiles.Damaged damaged) {
-      throw new ArchiveFiles.Damaged(
-          damaged.getMessage() + "; it has no data, so you may delete it");
-    }
+    return found;
   }
 
   /** Returns all points, the oldest first. */
@@ -88,13 +81,18 @@ public final class ArchiveReader {
     return points;
   }
 
-  /** Tells whether an archive is forked, without listing its points. */
+  /** Tells whether a reader of this archive must choose a history. */
   public static boolean isForked(ArchiveFiles files) throws IOException {
-    return Claims.list(files).isForked();
+    NavigableSet<PointName> points = allPoints(files);
+    return isForked(files, ArchiveRule.STANDARD, Claims.list(files), points);
   }
 
-  public boolean isForked() {
-    return claims.isForked();
+  private static boolean isForked(
+      ArchiveFiles files, ArchiveRule rule, Claims claims, Set<PointName> points)
+      throws IOException {
+    TermEnds ends = new TermEnds();
+    points.forEach(ends::add);
+    return rule.isForked(claims.hasMarker(), ends.leaveOutPoints(claims, files));
   }
 
   /**
@@ -145,7 +143,7 @@ public final class ArchiveReader {
         .anyMatch(place -> (times[place] <= limit) != (place < count)))
       warnings.accept(
           "a clock was wrong, so the times of the points are out of order: check the restored data");
-    if (isForked())
+    if (histories.isPresent())
       warnings.accept(
           "the archive is forked, so nothing in it expires: see `moot archive --end-fork`");
     if (count > 0 && count == points.size() && !isLastNamed())
@@ -173,7 +171,8 @@ public final class ArchiveReader {
     LogPosition last = points.getLast().id();
     if (points.size() < 2 || points.get(points.size() - 2).id().term() != last.term()) return true;
     try {
-      return namedIn(ArchiveFiles.latestOf(last.term()))
+      return files
+          .namedIn(ArchiveFiles.latestOf(last.term()))
           .filter(name -> name.id().index() + 1 >= last.index())
           .isPresent();
     } catch (ArchiveFiles.Damaged missing) {
@@ -282,7 +281,8 @@ public final class ArchiveReader {
     // A cluster from older disks numbers its points after those of the other history.
     if (next.term() > id.term()
         && claims
-            .predecessorOf(next.term(), files)
+            .contentOf(next.term(), files)
+            .map(claim -> claim.last(point -> point.id().term() <= id.term()))
             .filter(after -> after.term() == id.term() && after.index() <= id.index())
             .isPresent()) return;
     throw new ArchiveFiles.Damaged(

@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 /**
  * Says which archivers have claimed their terms, and whether one of them has marked a fork. A
  * <em>fork</em> is a second cluster that writes into the same folder, since it was started from
- * copies of the disks.
+ * copies of the disks, or has lost its latest writes in a recovery.
  *
  * <p>An archiver stores its claim before any other file, and then lists the claims. So of two with
  * the same term at least one sees the other, and takes another term. The id of a claim is the term
@@ -85,7 +85,7 @@ record Claims(NavigableSet<LogPosition> ids, List<String> forkMarkers) {
     files.write(fileOf(claim) + FORK, List.of());
   }
 
-  boolean isForked() {
+  boolean hasMarker() {
     return !forkMarkers.isEmpty();
   }
 

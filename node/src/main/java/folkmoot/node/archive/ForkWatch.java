@@ -73,7 +73,7 @@ final class ForkWatch {
       claimAgain();
       return;
     }
-    setForked(claims.isForked());
+    setForked(claims.hasMarker());
     if (!isForked && claims.hasRivalOf(archiver.claim)) prove(new Look(), new Look());
     else lookLater();
   }
@@ -123,14 +123,15 @@ final class ForkWatch {
 
   private void setForked(boolean next) {
     if (next && !isForked)
-      archiver.log().warn("the archive is forked: a copy of this cluster writes into its folder");
+      archiver.log().warn("the archive is forked: it has points that are not of these disks");
     isForked = next;
   }
 
   Optional<String> problem() {
     if (!isForked) return Optional.empty();
     return Optional.of(
-        "the archive is forked, since a copy of this cluster has used the same target. Nothing is deleted until"
+        "the archive is forked, since a copy of this cluster has used the same target, or the disks have lost"
+            + " archived writes. Nothing is deleted until"
             + " `moot archive --end-fork` has run. This cluster writes the history "
             + archiver.term());
   }

@@ -93,7 +93,8 @@ public final class Histories {
         .findFirst()
         .orElseThrow(() ->
             new Ambiguous(
-                "the archive is forked, since a copy of the cluster has used the same target. --history must name one of these: "
+                "the archive is forked, since a copy of the cluster has used the same target, or the disks have lost"
+                    + " archived writes. --history must name one of these: "
                     + all.stream().map(this::describe).collect(Collectors.joining(", "))));
   }
 

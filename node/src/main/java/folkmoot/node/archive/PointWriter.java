@@ -48,6 +48,9 @@ final class PointWriter {
       SortedMap<String, Long> bookmarks,
       Function<String, Archiver.Command> then) {}
 
+  /** Each archiver that dies before its first point adds a name. */
+  private static final int MOST_KEPT_NAMES = 32;
+
   private final Archiver archiver;
   private final Archive archive;
   private final Archive.Dependencies node;
@@ -55,6 +58,13 @@ final class PointWriter {
   private long lastNumber;
   private long lastNanos;
   private Optional<ArchivePoint> lastComplete = Optional.empty();
+
+  /**
+   * The names that {@code system} must keep beside that of the next point, the oldest first. Until
+   * this archiver has stored a point, they are those of its claim: the point that it goes on after
+   * may be of another history, and a point of a former archiver may still arrive.
+   */
+  private List<PointName> kept = List.of();
 
   /** Names the point that a restore of all keyspaces would take, or is empty. */
   private String latestFile;
@@ -72,6 +82,7 @@ final class PointWriter {
 
   /** Goes on after the points of earlier archivers. */
   void resume(long number, Optional<ArchivePoint> point, Optional<ArchivePoint> complete) {
+    kept = archiver.claimed.recorded();
     lastNumber = number;
     last = point;
     lastComplete = complete;
@@ -166,9 +177,7 @@ final class PointWriter {
   private void recordName(Pending pending) {
     RecordedPoints.add(
         node.store(),
-        Stream.of(lastComplete, last, Optional.of(pending.point()))
-            .flatMap(Optional::stream)
-            .map(ArchivePoint::name),
+        Stream.concat(kept.stream().limit(MOST_KEPT_NAMES), Stream.of(pending.point().name())),
         archiver.replyAs(answer -> new NameRecorded(pending, answer)));
   }
 
@@ -181,7 +190,7 @@ final class PointWriter {
   }
 
   private void onNameRecorded(Pending pending, Answer answer) {
-    if (RecordedPoints.allowsStoring(answer)) write(pending);
+    if (RecordedPoints.isWritten(answer)) write(pending);
     else archiver.handle(pending.then().apply("the group system takes no writes"));
   }
 
@@ -202,6 +211,7 @@ final class PointWriter {
     lastNumber++;
     lastNanos = node.clock().nanos();
     if (name.isComplete()) lastComplete = last;
+    kept = Stream.of(lastComplete, last).flatMap(Optional::stream).map(ArchivePoint::name).toList();
     // A keyspace whose first image gets no further must fire the alert.
     if (name.isComplete()
         || (pending.point().hasAllArchived(lastComplete) && archiver.images.advances())) {

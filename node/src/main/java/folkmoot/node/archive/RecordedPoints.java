@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.client.RequestOptions;
 import folkmoot.gateway.client.StoreClient;
+import folkmoot.protocol.archive.ArchiveRule;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
@@ -20,11 +21,10 @@ import java.util.stream.Stream;
 /**
  * Keeps the names of the last two points in {@code system}, and that of the last complete one.
  * Disks that were put back from old copies lack the later names. Their logs give the terms and
- * indexes of archived entries to other entries, which nothing else would show.
+ * indexes of archived entries to other entries, which nothing else would show. No point is stored
+ * without its name, since the next archiver would take it for that of another history.
  */
 final class RecordedPoints {
-  private static final String KEY = "archive";
-
   /** Has what an archiver adds to the term of {@code system}. Only a fork raises it above 0. */
   private static final String OFFSET = "archive-offset";
 
@@ -35,11 +35,11 @@ final class RecordedPoints {
     return RequestOptions.of(store.timeout(Archiver.TIMEOUT), false, "");
   }
 
-  /** Writes the names before the next point is stored. {@link #allowsStoring} reads the answer. */
+  /** Writes the names before the next point is stored. {@link #isWritten} reads the answer. */
   static void add(StoreClient store, Stream<PointName> points, Consumer<Answer> onAnswer) {
     String names =
         points.map(PointName::file).distinct().collect(Collectors.joining(" ", "\"", "\""));
-    put(store, KEY, names, onAnswer);
+    put(store, ArchiveRule.NAMES_KEY, names, onAnswer);
   }
 
   static void setOffset(StoreClient store, long offset, Consumer<Answer> onAnswer) {
@@ -51,19 +51,13 @@ final class RecordedPoints {
     store.submit(Keyspace.SYSTEM, put, here(store), onAnswer);
   }
 
-  /**
-   * Tells whether a point may be stored. A full disk allows it, and only costs the next archiver
-   * new images.
-   */
-  static boolean allowsStoring(Answer answer) {
-    return answer.clientReply().orElse(null) instanceof ClientReply.Written
-        || (answer instanceof Answer.CannotServe refusal
-            && refusal.reason().equals(ClientReply.DiskFull.REASON));
+  static boolean isWritten(Answer answer) {
+    return answer.clientReply().orElse(null) instanceof ClientReply.Written;
   }
 
   /** Reads the names. {@link #names} reads the answer. */
   static void readNames(StoreClient store, Consumer<Answer> onAnswer) {
-    read(store, KEY, onAnswer);
+    read(store, ArchiveRule.NAMES_KEY, onAnswer);
   }
 
   /** Reads the offset of the terms. {@link #offset} reads the answer. */

@@ -74,18 +74,21 @@ final class Retention {
    */
   long deleteExpired(LogPosition claim, LogPosition runningImage) throws IOException {
     SortedMap<Long, PointName> firstOfTerms = new TreeMap<>();
+    TermEnds ends = new TermEnds();
     files.list(
         ArchiveFiles.POINTS,
         file -> {
           targetMillis = Math.max(targetMillis, file.modifiedMillis());
           PointName.parse(file.name())
-              .ifPresent(point ->
-                  firstOfTerms.merge(
-                      point.id().term(),
-                      point,
-                      BinaryOperator.minBy(Comparator.comparing(PointName::id))));
+              .ifPresent(point -> {
+                ends.add(point);
+                firstOfTerms.merge(
+                    point.id().term(),
+                    point,
+                    BinaryOperator.minBy(Comparator.comparing(PointName::id)));
+              });
         });
-    if (mayBeForked(claim)) return 0;
+    if (mayBeForked(claim) || marksFork(claim, ends)) return 0;
     deleteAbandonedImages(runningImage);
     long nowMillis = archive.node.clock().wallMillis();
     Optional<PointName> oldest =
@@ -105,7 +108,22 @@ final class Retention {
   private boolean mayBeForked(LogPosition claim) throws IOException {
     Claims claims = Claims.list(files);
     return !rule.deletesFiles(
-        claims.isForked() || claims.hasRivalOf(claim) || !claims.ids().contains(claim));
+        claims.hasMarker() || claims.hasRivalOf(claim) || !claims.ids().contains(claim));
+  }
+
+  /**
+   * Marks a fork if the history of this archiver leaves out points, and tells whether these must
+   * stay. Their cluster may be gone, so {@link ForkWatch} would find no rival.
+   */
+  private boolean marksFork(LogPosition claim, TermEnds ends) throws IOException {
+    ends.addNamed(files.namedPoints());
+    Claims claims = Claims.list(files);
+    boolean isForked =
+        rule.isForked(
+            claims.hasMarker(),
+            ends.leaveOutPoints(claims, files) || ends.skipsPoints(claim.term(), claims, files));
+    if (isForked) Claims.markFork(files, claim);
+    return !rule.deletesFiles(isForked);
   }
 
   /**

@@ -4,7 +4,6 @@ import folkmoot.gateway.Answer;
 import folkmoot.node.archive.Archiver.Task;
 import folkmoot.protocol.Format;
 import folkmoot.protocol.client.CatalogReply;
-import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.raft.LogPosition;
 import java.io.IOException;
 import java.time.Duration;
@@ -201,7 +200,7 @@ final class Takeover {
   }
 
   private void onOffsetWritten(Answer answer) {
-    if (answer.clientReply().orElse(null) instanceof ClientReply.Written) start();
+    if (RecordedPoints.isWritten(answer)) start();
     else archiver.after(Task.LOG, tick, new Begin());
   }
 

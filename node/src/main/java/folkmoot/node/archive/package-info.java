@@ -17,7 +17,7 @@
  *   <tr><td>{@code PointWriter}<td>at the end of a round<td>stores the point
  *   <tr><td>{@code ImageScheduler}<td>after a round or an image<td>chooses the next image
  *   <tr><td>{@code ImageCopy}<td>beside the rounds<td>copies a snapshot of one partition
- *   <tr><td>{@code RetentionScheduler}<td>once an hour<td>finds missing files, and deletes expired ones
+ *   <tr><td>{@code RetentionScheduler}<td>once an hour<td>finds missing files, and deletes expired ones unless it finds a fork
  *   <tr><td>{@code ForkWatch}<td>three times a minute<td>looks for a second cluster in the same folder
  *   <tr><td>{@code TargetCalls}<td>for the other parts<td>repeats a call of the target until it succeeds
  * </table>

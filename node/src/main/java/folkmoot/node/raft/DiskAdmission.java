@@ -2,6 +2,7 @@ package folkmoot.node.raft;
 
 import folkmoot.node.journal.FreeSpace;
 import folkmoot.node.statemachine.WriteCommands;
+import folkmoot.protocol.archive.ArchiveRule;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.Operation;
@@ -52,7 +53,15 @@ record DiskAdmission(FreeSpace room, boolean isCatalog, int catalogBytes) {
   }
 
   private boolean admits(StoreCommand command) {
-    return takesDeletes() && (!Growth.addsData(command) || shortensCatalog(command));
+    return takesDeletes()
+        && (!Growth.addsData(command) || shortensCatalog(command) || namesPoint(command));
+  }
+
+  /** The archive stores no point without its name, which replaces an earlier one. */
+  private boolean namesPoint(StoreCommand command) {
+    return isCatalog
+        && room != FreeSpace.NONE
+        && Growth.put(command).filter(put -> put.key().equals(ArchiveRule.NAMES_KEY)).isPresent();
   }
 
   /** A drop writes the catalog without the keyspace. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.node.journal.FreeSpace;
 import folkmoot.node.statemachine.WriteCommands;
+import folkmoot.protocol.archive.ArchiveRule;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.WriteConcern;
@@ -84,6 +85,15 @@ class DiskAdmissionTest {
       assertThat(catalog(room).stores(entries(catalogOf(CATALOG_BYTES - 1)))).isTrue();
       assertThat(catalog(room).admits(catalogOf(CATALOG_BYTES + 1))).isFalse();
     }
+  }
+
+  @Test
+  void theArchiveNamesItsPointsAsLongAsDeletesAreStored() {
+    Operation.Write names = new Operation.Put(ArchiveRule.NAMES_KEY, new byte[200], MAJORITY);
+    assertThat(catalog(FreeSpace.LOW).admits(names)).isTrue();
+    assertThat(catalog(FreeSpace.SCANT).admits(names)).isTrue();
+    assertThat(catalog(FreeSpace.NONE).admits(names)).isFalse();
+    assertThat(group(FreeSpace.LOW).admits(names)).isFalse();
   }
 
   @Test

@@ -15,6 +15,9 @@ import java.util.List;
 public interface ArchiveRule {
   ArchiveRule STANDARD = new ArchiveRule() {};
 
+  /** This key of {@code system} has the names of the last points. */
+  String NAMES_KEY = "archive";
+
   /**
    * Orders the reads of a round, from 0 to 2. The services come first, so each step that a saga
    * calls done is in its keyspace. Streams come last, so no stored offset is ahead of its stream.
@@ -85,6 +88,16 @@ public interface ArchiveRule {
    */
   default boolean provesFork(boolean stillLeads) {
     return stillLeads;
+  }
+
+  /**
+   * Tells whether the user must choose a history. Two clusters that never ran at the same time have
+   * left no marker.
+   *
+   * @param leavesOutPoints the newest history lacks points that are stored
+   */
+  default boolean isForked(boolean isMarked, boolean leavesOutPoints) {
+    return isMarked || leavesOutPoints;
   }
 
   /** Tells whether an archiver must leave its term to another cluster that has claimed it. */

@@ -11,8 +11,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * Starts a trial from copies of the disks. It is a second simulated cluster with the same seed,
@@ -95,6 +97,117 @@ final class ArchiveForkStories {
     production.reader().check(done -> {});
     for (PointName point : production.reader().points())
       assertThat(production.replay(point)).doesNotContainKey("trial");
+  }
+
+  /**
+   * Production archives a further key, and is lost before the trial starts.
+   *
+   * @param diesFirst the first archiver of the trial dies before it has stored a point
+   */
+  static void trialAfterALoss(ArchivedCluster production, boolean diesFirst) throws IOException {
+    try (ArchivedCluster trial = production.twin()) {
+      trial.keep = Duration.ofMillis(1);
+      RefusedPoints refused = new RefusedPoints(trial);
+      start(production);
+      start(trial);
+      production.put("production", "1");
+      production.restoreNext();
+      long history = production.reader().points().getLast().id().term();
+      Set<String> ofProduction = Set.copyOf(production.folder("points").keySet());
+      production
+          .cluster
+          .members()
+          .forEach(each -> production.cluster.machines().crash(each, 600_000));
+
+      trial.cluster.members().forEach(machine -> trial.cluster.machines().crash(machine, 20));
+      trial.writeTo(production.target);
+      if (diesFirst) refused.replaceArchiverAtItsNextPoint();
+      trial.cluster.until(
+          "the trial stores a point",
+          () -> !ofProduction.containsAll(production.folder("points").keySet()));
+      assertThatThrownBy(production::reader).hasMessageContaining("--history must name");
+
+      together(1000, production, trial);
+      trial.put("trial", "1");
+      together(6000, production, trial);
+      assertThat(production.folder("points").keySet()).containsAll(ofProduction);
+      assertThat(restore(production, trial)).isEqualTo(Map.of("shared", "1", "trial", "1"));
+      assertThat(production.replay(production.reader(history).points().getLast()))
+          .isEqualTo(Map.of("shared", "1", "production", "1"));
+    }
+  }
+
+  /** The trial has claimed its term, and the target refuses its points. */
+  static void trialWithoutPoints(ArchivedCluster production) throws IOException {
+    try (ArchivedCluster trial = production.twin()) {
+      trial.keep = Duration.ofMillis(1);
+      RefusedPoints refused = new RefusedPoints(trial);
+      start(production);
+      start(trial);
+      production.put("production", "1");
+      production.restoreNext();
+      Set<String> ofProduction = Set.copyOf(production.folder("points").keySet());
+      production
+          .cluster
+          .members()
+          .forEach(each -> production.cluster.machines().crash(each, 600_000));
+      trial.cluster.members().forEach(machine -> trial.cluster.machines().crash(machine, 20));
+      trial.writeTo(production.target);
+      refused.isOn = true;
+      together(7000, production, trial);
+      assertThat(production.folder("points").keySet()).isEqualTo(ofProduction);
+    }
+  }
+
+  /** Two archivers in a row die during an upload, and the first of the uploads arrives late. */
+  static void latePoint(ArchivedCluster archive) throws IOException {
+    RefusedPoints refused = new RefusedPoints(archive);
+    start(archive);
+    refused.replaceArchiverAtItsNextPoint();
+    refused.replaceArchiverAtItsNextPoint();
+    archive.restoreNext();
+    Map.Entry<String, byte[]> late = refused.files.firstEntry();
+    archive.target.put(late.getKey(), late.getValue());
+    assertThat(archive.reader().points()).anyMatch(point -> late.getKey().endsWith(point.file()));
+  }
+
+  /** The archiver is replaced while all disks are too full to take the name of a point. */
+  static void fullDisks(ArchivedCluster archive) throws IOException {
+    start(archive);
+    archive.put("last", "1");
+    archive.cluster.members().forEach(machine -> machine.disk().showAtMost(500_000));
+    archive.cluster.pass(10_000);
+    replaceArchiver(archive);
+    archive.cluster.members().forEach(machine -> machine.disk().showAtMost(Long.MAX_VALUE));
+    assertThat(archive.restoreNext()).containsKey("last");
+    archive.reader().check(done -> {});
+  }
+
+  /** Lets the target refuse the points of a cluster, and keeps them. */
+  private static final class RefusedPoints {
+    final NavigableMap<String, byte[]> files = new TreeMap<>();
+    boolean isOn;
+    private final ArchivedCluster archive;
+
+    RefusedPoints(ArchivedCluster archive) {
+      this.archive = archive;
+      archive.beforePut =
+          (name, content) -> {
+            if (!isOn || !name.contains("/points/")) return;
+            files.put(name, content);
+            throw new IOException("no answer");
+          };
+    }
+
+    void replaceArchiverAtItsNextPoint() {
+      int before = files.size();
+      isOn = true;
+      archive.cluster.until("a point is refused", () -> files.size() > before);
+      replaceArchiver(archive);
+      // A call outlives its node.
+      archive.cluster.pass(10);
+      isOn = false;
+    }
   }
 
   /**

@@ -74,6 +74,11 @@ class ArchiveStoriesTest {
     TRIAL_IN_THE_SAME_TERM(archive -> ArchiveForkStories.trial(archive, true)),
     TRIAL_WITH_A_PAST(archive -> ArchiveForkStories.trialWithAPast(archive, false)),
     TRIAL_WITH_A_PAST_IN_THE_SAME_TERM(archive -> ArchiveForkStories.trialWithAPast(archive, true)),
+    TRIAL_AFTER_A_LOSS(archive -> ArchiveForkStories.trialAfterALoss(archive, false)),
+    TRIAL_THAT_DIES_FIRST(archive -> ArchiveForkStories.trialAfterALoss(archive, true)),
+    TRIAL_WITHOUT_POINTS(ArchiveForkStories::trialWithoutPoints),
+    LATE_POINT(ArchiveForkStories::latePoint),
+    FULL_DISKS(ArchiveForkStories::fullDisks),
     FORK_ENDED_TOO_SOON(ArchiveForkStories::endedTooSoon),
     LOST_CLAIM(ArchiveForkStories::lostClaim),
     DEPOSED_ARCHIVER(ArchiveForkStories::deposedArchiver),
@@ -360,6 +365,14 @@ class ArchiveStoriesTest {
               @Override
               public boolean deletesFiles(boolean mayBeForked) {
                 return true;
+              }
+            }),
+        Story.TRIAL_AFTER_A_LOSS.hunt(
+            "only a marker shows a fork",
+            new ArchiveRule() {
+              @Override
+              public boolean isForked(boolean isMarked, boolean leavesOutPoints) {
+                return isMarked;
               }
             }),
         Story.TRIAL.hunt(

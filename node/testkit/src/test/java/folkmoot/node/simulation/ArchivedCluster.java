@@ -45,6 +45,10 @@ final class ArchivedCluster implements AutoCloseable {
     void play(ArchivedCluster archive) throws IOException;
   }
 
+  interface Upload {
+    void begin(String name, byte[] content) throws IOException;
+  }
+
   final SplitStoryCluster cluster;
   final SimulatedTarget target;
 
@@ -54,6 +58,7 @@ final class ArchivedCluster implements AutoCloseable {
   Duration every = Duration.ofMillis(300);
   Duration keep = Duration.ofHours(1);
   UnaryOperator<ArchiveTarget> detour = UnaryOperator.identity();
+  Upload beforePut = (name, content) -> {};
   boolean areThreadsBusy;
   long maxLogBytes = 1;
   private final ArchiveRule rule;
@@ -115,6 +120,8 @@ final class ArchivedCluster implements AutoCloseable {
             ArchiveTarget.class.getClassLoader(),
             new Class<?>[] {ArchiveTarget.class},
             (proxy, method, arguments) -> {
+              if (method.getName().equals("put") && arguments[1] instanceof byte[] content)
+                beforePut.begin((String) arguments[0], content);
               try {
                 return method.invoke(written, arguments);
               } catch (InvocationTargetException failed) {
