@@ -99,6 +99,20 @@ final class ArchiveForkStories {
       assertThat(production.replay(point)).doesNotContainKey("trial");
   }
 
+  /** The trial begins after the last point of production, so its claim shows no fork at first. */
+  static void trialOfAnIdleCluster(ArchivedCluster production) throws IOException {
+    try (ArchivedCluster trial = production.twin()) {
+      start(production);
+      start(trial);
+      Set<String> ofProduction = Set.copyOf(production.folder("points").keySet());
+      trial.keep = Duration.ofMillis(1);
+      trial.cluster.members().forEach(machine -> trial.cluster.machines().crash(machine, 20));
+      trial.writeTo(production.target);
+      together(5000, production, trial);
+      assertThat(production.folder("points").keySet()).containsAll(ofProduction);
+    }
+  }
+
   /**
    * Production archives a further key, and is lost before the trial starts.
    *

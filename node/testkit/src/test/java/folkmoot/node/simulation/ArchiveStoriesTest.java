@@ -74,6 +74,7 @@ class ArchiveStoriesTest {
     TRIAL_IN_THE_SAME_TERM(archive -> ArchiveForkStories.trial(archive, true)),
     TRIAL_WITH_A_PAST(archive -> ArchiveForkStories.trialWithAPast(archive, false)),
     TRIAL_WITH_A_PAST_IN_THE_SAME_TERM(archive -> ArchiveForkStories.trialWithAPast(archive, true)),
+    TRIAL_OF_AN_IDLE_CLUSTER(ArchiveForkStories::trialOfAnIdleCluster),
     TRIAL_AFTER_A_LOSS(archive -> ArchiveForkStories.trialAfterALoss(archive, false)),
     TRIAL_THAT_DIES_FIRST(archive -> ArchiveForkStories.trialAfterALoss(archive, true)),
     TRIAL_WITHOUT_POINTS(ArchiveForkStories::trialWithoutPoints),
@@ -375,7 +376,7 @@ class ArchiveStoriesTest {
                 return isMarked;
               }
             }),
-        Story.TRIAL.hunt(
+        Story.TRIAL_OF_AN_IDLE_CLUSTER.hunt(
             "a new archiver deletes at once",
             new ArchiveRule() {
               @Override
