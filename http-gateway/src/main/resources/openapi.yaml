@@ -3025,7 +3025,7 @@ components:
                     group: { type: string }
                     survivor: { type: [string, "null"], description: The node whose copy goes on. Null if the group cannot be recovered. }
                     lastIndex: { type: integer, format: int64, description: The last entry of that copy. }
-                    damagedCopy: { type: string, description: "The node with the most complete copy, if the group cannot be recovered because that copy is damaged or has missed the switch of a split." }
+                    damagedCopy: { type: string, description: "The node with the most complete copy, if damage to it is why the group cannot be recovered." }
                     olderCopy: { type: [string, "null"], description: "With `damagedCopy`: the node whose sound copy goes on if the other node is named as lost, too." }
                     advice: { type: string, description: "With `damagedCopy`: what an operator can do." }
     NodeRefused:

@@ -36,6 +36,7 @@ import folkmoot.node.raft.RaftReplica;
 import folkmoot.node.saga.SagaCoordinator;
 import folkmoot.node.saga.SagaMeters;
 import folkmoot.node.store.DiskBudget;
+import folkmoot.node.store.GuardedStates;
 import folkmoot.node.store.ReadBudget;
 import folkmoot.node.time.AgreedClock;
 import folkmoot.node.transport.RemotingFrameSender;
@@ -217,7 +218,13 @@ public final class NodeActors {
     startHangWatch();
     storage =
         guardian.spawn(
-            GroupStorage.create(journal, this::deleteLogs, environment.stateOwner()),
+            GroupStorage.create(
+                new GroupStorage.Dependencies(
+                    journal,
+                    this::deleteLogs,
+                    environment.stateOwner(),
+                    new GuardedStates(environment.states(), disk),
+                    environment.rules().splits().stages())),
             "group-storage",
             environment.threads(NodeEnvironment.Pool.STATE_MACHINE));
     long life = environment.random().nextLong();
@@ -555,7 +562,9 @@ public final class NodeActors {
       case RaftReplica.Flushed flushed -> tellCatalog(new Keyspaces.Flushed(flushed.index()));
       case RaftReplica.ParentReleased released ->
           tellCatalog(new Keyspaces.ParentReleased(released.group()));
+      case RaftReplica.FromHeir heir -> tellCatalog(new Keyspaces.FromHeir(heir.request()));
       case RaftReplica.Leads _,
+          RaftReplica.Inherits _,
           RaftReplica.FitnessChanged _,
           RaftReplica.FormationApplied _,
           RaftReplica.UpToDate _,

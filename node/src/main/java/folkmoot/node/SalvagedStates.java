@@ -11,10 +11,7 @@ import folkmoot.protocol.backup.ExportPage;
 import folkmoot.protocol.backup.ExportRequest;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.raft.LogEntry;
-import folkmoot.protocol.split.SplitCommand;
-import folkmoot.protocol.split.SplitProgress;
 import folkmoot.protocol.store.StateRules;
-import folkmoot.protocol.store.StoreCommand;
 import folkmoot.protocol.store.StoreCommandCodec;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,11 +20,9 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -41,7 +36,6 @@ final class SalvagedStates implements AutoCloseable {
 
   private final Map<String, Long> storedIndices = new HashMap<>();
   private final Map<String, RocksStores> latest = new HashMap<>();
-  private final Set<String> divided = new HashSet<>();
   private final Path journalFolder;
   private final List<SalvagedLogs> journals;
 
@@ -88,36 +82,24 @@ final class SalvagedStates implements AutoCloseable {
     }
   }
 
-  /** Returns up to which entry the latest state of a group has applied its log, or 0. */
-  long appliedIndex(String group) {
-    return storageOf(group).map(this::storedIndex).orElse(0L);
+  /** Tells whether this folder has any entry of a group in a state. */
+  boolean hasState(String group) {
+    return storageOf(group).filter(storage -> storedIndex(storage) > 0).isPresent();
   }
 
-  /**
-   * Splits the working copy of a state, and gives the records and gaps of one child. Returns the
-   * index of that child, which is 0 if the split has failed.
-   */
-  long exportChild(
-      String parent, SplitCommand sealing, String child, Consumer<BackupRecord> records) {
-    String storage = storageOf(parent).orElseThrow();
-    RocksStores database = databaseOf(storage);
-    try {
-      if (divided.add(storage)) divide(database, storage, sealing);
-    } catch (StoreFailedException failed) {
-      if (!failed.isForDamage()) throw failed;
-    }
+  /** Opens the working copy of the latest state of a group, which may be empty. */
+  StateStore open(String group) {
+    String storage = storageOf(group).orElse(group);
+    return databaseOf(storage).store(storage, StateRules.paper());
+  }
+
+  /** Takes over the state that a division of its parent has staged for a child, if there is one. */
+  void adopt(String child, String parent) {
+    RocksStores database = databaseOf(storageOf(parent).orElse(parent));
     installStaged(database, child);
-    return export(database, child, records);
-  }
-
-  private static void divide(RocksStores database, String storage, SplitCommand sealing) {
-    try (StateStore parent = database.store(storage, StateRules.paper())) {
-      Optional<StoreCommand> seal = Optional.of(new StoreCommand.Split(sealing));
-      parent.apply(
-          List.of(new StateStore.Change(parent.appliedIndex() + 1, parent.appliedTerm(), 0, seal)));
-      parent.afterApply();
-      while (parent.split().fill() == SplitProgress.Fill.COPYING) parent.fillChildren(true);
-    }
+    if (database.storedIndex(child) == 0) return;
+    storedIndices.put(child, database.storedIndex(child));
+    latest.put(child, database);
   }
 
   private long storedIndex(String storage) {
@@ -126,28 +108,32 @@ final class SalvagedStates implements AutoCloseable {
 
   /** Returns the name of the latest copy that this folder has of a group. */
   Optional<String> storageOf(String group) {
-    return Stream.concat(
-            latest.keySet().stream(), journals.stream().flatMap(log -> log.storages().stream()))
-        .filter(storage -> Keyspace.groupOfStorage(storage).equals(group))
-        .max(Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder()));
+    return Keyspace.latestStorage(
+        group,
+        Stream.concat(
+            latest.keySet().stream(), journals.stream().flatMap(log -> log.storages().stream())));
+  }
+
+  /** Returns the entries that follow a state. A damaged one is dropped if its log has it all. */
+  List<LogEntry> entriesFor(String storage) throws IOException {
+    List<LogEntry> entries = unapplied(journals, storage);
+    if (!latest.containsKey(storage) || !databaseOf(storage).hasGaps(storage)) return entries;
+    // A log that still has its first entry needs no state, unless it adopts staged records.
+    List<LogEntry> all =
+        unapplied(
+            SalvagedLogs.read(journalFolder, name -> name.equals(storage) ? 0 : Long.MAX_VALUE),
+            storage);
+    if (all.isEmpty()
+        || all.size() < storedIndex(storage) + entries.size()
+        || all.stream().anyMatch(entry -> StoreCommandCodec.isAdoption(entry.command())))
+      return entries;
+    latest.remove(storage);
+    return all;
   }
 
   /** Applies the entries of a Raft log to its state, and names what is missing afterwards. */
   void replay(String storage, long versionBase, Consumer<BackupRecord> gaps) throws IOException {
-    List<LogEntry> entries = unapplied(journals, storage);
-    if (latest.containsKey(storage) && databaseOf(storage).hasGaps(storage)) {
-      // A log that still has its first entry needs no state, unless it adopts staged records.
-      List<LogEntry> all =
-          unapplied(
-              SalvagedLogs.read(journalFolder, name -> name.equals(storage) ? 0 : Long.MAX_VALUE),
-              storage);
-      if (!all.isEmpty()
-          && all.size() >= storedIndex(storage) + entries.size()
-          && all.stream().noneMatch(entry -> StoreCommandCodec.isAdoption(entry.command()))) {
-        latest.remove(storage);
-        entries = all;
-      }
-    }
+    List<LogEntry> entries = entriesFor(storage);
     long index = entries.isEmpty() ? storedIndex(storage) : apply(storage, versionBase, entries);
     if (journals.stream().noneMatch(journal -> journal.isEndKnown(storage))
         || journals.stream().anyMatch(journal -> journal.lastIndex(storage) > index))
@@ -205,13 +191,9 @@ final class SalvagedStates implements AutoCloseable {
 
   /** Gives the records and the gaps of a state, and returns how far it has applied its log. */
   long export(String storage, Consumer<BackupRecord> records) {
-    return export(databaseOf(storage), storage, records);
-  }
-
-  private static long export(RocksStores database, String storage, Consumer<BackupRecord> records) {
     String from = "";
     while (true) {
-      ExportPage page = database.with(StateRules.paper()).salvage(storage, from);
+      ExportPage page = databaseOf(storage).with(StateRules.paper()).salvage(storage, from);
       page.records().forEach(records);
       if (page.status() != ExportPage.Status.READ || page.next().equals(ExportRequest.END))
         return page.index();

@@ -146,6 +146,11 @@ record ServerEnvironment(
   public GroupStorage.States stateOwner() {
     return new GroupStorage.States() {
       @Override
+      public SortedSet<String> all() {
+        return data.stores().groups();
+      }
+
+      @Override
       public void settle(SortedSet<String> groups) {
         data.stores().settle(groups);
       }

@@ -11,7 +11,6 @@ import folkmoot.node.store.StoreFailedException;
 import folkmoot.node.store.rocks.SalvagedRows;
 import folkmoot.node.time.Clock;
 import folkmoot.protocol.backup.BackupRecord;
-import folkmoot.protocol.catalog.Ancestry;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.engine.EngineType;
@@ -19,8 +18,6 @@ import folkmoot.protocol.engine.crdt.CrdtStrategy;
 import folkmoot.protocol.engine.pbft.PbftStrategy;
 import folkmoot.protocol.engine.quorum.QuorumStrategy;
 import folkmoot.protocol.engine.raft.RaftStrategy;
-import folkmoot.protocol.split.Ancestor;
-import folkmoot.protocol.split.SplitCommand;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -52,6 +49,7 @@ public final class StoppedNode implements Closeable {
   private final Closeable lock;
   private final SalvagedStates states;
   private final Map<String, Optional<SalvagedRows>> databases = new HashMap<>();
+  private final Map<String, SalvagedAncestors> ancestors = new HashMap<>();
 
   /**
    * Opens a data folder.
@@ -124,8 +122,7 @@ public final class StoppedNode implements Closeable {
     } else if (type instanceof QuorumStrategy) {
       exportSiblings(group, inParts(type, keyspace, records));
     } else {
-      Optional<Ancestor> kept = keptAncestor(keyspace, group);
-      if (kept.isPresent()) return exportFrom(kept.get(), keyspace, group, records);
+      ancestorsOf(keyspace).nameGaps(group.id(), records);
       Optional<String> storage = states.storageOf(group.id());
       if (storage.isEmpty()) records.accept(NO_COPY);
       else if (type instanceof RaftStrategy)
@@ -139,29 +136,13 @@ public final class StoppedNode implements Closeable {
     return 0;
   }
 
-  /** Returns the latest ancestor with a state here, if the group has none of its own. */
-  private Optional<Ancestor> keptAncestor(Keyspace keyspace, Keyspace.Group group) {
-    if (states.appliedIndex(group.id()) > 0) return Optional.empty();
-    return new Ancestry(keyspace)
-        .of(group.id()).stream()
-            .filter(ancestor -> states.appliedIndex(ancestor.group()) > 0)
-            .reduce((older, newer) -> newer);
-  }
-
-  private long exportFrom(
-      Ancestor ancestor, Keyspace keyspace, Keyspace.Group group, Consumer<BackupRecord> records) {
-    records.accept(
-        BackupRecord.gap(
-            "any writes after entry "
-                + states.appliedIndex(ancestor.group())
-                + " of "
-                + ancestor.group()
-                + ", and any that were under way between partitions, since this node has missed"
-                + " a split"));
-    SplitCommand sealing = new Ancestry(keyspace).sealing(ancestor);
-    long index = states.exportChild(ancestor.group(), sealing, group.id(), records);
-    if (index == 0) records.accept(NO_PARENT);
-    return index;
+  private SalvagedAncestors ancestorsOf(Keyspace keyspace) throws IOException {
+    if (!ancestors.containsKey(keyspace.name())) {
+      SalvagedAncestors found = new SalvagedAncestors(states, keyspace);
+      found.divide();
+      ancestors.put(keyspace.name(), found);
+    }
+    return ancestors.get(keyspace.name());
   }
 
   private void exportSiblings(Keyspace.Group group, Consumer<BackupRecord> records)

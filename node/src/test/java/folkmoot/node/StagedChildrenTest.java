@@ -95,10 +95,19 @@ class StagedChildrenTest {
   }
 
   @Test
-  void aChildWithoutAParentNamesItsGap() throws IOException {
-    Keyspace after = swapped(before);
+  void anExportAppliesTheLogOfTheParentBeforeItDivides() throws IOException {
     try (RocksStores stores = stores()) {
       stores.forget(before.groups().get(0).id()::equals);
+    }
+    assertThat(export(swapped(before))).containsAll(KEYS);
+  }
+
+  @Test
+  void aChildWithoutAParentNamesItsGap() throws IOException {
+    Keyspace never =
+        Keyspace.of("shop", 99, before.settings(), List.of(before.groups().get(0).members()));
+    Keyspace after = swapped(never.with(never.splits().with(new Splits.Running(100, 2, true))));
+    try (RocksStores stores = stores()) {
       for (Keyspace.Group child : after.groups())
         stores.store(child.id(), StateRules.paper()).close();
     }

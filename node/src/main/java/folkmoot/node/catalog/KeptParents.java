@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Knows the partitions that were split, and whose states this node must still keep. It stores
+ * Knows the partitions that were split, and whose copies this node must still keep. It stores
  * nothing: after a restart, each child says again that it needs its parent no longer.
  */
 final class KeptParents {

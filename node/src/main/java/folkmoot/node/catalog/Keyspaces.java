@@ -7,6 +7,7 @@ import folkmoot.gateway.client.StoreClient;
 import folkmoot.node.engine.Engine;
 import folkmoot.node.engine.EngineRouter;
 import folkmoot.node.engine.GroupStorage;
+import folkmoot.node.engine.HeirRequest;
 import folkmoot.node.logging.Routine;
 import folkmoot.node.store.StateStore.Versioned;
 import folkmoot.node.time.Clock;
@@ -79,8 +80,11 @@ public final class Keyspaces {
   /** The catalog as it was at this index survives a crash. */
   public record Flushed(long index) implements Command {}
 
-  /** The copy of this group no longer needs the state of the partition that it was split from. */
+  /** The copy of this group no longer needs that of the partition that it was split from. */
   public record ParentReleased(String group) implements Command {}
+
+  /** A replica without a state needs the copies of its ancestors. */
+  public record FromHeir(HeirRequest request) implements Command {}
 
   /** An engine of this node has closed or moved a group. */
   public record FromEngine(Engine.Notice notice) implements Command {}
@@ -242,6 +246,7 @@ public final class Keyspaces {
           case UpToDate _ -> onUpToDate();
           case Flushed flushed -> onFlushed(flushed.index());
           case ParentReleased released -> onParentReleased(released);
+          case FromHeir heir -> onHeir(heir.request());
           case FromEngine told -> onNotice(told.notice());
           case LeaderIs leaderIs -> onLeader(leaderIs);
           case Seen seen -> onSeen(seen);
@@ -309,6 +314,11 @@ public final class Keyspaces {
 
   private Behavior<Command> onParentReleased(ParentReleased released) {
     groups.onParentReleased(released.group());
+    return Behaviors.same();
+  }
+
+  private Behavior<Command> onHeir(HeirRequest request) {
+    groups.onHeir(request);
     return Behaviors.same();
   }
 

@@ -3,6 +3,7 @@ package folkmoot.node.catalog;
 import folkmoot.node.engine.Engine;
 import folkmoot.node.engine.EngineRouter;
 import folkmoot.node.engine.GroupStorage;
+import folkmoot.node.engine.HeirRequest;
 import folkmoot.node.engine.KeepsStates;
 import folkmoot.node.engine.OpenGroups;
 import folkmoot.protocol.catalog.Ancestry;
@@ -11,6 +12,7 @@ import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceSettings;
 import folkmoot.protocol.engine.Mobility;
 import folkmoot.protocol.engine.raft.RaftStrategy;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
@@ -27,6 +29,7 @@ final class LocalGroups {
   private final Keyspaces.Dependencies dependencies;
   private final OpenGroups open = new OpenGroups();
   private final KeptParents parents = new KeptParents();
+  private final List<HeirRequest> ofHeirs = new ArrayList<>();
   private Catalog catalog = Catalog.EMPTY;
   private long version;
   private boolean caughtUp;
@@ -59,6 +62,7 @@ final class LocalGroups {
     boolean isNews = flushed < version;
     flushed = Math.max(flushed, index);
     if (isNews) deleteDropped();
+    serveHeirs();
   }
 
   /** An engine has closed a group that the catalog no longer names. */
@@ -67,10 +71,39 @@ final class LocalGroups {
     if (catalog.group(group).filter(this::isHere).isPresent() || catalog.heirOf(group).isPresent())
       setGroups();
     deleteDropped();
+    serveHeirs();
   }
 
   void onParentReleased(String child) {
     if (parents.release(child)) deleteDropped();
+  }
+
+  void onHeir(HeirRequest request) {
+    // Only the latest inspection is still awaited.
+    if (request instanceof HeirRequest.Inspect)
+      ofHeirs.removeIf(
+          each -> each instanceof HeirRequest.Inspect && each.heir().equals(request.heir()));
+    ofHeirs.add(request);
+    serveHeirs();
+  }
+
+  /** A replay applies uncommitted entries, so no crash may bring back a catalog with the parent. */
+  private void serveHeirs() {
+    if (version <= flushed) ofHeirs.removeIf(this::passOn);
+  }
+
+  /** Returns false if the request must wait until a former partition is closed. */
+  private boolean passOn(HeirRequest request) {
+    if (catalog.group(request.heir()).isEmpty()) {
+      if (request instanceof HeirRequest.Divide divide) divide.then().run();
+      return true;
+    }
+    Keyspace keyspace = catalog.find(Keyspace.nameOf(request.heir())).orElseThrow();
+    boolean areClosed =
+        new Ancestry(keyspace)
+            .layouts().stream().flatMap(List::stream).noneMatch(each -> open.isOpen(each.group()));
+    if (areClosed) dependencies.storage().tell(new GroupStorage.ForHeirs(keyspace, request));
+    return areClosed;
   }
 
   /** Tells each engine which groups of its strategies are placed on this node. */

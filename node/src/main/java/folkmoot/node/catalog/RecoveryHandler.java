@@ -40,6 +40,9 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  *
  * <p>While the catalog has no leader, the survivors may disagree on where the copies of a group
  * are. Such a group is left to a repeated request, for which all have the recovered catalog.
+ *
+ * <p>So is a child whose survivors have all missed its split. One of them first makes its state
+ * from the ancestors on its disk, which may take longer than a request.
  */
 final class RecoveryHandler {
   sealed interface Command {}
@@ -57,6 +60,7 @@ final class RecoveryHandler {
   private record Choice(String group, SurvivorRule.TakeOver takeOver) {}
 
   private static final Duration PAUSE = Duration.ofMillis(100);
+  private static final String REPEAT = "repeat the request";
 
   private final ActorContext<Command> context;
   private final CatalogRequest.Recover request;
@@ -67,7 +71,12 @@ final class RecoveryHandler {
   private final SortedSet<String> asked;
   private final Deque<Choice> choices = new ArrayDeque<>();
   private final List<CatalogReply.Survivor> survivors = new ArrayList<>();
-  private final SortedSet<String> postponed = new TreeSet<>();
+
+  /** These groups are left to a repeated request. Each has what the operator must do for it. */
+  private final SortedMap<String, String> postponed = new TreeMap<>();
+
+  /** Has the children that each node is to make from their ancestors. */
+  private final SortedMap<String, List<String>> inherited = new TreeMap<>();
 
   /** These groups keep a majority that can vote, so their damaged copies may yet be rebuilt. */
   private final SortedMap<String, DamagedSurvivor> rebuilding = new TreeMap<>();
@@ -123,12 +132,28 @@ final class RecoveryHandler {
       nothingLeft(group.id());
     }
     planner.beyondRecovery().forEach(this::nothingLeft);
-    return request.preview() ? end(new CatalogReply.Recovered(survivors)) : takeOverNext();
+    if (request.preview()) return end(new CatalogReply.Recovered(survivors));
+    inherited.forEach(this::inherit);
+    return takeOverNext();
+  }
+
+  /** A parent is read once for all its children, so one call names those of a keyspace. */
+  private void inherit(String nodeId, List<String> groups) {
+    SortedMap<String, SortedMap<String, String>> byKeyspace = new TreeMap<>();
+    for (String group : groups)
+      byKeyspace.computeIfAbsent(Keyspace.nameOf(group), first -> new TreeMap<>()).put(group, "");
+    for (SortedMap<String, String> children : byKeyspace.values())
+      store.submitAt(
+          children.firstKey(),
+          nodeId,
+          new Operation.EngineCall(LogStatus.INHERIT, "", children, new byte[0], false),
+          halfTime(),
+          answer -> {});
   }
 
   private Behavior<Command> inspect(Keyspace.Group group, SortedSet<String> awaited) {
     awaited.forEach(nodeId -> call(group.id(), nodeId, LogStatus.INSPECT, "", new byte[0]));
-    List<LogStatus> copies = new ArrayList<>();
+    InspectedCopies copies = new InspectedCopies();
     return Behaviors.receive(Command.class)
         .onMessage(
             Answered.class,
@@ -136,7 +161,7 @@ final class RecoveryHandler {
               // A node without a copy says so. One that is silent may have the best copy.
               if (told.answer() instanceof Answer.Timeout
                   || told.answer() instanceof Answer.TooMany) return silent(group, awaited);
-              status(told.nodeId(), told.answer()).ifPresent(copies::add);
+              copies.add(told.nodeId(), told.answer());
               awaited.remove(told.nodeId());
               return awaited.isEmpty() ? decide(group, copies) : Behaviors.same();
             })
@@ -150,7 +175,10 @@ final class RecoveryHandler {
             NodePlanner.names(nodeIds)
                 + " did not report on "
                 + group.id()
-                + " within the timeout"));
+                + " within the timeout"
+                + (group.parentSeal().index() > 0
+                    ? ". If it is making that group from the partition that was split, " + REPEAT
+                    : "")));
   }
 
   /** The child of a split starts only when its parent has closed, and must not count as lost. */
@@ -164,7 +192,8 @@ final class RecoveryHandler {
         .build();
   }
 
-  private Behavior<Command> decide(Keyspace.Group group, List<LogStatus> copies) {
+  private Behavior<Command> decide(Keyspace.Group group, InspectedCopies inspected) {
+    List<LogStatus> copies = inspected.all();
     if (copies.isEmpty() && group.parentSeal().index() > 0 && pausesLeft > 0)
       return awaitStart(group);
     boolean isSystem = group.id().equals(Keyspace.SYSTEM);
@@ -174,21 +203,28 @@ final class RecoveryHandler {
         if (copy.log().lastIndex() == 0) asked.remove(copy.replica().nodeId());
     List<Voter> found = copies.stream().map(LogStatus::replica).toList();
     if (catalogsMayDiffer && !request.preview() && !planner.expects(group, copies)) {
-      postponed.add(group.id());
+      postponed.put(group.id(), REPEAT);
       return inspectNext();
     }
     // A log may name a voter that was deleted since, or that only a lost catalog has added.
     Predicate<Voter> isAwaited =
         voter -> isSystem || (!catalogsMayDiffer && group.copies().contains(voter));
-    SurvivorRule.Decision decision =
-        SurvivorRule.decide(
-            copies,
-            voter -> planner.isGone(voter) || !(found.contains(voter) || isAwaited.test(voter)));
+    Predicate<Voter> isGone =
+        voter -> planner.isGone(voter) || !(found.contains(voter) || isAwaited.test(voter));
+    Optional<InspectedCopies.Heir> heir = inspected.bestHeir();
+    Optional<String> objection =
+        heir.flatMap(any -> SurvivorRule.objection(copies, group.copies(), isGone));
+    if (objection.isPresent()) return refuse(group.id() + " is not recovered: " + objection.get());
+    if (heir.isPresent()) return choose(group, heir.get());
+    Optional<InspectedCopies.Heir> ahead = inspected.heirAhead();
+    if (ahead.isPresent() && !planner.canElect(group, copies))
+      return postpone(group, ahead.get(), "has its latest entries, and must first fetch a state");
+    SurvivorRule.Decision decision = SurvivorRule.decide(copies, isGone);
     if (decision instanceof SurvivorRule.Refuse refuse)
       return refuse(group.id() + " is not recovered: " + refuse.reason());
     Optional<DamagedSurvivor> damage =
         decision instanceof SurvivorRule.NothingLeft
-            ? planner.membership().removal().damageAmong(copies).map(copy -> copy.in(group))
+            ? planner.membership().removal().damageAmong(copies)
             : Optional.empty();
     if (damage.isPresent()) {
       if (damage.get().olderCopy().isPresent() && planner.canElect(group, copies))
@@ -204,6 +240,21 @@ final class RecoveryHandler {
       else if (isSystem) return refuse("No sound copy of the catalog is left");
       else nothingLeft(group.id());
     }
+    return inspectNext();
+  }
+
+  private Behavior<Command> choose(Keyspace.Group group, InspectedCopies.Heir heir) {
+    if (!heir.history().hasRoom())
+      return postpone(
+          group, heir, "needs room on its disk for a second copy of the partition that was split");
+    inherited.computeIfAbsent(heir.nodeId(), first -> new ArrayList<>()).add(group.id());
+    return postpone(group, heir, "is making it from the partition that was split");
+  }
+
+  private Behavior<Command> postpone(Keyspace.Group group, InspectedCopies.Heir heir, String why) {
+    if (request.preview())
+      survivors.add(CatalogReply.Survivor.of(group.id(), heir.copy().replica(), heir.lastIndex()));
+    postponed.put(group.id(), heir.nodeId() + " " + why + "; then " + REPEAT);
     return inspectNext();
   }
 
@@ -265,11 +316,12 @@ final class RecoveryHandler {
     if (!(recorded.reply() instanceof CatalogReply.Recovered)) return end(recorded.reply());
     KeyspaceCache known = store.keyspaces();
     for (Keyspace.Group group : PlacementRule.lost(known.catalog().orElseThrow(), known.types()))
-      if (!isBeyondRecovery(group.id())) postponed.add(group.id());
+      if (!isBeyondRecovery(group.id())) postponed.putIfAbsent(group.id(), REPEAT);
     if (postponed.isEmpty()) return check(known.catalog().orElseThrow());
+    String group = postponed.firstKey();
     return end(
         new CatalogReply.Unknown(
-            "The catalog is recovered, but not yet " + postponed.first() + ": repeat the request"));
+            "The catalog is recovered, but not yet " + group + ": " + postponed.get(group)));
   }
 
   private Behavior<Command> check(Catalog recovered) {

@@ -36,6 +36,9 @@
  *     <td>the groups to serve; the groups that were dropped</td></tr>
  * <tr><td>CatalogRecovered, Delete</td><td>LocalGroups</td><td>GroupStorage</td>
  *     <td>the groups that this disk had; the groups whose logs and states can be deleted</td></tr>
+ * <tr><td>FromHeir, then ForHeirs</td><td>a child without a state, through the node</td>
+ *     <td>Keyspaces, then GroupStorage</td>
+ *     <td>replay, inspect or divide the copies of its ancestors</td></tr>
  * <tr><td>GroupIsGone</td><td>Keyspaces</td><td>Gateway, Watches</td>
  *     <td>a group was dropped: end what waits for it</td></tr>
  * </table>
@@ -48,8 +51,8 @@
  * vote that it had given. A catalog that is behind cannot say that a group was dropped: it only
  * says so of groups with a number that it has already passed.
  *
- * <p>The state of a partition that was split stays until its children on this node have their own,
- * see {@code KeptParents}.
+ * <p>The copy of a partition that was split stays until its children on this node have their
+ * states, see {@code KeptParents}. Its log goes earlier only if it has been applied to its state.
  *
  * <p>A damaged disk does not say which groups it had. Until the replica of the catalog has applied
  * everything that it had applied before, no group counts as new.

@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -36,6 +37,7 @@ public final class Journal {
           DeleteGroups,
           Scrub,
           ListComplete,
+          ListLogs,
           JournalBehavior.SelfMessage {}
 
   /** Asks what is on the disk for a group; answered by {@link Opened}. */
@@ -120,6 +122,14 @@ public final class Journal {
 
   /** Forget every group of which this is true; nobody has it open, and nobody will. */
   public record DeleteGroups(Predicate<String> dropped) implements Command {}
+
+  /**
+   * Asks where the logs of some groups begin and end, without opening them. A log that has lost
+   * something is listed without its terms.
+   */
+  public record ListLogs(
+      Predicate<String> among, Consumer<SortedMap<String, Optional<LogTerms>>> replyTo)
+      implements Command {}
 
   /** Checks the next batches on the disk. */
   record Scrub(JournalScrub.Cursor from, ActorRef<JournalScrub.Result> replyTo)

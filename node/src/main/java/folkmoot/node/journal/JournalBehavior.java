@@ -7,6 +7,7 @@ import folkmoot.node.journal.Journal.DeleteGroups;
 import folkmoot.node.journal.Journal.Entries;
 import folkmoot.node.journal.Journal.Event;
 import folkmoot.node.journal.Journal.ListComplete;
+import folkmoot.node.journal.Journal.ListLogs;
 import folkmoot.node.journal.Journal.MadeWhole;
 import folkmoot.node.journal.Journal.Open;
 import folkmoot.node.journal.Journal.Opened;
@@ -22,6 +23,7 @@ import folkmoot.protocol.metrics.Meters;
 import folkmoot.protocol.raft.Damage;
 import folkmoot.protocol.raft.LogEntry;
 import folkmoot.protocol.raft.LogPosition;
+import folkmoot.protocol.raft.LogTerms;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
@@ -210,6 +212,7 @@ final class JournalBehavior {
         .onMessage(Open.class, this::onOpen)
         .onMessage(OpenAgain.class, this::onOpenAgain)
         .onMessage(ListComplete.class, this::onListComplete)
+        .onMessage(ListLogs.class, this::onListLogs)
         .onMessage(Scrub.class, scrub -> orFail(() -> onScrub(scrub)))
         .onMessage(Tidy.class, tidy -> orFail(this::onTidy))
         .onMessage(Whole.class, this::onWhole)
@@ -337,6 +340,15 @@ final class JournalBehavior {
 
   private Behavior<Command> onListComplete(ListComplete list) {
     list.replyTo().accept(Collections.unmodifiableMap(logStarts));
+    return Behaviors.same();
+  }
+
+  private Behavior<Command> onListLogs(ListLogs list) {
+    SortedMap<String, Optional<LogTerms>> logs = new TreeMap<>();
+    groups.forEach((group, log) -> logs.put(group, Optional.of(log.log())));
+    lost.groups().forEach(group -> logs.put(group, Optional.empty()));
+    logs.keySet().removeIf(list.among().negate());
+    list.replyTo().accept(logs);
     return Behaviors.same();
   }
 

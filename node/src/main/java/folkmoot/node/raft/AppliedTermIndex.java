@@ -33,7 +33,8 @@ final class AppliedTermIndex {
     for (int at = 1; at <= entries.size(); at++) {
       boolean ends = at == entries.size() || entries.get(at).term() != entries.get(from).term();
       if (!ends) continue;
-      terms = terms.append(entries.get(from).term(), at - from);
+      // An inherited state may end with a higher term, which marks lost entries.
+      terms = terms.append(Math.max(lastTerm(), entries.get(from).term()), at - from);
       from = at;
     }
   }

@@ -3,6 +3,7 @@ package folkmoot.node.raft;
 import folkmoot.gateway.KeyspaceCache;
 import folkmoot.node.engine.Engine;
 import folkmoot.node.engine.EngineContext;
+import folkmoot.node.engine.HeirRequest;
 import folkmoot.node.store.StoreFailedException;
 import folkmoot.node.transport.Transport;
 import folkmoot.node.watch.Watches;
@@ -54,6 +55,8 @@ public final class RaftGroups {
   private record Noticed(RaftReplica.Notice notice) implements Engine.Command {}
 
   private record StartMore() implements Engine.Command {}
+
+  private record Divided(List<String> groups) implements Engine.Command {}
 
   private record Balance() implements Engine.Command {}
 
@@ -115,6 +118,7 @@ public final class RaftGroups {
   private final SortedMap<String, LocalGroup> groups = new TreeMap<>();
   private final StartQueue starts = new StartQueue();
   private final SortedSet<String> closing = new TreeSet<>();
+  private final ClosedHeirs heirs = new ClosedHeirs();
 
   /** Those that are not served, and why. */
   private final SortedMap<String, String> lost = new TreeMap<>();
@@ -122,6 +126,7 @@ public final class RaftGroups {
   /** The groups whose replicas run without a state. */
   private final SortedSet<String> withoutState = new TreeSet<>();
 
+  private SortedMap<String, Keyspace.Group> lastWanted = new TreeMap<>();
   private SortedSet<Voter> others = new TreeSet<>();
   private Optional<ActorRef<Engine.ReadyToStop>> handingOver = Optional.empty();
   private int stillToHandOver;
@@ -161,6 +166,7 @@ public final class RaftGroups {
         .onMessage(Engine.PeersChanged.class, this::onPeersChanged)
         .onMessage(Engine.PeerDown.class, this::onPeerDown)
         .onMessage(StartMore.class, due -> startMore())
+        .onMessage(Divided.class, this::onDivided)
         .onMessage(Balance.class, due -> onBalance())
         .onMessage(FitnessChanged.class, changed -> onFitnessChanged())
         .onMessage(Propose.class, this::onPropose)
@@ -179,6 +185,9 @@ public final class RaftGroups {
       dependencies.absent().stopped(request, DamagedCopy.reason(STOPPED), context);
     } else if (groups.containsKey(group)) {
       groups.get(group).replica().tell(new RaftReplica.Client(request));
+    } else if (heirs.has(group)) {
+      if (TakeOverHandler.isInspection(request)) heirs.keep(request);
+      else dependencies.absent().lost(request, ClosedHeirs.REASON);
     } else if (lost.containsKey(group))
       dependencies.absent().stopped(request, lost.get(group), context);
     else if (starts.isWaiting(group))
@@ -191,6 +200,7 @@ public final class RaftGroups {
 
   private Behavior<Engine.Command> onSetGroups(Engine.SetGroups wanted) {
     if (ending) return Behaviors.same();
+    lastWanted = wanted.groups();
     for (String group : new TreeSet<>(groups.keySet())) {
       if (!wanted.groups().containsKey(group)) close(group);
     }
@@ -208,7 +218,7 @@ public final class RaftGroups {
       boolean isFirst =
           List.of(Keyspace.SYSTEM, Keyspace.DEFAULT).contains(Keyspace.nameOf(group.id()));
       if (groups.containsKey(group.id())) serve(group);
-      else if (!lost.containsKey(group.id())) {
+      else if (!lost.containsKey(group.id()) && !heirs.has(group.id())) {
         starts.add(group);
         (isFirst ? starts.take(group.id()) : starts.next()).ifPresent(this::serve);
       }
@@ -276,7 +286,32 @@ public final class RaftGroups {
     dependencies.upToDate().remove(group);
     dependencies.balancer().ifPresent(balancer -> balancer.leads(group, false));
     engine.meters().forget("group", group);
-    engine.node().tell(new Engine.GroupClosed(group));
+    if (heirs.has(group)) heirs.takeClosed(closing).ifPresent(this::divide);
+    else engine.node().tell(new Engine.GroupClosed(group));
+    return Behaviors.same();
+  }
+
+  // ---- children that are made from their ancestors
+
+  private void onInherits(SortedSet<String> wanted) {
+    List<String> open = wanted.stream().filter(groups::containsKey).toList();
+    heirs.add(open);
+    open.forEach(this::close);
+  }
+
+  private void divide(List<String> closed) {
+    ActorRef<Engine.Command> self = context.getSelf();
+    HeirRequest divide = new HeirRequest.Divide(closed, () -> self.tell(new Divided(closed)));
+    dependencies.node().tell(new RaftReplica.FromHeir(divide));
+  }
+
+  private Behavior<Engine.Command> onDivided(Divided divided) {
+    if (ending) return Behaviors.same();
+    for (String group : divided.groups()) {
+      if (lastWanted.containsKey(group)) serve(lastWanted.get(group));
+      else engine.node().tell(new Engine.GroupClosed(group));
+      heirs.remove(group).ifPresent(this::onExecute);
+    }
     return Behaviors.same();
   }
 
@@ -337,6 +372,7 @@ public final class RaftGroups {
       case RaftReplica.RoleChanged changed -> onRole(changed.group(), changed.view());
       case RaftReplica.UpToDate copy -> dependencies.upToDate().add(copy.group());
       case RaftReplica.StateStopped stopped -> onStateStopped(stopped.group());
+      case RaftReplica.Inherits inherits -> onInherits(inherits.groups());
       case RaftReplica.Moved moved ->
           engine.node().tell(new Engine.StepDone(moved.group(), moved.revision(), true));
       case RaftReplica.Filled filled when !filled.group().equals(Keyspace.SYSTEM) ->
@@ -347,6 +383,7 @@ public final class RaftGroups {
           RaftReplica.Announced _,
           RaftReplica.CaughtUp _,
           RaftReplica.ParentReleased _,
+          RaftReplica.FromHeir _,
           RaftReplica.Flushed _,
           RaftReplica.Filled _,
           RaftReplica.Overdue _,

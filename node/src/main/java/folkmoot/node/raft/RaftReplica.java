@@ -1,5 +1,6 @@
 package folkmoot.node.raft;
 
+import folkmoot.node.engine.HeirRequest;
 import folkmoot.node.health.NodeHealth;
 import folkmoot.node.heartbeat.HeartbeatTable;
 import folkmoot.node.heartbeat.PeerLiveness;
@@ -267,8 +268,14 @@ public final class RaftReplica {
   /** This copy no longer keeps its node from being ready, see {@link StartCatchUp}. */
   public record UpToDate(String group) implements Notice {}
 
-  /** This child of a split can do without the state that its parent has left on this disk. */
+  /** This child of a split can do without the copy that its parent has left on this disk. */
   public record ParentReleased(String group) implements Notice {}
+
+  /** A child that has not had a state yet needs the copies of its ancestors. */
+  public record FromHeir(HeirRequest request) implements Notice {}
+
+  /** A recovery wants these children of one keyspace to be made from their ancestors. */
+  public record Inherits(SortedSet<String> groups) implements Notice {}
 
   /** The state of the catalog survives a crash up to this index. */
   public record Flushed(String group, long index) implements Notice {}

@@ -194,7 +194,7 @@ final class Replica {
     if (rebuild.lacks()) applier.suspend();
     transitions.firstFollower(dependencies.start().plannedLeader());
     rebuild.look();
-    split.releaseParent();
+    split.begin();
     catalogCatchUp.flushed(flushedAtStart);
     catalogCatchUp.look();
     initialCatchUp.look();

@@ -210,7 +210,7 @@ final class SnapshotInstaller {
     if (!isIt) return;
     fetching = Optional.empty();
     failed = report.end().isEmpty();
-    report.end().ifPresentOrElse(this::decide, replica.split()::releaseParent);
+    report.end().ifPresent(this::decide);
   }
 
   private void decide(LogPosition snapshot) {

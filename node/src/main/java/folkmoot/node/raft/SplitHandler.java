@@ -1,5 +1,6 @@
 package folkmoot.node.raft;
 
+import folkmoot.node.engine.HeirRequest;
 import folkmoot.node.journal.FreeSpace;
 import folkmoot.node.statemachine.StateMachine;
 import folkmoot.protocol.client.ClientReply;
@@ -16,7 +17,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 
 /**
  * Lets the state machine of a parent fill its children, one page at a time, and tells how far it
- * is. In a child, it tells when the state of the parent may be deleted.
+ * is. In a child, it tells when the copy of the parent may be deleted.
  */
 final class SplitHandler {
 
@@ -54,12 +55,25 @@ final class SplitHandler {
     return support.parentSeal().term();
   }
 
-  /** Tells the node, once, that this child no longer needs the state of its parent. */
+  void begin() {
+    releaseParent();
+    if (isHeir())
+      replica.notice(new RaftReplica.FromHeir(new HeirRequest.Replay(replica.settings().group())));
+  }
+
+  /** Tells whether this is an undamaged child that has not had a state yet. */
+  boolean isHeir() {
+    return support.parentSeal().index() > 0
+        && replica.log().terms().base().index() == support.parentSeal().index()
+        && replica.rebuild().awaitsFirstState()
+        && !replica.recovery().isUnderWay();
+  }
+
+  /** Tells the node, once, that this child no longer needs the copy of its parent. */
   void releaseParent() {
     if (hasReleasedParent
         || support.parentSeal().index() == 0
-        || rule.needsParent(replica.rebuild().lacks(), replica.membership().room().isWaiting()))
-      return;
+        || rule.needsParent(replica.rebuild().lacks())) return;
     hasReleasedParent = true;
     replica.notice(new RaftReplica.ParentReleased(replica.settings().group()));
   }

@@ -34,6 +34,7 @@ final class StateRebuild {
 
   private final Replica replica;
   private final StateMachineRef stateMachine;
+  private final boolean wasDamaged;
 
   /** As far as this the state has all that was lost; empty if nothing is lacking. */
   private Optional<LogPosition> until;
@@ -50,6 +51,7 @@ final class StateRebuild {
   StateRebuild(Replica replica, StateMachineRef stateMachine, StateMachine.Opened state) {
     this.replica = replica;
     this.stateMachine = stateMachine;
+    this.wasDamaged = state.rebuilding();
     LogTerms log = replica.log().terms();
     this.lacks = state.appliedIndex() < log.base().index();
     this.until = lacks || state.rebuilding() ? Optional.of(log.end()) : Optional.empty();
@@ -64,6 +66,11 @@ final class StateRebuild {
   /** True if the log cannot go on where the state ends. */
   boolean lacks() {
     return lacks;
+  }
+
+  /** True if it lacks a state, and no damage has taken one away. */
+  boolean awaitsFirstState() {
+    return lacks && !wasDamaged && !isStopped && replica.appliedIndex() == 0;
   }
 
   /** The state ends before an adoption, so only the state of another copy takes it further. */

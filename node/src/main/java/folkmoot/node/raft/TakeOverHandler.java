@@ -1,5 +1,6 @@
 package folkmoot.node.raft;
 
+import folkmoot.node.engine.HeirRequest;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ClientRequest;
@@ -11,14 +12,17 @@ import folkmoot.protocol.raft.ConfigurationEntry;
 import folkmoot.protocol.raft.LogEntry;
 import folkmoot.protocol.raft.LogStatus;
 import folkmoot.protocol.raft.RevealRule.Revealed;
+import folkmoot.protocol.split.KeptHistory;
 import folkmoot.protocol.store.StoreCommand;
 import folkmoot.protocol.store.StoreCommandCodec;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 
 /**
  * Answers the calls by which a group goes on after it has lost its majority, see {@link
@@ -26,6 +30,8 @@ import java.util.TreeSet;
  */
 final class TakeOverHandler {
   private static final Duration PAUSE = Duration.ofMillis(50);
+  private static final Set<String> VERBS =
+      Set.of(LogStatus.INSPECT, LogStatus.INHERIT, LogStatus.TAKE_OVER);
 
   private final Replica replica;
 
@@ -34,7 +40,7 @@ final class TakeOverHandler {
   }
 
   static boolean takes(Operation.EngineCall call) {
-    return call.verb().equals(LogStatus.INSPECT) || call.verb().equals(LogStatus.TAKE_OVER);
+    return VERBS.contains(call.verb());
   }
 
   static boolean isInspection(ClientRequest request) {
@@ -53,14 +59,30 @@ final class TakeOverHandler {
     // A copy that has changed since it was chosen does nothing. So neither does a repeated call.
     if (call.verb().equals(LogStatus.TAKE_OVER) && LogStatus.decode(call.body()).equals(status()))
       takeOver(Long.parseLong(call.key()), call.parameters().keySet());
-    ClientReply reply =
-        new ClientReply.EngineAnswer(
-            request.requestId(),
-            200,
-            new TreeMap<>(),
-            status().encode(),
-            replica.clients().served());
-    replica.log().whenDurable(Revealed.LOG, () -> request.replyTo().tell(reply));
+    byte[] status = status().encode();
+    ClientReply.Served served = replica.clients().served();
+    Consumer<Optional<KeptHistory>> reply =
+        history ->
+            request
+                .replyTo()
+                .tell(
+                    new ClientReply.EngineAnswer(
+                        request.requestId(),
+                        200,
+                        history.map(KeptHistory::toHeaders).orElseGet(TreeMap::new),
+                        status,
+                        served));
+    replica.log().whenDurable(Revealed.LOG, () -> answer(call, reply));
+  }
+
+  private void answer(Operation.EngineCall call, Consumer<Optional<KeptHistory>> reply) {
+    boolean isHeir = replica.split().isHeir();
+    if (isHeir && call.verb().equals(LogStatus.INSPECT))
+      replica.notice(
+          new RaftReplica.FromHeir(new HeirRequest.Inspect(replica.settings().group(), reply)));
+    else reply.accept(Optional.empty());
+    if (isHeir && call.verb().equals(LogStatus.INHERIT))
+      replica.notice(new RaftReplica.Inherits(new TreeSet<>(call.parameters().keySet())));
   }
 
   private LogStatus status() {

@@ -30,6 +30,10 @@
  *     Closed</td>
  *     <td>RaftReplica</td><td>node, through RaftGroups</td>
  *     <td>changes of the role; what the group {@code system} has applied</td><td></td></tr>
+ * <tr><td>FromHeir</td><td>RaftReplica, RaftGroups</td><td>node</td>
+ *     <td>use the copies that a missed split has left</td><td></td></tr>
+ * <tr><td>Inherits</td><td>RaftReplica</td><td>RaftGroups</td>
+ *     <td>close children until they are made from those copies</td><td></td></tr>
  * <tr><td>StateStopped</td><td>RaftReplica</td><td>RaftGroups, SnapshotSender</td>
  *     <td>damage has stopped the state machine, and the replica goes on</td><td></td></tr>
  * <tr><td>Journal.Write → Persisted, Journal.Read →

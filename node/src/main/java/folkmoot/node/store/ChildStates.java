@@ -9,6 +9,7 @@ import folkmoot.protocol.split.SplitRule;
 import folkmoot.protocol.split.SplitStage;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
@@ -83,12 +84,25 @@ final class ChildStates {
         stop(Fill.RESTORING);
         return;
       }
-      if (staging == null) begin();
+      if (staging == null) begin(parent.stageChildren(split.childGroups(), rule));
       if (fill == Fill.COPYING) copyPage();
       if (rule.mayFinish(split.stage(), fill == Fill.FILLED)) finish(seal);
     } catch (StoreFailedException failed) {
       fail(failed);
     }
+  }
+
+  /** See {@link StateStore#divide}. */
+  boolean divide(SplitCommand sealing, Seal seal, List<String> wanted) {
+    if (staging == null) {
+      split = sealing;
+      fill = Fill.COPYING;
+      List<Integer> places = wanted.stream().map(sealing.childGroups()::indexOf).toList();
+      begin(new SomeChildren(parent.stageChildren(wanted, rule), places));
+    }
+    copyPage();
+    if (fill == Fill.FILLED) finish(seal);
+    return fill == Fill.FINISHED;
   }
 
   /** Each child gets all idempotency keys. After the fill, the children may be on the disk. */
@@ -105,8 +119,8 @@ final class ChildStates {
     return paused != null && EntityKeys.isPaused(RecordLayout.versioned(paused).value());
   }
 
-  private void begin() {
-    staging = parent.stageChildren(split.childGroups(), rule);
+  private void begin(ChildStaging next) {
+    staging = next;
     firstUncopiedKey = staging.isFinished() ? END : new byte[0];
     keysOfChildren = new long[split.children().size()];
     mirroredIndex = parent.appliedIndex();

@@ -9,6 +9,8 @@ import folkmoot.protocol.hold.HoldState;
 import folkmoot.protocol.load.LoadAnswer;
 import folkmoot.protocol.once.Outcome;
 import folkmoot.protocol.raft.ConfigurationEntry;
+import folkmoot.protocol.split.Seal;
+import folkmoot.protocol.split.SplitCommand;
 import folkmoot.protocol.split.SplitProgress;
 import folkmoot.protocol.split.SplitRule;
 import folkmoot.protocol.store.StateRules;
@@ -221,6 +223,12 @@ public abstract class RecordStateStore implements StateStore, StateBatch.Before 
   public final void fillChildren(boolean isAboveReserve) {
     checkOpen();
     children.advance(split.seal(), isAboveReserve);
+  }
+
+  @Override
+  public final boolean divide(SplitCommand sealing, Seal seal, List<String> wanted) {
+    checkOpen();
+    return children.divide(sealing, seal, wanted);
   }
 
   @Override

@@ -117,6 +117,14 @@ public final class SortedMapStateStore extends RecordStateStore {
       return copy;
     }
 
+    /** Returns another medium with the flushed state, without its damage. */
+    @Internal
+    public Medium copyOfFlushed() {
+      Medium copy = new Medium();
+      copy.flushed = flushed;
+      return copy;
+    }
+
     void stage(PersistentTree records, Progress progress) {
       staged = Optional.of(new State(records, progress));
       isStagedBySplit = true;

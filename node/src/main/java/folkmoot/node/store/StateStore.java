@@ -10,6 +10,8 @@ import folkmoot.protocol.load.LoadAnswer;
 import folkmoot.protocol.once.Outcome;
 import folkmoot.protocol.raft.ConfigurationEntry;
 import folkmoot.protocol.raft.LogEntry;
+import folkmoot.protocol.split.Seal;
+import folkmoot.protocol.split.SplitCommand;
 import folkmoot.protocol.split.SplitProgress;
 import folkmoot.protocol.store.StoreCommand;
 import folkmoot.protocol.store.StoreCommandCodec;
@@ -283,6 +285,17 @@ public interface StateStore extends AutoCloseable {
    */
   @Internal
   default void fillChildren(boolean isAboveReserve) {}
+
+  /**
+   * Copies a page to some children of a split that has ended without this copy, and returns true
+   * once they are staged at the seal. No entry may be applied between the pages.
+   *
+   * @throws StoreFailedException if the disk fails
+   */
+  @Internal
+  default boolean divide(SplitCommand sealing, Seal seal, List<String> children) {
+    throw new UnsupportedOperationException("This store cannot be split");
+  }
 
   /** Returns false while it is sealed, since its children may have newer values. */
   @Internal

@@ -19,9 +19,9 @@ final class TermStarts {
     }
   }
 
-  /** An entry comes to be applied. */
+  /** An entry comes to be applied. Its term may be below one that marks lost entries. */
   void pass(StateStore.Change entry, StateBatch into) {
-    if (!starts.isEmpty() && starts.getLast().term() == entry.term()) return;
+    if (!starts.isEmpty() && starts.getLast().term() >= entry.term()) return;
     AppliedPoint start = new AppliedPoint(entry.index(), entry.term());
     starts.add(start);
     into.set(RecordLayout.termKey(start), RecordLayout.termValue(start));

@@ -52,13 +52,16 @@ public record Ancestry(Keyspace keyspace) {
     for (Splits.Former former : keyspace.splits().former()) {
       int ancestor =
           division().ancestorOf(partition, keyspace.groups().size(), former.seals().size());
-      ancestors.add(
-          new Ancestor(
-              keyspace.name() + "." + former.number() + "." + ancestor,
-              ancestor,
-              former.seals().get(ancestor)));
+      ancestors.add(ancestor(former, ancestor));
     }
     return ancestors;
+  }
+
+  private Ancestor ancestor(Splits.Former former, int partition) {
+    return new Ancestor(
+        keyspace.name() + "." + former.number() + "." + partition,
+        partition,
+        former.seals().get(partition));
   }
 
   /** Returns the ancestors of a group, or none if the keyspace does not have that group. */
@@ -102,13 +105,33 @@ public record Ancestry(Keyspace keyspace) {
         keyspace.name(), split.number(), division(), split.partitions(), children, stage);
   }
 
-  /** Returns the command that divides an ancestor among its present descendants at once. */
+  /** Returns the partitions of each earlier layout, oldest layout first. */
+  public List<List<Ancestor>> layouts() {
+    return keyspace.splits().former().stream()
+        .map(former ->
+            IntStream.range(0, former.seals().size())
+                .mapToObj(partition -> ancestor(former, partition))
+                .toList())
+        .toList();
+  }
+
+  /** Returns the command that has sealed an ancestor. */
   public SplitCommand sealing(Ancestor ancestor) {
-    int partitions = keyspace.groups().size();
-    List<Integer> descendants =
-        IntStream.range(0, partitions).filter(each -> of(each).contains(ancestor)).boxed().toList();
+    List<Splits.Former> later =
+        keyspace.splits().former().stream()
+            .filter(former -> former.number() >= Keyspace.numberOf(ancestor.group()))
+            .toList();
+    int before = later.getFirst().seals().size();
+    long number = later.size() > 1 ? later.get(1).number() : keyspace.number();
+    int partitions = later.size() > 1 ? later.get(1).seals().size() : keyspace.groups().size();
+    List<Integer> children =
+        IntStream.range(0, partitions)
+            .filter(
+                child -> division().ancestorOf(child, partitions, before) == ancestor.partition())
+            .boxed()
+            .toList();
     return new SplitCommand(
-        keyspace.name(), keyspace.number(), division(), partitions, descendants, SplitStage.SEALED);
+        keyspace.name(), number, division(), partitions, children, SplitStage.SEALED);
   }
 
   private int parentOf(int child, Splits.Running split) {

@@ -9,12 +9,14 @@ import folkmoot.protocol.split.SplitFailure;
 import folkmoot.protocol.split.Splits;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * A keyspace that was created, as every node has it.
@@ -343,6 +345,14 @@ public record Keyspace(
   public static String groupOfStorage(String storage) {
     int suffix = storage.indexOf('@');
     return suffix < 0 ? storage : storage.substring(0, suffix);
+  }
+
+  /** Returns the name of the latest copy of a group among some storage names. */
+  @Internal
+  public static Optional<String> latestStorage(String group, Stream<String> storages) {
+    return storages
+        .filter(storage -> groupOfStorage(storage).equals(group))
+        .max(Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder()));
   }
 
   /** The group that keeps this key. */

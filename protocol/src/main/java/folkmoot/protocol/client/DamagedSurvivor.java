@@ -13,18 +13,9 @@ import java.util.Optional;
  *
  * @param nodeId of the most complete damaged copy
  * @param olderCopy the node with the best sound copy, if there is one
- * @param isChild a split has made the group, so the copy may never have had a state
  */
 @Internal
-public record DamagedSurvivor(String nodeId, Optional<String> olderCopy, boolean isChild) {
-
-  public DamagedSurvivor(String nodeId, Optional<String> olderCopy) {
-    this(nodeId, olderCopy, false);
-  }
-
-  public DamagedSurvivor in(Keyspace.Group group) {
-    return new DamagedSurvivor(nodeId, olderCopy, group.parentSeal().index() > 0);
-  }
+public record DamagedSurvivor(String nodeId, Optional<String> olderCopy) {
 
   /** Finds it among copies of which none can go on. A new copy is only empty, and not damaged. */
   public static Optional<DamagedSurvivor> among(List<LogStatus> copies) {
@@ -47,8 +38,7 @@ public record DamagedSurvivor(String nodeId, Optional<String> olderCopy, boolean
             + group
             + ", on "
             + nodeId
-            + (isChild ? ", is damaged or has missed the switch of a split" : ", is damaged")
-            + ". Unless that node rebuilds it, stop the node, and save what is intact"
+            + ", is damaged. Unless that node rebuilds it, stop the node, and save what is intact"
             + " with moot backup --data-dir. ";
     String restore =
         List.of(Keyspace.SYSTEM, Keyspace.DEFAULT, Keyspace.SERVICES)

@@ -29,6 +29,12 @@ public record LogStatus(
    */
   public static final String TAKE_OVER = "take_over";
 
+  /**
+   * The verb of the engine call that has a node make children from its copies of their ancestors.
+   * The names of its parameters are those groups. It is answered with a status before that begins.
+   */
+  public static final String INHERIT = "inherit";
+
   /** The parameter that allows a take-over to give all keys new versions. */
   public static final String REBASE = "rebase";
 

@@ -1,5 +1,6 @@
 package folkmoot.protocol.raft;
 
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -80,15 +81,23 @@ public final class SurvivorRule {
         voters.isVoter(best.get().replica())
             || copies.stream().anyMatch(copy -> canWin(copy, copies, mayVote));
     if (voters.isQuorum(mayVote) && (hasLeader || hasCandidate)) return new HasMajority(best.get());
-    if (hasLeader)
-      return new Refuse(
-          "it has a leader; if that node has just been lost, try again in a few seconds");
-    for (Voter voter : voters.voters()) {
-      if (!isGone.test(voter) && copies.stream().noneMatch(copy -> copy.replica().equals(voter)))
-        return new Refuse("its copy on " + voter.nodeId() + " does not answer");
-    }
+    Optional<String> objection = objection(copies, voters.voters(), isGone);
+    if (objection.isPresent()) return new Refuse(objection.get());
     return new TakeOver(
         best.get(), copies.stream().mapToLong(LogStatus::term).max().orElseThrow() + LEAP);
+  }
+
+  /** Returns why a voter that was not inspected may still be going on. */
+  public static Optional<String> objection(
+      List<LogStatus> copies, Collection<Voter> voters, Predicate<Voter> isGone) {
+    if (copies.stream().anyMatch(LogStatus::hearsLeader))
+      return Optional.of(
+          "it has a leader; if that node has just been lost, try again in a few seconds");
+    return voters.stream()
+        .filter(isGone.negate())
+        .filter(voter -> copies.stream().noneMatch(copy -> copy.replica().equals(voter)))
+        .findFirst()
+        .map(voter -> "its copy on " + voter.nodeId() + " does not answer");
   }
 
   /** A voter refuses a candidate whose log is behind its own (Raft §5.4.1). */

@@ -20,8 +20,8 @@ import java.util.Arrays;
  *       durable, with the term and index of the seal.
  *   <li><b>swapped:</b> It begins when all replicas have done so, or a majority of each parent
  *       after a second. The catalog drops the parent. Each founder of a child stores the start of
- *       its log before it votes. It then installs the staged state, or fetches it. A node deletes
- *       the state of the parent when its children have theirs.
+ *       its log before it votes. It then installs the staged state, or fetches it. A node keeps its
+ *       copy of the parent until its children have their states, see {@code Inheritance}.
  *   <li><b>reopened:</b> It begins when its leader's catalog has cancelled the split. The parent
  *       serves again, and deletes its children. No timer reopens it, since the swap may be
  *       committed.
@@ -192,12 +192,27 @@ public interface SplitRule {
   }
 
   /**
-   * Tells whether a node keeps the state of a parent for this child. If the other nodes are lost
-   * before the child has fetched its own, that is all that is left. A child that finds no room on
-   * the disk gets the room of its parent.
+   * Tells whether a node keeps its copy of a parent for this child. If the other nodes are lost
+   * before the child has fetched its state, that copy is all that is left. So it stays even if it
+   * takes the room that the child needs.
    */
-  default boolean needsParent(boolean lacksState, boolean waitsForRoom) {
-    return lacksState && !waitsForRoom;
+  default boolean needsParent(boolean lacksState) {
+    return lacksState;
+  }
+
+  /** Tells whether the log of a kept parent stays. Its latest writes may be nowhere else. */
+  default boolean needsLogOfParent(boolean isInState) {
+    return !isInState;
+  }
+
+  /**
+   * Tells whether an entry in the log of a kept parent may have been committed before its seal. A
+   * deposed leader may have left others there.
+   */
+  default boolean mayPrecede(long term, long index, Seal seal) {
+    return index < seal.index()
+        ? term <= seal.term()
+        : index == seal.index() && term == seal.term();
   }
 
   /** Tells whether a child takes over the times at which the entries came to its parent. */

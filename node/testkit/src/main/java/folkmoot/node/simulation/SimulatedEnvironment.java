@@ -64,6 +64,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -114,6 +115,9 @@ class SimulatedEnvironment implements NodeEnvironment {
   long wrongMillis;
 
   Predicate<Gateway.Submit> passesGateway = submit -> true;
+
+  /** Is told the storage name of each state that is about to be opened. */
+  Consumer<String> onOpen = storage -> {};
 
   /** The stores that this start has opened, by the ids of their groups. */
   final SortedMap<String, StateStore> stores = new TreeMap<>();
@@ -326,6 +330,7 @@ class SimulatedEnvironment implements NodeEnvironment {
   @Override
   public StateStores states() {
     return storage -> {
+      onOpen.accept(storage);
       SortedMapStateStore store = open(storage);
       stores.put(Keyspace.groupOfStorage(storage), store);
       storesOfCopies.put(storage, store);
@@ -354,6 +359,11 @@ class SimulatedEnvironment implements NodeEnvironment {
   @Override
   public GroupStorage.States stateOwner() {
     return new GroupStorage.States() {
+      @Override
+      public SortedSet<String> all() {
+        return machine.disk().states();
+      }
+
       @Override
       public void settle(SortedSet<String> groups) {}
 

@@ -73,6 +73,27 @@ final class SplitEntityStories {
 
   /** No node runs the receiver until the split is over, so its inbox stays full. */
   static void fullInbox(SplitStoryCluster cluster) {
+    String sent = fillOutbox(cluster);
+    cluster.split(4);
+    cluster.install(List.of(new EntityCode<>(CLERK), new EntityCode<>(SINK)));
+    cluster.members().forEach(cluster.machines()::crash);
+    cluster.members().forEach(cluster.machines()::start);
+    cluster.awaitAllCopies();
+    requireReceived(cluster, sent);
+  }
+
+  /** The only survivor has the last messages in the outbox of a parent. */
+  static void outboxOfAMissedSplit(SplitStoryCluster cluster) {
+    String sent = fillOutbox(cluster);
+    MissedSwitchStories story = new MissedSwitchStories(cluster);
+    cluster.install(List.of(new EntityCode<>(CLERK), new EntityCode<>(SINK)));
+    story.missSplit(4);
+    story.recover();
+    requireReceived(cluster, sent);
+  }
+
+  /** Returns the numbers of the sent orders. */
+  private static String fillOutbox(SplitStoryCluster cluster) {
     start(cluster, 2);
     StringBuilder sent = new StringBuilder();
     for (int number = 1; number <= SplitStoryCluster.MAX_BACKLOG + 5; number++) {
@@ -84,11 +105,10 @@ final class SplitEntityStories {
     assertThat(cluster.scan(cluster.group(0), "e/" + EntityKeys.OUTBOXES))
         .as("the outbox")
         .isNotEmpty();
-    cluster.split(4);
-    cluster.install(List.of(new EntityCode<>(CLERK), new EntityCode<>(SINK)));
-    cluster.members().forEach(cluster.machines()::crash);
-    cluster.members().forEach(cluster.machines()::start);
-    cluster.awaitAllCopies();
+    return sent.toString();
+  }
+
+  private static void requireReceived(SplitStoryCluster cluster, String sent) {
     cluster.poll("the inbox is empty", () -> cluster.scan(cluster.group(3), "e/").isEmpty());
     assertThat(ask(cluster, SINK, RECEIVER, new Order(Verb.NOTE, 0)))
         .contains("\"" + sent + "0;\"");

@@ -57,17 +57,17 @@ class SplitStoriesTest {
             "a node deletes a parent before its children have their states",
             new SplitRule() {
               @Override
-              public boolean needsParent(boolean lacksState, boolean waitsForRoom) {
+              public boolean needsParent(boolean lacksState) {
                 return false;
               }
             }),
         hunt(
-            SplitStory.MISSED_SWITCH_WITHOUT_ROOM,
-            "a parent keeps the room that its children need",
+            SplitStory.RECOVERY_AFTER_A_MISSED_SWITCH,
+            "a node keeps the state of a parent without its log",
             new SplitRule() {
               @Override
-              public boolean needsParent(boolean lacksState, boolean waitsForRoom) {
-                return lacksState;
+              public boolean needsLogOfParent(boolean isInState) {
+                return false;
               }
             }),
         hunt(

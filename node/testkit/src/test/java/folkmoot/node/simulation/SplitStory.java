@@ -42,7 +42,14 @@ enum SplitStory {
   RECOVERY_WITHOUT_THE_CHILDREN(3, SplitKeyspaceStories::recoveryWithoutTheChildren),
   MISSED_SWITCH(3, MissedSwitchStories::catchingUp),
   MISSED_SWITCH_WITHOUT_ROOM(3, MissedSwitchStories::withoutRoom),
-  RECOVERY_AFTER_A_MISSED_SWITCH(3, MissedSwitchStories::onlySurvivor);
+  RECOVERY_AFTER_A_MISSED_SWITCH(3, MissedSwitchStories::onlySurvivor),
+  RECOVERY_WITH_ENTRIES_OF_CHILDREN(3, MissedSwitchStories::entriesOfChildren),
+  RECOVERY_AFTER_TWO_MISSED_SWITCHES(3, MissedSwitchStories::twoSplits),
+  RECOVERY_OF_A_MOVED_PARENT(5, MissedSwitchStories::movedParent),
+  RECOVERY_OF_A_DAMAGED_PARENT(3, MissedSwitchStories::damagedParent),
+  RECOVERY_FROM_TWO_HEIRS(5, MissedSwitchStories::twoHeirs),
+  RECOVERY_OF_AN_OPEN_TRANSACTION(3, MissedSwitchStories::openTransaction),
+  RECOVERY_OF_AN_OUTBOX(3, SplitEntityStories::outboxOfAMissedSplit);
 
   private final int nodes;
 

@@ -106,6 +106,11 @@ class SplitStoryCluster extends SimulatedCluster {
   /** The keyspace is created with this strategy. */
   RaftStrategy strategy = RaftStrategy.RAFT;
 
+  int replicas = 3;
+
+  /** Says which other messages are lost. */
+  Predicate<Transport.Send> losesMessage = send -> false;
+
   Consumer<Transport.Send> onSend = send -> {};
 
   /** Says which requests are lost on their way to another node. */
@@ -155,7 +160,7 @@ class SplitStoryCluster extends SimulatedCluster {
     KeyspaceSettings settings =
         new KeyspaceSettings(
             strategy.strategy(),
-            3,
+            replicas,
             partitions,
             new TreeSet<>(nodeIds),
             Optional.empty(),
@@ -353,6 +358,7 @@ class SplitStoryCluster extends SimulatedCluster {
 
   void heal() {
     deaf.clear();
+    losesMessage = send -> false;
     world.network().healAll();
   }
 
@@ -397,6 +403,7 @@ class SplitStoryCluster extends SimulatedCluster {
 
   boolean arrives(SimulatedMachine from, Transport.Command command) {
     if (command instanceof Transport.Send sent) onSend.accept(sent);
+    if (command instanceof Transport.Send sent && losesMessage.test(sent)) return false;
     if (command instanceof Transport.Send sent
         && sent.message() instanceof Forwarded.Request request
         && losesRequest.test(request.operation())) return false;

@@ -198,9 +198,10 @@ public final class MachineDisk {
     for (SortedMapStateStore.Medium medium : media.values()) medium.crash(lot::nextInt);
   }
 
-  /** The process has closed its store: nothing of that is lost. */
+  /** The process has ended in order. Only a state that no engine has closed loses anything. */
   void close() {
     files = files.killProcess();
+    for (SortedMapStateStore.Medium medium : media.values()) medium.crash(choices -> 0);
   }
 
   public void slow(int forMillis) {
@@ -307,6 +308,14 @@ public final class MachineDisk {
   /** True if its journal or its state lacks what was durable, found or not. */
   public boolean isDamaged() {
     return isRotten() || stateRotten;
+  }
+
+  /** True if the log or the state of this copy may lack what was durable. All share the journal. */
+  public boolean isDamaged(String storage) {
+    return isRotten()
+        || statesAreUnreadable()
+        || lacking.contains(storage)
+        || (media.containsKey(storage) && media.get(storage).isRotten());
   }
 
   /** The machine stops when the disk has been asked so many things more. */

@@ -1,0 +1,34 @@
+package folkmoot.protocol.split;
+
+import folkmoot.protocol.raft.LogPosition;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Says what a node can make of its ancestors for a child that has no state. It travels in the
+ * headers of the answer to an inspection, which nodes of earlier releases ignore.
+ *
+ * @param end the node has all entries up to this one. That is at most the seal of the parent
+ * @param hasRoom the disk has room for the divided state
+ */
+public record KeptHistory(LogPosition end, boolean hasRoom) {
+  private static final String TERM = "keptTerm";
+  private static final String INDEX = "keptIndex";
+  private static final String ROOM = "hasRoom";
+
+  public SortedMap<String, String> toHeaders() {
+    return new TreeMap<>(
+        Map.of(
+            TERM, Long.toString(end.term()),
+            INDEX, Long.toString(end.index()),
+            ROOM, Boolean.toString(hasRoom)));
+  }
+
+  public static Optional<KeptHistory> of(Map<String, String> headers) {
+    return Optional.ofNullable(headers.get(INDEX))
+        .map(index -> new LogPosition(Long.parseLong(headers.get(TERM)), Long.parseLong(index)))
+        .map(end -> new KeptHistory(end, Boolean.parseBoolean(headers.get(ROOM))));
+  }
+}
