@@ -62,7 +62,7 @@ final class DiskLosses implements Workload {
   public void start() {
     // A lost disk beside a damaged one may be a lost majority, so an operator must be at hand.
     cluster.volunteersBesideDamage =
-        cluster.mayLoseMajority && world.lots().of("volunteers", 0).nextInt(3) > 0;
+        cluster.rescue.isPresent() && world.lots().of("volunteers", 0).nextInt(3) > 0;
     world.after(firstMillis, this::act);
   }
 

@@ -1,13 +1,9 @@
 package folkmoot.node.simulation;
 
-import static java.util.stream.Collectors.toSet;
-
-import folkmoot.node.simulation.machine.MachineDisk;
 import folkmoot.node.simulation.machine.SimulatedMachine;
 import folkmoot.node.simulation.machine.ViolationLog;
 import folkmoot.node.store.AppliedPoint;
 import folkmoot.node.store.StateStore;
-import folkmoot.protocol.catalog.Ancestry;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.CatalogReply;
 import folkmoot.protocol.client.CatalogRequest;
@@ -19,11 +15,11 @@ import folkmoot.protocol.raft.Voter;
 import folkmoot.protocol.saga.Saga;
 import folkmoot.protocol.saga.SagaCodec;
 import folkmoot.protocol.saga.SagaStore;
-import folkmoot.protocol.split.Ancestor;
 import folkmoot.protocol.split.Seal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,6 +29,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 
@@ -40,10 +37,13 @@ import org.apache.pekko.actor.typed.ActorRef;
  * Ends the faults with the loss of a majority of the disks, and recovers as the manual says. That
  * loses acknowledged writes, so all other judges end with the loss.
  *
- * <p>On some seeds a damaged disk is among the survivors, whether its node knows of that or not.
+ * <p>On some seeds a damaged disk is among the survivors, whether its node knows of that or not. On
+ * others the survivor has missed a split, and the {@link RescueJudge} checks its children.
  */
 final class LostMajority implements Workload {
   private static final Duration TIMEOUT = Duration.ofSeconds(4);
+  private static final List<String> ESSENTIAL =
+      List.of(Keyspace.SYSTEM, Keyspace.DEFAULT, Keyspace.SERVICES);
   private static final ScanRange SAGAS =
       new ScanRange(SagaStore.UNFINISHED, Optional.empty(), Integer.MAX_VALUE, Integer.MAX_VALUE);
 
@@ -57,7 +57,11 @@ final class LostMajority implements Workload {
   /** Is the same, but ends at a seal: children continue their parent's log from there. */
   private final Map<String, AppliedPoint> inherited = new TreeMap<>();
 
+  /** These groups cannot be dropped, and damage had left them no sound copy before the loss. */
+  private final SortedSet<String> withoutSoundCopy = new TreeSet<>();
+
   private final boolean sparesDamaged;
+  private final boolean missesSplit;
   private SimulatedMachine survivor;
   private boolean isBeyondRecovery;
 
@@ -66,33 +70,23 @@ final class LostMajority implements Workload {
     this.cluster = run.cluster;
     this.chance = run.lots.of("lost majority", 0);
     this.sparesDamaged = run.plan.harmsDisks() && run.lots.of("damaged survivor", 0).nextInt(3) > 0;
-    cluster.mayLoseMajority = true;
+    this.missesSplit = run.lots.of("missed split", 0).nextBoolean();
+    cluster.rescue = Optional.of(new RescueJudge(cluster));
   }
 
   @Override
   public void start() {
-    run.go(run.plan.faulty().minusMillis(chance.nextInt(3000)));
-    String step = chance.nextInt(3) == 0 ? "split_switching" : "split_swapped";
-    if (run.plan.has(WorkloadKind.BACKUPS) && chance.nextBoolean()) await("restored_under_load");
-    if (run.plan.has(WorkloadKind.REPAIRS) && chance.nextBoolean()) await("node_repaired");
-    if (run.plan.has(WorkloadKind.SPLITS)) await(step);
+    Optional<SimulatedMachine> late = awaitLoss();
     List<SimulatedMachine> machines = new ArrayList<>(cluster.members());
     Collections.shuffle(machines, chance);
+    late.filter(machines::remove).ifPresent(machines::addFirst);
     run.goUntil(() -> !survivors(machines).isEmpty(), Duration.ofMillis(50), 1200);
-    List<SimulatedMachine> survivors = survivors(machines);
-    // Damage beside a lost disk may leave no sound copy of a group that cannot be dropped.
-    isBeyondRecovery =
-        survivors.isEmpty() && cluster.volunteersBesideDamage && cluster.isAnyDamaged();
-    if (run.log.none())
-      run.log.check(!survivors.isEmpty() || isBeyondRecovery, "liveness: no sound member runs");
+    List<SimulatedMachine> survivors =
+        survivors(machines).isEmpty() ? survivorsOfDamage(machines) : survivors(machines);
     if (!run.log.none()) return;
     run.clients.forEach(ClientLoop::stop);
     run.log.keepOnly(
         List.of("recovery", "failure", "no storm", "nonce", "field", "version", "archive"));
-    if (isBeyondRecovery) {
-      cluster.loseMajority();
-      return;
-    }
     survivor = survivors.get(0);
     if (sparesDamaged)
       damageOneOf(machines.stream().filter(each -> !survivors.contains(each)).toList());
@@ -107,6 +101,48 @@ final class LostMajority implements Workload {
       if (chance.nextInt(3) == 0) cluster.machines().wipe(machine);
     }
     inFlight().forEach(open -> run.faults.count("lost_with_" + ViolationLog.kind(open)));
+  }
+
+  /** Runs until the moment of the loss, and returns the node that has missed a split, if any. */
+  private Optional<SimulatedMachine> awaitLoss() {
+    Duration faulty = run.plan.faulty().minusMillis(chance.nextInt(3000));
+    if (missesSplit && run.plan.has(WorkloadKind.SPLITS)) return missSplit(faulty);
+    run.go(faulty);
+    String step = chance.nextInt(3) == 0 ? "split_switching" : "split_swapped";
+    if (run.plan.has(WorkloadKind.BACKUPS) && chance.nextBoolean()) await("restored_under_load");
+    if (run.plan.has(WorkloadKind.REPAIRS) && chance.nextBoolean()) await("node_repaired");
+    if (run.plan.has(WorkloadKind.SPLITS)) await(step);
+    return Optional.empty();
+  }
+
+  /** Crashes a replica at the switch of a split, and waits until it has heard of the children. */
+  private Optional<SimulatedMachine> missSplit(Duration faulty) {
+    Supplier<Optional<Keyspace>> switching =
+        () ->
+            cluster.latestCatalog().keyspaces().values().stream()
+                .filter(keyspace -> keyspace.splits().isSwitching())
+                .findFirst();
+    run.goUntil(() -> switching.get().isPresent(), Duration.ofMillis(1), (int) faulty.toMillis());
+    run.faults.calmDown();
+    run.goUntil(() -> switching.get().isPresent(), Duration.ofMillis(1), 10_000);
+    Keyspace keyspace = switching.get().orElse(null);
+    if (keyspace == null) return Optional.empty();
+    List<Voter> copies = List.copyOf(keyspace.groups().getFirst().members());
+    SimulatedMachine late = cluster.member(copies.get(chance.nextInt(copies.size())));
+    if (!late.isAlive()) return Optional.empty();
+    cluster.machines().crash(late, 3000);
+    run.goUntil(
+        () ->
+            cluster
+                .node(late)
+                .flatMap(node -> node.actors.keyspaces.find(keyspace.name()))
+                .filter(known -> known.number() > keyspace.number())
+                .isPresent(),
+        Duration.ofMillis(1),
+        8000);
+    // The children may get entries of their own, and some of them their states.
+    run.go(Duration.ofMillis(chance.nextInt(200)));
+    return Optional.of(late);
   }
 
   /** Damage is soon repaired, so few losses would meet any. A restart finds some of it. */
@@ -143,6 +179,46 @@ final class LostMajority implements Workload {
         .orElse(List.of());
   }
 
+  /**
+   * Damage beside a lost disk may leave no node with all that cannot be dropped. Then a sound copy
+   * of each such group survives, or else its damaged ones, which the recovery must name.
+   */
+  private List<SimulatedMachine> survivorsOfDamage(List<SimulatedMachine> machines) {
+    Set<SimulatedMachine> survivors = new LinkedHashSet<>();
+    for (String group : groups()) {
+      if (!ESSENTIAL.contains(Keyspace.nameOf(group))) continue;
+      List<SimulatedMachine> keepers =
+          machines.stream()
+              .filter(machine -> cluster.memberDisks().contains(machine.voter))
+              .filter(machine -> store(machine, group).isPresent() || isDamaged(machine, group))
+              .toList();
+      Optional<SimulatedMachine> sound =
+          keepers.stream()
+              .filter(machine -> !isDamaged(machine, group))
+              .filter(machine -> store(machine, group).orElseThrow().appliedIndex() > 0)
+              .findFirst();
+      List<SimulatedMachine> kept =
+          sound
+              .map(List::of)
+              .orElse(keepers.stream().filter(machine -> isDamaged(machine, group)).toList());
+      if (sound.isEmpty()) withoutSoundCopy.add(group);
+      if (run.log.none()) run.log.check(!kept.isEmpty(), "liveness: no member runs %s", group);
+      survivors.addAll(kept);
+    }
+    if (run.log.none()) run.log.check(cluster.isAnyDamaged(), "liveness: no sound member runs");
+    return List.copyOf(survivors);
+  }
+
+  private boolean isDamaged(SimulatedMachine machine, String group) {
+    return !machine.isLost()
+        && cluster
+            .latestCatalog()
+            .anyGroup(group)
+            .filter(known -> known.isAt(machine.voter.nodeId()))
+            .filter(known -> machine.disk().isDamaged(known.storageOn(machine.voter)))
+            .isPresent();
+  }
+
   private boolean keeps(SimulatedMachine machine, List<String> kept) {
     return !machine.disk().isDamaged()
         && cluster.memberDisks().contains(machine.voter)
@@ -155,17 +231,16 @@ final class LostMajority implements Workload {
 
   @Override
   public void settle() {
-    if (isBeyondRecovery) return;
     run.go(Duration.ofMillis(1 + chance.nextInt(3000)));
     repeat(30, this::recover);
     // Hidden damage may be found only now, in a copy that has taken over. A restart finds it.
-    if (cluster.isAnyDamaged()) {
+    if (cluster.isAnyDamaged() && !isBeyondRecovery) {
       for (SimulatedMachine machine : cluster.members())
         if (machine.disk().isDamaged() && machine.isAlive()) cluster.machines().crash(machine, 100);
       run.go(Duration.ofSeconds(3));
       repeat(30, this::recover);
     }
-    repeat(SimulationDriver.SETTLE_SECONDS, this::addNodes);
+    if (!isBeyondRecovery) repeat(SimulationDriver.SETTLE_SECONDS, this::addNodes);
   }
 
   private List<String> recover() {
@@ -180,8 +255,13 @@ final class LostMajority implements Workload {
     while (reply instanceof CatalogReply.NodeRefused refused
         && lost.removeIf(nodeId -> refused.message().equals(nodeId + " is no member")))
       reply = ask(to -> new CatalogRequest.Recover(lost, false, TIMEOUT, to));
-    if (followsAdvice(reply) || !(reply instanceof CatalogReply.Recovered recovered))
-      return List.of("it gets " + reply);
+    if (followsAdvice(reply)) return List.of("it gets " + reply);
+    isBeyondRecovery = withoutSoundCopy.stream().anyMatch(refusal(reply));
+    if (isBeyondRecovery) {
+      run.faults.count("recovery_refused");
+      return List.of();
+    }
+    if (!(reply instanceof CatalogReply.Recovered recovered)) return List.of("it gets " + reply);
     run.faults.count("majority_recovered");
     for (CatalogReply.Survivor each : recovered.groups()) {
       if (each.replica().isPresent()) continue;
@@ -197,21 +277,34 @@ final class LostMajority implements Workload {
     return cluster.memberDisks().stream().filter(cluster::isGone).map(Voter::toString).toList();
   }
 
-  /** Gives up the disk that a reply names as damaged, if an older copy can then go on. */
-  private boolean followsAdvice(CatalogReply reply) {
+  /** Tells whether a reply names a damaged copy of a group, and says what the operator must do. */
+  private Predicate<String> refusal(CatalogReply reply) {
+    List<String> advice = adviceIn(reply);
+    return group ->
+        cluster.members().stream()
+            .filter(machine -> isDamaged(machine, group))
+            .map(machine -> group + ", on " + machine.voter.nodeId() + ", is damaged")
+            .anyMatch(named ->
+                advice.stream()
+                    .anyMatch(text -> text.contains(named) && text.contains("into a new cluster")));
+  }
+
+  private static List<String> adviceIn(CatalogReply reply) {
     List<String> advice = new ArrayList<>(List.of(reply.toString()));
     if (reply instanceof CatalogReply.Recovered recovered)
       for (CatalogReply.Survivor each : recovered.groups())
         each.damage().ifPresent(damage -> advice.add(damage.advice(each.group())));
+    return advice;
+  }
+
+  /** Gives up the disk that a reply names as damaged, if an older copy can then go on. */
+  private boolean followsAdvice(CatalogReply reply) {
+    List<String> advice = adviceIn(reply);
     for (SimulatedMachine machine : cluster.members()) {
       String nodeId = machine.voter.nodeId();
       if (advice.stream().noneMatch(text -> text.contains(nodeId + ", is damaged"))) continue;
       run.faults.count("damaged_copy_named");
-      run.log.check(
-          machine.disk().isDamaged() || hasOnlyKeptParents(machine, reply),
-          "recovery: %s is not damaged: %s",
-          machine,
-          reply);
+      run.log.check(machine.disk().isDamaged(), "recovery: %s is not damaged: %s", machine, reply);
       if (advice.stream().noneMatch(text -> text.contains("with " + nodeId + " as lost"))) continue;
       cluster.machines().crash(machine);
       machine.staysDown();
@@ -222,28 +315,9 @@ final class LostMajority implements Workload {
     return false;
   }
 
-  /**
-   * Tells whether each named copy is a child without a state, whose records can still be saved from
-   * its parent.
-   */
-  private boolean hasOnlyKeptParents(SimulatedMachine machine, CatalogReply reply) {
-    String nodeId = machine.voter.nodeId();
-    return reply instanceof CatalogReply.Recovered recovered
-        && recovered.groups().stream()
-            .filter(each -> each.damage().filter(it -> it.nodeId().equals(nodeId)).isPresent())
-            .allMatch(child -> hasOnlyParent(machine.disk(), child.group()));
-  }
-
-  private boolean hasOnlyParent(MachineDisk disk, String child) {
-    Keyspace keyspace = cluster.latestCatalog().find(Keyspace.nameOf(child)).orElseThrow();
-    Set<String> ancestors =
-        new Ancestry(keyspace).of(child).stream().map(Ancestor::group).collect(toSet());
-    return disk.flushed(child) == 0
-        && disk.states().stream().map(Keyspace::groupOfStorage).anyMatch(ancestors::contains);
-  }
-
   private void noteApplied(String group, StateStore copy) {
-    AppliedPoint last = new AppliedPoint(copy.appliedIndex(), copy.appliedTerm());
+    long index = copy.appliedIndex();
+    AppliedPoint last = new AppliedPoint(index, AcknowledgedCopy.termAt(copy.termStarts(), index));
     Seal seal = copy.split().seal();
     applied.put(group, last);
     inherited.put(group, seal.index() == 0 ? last : new AppliedPoint(seal.index(), seal.term()));
@@ -285,10 +359,8 @@ final class LostMajority implements Workload {
 
   /** Logs with the same term at an index are equal up to it (Raft §5.3). */
   private static boolean has(StateStore copy, AppliedPoint point) {
-    long term = 0;
-    for (AppliedPoint start : copy.termStarts())
-      if (start.index() <= point.index()) term = start.term();
-    return term == point.term() && copy.appliedIndex() >= point.index();
+    return AcknowledgedCopy.termAt(copy.termStarts(), point.index()) == point.term()
+        && copy.appliedIndex() >= point.index();
   }
 
   private boolean copiesAgree(String group) {

@@ -58,8 +58,11 @@ final class RaftCluster extends SimulatedCluster {
   private boolean damagesDisks = true;
   private RepairOffer repairOffer = RepairOffer.NONE;
 
-  /** Is set before the nodes start, so that their invariants can end with the loss. */
-  boolean mayLoseMajority;
+  /**
+   * Is set before the nodes start, if a majority will be lost. Their invariants end with the loss,
+   * and this judge goes on.
+   */
+  Optional<RescueJudge> rescue = Optional.empty();
 
   /** Without this, a node notices a hanging disk only by the writes of its Raft groups. */
   boolean watchesDiskCalls = true;
@@ -212,6 +215,7 @@ final class RaftCluster extends SimulatedCluster {
   private final class RaftEnvironment extends SimulatedEnvironment {
     RaftEnvironment(SimulatedMachine machine) {
       super(machine, RaftCluster.this.world, RaftCluster.this.rules, conditions.frames());
+      onOpen = storage -> rescue.ifPresent(judge -> judge.onOpen(machine, storage));
     }
 
     @Override
@@ -230,23 +234,25 @@ final class RaftCluster extends SimulatedCluster {
 
     @Override
     public ReplicaObserver raftObserver(Keyspace.Group group) {
-      if (hasLostMajority()) return ReplicaObserver.NONE;
+      Optional<ReplicaObserver> lasting = rescue.map(judge -> judge.observer(machine, group));
+      if (hasLostMajority()) return lasting.orElse(ReplicaObserver.NONE);
       hosting.ifPresent(parts ->
           parts
               .judge()
               .begins(group.replicaOn(self()), group.id(), Configuration.of(group.founders())));
       RaftInvariants observer = invariants.find(group.id()).orElseThrow();
       if (hasManyGroups) observer.probes = machines()::count;
-      return mayLoseMajority ? untilTheLoss(observer) : observer;
+      return lasting.map(other -> untilTheLoss(observer, other)).orElse(observer);
     }
 
-    private ReplicaObserver untilTheLoss(ReplicaObserver observer) {
+    private ReplicaObserver untilTheLoss(ReplicaObserver observer, ReplicaObserver lasting) {
       return (ReplicaObserver)
           Proxy.newProxyInstance(
               ReplicaObserver.class.getClassLoader(),
               new Class<?>[] {ReplicaObserver.class},
               (proxy, method, arguments) -> {
                 try {
+                  method.invoke(lasting, arguments);
                   return method.invoke(
                       hasLostMajority() ? ReplicaObserver.NONE : observer, arguments);
                 } catch (InvocationTargetException failed) {

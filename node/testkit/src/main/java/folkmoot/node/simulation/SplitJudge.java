@@ -52,7 +52,7 @@ final class SplitJudge {
   /** A fault may still make a split fail that begins so much later. */
   private static final Duration AFTERMATH = Duration.ofSeconds(5);
 
-  private record Item(String key, long version, ByteBuffer value) {}
+  record Item(String key, long version, ByteBuffer value) {}
 
   private final SimulatedCluster cluster;
   private final ViolationLog log;
@@ -310,20 +310,23 @@ final class SplitJudge {
     }
   }
 
-  /** Where the other records of entities belong shows in what their judges find. */
   private static boolean mayHave(SplitCommand split, int place, String key) {
-    boolean hasEntities = split.division() == Division.ENTITY;
+    return ownerOf(split, key).map(split.children().get(place)::equals).orElse(true);
+  }
+
+  /** Where the other records of entities belong shows in what their judges find. */
+  static Optional<Integer> ownerOf(SplitCommand split, String key) {
     Optional<String> entity =
         key.startsWith("n/")
             ? Optional.of(key.substring(2))
             : EventKeys.ownerOf(key).map(EntityId::toString);
-    return (hasEntities && entity.isEmpty())
-        || (split.division() == Division.TAG ? Partitioning.TAG : Partitioning.KEY)
-                .partitionOf(hasEntities ? entity.get() : key, split.partitions())
-            == split.children().get(place);
+    Partitioning partitioning =
+        split.division() == Division.TAG ? Partitioning.TAG : Partitioning.KEY;
+    return (split.division() == Division.ENTITY ? entity : Optional.of(key))
+        .map(owner -> partitioning.partitionOf(owner, split.partitions()));
   }
 
-  private static Set<Item> items(StateStore store) {
+  static Set<Item> items(StateStore store) {
     return store.scan(ALL).items().stream()
         .map(item -> new Item(item.key(), item.version(), ByteBuffer.wrap(item.value())))
         .collect(Collectors.toCollection(LinkedHashSet::new));

@@ -59,6 +59,7 @@ public enum WorkloadKind {
       "lost_with_saga",
       "lost_with_move",
       "lost_with_split",
+      "child_rescued",
       "group_without_survivor");
 
   /** These have a keyspace of their own, which can be split and backed up. */

@@ -13,6 +13,7 @@ import folkmoot.node.store.DiskBudget;
 import folkmoot.protocol.archive.ArchiveRule;
 import folkmoot.protocol.membership.ClockRule;
 import folkmoot.protocol.once.Keyed;
+import folkmoot.protocol.split.SplitRule;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
@@ -104,6 +105,19 @@ class CombinedSimulationTest {
                 return false;
               }
             }),
+        new MutationTarget<>(
+                Plan.combined(
+                    EnumSet.of(WorkloadKind.TRANSACTIONS, SPLITS, WorkloadKind.RECOVERY),
+                    Selection.ALL),
+                (seed, rules) -> GroupsSimulation.run(seed, rules).violations())
+            .hunt(
+                "combined: a node keeps the state of a parent without its log",
+                new SplitRule() {
+                  @Override
+                  public boolean needsLogOfParent(boolean isInState) {
+                    return false;
+                  }
+                }),
         hunt(
             "a repair does not know that a spare is full",
             Set.of(REPAIRS, FULL_DISKS),
