@@ -29,6 +29,10 @@ final class SalvagedAncestors implements Inheritance.Copies {
   private final Map<String, List<LogEntry>> logs = new HashMap<>();
 
   private final List<String> heirs;
+
+  /** These heirs have not even a log here, so they may have gone on for long on other nodes. */
+  private final List<String> absent;
+
   private final Inheritance inheritance;
 
   SalvagedAncestors(SalvagedStates states, Keyspace keyspace) {
@@ -38,6 +42,7 @@ final class SalvagedAncestors implements Inheritance.Copies {
       for (Ancestor parent : layout)
         ancestry.sealing(parent).childGroups().forEach(child -> parents.put(child, parent.group()));
     this.heirs = keyspace.groups().stream().map(Keyspace.Group::id).filter(this::isHeir).toList();
+    this.absent = heirs.stream().filter(heir -> states.storageOf(heir).isEmpty()).toList();
     this.inheritance = Inheritance.of(keyspace, heirs, this, SplitRules.STANDARD.stages());
   }
 
@@ -86,6 +91,7 @@ final class SalvagedAncestors implements Inheritance.Copies {
   /** Names the writes that the ancestors of a partition have lacked. */
   void nameGaps(String group, Consumer<BackupRecord> gaps) {
     if (!heirs.contains(group)) return;
+    if (absent.contains(group)) gaps.accept(BackupRecord.gap("any writes after its split"));
     for (Ancestor ancestor : ancestry.of(group)) {
       Optional<Long> end = inheritance.endOf(ancestor.group());
       if (end.isPresent() && end.get() < ancestor.seal().index())

@@ -12,7 +12,9 @@ import folkmoot.protocol.split.SplitRule;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -103,6 +105,9 @@ public final class GroupStorage {
   /** These kept copies could not be read. */
   private final Set<String> damaged = new TreeSet<>();
 
+  /** All children of a parent ask about it, within the time of one request. */
+  private final Map<String, KeptCopies.State> known = new HashMap<>();
+
   private Optional<Delete> lastDelete = Optional.empty();
   private Optional<Work> work = Optional.empty();
   private boolean isBusy;
@@ -131,7 +136,9 @@ public final class GroupStorage {
     switch (command) {
       case Order order -> orders.add(order);
       case LogsListed listed ->
-          begin(listed.order(), new KeptCopies(node.stores(), node.states().all(), listed.logs()));
+          begin(
+              listed.order(),
+              new KeptCopies(node.stores(), node.states().all(), listed.logs(), known));
       case Step step -> advance(work.orElseThrow(), step.entries());
     }
     while (!isBusy && !orders.isEmpty()) take(orders.remove());
@@ -166,6 +173,7 @@ public final class GroupStorage {
     node.states().forget(isGone);
     replayed.removeIf(isGone);
     damaged.removeIf(isGone);
+    known.clear();
   }
 
   /** The result is tested on the thread of the journal. */
@@ -233,6 +241,7 @@ public final class GroupStorage {
   }
 
   private void end(Work ended) {
+    known.clear();
     ended
         .inheritance()
         .failures()

@@ -1,5 +1,6 @@
 package folkmoot.node.engine;
 
+import folkmoot.node.store.DiskBudget;
 import folkmoot.node.store.Inheritance;
 import folkmoot.node.store.StateStore;
 import folkmoot.node.store.StateStores;
@@ -9,7 +10,6 @@ import folkmoot.protocol.raft.LogPosition;
 import folkmoot.protocol.raft.LogTerms;
 import folkmoot.protocol.split.Ancestor;
 import folkmoot.protocol.split.KeptHistory;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,18 +20,27 @@ import java.util.stream.Stream;
 /** Finds the states and logs that a running node has of the former partitions of a keyspace. */
 final class KeptCopies implements Inheritance.Copies {
 
-  private record State(LogPosition end, boolean fitsAgain) {}
+  /** Holds what it takes long to learn of a state, since that must be opened. */
+  record State(LogPosition end, long bytes, DiskBudget.Room room) {
+    static final State NONE = new State(new LogPosition(0, 0), 0, DiskBudget.unlimited());
+  }
 
   private final StateStores stores;
   private final Set<String> states;
   private final SortedMap<String, Optional<LogTerms>> logs;
-  private final Map<String, State> known = new HashMap<>();
+  private final Map<String, State> known;
 
   /**
    * @param states the storage names of all states on the disk
    * @param logs by their storage names; a damaged one has no terms
+   * @param known remembers the states of groups, for as long as they do not change
    */
-  KeptCopies(StateStores stores, Set<String> states, SortedMap<String, Optional<LogTerms>> logs) {
+  KeptCopies(
+      StateStores stores,
+      Set<String> states,
+      SortedMap<String, Optional<LogTerms>> logs,
+      Map<String, State> known) {
+    this.known = known;
     this.stores = stores;
     this.states = states;
     this.logs = logs;
@@ -60,14 +69,15 @@ final class KeptCopies implements Inheritance.Copies {
   }
 
   private State stateOf(String group) {
-    if (!states.contains(storageOf(group))) return new State(new LogPosition(0, 0), true);
+    if (!states.contains(storageOf(group))) return State.NONE;
     return known.computeIfAbsent(
         group,
         first -> {
           try (StateStore store = open(group)) {
             return new State(
                 new LogPosition(store.appliedTerm(), store.appliedIndex()),
-                store.room().fits(store.storedBytes()));
+                store.storedBytes(),
+                store.room());
           }
         });
   }
@@ -101,7 +111,7 @@ final class KeptCopies implements Inheritance.Copies {
       state = stateOf(needed.getFirst().group());
     } catch (StoreFailedException failed) {
       return failed.isForWantOfRoom()
-          ? Optional.of(new KeptHistory(new LogPosition(0, 0), false))
+          ? Optional.of(new KeptHistory(State.NONE.end(), false))
           : Optional.empty();
     }
     LogPosition start = state.end();
@@ -113,6 +123,6 @@ final class KeptCopies implements Inheritance.Copies {
       start = new LogPosition(ancestor.seal().term(), ancestor.seal().index());
       if (beforeGap.isEmpty() && end.index() < start.index()) beforeGap = Optional.of(end);
     }
-    return Optional.of(new KeptHistory(beforeGap.orElse(start), state.fitsAgain()));
+    return Optional.of(new KeptHistory(beforeGap.orElse(start), state.room().fits(state.bytes())));
   }
 }

@@ -89,11 +89,11 @@ public final class Inheritance implements AutoCloseable {
     return all;
   }
 
-  /** Plans only to apply the log of an ancestor to its state. */
+  /** Plans only to apply the log of an ancestor to its state, which that log must continue. */
   public static Inheritance replaying(
       Keyspace keyspace, Ancestor copy, Copies copies, SplitRule rule) {
     Inheritance one = new Inheritance(keyspace, copies, rule);
-    one.tasks.add(new Replay(copy, false));
+    one.tasks.add(new Replay(copy, true));
     return one;
   }
 
