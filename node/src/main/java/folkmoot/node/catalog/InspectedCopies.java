@@ -2,8 +2,8 @@ package folkmoot.node.catalog;
 
 import folkmoot.gateway.Answer;
 import folkmoot.protocol.client.ClientReply;
+import folkmoot.protocol.raft.KeptHistory;
 import folkmoot.protocol.raft.LogStatus;
-import folkmoot.protocol.split.KeptHistory;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -178,7 +178,7 @@ public final class GroupStorage {
 
   /** The result is tested on the thread of the journal. */
   private Predicate<String> needsLog() {
-    Set<String> inState = Set.copyOf(replayed);
+    Set<String> inState = new TreeSet<>(replayed);
     return storage -> node.rule().needsLogOfParent(inState.contains(storage));
   }
 

@@ -1,7 +1,7 @@
 package folkmoot.node.engine;
 
 import folkmoot.protocol.Internal;
-import folkmoot.protocol.split.KeptHistory;
+import folkmoot.protocol.raft.KeptHistory;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;

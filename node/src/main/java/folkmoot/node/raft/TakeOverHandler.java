@@ -9,10 +9,10 @@ import folkmoot.protocol.data.VersionRule;
 import folkmoot.protocol.lock.LockRule;
 import folkmoot.protocol.raft.Configuration;
 import folkmoot.protocol.raft.ConfigurationEntry;
+import folkmoot.protocol.raft.KeptHistory;
 import folkmoot.protocol.raft.LogEntry;
 import folkmoot.protocol.raft.LogStatus;
 import folkmoot.protocol.raft.RevealRule.Revealed;
-import folkmoot.protocol.split.KeptHistory;
 import folkmoot.protocol.store.StoreCommand;
 import folkmoot.protocol.store.StoreCommandCodec;
 import java.time.Duration;
@@ -30,8 +30,8 @@ import java.util.function.Consumer;
  */
 final class TakeOverHandler {
   private static final Duration PAUSE = Duration.ofMillis(50);
-  private static final Set<String> VERBS =
-      Set.of(LogStatus.INSPECT, LogStatus.INHERIT, LogStatus.TAKE_OVER);
+  private static final List<String> VERBS =
+      List.of(LogStatus.INSPECT, LogStatus.INHERIT, LogStatus.TAKE_OVER);
 
   private final Replica replica;
 

@@ -184,6 +184,7 @@ final class LostMajority implements Workload {
    * of each such group survives, or else its damaged ones, which the recovery must name.
    */
   private List<SimulatedMachine> survivorsOfDamage(List<SimulatedMachine> machines) {
+    run.faults.count("no_sound_node");
     Set<SimulatedMachine> survivors = new LinkedHashSet<>();
     for (String group : groups()) {
       if (!ESSENTIAL.contains(Keyspace.nameOf(group))) continue;

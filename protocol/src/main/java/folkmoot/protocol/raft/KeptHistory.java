@@ -1,6 +1,5 @@
-package folkmoot.protocol.split;
+package folkmoot.protocol.raft;
 
-import folkmoot.protocol.raft.LogPosition;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -19,11 +18,11 @@ public record KeptHistory(LogPosition end, boolean hasRoom) {
   private static final String ROOM = "hasRoom";
 
   public SortedMap<String, String> toHeaders() {
-    return new TreeMap<>(
-        Map.of(
-            TERM, Long.toString(end.term()),
-            INDEX, Long.toString(end.index()),
-            ROOM, Boolean.toString(hasRoom)));
+    SortedMap<String, String> headers = new TreeMap<>();
+    headers.put(TERM, Long.toString(end.term()));
+    headers.put(INDEX, Long.toString(end.index()));
+    headers.put(ROOM, Boolean.toString(hasRoom));
+    return headers;
   }
 
   public static Optional<KeptHistory> of(Map<String, String> headers) {
