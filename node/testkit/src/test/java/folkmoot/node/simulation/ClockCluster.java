@@ -38,6 +38,7 @@ final class ClockCluster extends SplitStoryCluster {
 
   ClockCluster(long seed, int nodes, NodeRules rules) {
     super(seed, nodes, rules);
+    replicas = nodes;
     members().forEach(SimulatedMachine::useTimeService);
     onEnvironment =
         environment -> {
