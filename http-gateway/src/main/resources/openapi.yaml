@@ -2509,6 +2509,22 @@ paths:
           description: "parked_not_found"
           content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
         default: { $ref: "#/components/responses/ServiceFailure" }
+  /v1/keyspaces/{keyspace}/messages/{type}/{id}/{nonce}:
+    parameters:
+      - { $ref: "#/components/parameters/keyspace" }
+      - { name: type, in: path, required: true, schema: { type: string, pattern: "^[a-z0-9-]{1,64}$" } }
+      - { name: id, in: path, required: true, schema: { type: string, minLength: 1 }, description: "Of the entity." }
+      - { name: nonce, in: path, required: true, schema: { type: string, pattern: "^[0-9a-f]{16}$" }, description: "As the list of parked commands has it." }
+      - { $ref: "#/components/parameters/timeout" }
+    get:
+      summary: Tell what has become of a parked command after its retry.
+      operationId: findMessage
+      tags: [entities]
+      responses:
+        "200":
+          description: "Where it is now."
+          content: { application/json: { schema: { $ref: "#/components/schemas/MessagePlace" } } }
+        default: { $ref: "#/components/responses/ServiceFailure" }
   /v1/consumers/{name}:
     parameters:
       - { name: name, in: path, required: true, schema: { $ref: "#/components/schemas/Name" } }
@@ -3634,6 +3650,16 @@ components:
         body: { description: "The fields of the command, or the input of the activity." }
         error: { type: string }
         at: { type: integer, format: int64 }
+        nonce: { type: string, description: "Unlike the id, it stays when the command is retried and parked again." }
+    MessagePlace:
+      type: object
+      required: [place]
+      properties:
+        place:
+          enum: [calls, inbox, parked, gone, unknown]
+          description: "It is `gone` if it was handled, rejected, dropped or deleted, and `unknown` if 16 MiB of a queue lie before it."
+        id: { type: string, description: "Only if it is parked." }
+        error: { type: string, description: "Only if it is parked." }
     ParkedRemoved:
       type: object
       required: [success]
@@ -4046,6 +4072,15 @@ components:
         keyspaces: { type: array, items: { $ref: "#/components/schemas/Availability" }, description: "As the observer serves them." }
         conflicts: { type: array, items: { $ref: "#/components/schemas/ConflictReport" } }
         alerts: { type: array, items: { $ref: "#/components/schemas/Alert" } }
+        grants:
+          type: array
+          description: "The roles of the token of this request. A node without an access file grants admin in `*`."
+          items:
+            type: object
+            required: [role, keyspaces]
+            properties:
+              role: { enum: [read, write, admin] }
+              keyspaces: { type: array, items: { type: string }, description: "Names, or beginnings of names followed by `*`." }
     Repair:
       type: object
       required: [node, volunteer, phase, text]
