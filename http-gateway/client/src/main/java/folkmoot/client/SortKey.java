@@ -2,7 +2,9 @@ package folkmoot.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.math.RoundingMode;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
@@ -39,8 +41,9 @@ public final class SortKey {
    * Returns the key of some parts. Keys compare rightly if they have the same kind of part at each
    * place.
    *
-   * @param parts texts, which sort by their code points; whole numbers; {@link Instant}; {@link
-   *     LocalDate}; booleans; and constants of enums, which sort by their names
+   * @param parts texts, which sort by their code points; whole numbers and {@link BigDecimal},
+   *     which sort by their values, and count as one kind; {@link Instant}; {@link LocalDate};
+   *     booleans; and constants of enums, which sort by their names
    * @throws IllegalArgumentException if a part is null, or of another kind
    */
   public static String of(Object... parts) {
@@ -49,6 +52,20 @@ public final class SortKey {
     for (int place = 0; place < parts.length; place++)
       key.append(encoded(parts[place], place)).append(END);
     return key.toString();
+  }
+
+  /**
+   * Returns the prefix of all keys that have these parts, of which the last is only the beginning
+   * of a text. {@code Range.prefix(SortKey.beginning("New Y"))} has the key of {@code "New York"}.
+   *
+   * @throws IllegalArgumentException as {@link #of} does, and if the last part is no text
+   */
+  public static String beginning(Object... parts) {
+    String key = of(parts);
+    if (parts.length == 0 || !(parts[parts.length - 1] instanceof CharSequence))
+      throw new IllegalArgumentException(
+          "The last part of the beginning of a SortKey must be a text");
+    return key.substring(0, key.length() - 1);
   }
 
   private static String encoded(Object part, int place) {
@@ -61,12 +78,8 @@ public final class SortKey {
         || part instanceof Integer
         || part instanceof Short
         || part instanceof Byte
-        || part instanceof BigInteger) {
-      String decimal = part.toString();
-      if (decimal.replace("-", "").length() > MAX_DIGITS)
-        throw refused(place, "has more than " + MAX_DIGITS + " digits");
-      return number(decimal);
-    }
+        || part instanceof BigInteger) return whole(part.toString(), place);
+    if (part instanceof BigDecimal number) return decimal(number, place);
     throw refused(place, part == null ? "is null" : "is a " + part.getClass().getName());
   }
 
@@ -76,7 +89,7 @@ public final class SortKey {
             + (place + 1)
             + " of a SortKey "
             + why
-            + ": allowed are texts, whole numbers, Instant, LocalDate, booleans and enums");
+            + ": allowed are texts, whole numbers, BigDecimal, Instant, LocalDate, booleans and enums");
   }
 
   private static String text(String text, int place) {
@@ -90,6 +103,26 @@ public final class SortKey {
       else encoded.append(next);
     }
     return encoded.toString();
+  }
+
+  private static String whole(String decimal, int place) {
+    if (decimal.replace("-", "").length() > MAX_DIGITS) throw tooLong(place, "before");
+    return number(decimal);
+  }
+
+  /** The fraction counts upward from the next lower whole number: -1.25 is -2 and .75. */
+  private static String decimal(BigDecimal number, int place) {
+    if (number.signum() != 0 && (long) number.precision() - number.scale() > MAX_DIGITS)
+      throw tooLong(place, "before");
+    BigDecimal shortest = number.stripTrailingZeros();
+    if (shortest.scale() > MAX_DIGITS) throw tooLong(place, "after");
+    BigDecimal floor = shortest.setScale(0, RoundingMode.FLOOR);
+    return whole(floor.toPlainString(), place)
+        + shortest.subtract(floor).toPlainString().substring(1);
+  }
+
+  private static IllegalArgumentException tooLong(int place, String side) {
+    return refused(place, "has more than " + MAX_DIGITS + " digits " + side + " the point");
   }
 
   /**

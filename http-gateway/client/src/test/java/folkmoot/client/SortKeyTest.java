@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -15,6 +16,8 @@ import java.util.Random;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SortKeyTest {
   enum Size {
@@ -42,6 +45,9 @@ class SortKeyTest {
               (one, other) ->
                   Arrays.compare(one.codePoints().toArray(), other.codePoints().toArray())),
           new Kind<>(SortKeyTest::number, Long::compare),
+          new Kind<>(
+              random -> BigDecimal.valueOf(number(random), random.nextInt(-5, 20)),
+              BigDecimal::compareTo),
           new Kind<>(Random::nextBoolean, Boolean::compare),
           new Kind<>(random -> Size.values()[random.nextInt(3)], Comparator.comparing(Size::name)),
           new Kind<>(
@@ -76,11 +82,13 @@ class SortKeyTest {
       List<Object> one = new ArrayList<>();
       List<Object> other = new ArrayList<>();
       int order = 0;
+      boolean startsAlike = false;
       for (int parts = 1 + random.nextInt(3); parts > 0; parts--) {
         Kind<?> kind = KINDS.get(random.nextInt(KINDS.size()));
         Object part = kind.any().apply(random);
         Object rival = random.nextInt(3) == 0 ? part : kind.any().apply(random);
         if (order == 0) order = kind.compare(part, rival);
+        if (one.isEmpty()) startsAlike = order == 0;
         one.add(part);
         other.add(rival);
       }
@@ -89,7 +97,7 @@ class SortKeyTest {
       boolean isSound =
           Integer.signum(byBytes(key, otherKey)) == Integer.signum(order)
               && key.chars().noneMatch(Character::isISOControl)
-              && otherKey.startsWith(SortKey.of(one.get(0))) == one.get(0).equals(other.get(0));
+              && otherKey.startsWith(SortKey.of(one.get(0))) == startsAlike;
       assertThat(isSound).as("%s is %s, and %s is %s", one, key, other, otherKey).isTrue();
     }
   }
@@ -131,9 +139,46 @@ class SortKeyTest {
   }
 
   @Test
+  void aDecimalSortsAmongWholeNumbersWhateverItsScale() {
+    assertThat(SortKey.of(new BigDecimal("19.90"), new BigDecimal("-1.25"), new BigDecimal("0.05")))
+        .isEqualTo("b19.9,Z7.75,a0.05,");
+    assertThat(SortKey.of(new BigDecimal("20.00"), new BigDecimal("2E+1"), new BigDecimal("0E+99")))
+        .isEqualTo(SortKey.of(20, 20, 0));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "1E+26",
+        "1E-27",
+        "1E+2000000000",
+        "1E-2000000000",
+        "100E+2147483647",
+        "-99999999999999999999999999.5"
+      })
+  void aDecimalWithTooManyDigitsIsRefused(String number) {
+    assertThatThrownBy(() -> SortKey.of(new BigDecimal(number))).hasMessageContaining("26 digits");
+  }
+
+  @Test
+  void theBeginningOfATextIsAPrefixOfExactlyTheTextsThatBeginSo() {
+    assertThat(SortKey.of("US", "New York", 7)).startsWith(SortKey.beginning("US", "New Y"));
+    assertThat(SortKey.of("USA", "New York")).doesNotStartWith(SortKey.beginning("US", ""));
+    Random random = new Random(1);
+    for (int round = 0; round < 20_000; round++) {
+      String whole = text(random);
+      String start = text(random);
+      assertThat(SortKey.of(whole, 1).startsWith(SortKey.beginning(start)))
+          .isEqualTo(whole.startsWith(start));
+    }
+    assertThatThrownBy(() -> SortKey.beginning("US", 4)).hasMessageContaining("must be a text");
+    assertThatThrownBy(SortKey::beginning).hasMessageContaining("must be a text");
+  }
+
+  @Test
   void aPartWithoutAnOrderIsNamed() {
     assertThatThrownBy(() -> SortKey.of("Oslo", 1.5))
-        .hasMessageContainingAll("Part 2", "java.lang.Double", "whole numbers");
+        .hasMessageContainingAll("Part 2", "java.lang.Double", "BigDecimal");
     assertThatThrownBy(() -> SortKey.of("Oslo", null)).hasMessageContainingAll("Part 2", "null");
     assertThatThrownBy(() -> SortKey.of("\ud800")).hasMessageContaining("surrogate");
     assertThatThrownBy(() -> SortKey.of(BigInteger.TEN.pow(26))).hasMessageContaining("26 digits");
