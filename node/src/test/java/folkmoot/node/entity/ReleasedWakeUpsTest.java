@@ -262,7 +262,6 @@ class ReleasedWakeUpsTest {
             Clock.system(),
             new Random(1),
             CountedHeap.smallest(),
-            () -> true,
             new Incidents(Clock.system()),
             Meters.NONE));
   }
