@@ -72,6 +72,7 @@ final class Archives implements Workload {
   private final ArchiveSettings settings;
   private final Map<PointName, Long> storedMillis = new HashMap<>();
   private boolean hasLostFile;
+  private boolean hasLostPoint;
   private boolean sparesTarget;
   private boolean hasShortJournal;
 
@@ -142,7 +143,10 @@ final class Archives implements Workload {
     target.execute(() -> {
       target.onStored =
           file -> {
-            run.log.check(!file.endsWith("-fork"), "archive: %s marks a fork of one cluster", file);
+            run.log.check(
+                !file.endsWith("-fork") || mayFork(),
+                "archive: %s marks a fork of one cluster",
+                file);
             pointOf(file)
                 .ifPresent(name -> world.after(Duration.ZERO, () -> onStored(name, begin, end)));
           };
@@ -229,7 +233,14 @@ final class Archives implements Workload {
     world.count("target_" + target.health.name().toLowerCase(Locale.ROOT));
     if (isSound || run.lots.sometimes("lost files", false, true)) return;
     hasLostFile = true;
-    target.contents.remove(any(List.copyOf(target.contents.keySet())));
+    String lost = any(List.copyOf(target.contents.keySet()));
+    hasLostPoint |= pointOf(lost).isPresent();
+    target.contents.remove(lost);
+  }
+
+  /** A survivor may lack the last points, and a lost point may be the link between two terms. */
+  private boolean mayFork() {
+    return run.cluster.hasLostMajority() || hasLostPoint;
   }
 
   /** Judges the age of the newest point until all is healed. The load and a slow disk go on. */
@@ -339,7 +350,14 @@ final class Archives implements Workload {
   }
 
   private ArchiveReader reader() throws IOException {
-    return new ArchiveReader(target.files, run.plan.nodes().archive());
+    boolean chooses = mayFork() && ArchiveReader.isForked(target.files);
+    Optional<Long> newestHistory =
+        target.contents.keySet().stream()
+            .filter(file -> chooses && (file.contains("/points/") || file.contains("/latest/")))
+            .map(file -> Long.valueOf(file.split("[/-]", -1)[2]))
+            .max(Comparator.naturalOrder());
+    return new ArchiveReader(
+        target.files, run.plan.nodes().archive(), newestHistory, Runnable::run);
   }
 
   private void replay(PointName name) throws IOException {
