@@ -162,10 +162,12 @@ final class StateRebuild {
         .getLog()
         .error(
             "{}: the state here is lost, and no other voter has given its own, through entry {} or"
-                + " later; they are asked again and again. If all have lost theirs, stop a node"
-                + " and save what is intact with moot backup --data-dir",
+                + " later; they are asked again and again. If all have lost theirs, {}",
             replica.settings().group(),
-            replica.log().terms().base().index());
+            replica.log().terms().base().index(),
+            replica.split().isHeir()
+                ? "run moot recover"
+                : "stop a node and save what is intact with moot backup --data-dir");
   }
 
   /** A snapshot is in the place of the state. */
