@@ -11,10 +11,13 @@ import folkmoot.node.simulation.GroupsSimulation.Plan;
 import folkmoot.node.simulation.machine.SimulatedMachine;
 import folkmoot.node.store.DiskBudget;
 import folkmoot.protocol.archive.ArchiveRule;
+import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.once.Keyed;
 import folkmoot.protocol.split.SplitRule;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.EnumSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -67,6 +70,52 @@ class CombinedSimulationTest {
     Plan favored =
         Plan.combined(WorkloadKind.drawnBy(seed, Set.of(SLOW_DISK, SPLITS)), Selection.ALL);
     assertThat(GroupsSimulation.run(seed, favored).violations()).isEmpty();
+  }
+
+  /** All copies of {@code default} have hidden damage, which their nodes find after the loss. */
+  @Test
+  void aSeedWithoutASoundCopyEndsWithAClearRefusal() {
+    Plan plan = Plan.combined(EnumSet.of(WorkloadKind.RECOVERY), Selection.ALL);
+    GroupsSimulation run = new GroupsSimulation(2, plan, Optional.empty());
+    String group = "default.1.0";
+    run.workloads.add(
+        0,
+        new Workload() {
+          @Override
+          public void start() {
+            run.faults.calmDown();
+            run.go(Duration.ofSeconds(3));
+            // The log must not have its first entry any more.
+            Operation put = new Operation.Put("key", new byte[100], CrossWorld.MAJORITY);
+            for (int write = 0; write < 200; write++) {
+              run.cluster
+                  .node(0)
+                  .orElseThrow()
+                  .actors
+                  .client
+                  .submit(group, put, CrossWorld.OPTIONS, answer -> {});
+              run.go(Duration.ofMillis(20));
+            }
+            for (SimulatedMachine machine : run.cluster.members()) {
+              int place = machine.disk().states().headSet(group).size();
+              Iterator<Integer> choices = List.of(place, 0).iterator();
+              machine.disk().rotState(any -> choices.next());
+            }
+          }
+
+          @Override
+          public void settle() {
+            for (SimulatedMachine machine : run.cluster.members()) {
+              if (!machine.isAlive() || !machine.disk().states().contains(group)) continue;
+              run.cluster.machines().crash(machine, 100);
+              machine.disk().putStateAside(group);
+            }
+            run.go(Duration.ofSeconds(3));
+          }
+        });
+    var report = run.runSeed();
+    assertThat(report.violations()).isEmpty();
+    assertThat(report.faults()).containsKey("recovery_refused");
   }
 
   /** The target fails until the end, so the log of a split partition goes only after its cure. */
