@@ -91,6 +91,10 @@ record TurnRun(
         verdicts.put(index, new Verdict.Held(EntityRefusals.stuck(host.code().name())));
         break;
       }
+      if (isEarly(input)) {
+        if (builder.isEmpty()) verdicts.put(index, new Verdict.Held("The timer is not due yet"));
+        break;
+      }
       StoredEntity stored = withoutTimerOf(input);
       FormatGate controls = host.node().gate(Format.ENTITY_CONTROLS);
       boolean derivesNonces = input instanceof Due && controls.isInUse();
@@ -149,6 +153,13 @@ record TurnRun(
                     .proposed(group, List.of(built), built.transaction())),
             verdicts,
             turn.isEmpty() && added == Added.NO_FORMAT ? unasked : Optional.empty()));
+  }
+
+  /** The time of the node may have been set back since a timer was found due. */
+  private boolean isEarly(Input input) {
+    return input instanceof Due due
+        && due.timer().isPresent()
+        && due.atMillis() > host.node().clock().wallMillis();
   }
 
   /** Judges a command that an empty turn has not taken. */
