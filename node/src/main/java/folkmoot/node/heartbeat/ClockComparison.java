@@ -79,21 +79,16 @@ public final class ClockComparison {
     hasBegun = true;
   }
 
-  /**
-   * Adds the time to the next heartbeat for one start of a node. While either clock has jumped,
-   * each heartbeat has it.
-   */
+  /** Adds the time to the next heartbeat for one start of a node. After a jump, each one has it. */
   NodeHeartbeat withTimeIfDue(NodeHeartbeat heartbeat, String nodeId, long life) {
     if (!hasBegun) return heartbeat;
     long now = clock.nanos();
     NodeClock.Offsets own = clock.offsets();
     Told before = told.get(nodeId);
     int beats = before == null || before.life() != life ? 0 : before.beats();
-    Reading other = readings.get(nodeId);
-    boolean hasJumped =
-        own.shown() != own.steady() || (other != null && !other.shown().equals(other.steady()));
-    if (beats >= FIRST_BEATS && now - before.lastNanos() < SECOND_NANOS && !hasJumped)
-      return heartbeat;
+    if (beats >= FIRST_BEATS
+        && now - before.lastNanos() < SECOND_NANOS
+        && own.shown() == own.steady()) return heartbeat;
     told.put(nodeId, new Told(life, Math.min(FIRST_BEATS, beats + 1), now));
     long millis = now / 1_000_000;
     return heartbeat.withClocks(
@@ -181,6 +176,6 @@ public final class ClockComparison {
           isWrong ? ": it goes by the time of the others, and leaves the leaderships to them" : "");
     if (lasting.isEmpty() && health.clockSkew().isPresent())
       LOG.info("the clock of {} no longer differs", self);
-    health.setClockSkew(lasting, lasting.isPresent() && isWrong);
+    health.setClockSkew(lasting, (lasting.isPresent() && isWrong) || clock.awaitsMajority());
   }
 }

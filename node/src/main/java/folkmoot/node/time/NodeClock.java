@@ -147,13 +147,14 @@ public final class NodeClock implements Clock {
 
   @Override
   public boolean mayDate() {
-    if (!hasStarted) return false;
+    return hasStarted && !awaitsMajority();
+  }
+
+  /** Tells whether its clock has jumped ahead, and neither lasted nor been seen at a majority. */
+  public boolean awaitsMajority() {
     long shown = shownOffset();
-    long offset = offset(shown);
-    return shown - offset <= ClockRule.JUMP_MILLIS
-        || rule.mayDate(
-            shown - latest(shown) <= ClockRule.JUMP_MILLIS,
-            monotonicMillis() - ClockRule.JUMP_PATIENCE_MILLIS >= steady.jumpedMillis());
+    return shown - steady.offset(shown) > ClockRule.JUMP_MILLIS
+        && rule.awaitsMajority(shown, Math.max(offset(shown), latest(shown)));
   }
 
   @Override

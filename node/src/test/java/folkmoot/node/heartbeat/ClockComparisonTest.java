@@ -151,12 +151,16 @@ class ClockComparisonTest {
   }
 
   @Test
-  void afterAJumpANodeWaitsForTheOthersAndThenBelievesThem() {
+  void afterAJumpAheadANodeDatesNothingUntilItHasLasted() {
     hearForLong(Map.of("b", 0L, "c", 0L));
     wrongMillis = HOUR;
     assertThat(clock.mayDate()).isFalse();
     hear(Map.of("b", 0L, "c", 0L));
+    assertThat(clock.mayDate()).isFalse();
+    assertThat(health.hasWrongClock()).as("it leaves the leaderships").isTrue();
+    hearForLong(Map.of("b", 0L, "c", 0L));
     assertThat(clock.mayDate()).isTrue();
+    assertThat(error()).isZero();
     assertThat(clock.doubtMillis()).isZero();
   }
 
@@ -165,7 +169,7 @@ class ClockComparisonTest {
     hearForLong(Map.of("b", 0L, "c", 0L));
     millis += 100;
     wrongMillis = HOUR;
-    hear(Map.of());
+    hearForLong(Map.of());
     assertThat(clock.mayDate()).isTrue();
     assertThat(error()).isZero();
     assertThat(clock.doubtMillis()).isEqualTo(HOUR);

@@ -40,8 +40,9 @@ import java.util.Comparator;
  *   <li><b>A new lifetime is longer by the {@linkplain #doubtMillis doubt}.</b> That is how far the
  *       time may yet move ahead: by a jump that a majority shows, or to the latest clock that such
  *       a node hears ({@code Lifetimes}).
- *   <li><b>After a start or a jump, a node {@linkplain #mayDate dates nothing} until it has heard
- *       the other clocks.</b>
+ *   <li><b>A node that cannot know the doubt dates nothing.</b> That is so after its {@linkplain
+ *       #mayDate start} until it has heard the other clocks, and after a {@linkplain
+ *       #awaitsMajority jump ahead} of its own until a majority shows that jump or it has lasted.
  * </ol>
  *
  * <p>For example, all clocks step from 9:00 to 10:00, and a lock is taken for 5 minutes. The log
@@ -70,9 +71,6 @@ public interface ClockRule {
 
   /** A node that has started waits so long for the other clocks. */
   Duration PATIENCE = Duration.ofSeconds(2);
-
-  /** After a jump it waits less than a gateway waits for a leader, so that no write fails. */
-  long JUMP_PATIENCE_MILLIS = 1500;
 
   /** Holds the offsets that a clock may have. */
   record Span(long least, long most) {
@@ -159,10 +157,18 @@ public interface ClockRule {
    * Tells whether a node may stand for election or date anything else. One entry moves the time of
    * a log for good.
    *
-   * @param hasWaited for the other clocks, as long as its patience lasts
+   * @param hasWaited for {@link #PATIENCE}
    */
   default boolean mayDate(boolean knowsAgreedTime, boolean hasWaited) {
     return knowsAgreedTime || hasWaited;
+  }
+
+  /**
+   * Tells whether a node dates nothing while its own jump has yet to last. Other clocks that do not
+   * show the jump prove nothing, since they may step before their next heartbeat.
+   */
+  default boolean awaitsMajority(long shownOffset, long latestOffset) {
+    return shownOffset - latestOffset > JUMP_MILLIS;
   }
 
   /**

@@ -10,7 +10,7 @@ public enum Fitness {
   AVOIDING(1),
   /** Its node lags behind the majority, see {@link SlowNodeRule}. */
   SLOW(2),
-  /** The clock of its node differs from those of a majority. */
+  /** The clock of its node differs from those of a majority, or has jumped ahead alone. */
   WRONG_CLOCK(3),
 
   /** Its disk is full or hangs, or its state is lost or applies nothing. */

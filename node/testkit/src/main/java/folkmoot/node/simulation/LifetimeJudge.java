@@ -50,6 +50,7 @@ final class LifetimeJudge implements Workload {
   /** Of all lifetimes so far, the least time by which one has begun less the true time. */
   private long leastLeadMillis = Long.MAX_VALUE / 2;
 
+  private int earliestIndex;
   private int entries;
   private long logMillis;
   private boolean hadWrongMajority;
@@ -153,8 +154,11 @@ final class LifetimeJudge implements Workload {
 
   private void begin(StoreCommand.PutFor put) {
     long begunMillis = logMillis + put.ttlMillis() - TTL_MILLIS;
-    leastLeadMillis =
-        Math.min(leastLeadMillis, begunMillis - ByteBuffer.wrap(put.value()).getLong());
+    long leadMillis = begunMillis - ByteBuffer.wrap(put.value()).getLong();
+    if (leadMillis < leastLeadMillis) {
+      leastLeadMillis = leadMillis;
+      earliestIndex = entries + 1;
+    }
     world.count("lifetime_judged");
     if (put.ttlMillis() <= TTL_MILLIS + MOST_EARLY_MILLIS) return;
     world.count("lifetime_in_doubt");
@@ -169,8 +173,9 @@ final class LifetimeJudge implements Workload {
         .log()
         .check(
             earlyMillis <= MOST_EARLY_MILLIS,
-            "lifetimes: by the time of %s, a lifetime ends %s ms early",
+            "lifetimes: by the time of %s, the lifetime of entry %s ends %s ms early",
             where,
+            earliestIndex,
             earlyMillis);
   }
 

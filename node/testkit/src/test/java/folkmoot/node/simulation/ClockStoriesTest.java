@@ -54,6 +54,19 @@ class ClockStoriesTest {
   }
 
   @Test
+  void soDoesOneThatGoesOnAfterItsJump() {
+    requireFound(
+        ClockStory.THE_LEADER_STEPS_FIRST,
+        "have not expired",
+        new ClockRule() {
+          @Override
+          public boolean awaitsMajority(long shownOffset, long latestOffset) {
+            return false;
+          }
+        });
+  }
+
+  @Test
   void soDoesOneThatAllowsTenSeconds() {
     requireFound(ClockStory.NINE_SECONDS_AHEAD, "have not expired", ClockMutants.LENIENT);
   }

@@ -142,6 +142,24 @@ enum ClockStory {
     }
   },
 
+  /**
+   * The leader has heard the others with the old time, and they step before it hears them again.
+   */
+  THE_LEADER_STEPS_FIRST {
+    @Override
+    void play(ClockCluster cluster) {
+      cluster.begin();
+      cluster.letLead(0);
+      cluster.pass(31_000);
+      cluster.setClock(0, ClockCluster.HOUR);
+      cluster.pass(3000);
+      cluster.setAllClocks(ClockCluster.HOUR);
+      cluster.putKeys(45_000);
+      cluster.pass(40_000);
+      cluster.requireAllKeys();
+    }
+  },
+
   SUSPEND_OF_A_LONE_NODE(1) {
     @Override
     void play(ClockCluster cluster) {
