@@ -138,8 +138,10 @@ abstract class TruthfulPageScenarios {
   }
 
   private static void setBalance(String id, long balance) {
-    String line = "set bank bank-account %s {\"balance\":%d,\"bookings\":1} --if-version %s";
-    EntityToolsIT.moot(0, line.formatted(id, balance, details(id).get("version")));
+    EntityToolsIT.moot(
+        0,
+        "set bank bank-account %s {\"balance\":%s,\"bookings\":1} --if-version %s"
+            .formatted(id, balance, details(id).get("version")));
   }
 
   @Test
