@@ -215,5 +215,26 @@ public final class NodeClock implements Clock {
       long shown = machine.wallMicros() + 1000 * skippedMillis.getAsLong();
       return ClockRule.agrees(shown / 1000, latest / 1000, false) ? latest : shown;
     }
+
+    @Override
+    public Clock raw() {
+      return this;
+    }
+
+    @Override
+    public boolean isCorrected() {
+      return false;
+    }
+
+    /** It has followed each jump already. */
+    @Override
+    public long doubtMillis() {
+      return 0;
+    }
+
+    @Override
+    public boolean mayDate() {
+      return NodeClock.this.mayDate();
+    }
   }
 }

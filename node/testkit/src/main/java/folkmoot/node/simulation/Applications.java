@@ -56,6 +56,9 @@ final class Applications {
   /** The indices of those whose keys callers have chosen. */
   private final TreeSet<Long> ofCallers = new TreeSet<>();
 
+  /** The times until which all those keys were to be kept. */
+  private final List<Long> keptUntil = new ArrayList<>();
+
   private SplitCommand split = SplitCommand.NONE;
   private long nowMillis;
   private long highestStamp;
@@ -77,6 +80,7 @@ final class Applications {
     byName.putAll(parent.byName);
     keyedEntries.putAll(parent.keyedEntries);
     ofCallers.addAll(parent.ofCallers);
+    keptUntil.addAll(parent.keptUntil);
     nowMillis = parent.nowMillis;
     highestStamp = parent.highestStamp;
   }
@@ -266,6 +270,7 @@ final class Applications {
         "stamp: %s is applied with a stamp from the future, which will keep other calls out",
         entry);
     keyedEntries.put(entry.index(), nowMillis);
+    keptUntil.add(nowMillis + keyed.keeping().millis());
     if (keyed.isOfCaller()) ofCallers.add(entry.index());
     byName.put(
         keyed.name().toString(),
@@ -298,12 +303,15 @@ final class Applications {
         && keysSince(known) < keyed.keeping().most();
   }
 
-  /** A key goes at the end of its time, or when a full table of newer ones has come. */
+  /**
+   * A key goes at the end of its time, or when a full table of newer ones has come. One that is
+   * kept longer, since its leader doubted the time of the log, is younger by as much.
+   */
   private boolean mayBeForgotten(Keyed keyed, Answered known) {
     Keeping keeping = keyed.keeping();
     if (mustBeRemembered(keyed, known)) return false;
     return keyed.ageMillis().filter(age -> age >= keeping.millis()).isPresent()
-        || keyedEntries.values().stream().filter(at -> isWithinAge(keyed, at)).count()
+        || keptUntil.stream().filter(until -> isWithinAge(keyed, until - keeping.millis())).count()
             >= keeping.most();
   }
 }
