@@ -266,6 +266,6 @@ class CombinedSimulationTest {
   @ParameterizedTest(name = "{0}")
   @MethodSource("hunts")
   void theSimulationFindsIt(MutantHunt hunt) {
-    assertThat(hunt.run().violation()).matches("(?s)(archive:|room:) .*");
+    assertThat(hunt.run().violation()).matches("(?s)(archive:|recovery:|room:) .*");
   }
 }
