@@ -83,12 +83,12 @@ final class Judges {
     List<Operation> operations = new ArrayList<>();
     SortedSet<String> keys = new TreeSet<>();
     SeenValues seen = new SeenValues(ended);
-    for (Ended each : ended) {
-      for (Operation operation : operations(each, seen)) {
-        operations.add(operation);
-        keys.add(operation.target().key());
-      }
+    try {
+      for (Ended each : ended) operations.addAll(operations(each, seen));
+    } catch (IllegalArgumentException unfitting) {
+      return new Judgement(List.of("answers: " + unfitting.getMessage()), List.of());
     }
+    for (Operation operation : operations) keys.add(operation.target().key());
     if (content.isPresent()) {
       for (String key : keys) {
         Optional<Versioned> found = Optional.ofNullable(content.get().get(key));
