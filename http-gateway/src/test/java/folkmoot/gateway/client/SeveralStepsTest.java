@@ -212,8 +212,9 @@ class SeveralStepsTest {
   void aSortedPageThatWaitsForOnePartitionHoldsOnePlace() {
     withIndex(PARTITIONS);
     partitions.hangs = asked -> asked.group().equals("wide.1.3");
-    sortedPage();
+    var page = sortedPage();
     for (int round = 0; round < 10; round++) partitions.answerRound(FAST);
+    assertThat(page).isNotDone();
     assertThat(partitions.store.fanOut().tryEnter(PARTITIONS - 1)).isTrue();
     assertThat(partitions.store.fanOut().tryEnter(1)).isFalse();
   }

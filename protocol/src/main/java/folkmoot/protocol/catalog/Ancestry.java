@@ -54,7 +54,7 @@ public record Ancestry(Keyspace keyspace) {
           division().ancestorOf(partition, keyspace.groups().size(), former.seals().size());
       ancestors.add(ancestor(former, ancestor));
     }
-    return ancestors;
+    return List.copyOf(ancestors);
   }
 
   private Ancestor ancestor(Splits.Former former, int partition) {

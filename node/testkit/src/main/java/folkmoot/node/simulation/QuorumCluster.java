@@ -121,7 +121,7 @@ final class QuorumCluster extends KeyspaceCluster {
         return withCatalog(factory, factory.quorum());
       }
 
-      /** The time of the node moves in steps, so that writes get equal times. */
+      // The time of the node moves in steps, so that writes get equal times.
       @Override
       public long skippedMillis() {
         return -(running.wallMillis() % parts.clockMillis());
