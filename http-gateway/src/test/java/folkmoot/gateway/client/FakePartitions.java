@@ -88,7 +88,7 @@ final class FakePartitions {
     while (gateway.hasMessages()) answerRound(latency);
   }
 
-  /** Answers what has been sent so far. What has less time than the latency times out. */
+  /** Answers the requests so far. A request times out if it has less time than the latency. */
   void answerRound(Duration latency) {
     Duration began = now;
     List<Gateway.Command> round = gateway.getAllReceived();
