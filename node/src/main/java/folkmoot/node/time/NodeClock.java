@@ -33,16 +33,9 @@ public final class NodeClock implements Clock {
    *
    * @param isKnown true once a majority has agreed on the time, here or at another node
    * @param latestOffset the latest steady clock that may be right
-   * @param othersShown the wall clocks of the other nodes, with all jumps
-   * @param heardMillis the latest {@link Reading#sentMillis} ever
    */
   private record Compared(
-      long offset,
-      boolean isKnown,
-      long latestOffset,
-      List<Span> othersShown,
-      int members,
-      long heardMillis) {}
+      long offset, boolean isKnown, long latestOffset, List<Reading> others, int members) {}
 
   private final Clock machine;
   private final LongSupplier skippedMillis;
@@ -94,13 +87,11 @@ public final class NodeClock implements Clock {
             .summaryStatistics();
     long offset = rule.follow(possible.getMin(), own, clocks, bounds);
     boolean isKnown = bounds.isNarrow() || agreed.filter(Span::isNarrow).isPresent();
-    long heardMillis = before == null ? Long.MIN_VALUE : before.heardMillis();
-    for (Reading other : others) heardMillis = Math.max(heardMillis, other.sentMillis());
     List<Span> shown = others.stream().map(Reading::shown).toList();
     long latest = isKnown ? offset : bounds.nearest(possible.getMax());
     othersAreAhead =
         rule.doubtMillis(offset, Math.max(latest, rule.bounds(shown, members).least())) > 0;
-    compared = new Compared(offset, isKnown, latest, shown, members, heardMillis);
+    compared = new Compared(offset, isKnown, latest, List.copyOf(others), members);
     hasStarted = rule.mayDate(isKnown, hasWaited);
   }
 
@@ -140,8 +131,9 @@ public final class NodeClock implements Clock {
     long shown = shownOffset();
     long offset = offset(shown);
     if (shown - offset <= ClockRule.CLOSE_MILLIS && !othersAreAhead) return 0;
-    Compared known = compared;
-    boolean isContradicted = known != null && known.heardMillis() >= steady.jumpedMillis();
+    long freshMillis = Math.max(steady.jumpedMillis(), monotonicMillis() - ClockRule.FRESH_MILLIS);
+    boolean isContradicted =
+        shown - boundsOfShown(shown, freshMillis).most() > ClockRule.CLOSE_MILLIS;
     return rule.doubtMillis(offset, Math.max(latest(shown), isContradicted ? offset : shown));
   }
 
@@ -180,8 +172,19 @@ public final class NodeClock implements Clock {
   private long latest(long shown) {
     Compared known = compared;
     if (known == null) return shown;
-    Span bounds = rule.bounds(with(shown, known.othersShown()), known.members());
-    return Math.max(known.latestOffset(), bounds.least());
+    return Math.max(known.latestOffset(), boundsOfShown(shown, Long.MIN_VALUE).least());
+  }
+
+  /** Returns the bounds of the wall clocks, with all jumps, that were read since then. */
+  private Span boundsOfShown(long shown, long sinceMillis) {
+    Compared known = compared;
+    if (known == null) return Span.ANY;
+    List<Span> others =
+        known.others().stream()
+            .filter(other -> other.sentMillis() >= sinceMillis)
+            .map(Reading::shown)
+            .toList();
+    return rule.bounds(with(shown, others), known.members());
   }
 
   private static List<Span> with(long own, List<Span> others) {

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.gateway.metrics.PrometheusMeters;
 import folkmoot.protocol.membership.ClockRule;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,6 +52,34 @@ class SteadyClockTest {
     long error = clock.wallMillis() - machine.rightMillis;
     assertThat(clock.wallMicros()).isEqualTo((machine.rightMillis + error) * 1000);
     return error;
+  }
+
+  /** The two silent nodes have stepped, too, and their next heartbeats will move the time. */
+  @ParameterizedTest
+  @ValueSource(ints = {4, 5})
+  void onlyAMajorityOfFreshReadingsContradictsAClockThatIsAhead(int members) {
+    NodeClock own = new NodeClock(machine, () -> 0, ClockRule.STANDARD, meters);
+    long old = machine.rightMillis - machine.nanos() / 1_000_000;
+    List<NodeClock.Reading> others = new ArrayList<>();
+    while (others.size() < members - 1) others.add(reading(old));
+    own.compare(others, members, true);
+    machine.rightMillis += 1000;
+    machine.wrongMillis = DAY;
+    own.wallMillis();
+    machine.rightMillis += 1500;
+    others.set(0, reading(old + DAY));
+    own.compare(others, members, true);
+    assertThat(own.mayDate()).isTrue();
+    assertThat(own.wallMillis() + own.doubtMillis()).isEqualTo(machine.wallMillis());
+
+    others.replaceAll(any -> reading(old));
+    own.compare(others, members, true);
+    assertThat(own.wallMillis() + own.doubtMillis()).isEqualTo(machine.rightMillis);
+  }
+
+  private NodeClock.Reading reading(long offset) {
+    ClockRule.Span span = ClockRule.Span.of(offset);
+    return new NodeClock.Reading(span, span, Optional.empty(), machine.nanos() / 1_000_000);
   }
 
   @ParameterizedTest

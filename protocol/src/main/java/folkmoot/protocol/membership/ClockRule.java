@@ -38,8 +38,8 @@ import java.util.Comparator;
  *       ({@code NodeClock}). The monotonic clock only bridges the gaps, so its drift never adds up.
  *       A node that has yet to learn the time takes the earliest clock that it hears.
  *   <li><b>A new lifetime is longer by the {@linkplain #doubtMillis doubt}.</b> That is how far the
- *       time may yet move ahead: by a jump that a majority shows, or to the latest clock that such
- *       a node hears ({@code Lifetimes}).
+ *       time may yet move ahead: by a jump that a majority shows, to the latest clock that such a
+ *       node hears, or to its own clock unless a majority has just shown less ({@code Lifetimes}).
  *   <li><b>A node that cannot know the doubt dates nothing.</b> That is so after its {@linkplain
  *       #mayDate start} until it has heard the other clocks, and after a {@linkplain
  *       #awaitsMajority jump ahead} of its own until a majority shows that jump or it has lasted.
@@ -68,6 +68,9 @@ public interface ClockRule {
 
   /** A clock that differs by more than this raises an alert. */
   long MOST_MILLIS = 10_000;
+
+  /** A clock that was read before so long may have jumped since. */
+  long FRESH_MILLIS = 2000;
 
   /** A node that has started waits so long for the other clocks. */
   Duration PATIENCE = Duration.ofSeconds(2);
