@@ -47,7 +47,8 @@ final class Round {
 
   private record CutEnded(String keyspace, Cut.Thaws thaws, AsyncLoop<?> loop) implements Command {}
 
-  private record CatalogReadAgain(Catalog first, Answer answer) implements Command {}
+  private record CatalogReadAgain(Catalog first, long sentMillis, long sentNanos, Answer answer)
+      implements Command {}
 
   private record LogsCopied(Catalog catalog, long timeMillis, long nanos) implements Command {}
 
@@ -117,7 +118,7 @@ final class Round {
       case CatalogRead read -> withCatalog(read.answer(), this::begin);
       case PartitionRead read -> onPartitionRead(read);
       case CutEnded ended -> onCutEnded(ended);
-      case CatalogReadAgain read -> withCatalog(read.answer(), later -> copy(read.first(), later));
+      case CatalogReadAgain read -> withCatalog(read.answer(), later -> copy(read, later));
       case LogsCopied copied -> store(copied);
       case End end -> end(end.problem());
     }
@@ -167,13 +168,14 @@ final class Round {
         List.of(0, 1, 2),
         1,
         (stage, stages) -> readStage(unread, stage, stages),
-        () ->
-            readServicesAgain(
-                unread,
-                () ->
-                    readCatalog(
-                        Archive.READ_CATALOG_AGAIN,
-                        answer -> new CatalogReadAgain(catalog, answer))));
+        () -> readServicesAgain(unread, () -> readCatalogAgain(catalog)));
+  }
+
+  private void readCatalogAgain(Catalog first) {
+    long millis = node.clock().wallMillis();
+    long nanos = node.clock().nanos();
+    readCatalog(
+        Archive.READ_CATALOG_AGAIN, answer -> new CatalogReadAgain(first, millis, nanos, answer));
   }
 
   /**
@@ -330,13 +332,19 @@ final class Round {
   }
 
   /** A keyspace that was created during the reads may have the other half of a saga. */
-  private void copy(Catalog first, Catalog catalog) {
-    if (!groupsOf(first).equals(groupsOf(catalog))) begin(catalog);
+  private void copy(CatalogReadAgain read, Catalog catalog) {
+    long nanos = node.clock().nanos();
+    // The point is dated after its reads, also if the time was set back during the last one.
+    long millis =
+        Math.max(
+            node.clock().wallMillis(),
+            read.sentMillis() + Math.ceilDiv(nanos - read.sentNanos(), 1_000_000));
+    if (!groupsOf(read.first()).equals(groupsOf(catalog))) begin(catalog);
     else
       new LogCopy(
               archiver,
               Stream.concat(parents.stream(), allParts().stream()).toList(),
-              new LogsCopied(catalog, node.clock().wallMillis(), node.clock().nanos()))
+              new LogsCopied(catalog, millis, nanos))
           .advance();
   }
 
