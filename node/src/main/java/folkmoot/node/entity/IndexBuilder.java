@@ -186,9 +186,11 @@ final class IndexBuilder {
     boolean isOwn = node.setup().rules().index().mayRun(list, code.offered());
     boolean mayAdd = node.hosts().mayAddIndexes(group, code.name(), code.indexes());
     Set<String> wanted = new TreeSet<>(code.indexes());
-    // The first command or page raises that format.
-    if (!node.gate(Format.SORTED_INDEXES).isInUse())
-      wanted.removeIf(name -> IndexKeys.isSorted(name) && !list.names().contains(name));
+    FormatGate sorted = node.gate(Format.SORTED_INDEXES);
+    boolean lacksFormat =
+        !sorted.isInUse()
+            && wanted.removeIf(name -> IndexKeys.isSorted(name) && !list.names().contains(name));
+    if (lacksFormat && sorted.obstacle().isEmpty()) sorted.raise(() -> {});
     boolean lacksIndex = !list.names().containsAll(wanted);
     List<String> pinned = node.hosts().pinnedIndexes(group, code.name());
     wanted.removeIf(name -> !mayAdd && !list.names().contains(name) && !pinned.contains(name));
