@@ -188,7 +188,14 @@ final class BackgroundWork {
   }
 
   private boolean hasMajorities(Keyspace.Group group) {
-    return hasMajority(group.settled()) && hasMajority(group.members());
+    // A move that was planned anew may have left a step in the log that names other voters.
+    Optional<Configuration> ofLog =
+        invariants
+            .find(group.id())
+            .flatMap(each -> each.lastLeader().flatMap(each.changes()::believedBy));
+    return hasMajority(group.settled())
+        && hasMajority(group.members())
+        && ofLog.stream().allMatch(voters -> voters.isQuorum(this::runs));
   }
 
   private boolean hasMajority(SortedSet<Voter> copies) {

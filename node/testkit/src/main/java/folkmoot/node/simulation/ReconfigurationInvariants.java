@@ -10,6 +10,7 @@ import folkmoot.protocol.raft.Voter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -86,6 +87,11 @@ final class ReconfigurationInvariants {
         return each;
     }
     return Map.entry(new LogPosition(0, 0), founders);
+  }
+
+  /** Returns the configuration by which a replica goes, once it has opened its log. */
+  Optional<Configuration> believedBy(Voter replica) {
+    return Optional.ofNullable(believed.get(replica));
   }
 
   void opened(Voter self) {
