@@ -622,7 +622,8 @@ public final class NodeActors {
             peers.publicKey(hello.self()),
             speaks.flatMap(Speaks::plugins).orElse(List.of()),
             speaks.flatMap(Speaks::repair).orElse(RepairOffer.NONE),
-            speaks.flatMap(Speaks::disk).orElse(DiskUse.UNKNOWN)));
+            speaks.flatMap(Speaks::disk).orElse(DiskUse.UNKNOWN),
+            hello.successions().disks()));
   }
 
   /** These are all other nodes that were heard. */

@@ -364,7 +364,8 @@ final class ServerActors implements NodeActors.Guardian {
             Optional.of(environment.publicKey()),
             pluginStrategies,
             environment.repairOffer(),
-            DiskUse.UNKNOWN));
+            DiskUse.UNKNOWN,
+            DiskAssignments.NONE));
     Behavior<Membership.Command> behavior =
         Membership.create(
             new MembershipSettings(

@@ -24,6 +24,7 @@ import folkmoot.protocol.catalog.PlacementSettings;
 import folkmoot.protocol.client.CatalogReply;
 import folkmoot.protocol.client.CatalogRequest;
 import folkmoot.protocol.data.VersionRule;
+import folkmoot.protocol.membership.DiskAssignments;
 import folkmoot.protocol.membership.RepairOffer;
 import folkmoot.protocol.placement.PlacementRule;
 import folkmoot.protocol.placement.RemovalRule;
@@ -98,6 +99,7 @@ public final class Keyspaces {
    * @param isNew if the disk has not belonged to the cluster yet
    * @param publicKey of the node on this disk, in hexadecimal, once it has said it
    * @param plugins the strategies that plug-ins add to the node
+   * @param assignments the decisions about disks that the node knows
    */
   public record Heard(
       Voter node,
@@ -105,11 +107,12 @@ public final class Keyspaces {
       Optional<String> publicKey,
       List<String> plugins,
       RepairOffer offer,
-      DiskUse disk)
+      DiskUse disk,
+      DiskAssignments assignments)
       implements Command {
 
     Heard with(DiskUse now) {
-      return new Heard(node, isNew, publicKey, plugins, offer, now);
+      return new Heard(node, isNew, publicKey, plugins, offer, now, assignments);
     }
   }
 

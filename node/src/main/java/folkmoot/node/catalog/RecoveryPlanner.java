@@ -64,14 +64,21 @@ record RecoveryPlanner(NodePlanner membership, SortedSet<String> lost, Catalog c
   /** Returns the disk on which a node runs, unless that one was replaced. */
   private Optional<Voter> presentDisk(String nodeId) {
     return Optional.ofNullable(heard().get(nodeId))
-        .filter(node -> node.isNew() || catalog.disks().objectionTo(node.node()).isEmpty())
+        .filter(node -> node.isNew() || isAdmitted(node))
         .map(Keyspaces.Heard::node);
+  }
+
+  /** This node may have missed the catalog that has put another one on a new disk. */
+  private boolean isAdmitted(Keyspaces.Heard node) {
+    return catalog.disks().objectionTo(node.node()).isEmpty()
+        || (node.assignments().areNewerThan(catalog.disks())
+            && node.assignments().say(node.node()));
   }
 
   /** Returns the nodes whose copies can be asked. */
   SortedSet<String> survivors() {
     SortedSet<String> nodeIds = new TreeSet<>(heard().keySet());
-    nodeIds.removeIf(nodeId -> catalog.disks().objectionTo(heard().get(nodeId).node()).isPresent());
+    nodeIds.removeIf(nodeId -> !isAdmitted(heard().get(nodeId)));
     return nodeIds;
   }
 

@@ -13,6 +13,7 @@ import folkmoot.protocol.client.CatalogReply;
 import folkmoot.protocol.client.CatalogRequest;
 import folkmoot.protocol.engine.EngineTypes;
 import folkmoot.protocol.engine.raft.RaftStrategy;
+import folkmoot.protocol.membership.DiskAssignments;
 import folkmoot.protocol.membership.RepairOffer;
 import folkmoot.protocol.placement.PlacementRule;
 import folkmoot.protocol.placement.RemovalRule;
@@ -70,14 +71,26 @@ class CatalogPlannerTest {
 
   private static Keyspaces.Heard heard(Voter node, String publicKey) {
     return new Keyspaces.Heard(
-        node, false, Optional.of(publicKey), List.of(), RepairOffer.NONE, DiskUse.UNKNOWN);
+        node,
+        false,
+        Optional.of(publicKey),
+        List.of(),
+        RepairOffer.NONE,
+        DiskUse.UNKNOWN,
+        DiskAssignments.NONE);
   }
 
   /** The node was heard last on this disk. */
   private CatalogPlanner.Plan replace(Voter heard, boolean isNew, Catalog catalog) {
     return planner(
             new Keyspaces.Heard(
-                heard, isNew, Optional.empty(), List.of(), RepairOffer.NONE, DiskUse.UNKNOWN))
+                heard,
+                isNew,
+                Optional.empty(),
+                List.of(),
+                RepairOffer.NONE,
+                DiskUse.UNKNOWN,
+                DiskAssignments.NONE))
         .plan(
             new CatalogRequest.Replace("node-3", Optional.empty(), Duration.ZERO, client.getRef()),
             catalog);

@@ -37,6 +37,7 @@ import folkmoot.protocol.engine.EngineTypes;
 import folkmoot.protocol.engine.raft.RaftStrategy;
 import folkmoot.protocol.heap.HeapShares;
 import folkmoot.protocol.hold.HoldRules;
+import folkmoot.protocol.membership.DiskAssignments;
 import folkmoot.protocol.membership.RepairOffer;
 import folkmoot.protocol.placement.DiskRepairRule;
 import folkmoot.protocol.placement.RemovalRule;
@@ -129,7 +130,13 @@ class KeyspacesTest {
     Voter later = new Voter("node-2", "disk-2");
     keyspaces.tell(
         new Keyspaces.Heard(
-            later, false, Optional.of("bb"), List.of(), RepairOffer.NONE, DiskUse.UNKNOWN));
+            later,
+            false,
+            Optional.of("bb"),
+            List.of(),
+            RepairOffer.NONE,
+            DiskUse.UNKNOWN,
+            DiskAssignments.NONE));
     keyspaces.tell(new Keyspaces.LeaderIs(true));
 
     answerRead(value);
@@ -161,7 +168,13 @@ class KeyspacesTest {
     answerRead(CatalogCodec.encode(with(Catalog.EMPTY, "default", "raft")));
     keyspaces.tell(
         new Keyspaces.Heard(
-            SELF, false, Optional.of("aa"), List.of(), RepairOffer.NONE, DiskUse.UNKNOWN));
+            SELF,
+            false,
+            Optional.of("aa"),
+            List.of(),
+            RepairOffer.NONE,
+            DiskUse.UNKNOWN,
+            DiskAssignments.NONE));
     assertThat(written().keys()).containsEntry("node-1", new NodeKey("disk-1", "aa"));
   }
 

@@ -12,6 +12,7 @@ import folkmoot.protocol.client.CatalogReply.NodeRefused.Cause;
 import folkmoot.protocol.client.CatalogRequest;
 import folkmoot.protocol.engine.EngineTypes;
 import folkmoot.protocol.engine.raft.RaftStrategy;
+import folkmoot.protocol.membership.DiskAssignments;
 import folkmoot.protocol.membership.RepairOffer;
 import folkmoot.protocol.placement.PlacementRule;
 import folkmoot.protocol.placement.RemovalRule;
@@ -56,7 +57,12 @@ class NodePlannerTest {
               Optional.empty(),
               List.of(),
               RepairOffer.NONE,
-              DiskUse.UNKNOWN));
+              DiskUse.UNKNOWN,
+              DiskAssignments.NONE));
+    return hearing(heard);
+  }
+
+  private NodePlanner hearing(SortedMap<String, Keyspaces.Heard> heard) {
     return new NodePlanner(
         new KnownNodes(FOUNDERS, new TreeMap<>(), heard),
         (level, nodeIds) -> new TreeSet<>(nodeIds.stream().filter(oldReleases::contains).toList()),
@@ -112,6 +118,32 @@ class NodePlannerTest {
             hearing(A, B).advance(List.of(), written(hearing(A, B).remove("c", leaving, true))));
     assertThat(moving.groups())
         .allSatisfy(group -> assertThat(group.move().orElseThrow().lost()).containsExactly("c"));
+  }
+
+  @Test
+  void aRecoveryAsksANodeWhoseReplacementThisNodeHasMissed() {
+    Catalog known = FOUNDED.onDisk(B);
+    Catalog missed = known.onDisk(EMPTY_B);
+    RecoveryPlanner behind = recovering(known, EMPTY_B, missed.disks());
+    assertThat(behind.objection()).isEmpty();
+    assertThat(behind.survivors()).containsExactly("a", "b");
+    assertThat(behind.isGone(B)).isTrue();
+    assertThat(recovering(missed, B, known.disks()).survivors()).containsExactly("a");
+  }
+
+  private RecoveryPlanner recovering(Catalog catalog, Voter other, DiskAssignments itsAssignments) {
+    SortedMap<String, Keyspaces.Heard> heard = new TreeMap<>(hearing(A).nodes().heard());
+    heard.put(
+        other.nodeId(),
+        new Keyspaces.Heard(
+            other,
+            false,
+            Optional.empty(),
+            List.of(),
+            RepairOffer.NONE,
+            DiskUse.UNKNOWN,
+            itsAssignments));
+    return new RecoveryPlanner(hearing(heard), new TreeSet<>(List.of("c")), catalog);
   }
 
   @Test

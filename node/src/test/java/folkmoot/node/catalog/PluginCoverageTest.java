@@ -10,6 +10,7 @@ import folkmoot.protocol.catalog.KeyspaceSettings;
 import folkmoot.protocol.engine.EngineType;
 import folkmoot.protocol.engine.EngineTypes;
 import folkmoot.protocol.engine.quorum.QuorumStrategy;
+import folkmoot.protocol.membership.DiskAssignments;
 import folkmoot.protocol.membership.RepairOffer;
 import folkmoot.protocol.placement.PlacementRule;
 import folkmoot.protocol.placement.RemovalRule;
@@ -44,7 +45,8 @@ class PluginCoverageTest {
               Optional.empty(),
               nodeIds.contains(id) ? List.of(TYPE.strategy()) : List.of(),
               RepairOffer.NONE,
-              DiskUse.UNKNOWN));
+              DiskUse.UNKNOWN,
+              DiskAssignments.NONE));
     EngineTypes types = new EngineTypes(nodeIds.contains("a") ? List.of(TYPE) : List.of());
     return new NodePlanner(
         new KnownNodes(FOUNDERS, new TreeMap<>(), heard),

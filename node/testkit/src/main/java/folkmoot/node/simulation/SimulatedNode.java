@@ -82,10 +82,11 @@ final class SimulatedNode implements NodeActors.Guardian {
     MachineDisk disk = machine.disk();
     actors.startCatalog(
         founders,
-        catalog ->
-            disk.hasGrown |=
-                !catalog.disks().byNode().keySet().stream()
-                    .allMatch(machine.voter.nodeId()::equals));
+        catalog -> {
+          disk.hasGrown |=
+              !catalog.disks().byNode().keySet().stream().allMatch(machine.voter.nodeId()::equals);
+          if (catalog.disks().areNewerThan(disk.assignments)) disk.assignments = catalog.disks();
+        });
   }
 
   /**
@@ -108,7 +109,7 @@ final class SimulatedNode implements NodeActors.Guardian {
             "default",
             "default",
             0,
-            Successions.NONE);
+            Successions.of(speaker.machine.disk().assignments));
     Optional<Speaks> speaks = Optional.of(speaker.speaks());
     if (speaker == this) {
       actors.onDiskSeen(hello, speaks);

@@ -1,6 +1,7 @@
 package folkmoot.node.simulation.machine;
 
 import folkmoot.node.store.SortedMapStateStore;
+import folkmoot.protocol.membership.DiskAssignments;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
@@ -36,6 +37,9 @@ public final class MachineDisk {
 
   /** The node has written down that the members of the cluster have changed. */
   public boolean hasGrown;
+
+  /** The node has written down these decisions about disks. */
+  public DiskAssignments assignments = DiskAssignments.NONE;
 
   private long fullUntilNanos;
   private OptionalLong usable = OptionalLong.empty();
