@@ -1,8 +1,8 @@
 package folkmoot.gateway;
 
 import folkmoot.protocol.DiskUse;
+import folkmoot.protocol.Format;
 import folkmoot.protocol.Internal;
-import folkmoot.protocol.Release;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceContent;
@@ -160,7 +160,7 @@ public final class KeyspaceCache {
   /** Returns the format level of the catalog as this node knows it. */
   public int level() {
     Optional<Catalog> known = catalog;
-    return known.isPresent() ? known.get().level() : Release.FIRST_LEVEL;
+    return known.isPresent() ? known.get().level() : Format.OLDEST.level();
   }
 
   /** Returns the catalog as this node knows it. */

@@ -1,6 +1,7 @@
 package folkmoot.node;
 
 import folkmoot.gateway.routes.common.Backends;
+import folkmoot.node.catalog.FormatUpgrade;
 import folkmoot.node.catalog.Keyspaces;
 import folkmoot.node.engine.Engine;
 import folkmoot.node.engine.UnavailableEngine;
@@ -60,8 +61,6 @@ final class Node {
   private record AskedToWatch(WatchRequest request) implements Command {}
 
   record Bootstrapped(Bootstrap.Outcome outcome) implements Command {}
-
-  record HeardLevel(Transport.Received received) implements Command {}
 
   record RaftNotice(RaftReplica.Notice notice) implements Command {}
 
@@ -169,7 +168,6 @@ final class Node {
               case AskedToWatch asked -> onAskedToWatch(asked);
               case AskedOfCatalog asked -> onAskedOfCatalog(asked);
               case Bootstrapped told -> onBootstrapped(told.outcome());
-              case HeardLevel level -> peers.onLevel(level);
               case RaftNotice notice -> actors.onRaftNotice(notice);
               case Requested requested -> onRequest(requested.request());
               case Look _ -> onLook();
@@ -214,8 +212,12 @@ final class Node {
           starting = new UnavailableEngine(environment.self(), waiting.reason());
       case Bootstrap.Founded founded -> belongTo(founded.founding());
       case Bootstrap.Joined joined -> belongTo(joined.founding());
-      case Bootstrap.PeerSeen seen -> peers.onPeerSeen(seen.hello());
-      case Bootstrap.PeerRefused refused -> peers.onPeerRefused(refused.hello());
+      case Bootstrap.PeerSeen seen -> peers.onPeerSeen(seen.hello(), seen.speaks());
+      case Bootstrap.PeerRefused refused -> peers.onPeerRefused(refused.hello(), refused.speaks());
+      case Bootstrap.MemberTooOld old -> {
+        if (actors.node.keyspaces.catalog().filter(FormatUpgrade::isDue).isPresent())
+          return shutdown.end(new ExitReason.WrongDisk(old.reason()));
+      }
       case Bootstrap.PeerGone gone -> peers.onPeerGone(gone.nodeId());
       case Bootstrap.MembersChanged changed -> peers.onMembers(changed.roster());
       case Bootstrap.BelongsElsewhere elsewhere -> {

@@ -11,6 +11,7 @@ import folkmoot.gateway.hold.HoldResolver;
 import folkmoot.gateway.outgoing.ParticipantClient;
 import folkmoot.gateway.services.ServiceClient;
 import folkmoot.node.archive.Archive;
+import folkmoot.node.catalog.FormatUpgrade;
 import folkmoot.node.catalog.Keyspaces;
 import folkmoot.node.catalog.RepairStatus;
 import folkmoot.node.crdt.CrdtEngine;
@@ -281,7 +282,8 @@ public final class NodeActors {
     if (hanging.isPresent()) return HangingDisk.reason(hanging.get());
     if (repair.isSpare()) return "";
     String notCounting = repair.notCounting();
-    return notCounting.isEmpty() ? engines.notReady() : notCounting;
+    if (!notCounting.isEmpty()) return notCounting;
+    return keyspaces.catalog().flatMap(FormatUpgrade::notReady).orElseGet(engines::notReady);
   }
 
   private void startHangWatch() {
@@ -596,23 +598,22 @@ public final class NodeActors {
   }
 
   /** A node of this cluster has said Hello. */
-  public void onPeerSeen(Hello hello, Optional<Speaks> speaks) {
+  public void onPeerSeen(Hello hello, Speaks speaks) {
     peers.heard(hello.self(), hello.incarnation(), hello.mergingSince());
     peers.stands(hello.self().nodeId(), hello.region(), hello.datacenter());
     // The hosts of entities must know whether the node is a spare.
-    speaks.ifPresent(told -> peers.speaks(hello.self().nodeId(), told));
+    peers.speaks(hello.self().nodeId(), speaks);
     entities.ifPresent(hosts ->
         hosts.onOffer(
             hello.self().nodeId(),
-            speaks.flatMap(Speaks::entities).orElseGet(TreeMap::new),
-            speaks.flatMap(Speaks::entityDetails).orElseGet(TreeMap::new)));
+            speaks.entities().orElseGet(TreeMap::new),
+            speaks.entityDetails().orElseGet(TreeMap::new)));
     onDiskSeen(hello, speaks);
   }
 
   /** Tells the catalog of a disk, which may be this node's or one that is not admitted yet. */
-  public void onDiskSeen(Hello hello, Optional<Speaks> speaks) {
-    String nodeId = hello.self().nodeId();
-    speaks.ifPresentOrElse(told -> peers.speaks(nodeId, told), () -> peers.speaksNot(nodeId));
+  public void onDiskSeen(Hello hello, Speaks speaks) {
+    peers.speaks(hello.self().nodeId(), speaks);
     NodeLocation location = new NodeLocation(hello.self(), hello.region(), hello.datacenter());
     tellCatalog(new Keyspaces.Seen(location, hello.address()));
     tellCatalog(
@@ -620,9 +621,9 @@ public final class NodeActors {
             hello.self(),
             hello.founding().isEmpty(),
             peers.publicKey(hello.self()),
-            speaks.flatMap(Speaks::plugins).orElse(List.of()),
-            speaks.flatMap(Speaks::repair).orElse(RepairOffer.NONE),
-            speaks.flatMap(Speaks::disk).orElse(DiskUse.UNKNOWN),
+            speaks.plugins().orElse(List.of()),
+            speaks.repair().orElse(RepairOffer.NONE),
+            speaks.disk().orElse(DiskUse.UNKNOWN),
             hello.successions().disks()));
   }
 

@@ -12,6 +12,7 @@ import folkmoot.node.membership.Membership;
 import folkmoot.node.raft.RaftReplica;
 import folkmoot.node.time.Clock;
 import folkmoot.protocol.DiskUse;
+import folkmoot.protocol.Format;
 import folkmoot.protocol.FormatHolds;
 import folkmoot.protocol.Release;
 import folkmoot.protocol.archive.ArchiveRule;
@@ -49,7 +50,7 @@ final class PeerDirectory implements RaftReplica.NodeFacts, PeerLocations, Keysp
   private final Optional<Speaks.Hold> ownHold;
   private final Supplier<String> notReady;
   private volatile long networkErrors;
-  private volatile IntSupplier formatLevel = () -> Release.FIRST_LEVEL;
+  private volatile IntSupplier formatLevel = Format.OLDEST::level;
   private volatile BooleanSupplier avoidsLeading = () -> false;
   private volatile Optional<Archive> archive = Optional.empty();
   private volatile Supplier<DiskUse> ownDisk = () -> DiskUse.UNKNOWN;
@@ -95,21 +96,11 @@ final class PeerDirectory implements RaftReplica.NodeFacts, PeerLocations, Keysp
     spoken.put(nodeId, speaks);
   }
 
-  /**
-   * The nodes that have not said in their present incarnation that they allow this level. A node of
-   * the first release never says so.
-   */
   @Override
-  public SortedSet<String> below(int level, SortedSet<String> nodeIds) {
-    SortedSet<String> below = new TreeSet<>(nodeIds);
-    below.removeIf(nodeId -> levelOf(nodeId) >= level);
-    return below;
-  }
-
-  private int levelOf(String nodeId) {
+  public int allowedBy(String nodeId) {
     if (nodeId.equals(self)) return ownHold.map(this::allowedLevel).orElse(Release.LEVEL);
     Speaks speaks = spoken.get(nodeId);
-    if (speaks == null) return Release.FIRST_LEVEL;
+    if (speaks == null) return Format.OLDEST.level();
     // A node that waits to be added does not know yet which format is in use.
     return speaks.hold().map(this::allowedLevel).orElse(speaks.level());
   }
@@ -130,17 +121,15 @@ final class PeerDirectory implements RaftReplica.NodeFacts, PeerLocations, Keysp
 
   /**
    * All nodes must compute the same plan of leaders. So only the peers that are heard count, which
-   * a node that has just started knows as well, and none counts while one has an older release.
+   * a node that has just started knows as well.
    */
   @Override
   public SortedSet<String> avoidingLeadership() {
     SortedSet<String> avoiding = new TreeSet<>();
-    for (Voter peer : votersHeard()) {
-      Optional<Boolean> setting =
-          Optional.ofNullable(spoken.get(peer.nodeId())).flatMap(Speaks::avoidsLeading);
-      if (setting.isEmpty()) return new TreeSet<>();
-      if (setting.get()) avoiding.add(peer.nodeId());
-    }
+    for (Voter peer : votersHeard())
+      if (Optional.ofNullable(spoken.get(peer.nodeId()))
+          .flatMap(Speaks::avoidsLeading)
+          .orElse(false)) avoiding.add(peer.nodeId());
     if (avoidsLeading.getAsBoolean()) avoiding.add(self);
     return avoiding;
   }
@@ -158,11 +147,6 @@ final class PeerDirectory implements RaftReplica.NodeFacts, PeerLocations, Keysp
 
   Speaks withOwnHold(Speaks speaks) {
     return ownHold.map(hold -> speaks.holding(hold, formatLevel())).orElse(speaks);
-  }
-
-  /** A node has not said its level in its present incarnation. */
-  void speaksNot(String nodeId) {
-    spoken.remove(nodeId);
   }
 
   /** The node does not count as heard until its next Hello. */

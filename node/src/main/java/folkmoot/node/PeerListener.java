@@ -9,7 +9,6 @@ import folkmoot.node.monitor.Monitor;
 import folkmoot.node.settings.NodeAddresses;
 import folkmoot.node.transport.ProcessMonitor;
 import folkmoot.protocol.membership.Hello;
-import folkmoot.protocol.membership.KnownPeers;
 import folkmoot.protocol.membership.NodeRoster;
 import folkmoot.protocol.membership.Speaks;
 import folkmoot.protocol.raft.Voter;
@@ -30,12 +29,6 @@ final class PeerListener {
   private final ServerActors actors;
   private final String self;
   private final PeerTable peers;
-
-  /**
-   * By address. It counts only with the Hello that follows it, because a node of any cluster may
-   * send it.
-   */
-  private final SortedMap<String, Speaks> spoken = new TreeMap<>();
 
   private volatile List<String> urls = List.of();
   private volatile Optional<String> notMember = Optional.empty();
@@ -83,24 +76,17 @@ final class PeerListener {
   }
 
   /** Another node, which this one accepts, has said Hello. */
-  void onPeerSeen(Hello hello) {
+  void onPeerSeen(Hello hello, Speaks speaks) {
     Voter peer = hello.self();
     actors.connections.tell(new ProcessMonitor.Watch(peer.nodeId(), hello.address()));
-    actors.node.onPeerSeen(hello, speaks(hello));
+    actors.node.onPeerSeen(hello, speaks);
     actors.tellMembership(new Membership.PeerSeen(hello));
-    if (peers.heard(hello, speaks(hello).flatMap(Speaks::httpPort))) tellPeers();
-  }
-
-  private Optional<Speaks> speaks(Hello hello) {
-    return Optional.ofNullable(spoken.get(hello.address()))
-        .filter(speaks ->
-            speaks.diskId().equals(hello.self().diskId())
-                && speaks.incarnation() == hello.incarnation());
+    if (peers.heard(hello, speaks.httpPort())) tellPeers();
   }
 
   /** A node has said Hello from another disk than the cluster has assigned to it. */
-  void onPeerRefused(Hello hello) {
-    actors.node.onDiskSeen(hello, speaks(hello));
+  void onPeerRefused(Hello hello, Speaks speaks) {
+    actors.node.onDiskSeen(hello, speaks);
   }
 
   /** Tells the parts of this node which other nodes there are. */
@@ -117,16 +103,6 @@ final class PeerListener {
     all.forEach(peer -> idsByAddress.put(peer.address(), peer.id()));
     idsByAddress.remove("");
     actors.faults.ifPresent(faults -> faults.tell(new FaultInjector.Peers(idsByAddress)));
-  }
-
-  Behavior<Node.Command> onLevel(Node.HeardLevel heard) {
-    if (spoken.size() > KnownPeers.MOST_ADDRESSES)
-      spoken.keySet().retainAll(peers.all().stream().map(PeerEntry::address).toList());
-    if (heard.received().message() instanceof Speaks speaks) {
-      spoken.put(heard.received().fromAddress(), speaks);
-      speaks.heard().map(Bootstrap.HeardAs::new).ifPresent(actors.bootstrap::tell);
-    }
-    return Behaviors.same();
   }
 
   Behavior<Node.Command> onDisconnected(Node.Disconnected disconnected) {

@@ -25,7 +25,6 @@ import folkmoot.node.scrub.StateRepair;
 import folkmoot.node.settings.NodeSettings;
 import folkmoot.node.statemachine.CopyDiffers;
 import folkmoot.node.transport.ProcessMonitor;
-import folkmoot.node.transport.Transport;
 import folkmoot.protocol.DiskUse;
 import folkmoot.protocol.backup.ArchiveStatus;
 import folkmoot.protocol.catalog.Catalog;
@@ -36,7 +35,6 @@ import folkmoot.protocol.membership.DowningRule;
 import folkmoot.protocol.membership.FormationRule;
 import folkmoot.protocol.membership.InitialMembers;
 import folkmoot.protocol.membership.NodeRoster;
-import folkmoot.protocol.membership.Speaks;
 import folkmoot.protocol.membership.Successions;
 import folkmoot.protocol.monitor.AlertType;
 import folkmoot.protocol.monitor.NodeReport;
@@ -86,10 +84,6 @@ final class ServerActors implements NodeActors.Guardian {
     this.settings = environment.node();
     this.starting = starting;
     node = new NodeActors(this, environment, this::engines);
-    node.transport.tell(
-        new Transport.Register(
-            Speaks.CHANNEL,
-            context.messageAdapter(Transport.Received.class, Node.HeardLevel::new)));
     connections = startProcessMonitor();
     faults = settings.faults() ? Optional.of(startFaultInjector()) : Optional.empty();
     bootstrap = startBootstrap();

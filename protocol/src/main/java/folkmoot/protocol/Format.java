@@ -130,7 +130,9 @@ public enum Format {
   /** The receipt of a command has a digest that its retries by other versions share. */
   SHARED_DIGESTS(20),
   /** The entries of a sorted index are in the order of their values. */
-  SORTED_INDEXES(20);
+  SORTED_INDEXES(20),
+  /** All that release 1.1.0 stores and sends. */
+  OLDEST(20);
 
   private final int level;
 

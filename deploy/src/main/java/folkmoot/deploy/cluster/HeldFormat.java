@@ -2,8 +2,8 @@ package folkmoot.deploy.cluster;
 
 import folkmoot.deploy.terminal.Failure;
 import folkmoot.node.journal.DurableFiles;
+import folkmoot.protocol.Format;
 import folkmoot.protocol.FormatHolds;
-import folkmoot.protocol.Release;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,13 +33,13 @@ public final class HeldFormat {
             Locale.ROOT,
             "MAX_FORMAT is '%s': allowed is a whole number from %d to %d, or nothing to end the hold",
             given.get(),
-            Release.FIRST_LEVEL,
+            Format.OLDEST.level(),
             FormatHolds.HIGHEST));
   }
 
   private static boolean isFormat(String text) {
     int format = text.matches("[0-9]{1,9}") ? Integer.parseInt(text) : 0;
-    return format >= Release.FIRST_LEVEL && format <= FormatHolds.HIGHEST;
+    return format >= Format.OLDEST.level() && format <= FormatHolds.HIGHEST;
   }
 
   /** Stores the value that was given, and returns the one with which the node starts. */

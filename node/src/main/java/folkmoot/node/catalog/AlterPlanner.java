@@ -81,10 +81,7 @@ record AlterPlanner(CatalogPlanner planner, Catalog catalog) {
             ? keyspace.with(meanwhile, sizing, Optional.of(wanted))
             : keyspace.with(wanted, sizing, Optional.empty());
     if (altered.equals(keyspace)) return new Unchanged();
-    SortedSet<String> behind = planner.below(Keyspace.ALTER_LEVEL, catalog);
-    if (!behind.isEmpty())
-      return new Refuse(planner.notAllUpdated(type.strategy(), Keyspace.ALTER_LEVEL, behind));
-    Catalog next = catalog.with(topology).with(altered).atLevel(Keyspace.ALTER_LEVEL);
+    Catalog next = catalog.with(topology).with(altered);
     return objection(next, altered, type)
         .orElseGet(() -> new Write(planner.membership().schedule(next)));
   }

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -30,7 +31,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  * <p>Every node records the steps that its engines have finished. The node that leads the group
  * {@code system} also creates the keyspace {@code default}, records the public keys that keyspaces
  * need, and begins moves. A node with a plug-in that others lack does that too, since the leader
- * may be one of them.
+ * may be one of them. {@link FormatUpgrade} says who raises the format.
  */
 final class BackgroundRequests {
   static final Duration PATIENCE = Duration.ofSeconds(5);
@@ -92,7 +93,10 @@ final class BackgroundRequests {
       steps.clear();
       ask(Task.RECORD_STEPS, to -> new CatalogRequest.Advance(done, PATIENCE, to));
     }
-    if (leads || planner.membership().plugins().knowsMoreThanOthers(catalog))
+    OptionalInt format = FormatUpgrade.next(catalog, planner, leads);
+    if (format.isPresent())
+      ask(Task.RAISE_FORMAT, to -> new CatalogRequest.RaiseLevel(format.getAsInt(), PATIENCE, to));
+    else if (leads || planner.membership().plugins().knowsMoreThanOthers(catalog))
       askAsLeader(catalog, planner, mayBeginMoves);
   }
 
@@ -117,10 +121,6 @@ final class BackgroundRequests {
 
   void repair(UnaryOperator<Catalog> step) {
     ask(Task.REPAIR, to -> new CatalogRequest.Repair(step, PATIENCE, to));
-  }
-
-  void raiseFormat(int format) {
-    ask(Task.RAISE_FORMAT, to -> new CatalogRequest.RaiseLevel(format, PATIENCE, to));
   }
 
   private void ask(Task task, Function<ActorRef<CatalogReply>, CatalogRequest> request) {

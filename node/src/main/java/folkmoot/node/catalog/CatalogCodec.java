@@ -75,7 +75,7 @@ public final class CatalogCodec {
       root.put("created", catalog.created());
       catalog.seal().ifPresent(seal -> root.put("seal", seal));
       write(catalog.disks(), root.withObject("/disks"));
-      if (catalog.level() > Release.FIRST_LEVEL) root.put("level", catalog.level());
+      root.put("level", catalog.level());
       if (!catalog.keys().isEmpty()) write(catalog.keys(), root.withObject("/keys"));
       SortedSet<String> former = catalog.formerNames().names();
       if (!former.isEmpty()) former.forEach(root.putArray("formerNames")::add);
@@ -151,7 +151,7 @@ public final class CatalogCodec {
   public static Catalog decode(byte[] bytes) {
     try {
       JsonNode root = JSON.readTree(bytes);
-      int level = root.path("level").asInt(Release.FIRST_LEVEL);
+      int level = root.path("level").asInt(1);
       if (level > Release.LEVEL) throw new ReleaseTooOldException(level);
       int format = root.required("format").asInt();
       Invariants.check(

@@ -12,7 +12,6 @@ import folkmoot.protocol.catalog.NodeLocation;
 import folkmoot.protocol.catalog.VersionPin;
 import folkmoot.protocol.client.CatalogReply;
 import folkmoot.protocol.client.CatalogRequest;
-import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.data.VersionRule;
 import folkmoot.protocol.engine.EngineType;
 import folkmoot.protocol.engine.EngineTypes;
@@ -51,7 +50,6 @@ record CatalogPlanner(
   private static final long MAX_RECOVERIES = 1L << (LockRule.VERSION_BITS - 1 - Integer.SIZE);
 
   private static final int MAX_PINS = 256;
-  private static final int EVEN_LEVEL = Format.EVEN_PLACEMENT.level();
 
   /** What is to be done for a request. */
   sealed interface Plan {}
@@ -103,9 +101,11 @@ record CatalogPlanner(
 
   /**
    * @param request one that changes the catalog
-   * @param catalog as it is now
+   * @param stored the catalog as it is now
    */
-  Plan plan(CatalogRequest request, Catalog catalog) {
+  Plan plan(CatalogRequest request, Catalog stored) {
+    // A recovery comes before the upgrade of the format, and must not write in an older one.
+    Catalog catalog = stored.atLevel(Format.OLDEST.level());
     return switch (request) {
       case CatalogRequest.Drop drop -> drop(drop.name(), catalog);
       case CatalogRequest.Pin pin -> pin(pin, catalog);
@@ -124,8 +124,8 @@ record CatalogPlanner(
           NodePlanner.planOf(repair.step().apply(catalog), catalog);
       case CatalogRequest.RecordRecovery recovery ->
           new RecoveryPlanner(membership, recovery.lost(), catalog).plan(recovery.survivors());
-      case CatalogRequest.EnableSteps enable -> enableSteps(enable.withServices(), catalog);
-      case CatalogRequest.RaiseLevel raise -> raise(raise.level(), catalog);
+      case CatalogRequest.EnableSteps _ -> createServices(catalog);
+      case CatalogRequest.RaiseLevel raise -> raise(raise.level(), stored);
       case CatalogRequest.ShowNodes _ -> new Unchanged();
       case CatalogRequest.RecordKeys _ -> recordKeys(catalog);
       case CatalogRequest.Create create -> create(create, catalog);
@@ -152,13 +152,7 @@ record CatalogPlanner(
     if (pins.size() > MAX_PINS)
       return new Refuse(
           new CatalogReply.Refused("pin", "is allowed for at most " + MAX_PINS + " types"));
-    Plan raised = raise(Format.ENTITY_CONTROLS.level(), catalog);
-    return switch (raised) {
-      case Write write -> new Prepare(write.next());
-      case Refuse _ -> raised;
-      case Prepare _, CountKeys _, Unchanged _, AwaitNews _ ->
-          new Write(catalog.with(keyspace.withPins(pins)));
-    };
+    return new Write(catalog.with(keyspace.withPins(pins)));
   }
 
   private Plan create(CatalogRequest.Create asked, Catalog catalog) {
@@ -173,10 +167,10 @@ record CatalogPlanner(
             .or(() -> catalog.check(settings));
     if (invalid.isPresent())
       return new Refuse(new CatalogReply.Refused(invalid.get().field(), invalid.get().reason()));
-    SortedSet<String> behind = below(type.level(settings), catalog);
-    if (!behind.isEmpty())
-      return new AwaitNews(notAllUpdated(type.strategy(), type.level(settings), behind));
-    boolean isEven = isEven(settings, sites, catalog);
+    if (type.level() > catalog.level())
+      return new Refuse(membership.notAllUpdated(type.level(), catalog));
+    boolean isEven =
+        settings.partitions() > 1 && !membership.plugins().isOfPlugin(settings.strategy());
     List<SortedSet<Voter>> placement =
         isEven ? EvenPlacement.ofNew(name, settings, sites) : type.place(name, settings, sites);
     // A cluster needs its default keyspace even to say that a disk is full.
@@ -203,95 +197,48 @@ record CatalogPlanner(
     boolean grows =
         type.growsWithCluster()
             && asked.settings().replicas() == KeyspaceSettings.USUAL
-            && settings.replicas() < Keyspace.Sizing.GROWN
-            && below(Keyspace.ALTER_LEVEL, catalog).isEmpty();
+            && settings.replicas() < Keyspace.Sizing.GROWN;
     if (grows)
       next =
           next.with(
-                  next.find(name)
-                      .orElseThrow()
-                      .with(settings, Keyspace.Sizing.GROWING, Optional.empty()))
-              .atLevel(Keyspace.ALTER_LEVEL);
+              next.find(name)
+                  .orElseThrow()
+                  .with(settings, Keyspace.Sizing.GROWING, Optional.empty()));
     boolean hasVersions = type.exportKind().equals(Optional.of(ExportKind.SNAPSHOT));
-    if (hasVersions && membership.placement().rule().wasUsed(catalog, name)) {
-      // A node that was not heard counts as an old one, and would cost the keyspace its base.
-      SortedSet<String> unheard = new TreeSet<>(below(Format.BASE_OF_VERSIONS.level(), catalog));
-      // For the limit of stamps, it waits only for nodes that may still turn out to be alive.
-      int stamps = Format.EARLIER_STAMPS.level();
-      if (!hasListened && membership.hold(stamps, below(stamps, catalog)).isEmpty())
-        unheard.addAll(below(stamps, catalog));
-      unheard.removeAll(membership.nodes().heard().keySet());
-      if (!unheard.isEmpty())
-        return new AwaitNews(
-            new CatalogReply.Unavailable(
-                "This name was in use before, and this node has not heard from "
-                    + String.join(", ", unheard)
-                    + " since its start: start or remove those nodes, or choose a new name"));
+    if (hasVersions && membership.placement().rule().wasUsed(catalog, name))
       next = withBase(next, name, clockBase);
-    }
-    if (isEven) next = next.with(next.find(name).orElseThrow().withEven(true)).atLevel(EVEN_LEVEL);
-    return new Write(next.atLevel(type.level(settings)).sealed(seals.get()));
+    if (isEven) next = next.with(next.find(name).orElseThrow().withEven(true));
+    return new Write(next.sealed(seals.get()));
   }
 
-  /** A keyspace with all its partitions on each node is not worth raising the format. */
-  private boolean isEven(
-      KeyspaceSettings settings, SortedSet<NodeLocation> sites, Catalog catalog) {
-    return settings.partitions() > 1
-        && !membership.plugins().isOfPlugin(settings.strategy())
-        && (catalog.level() >= EVEN_LEVEL
-            || settings.replicas() < KeyspaceRule.eligible(settings, sites).size())
-        && below(EVEN_LEVEL, catalog).isEmpty();
+  private static Catalog withBase(Catalog catalog, String name, long base) {
+    if (base == 0) return catalog;
+    return catalog.with(
+        catalog.find(name).orElseThrow().startingAt(VersionRule.refusingStamps(base)));
   }
 
-  /** While a node lacks the level, the versions begin at 1, as in its release. */
-  private Catalog withBase(Catalog catalog, String name, long base) {
-    if (base == 0 || !below(Format.BASE_OF_VERSIONS.level(), catalog).isEmpty()) return catalog;
-    Keyspace created = catalog.find(name).orElseThrow();
-    return below(Format.EARLIER_STAMPS.level(), catalog).isEmpty()
-        ? catalog
-            .with(created.startingAt(VersionRule.refusingStamps(base)))
-            .atLevel(Format.EARLIER_STAMPS.level())
-        : catalog.with(created.startingAt(base)).atLevel(Format.BASE_OF_VERSIONS.level());
-  }
-
-  private Plan enableSteps(boolean withServices, Catalog catalog) {
+  private Plan createServices(Catalog catalog) {
+    if (catalog.find(Keyspace.SERVICES).isPresent()) return new Unchanged();
     RaftStrategy raft = RaftStrategy.RAFT;
-    SortedSet<String> behind = below(Transaction.NEW_STEPS_LEVEL, catalog);
-    if (!behind.isEmpty())
-      return new AwaitNews(notAllUpdated(raft.strategy(), Transaction.NEW_STEPS_LEVEL, behind));
-    Catalog next = catalog.atLevel(Transaction.NEW_STEPS_LEVEL).sealed(seals.get());
-    if (withServices && catalog.find(Keyspace.SERVICES).isEmpty()) {
-      SortedSet<NodeLocation> sites = membership.nodes().sites(catalog);
-      KeyspaceSettings settings =
-          new KeyspaceSettings(raft.strategy(), sites.size(), 1, new TreeSet<>())
-              .withConcern("majority");
-      next = next.with(Keyspace.SERVICES, settings, raft.place(Keyspace.SERVICES, settings, sites));
-      // A lost catalog may have had the services. The clock would not fit into fencing tokens.
-      long recoveries = Math.min(catalog.created() / SurvivorRule.LEAP, MAX_RECOVERIES);
-      next = withBase(next, Keyspace.SERVICES, recoveries << Integer.SIZE);
-    }
-    return next.equals(catalog) ? new Unchanged() : new Write(next);
+    SortedSet<NodeLocation> sites = membership.nodes().sites(catalog);
+    KeyspaceSettings settings =
+        new KeyspaceSettings(raft.strategy(), sites.size(), 1, new TreeSet<>())
+            .withConcern("majority");
+    Catalog next =
+        catalog
+            .sealed(seals.get())
+            .with(Keyspace.SERVICES, settings, raft.place(Keyspace.SERVICES, settings, sites));
+    // A lost catalog may have had the services. The clock would not fit into fencing tokens.
+    long recoveries = Math.min(catalog.created() / SurvivorRule.LEAP, MAX_RECOVERIES);
+    return new Write(withBase(next, Keyspace.SERVICES, recoveries << Integer.SIZE));
   }
 
-  /** It does not wait for news: during an upgrade, the refusal must be quick. */
+  /** A member may have been added, or pinned, since the raise was asked for. */
   private Plan raise(int level, Catalog catalog) {
     if (level <= catalog.level()) return new Unchanged();
-    SortedSet<String> behind = below(level, catalog);
-    return behind.isEmpty()
+    return membership.behind(level, catalog).isEmpty()
         ? new Write(catalog.atLevel(level))
-        : new Refuse(notAllUpdated("", level, behind));
-  }
-
-  /** Returns the members that may not have reached a level. */
-  SortedSet<String> below(int level, Catalog catalog) {
-    if (level <= catalog.level()) return new TreeSet<>();
-    return membership
-        .levels()
-        .below(level, new TreeSet<>(membership.nodes().topology(catalog).nodes().keySet()));
-  }
-
-  CatalogReply notAllUpdated(String strategy, int level, SortedSet<String> behind) {
-    return new CatalogReply.NotAllUpdated(strategy, behind, membership.hold(level, behind));
+        : new Refuse(membership.notAllUpdated(level, catalog));
   }
 
   private static CatalogReply keysUnknown(SortedSet<String> nodeIds) {

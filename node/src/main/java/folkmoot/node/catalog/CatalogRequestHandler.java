@@ -4,7 +4,6 @@ import folkmoot.gateway.Answer;
 import folkmoot.gateway.client.RequestOptions;
 import folkmoot.gateway.client.StoreClient;
 import folkmoot.node.catalog.CatalogReader.Stored;
-import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.CatalogWriteRule;
 import folkmoot.protocol.catalog.Keyspace;
@@ -13,7 +12,6 @@ import folkmoot.protocol.client.CatalogRequest;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.SplitCall;
-import folkmoot.protocol.data.VersionRule;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -316,15 +314,6 @@ final class CatalogRequestHandler {
   }
 
   private Behavior<Command> awaitServing(Keyspace keyspace) {
-    long base = keyspace.groups().get(0).versionBase();
-    if (base != 0 && !VersionRule.refusesStamps(base))
-      context
-          .getLog()
-          .warn(
-              "a delayed write to an earlier keyspace {} may be applied again in the new one: refusing it"
-                  + " needs format {}, but a node is down, has an older release or holds the format",
-              keyspace.name(),
-              Format.EARLIER_STAMPS.level());
     keyspace.groups().stream()
         .limit(PROBES)
         .forEach(group -> askWhetherServing(keyspace, group.id()));

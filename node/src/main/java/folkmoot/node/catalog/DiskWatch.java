@@ -98,11 +98,6 @@ final class DiskWatch {
     return now.minus(lastHeard.get(disk)).compareTo(presence) > 0;
   }
 
-  /** Tells whether this node leads, and hears a volunteer. */
-  boolean expectsRepairs() {
-    return leadsSince.isPresent() && !volunteers.isEmpty();
-  }
-
   void setLeader(boolean leads) {
     leadsSince = leads ? Optional.of(now) : Optional.empty();
   }
@@ -137,7 +132,7 @@ final class DiskWatch {
    */
   List<Candidate> candidates(Catalog catalog, KnownNodes nodes) {
     List<Candidate> candidates = new ArrayList<>();
-    if (!expectsRepairs()) return candidates;
+    if (leadsSince.isEmpty() || volunteers.isEmpty()) return candidates;
     Topology topology = nodes.topology(catalog);
     for (NodeLocation member : topology.sites()) {
       Voter disk = member.voter();

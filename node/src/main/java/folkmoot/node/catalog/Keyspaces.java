@@ -143,11 +143,11 @@ public final class Keyspaces {
   /** The catalog has answered one of the {@link BackgroundRequests}. */
   record Replied(BackgroundRequests.Task task, CatalogReply reply) implements Command {}
 
-  /** Which nodes have said the level of their release; asked from any thread. */
+  /** Tells which formats the nodes allow; asked from any thread. */
   @FunctionalInterface
   public interface Levels {
-    /** Those of these nodes that have not said that they have reached this level. */
-    SortedSet<String> below(int level, SortedSet<String> nodeIds);
+    /** Returns the newest format that a node has said to allow, or else the oldest one. */
+    int allowedBy(String nodeId);
 
     /** Returns the nodes that hold the format, members or not. */
     default FormatHolds holds() {
@@ -289,7 +289,9 @@ public final class Keyspaces {
       if (each.version() <= version) each.replyTo().tell(new Known(catalog));
     }
     waiting.removeIf(each -> each.version() <= version);
-    return catalog.topology().isPresent() ? askForNext() : Behaviors.same();
+    return catalog.topology().isPresent() || FormatUpgrade.isDue(catalog)
+        ? askForNext()
+        : Behaviors.same();
   }
 
   private void updateRepairStatus() {
@@ -395,7 +397,7 @@ public final class Keyspaces {
     disks.onHeard(now);
     if (!nodeId.equals(dependencies.self().nodeId()))
       timers.startSingleTimer(nodeId, new Silent(nodeId), dependencies.presence());
-    return Behaviors.same();
+    return FormatUpgrade.isDue(catalog) ? askForNext() : Behaviors.same();
   }
 
   private Behavior<Command> onSilent(Silent silent) {

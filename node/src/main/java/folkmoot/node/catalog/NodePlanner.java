@@ -58,10 +58,13 @@ record NodePlanner(
               "%1$s does not answer: start it with NODE_ID=%1$s, an empty DATA_DIR, and JOIN=host:port of any member",
               nodeId));
     Topology next = topology.with(nodes.entry(heard.node()));
-    SortedSet<String> behind = behind(catalog);
-    behind.addAll(
-        levels.below(Math.max(Topology.LEVEL, catalog.level()), new TreeSet<>(List.of(nodeId))));
-    if (!behind.isEmpty()) return notAllUpdated(behind);
+    if (!allows(nodeId, catalog.level()))
+      return new AwaitNews(
+          refusal(
+              Cause.NOT_ALL_UPDATED,
+              "The cluster uses format %d, which the release of %s does not know: upgrade it first",
+              catalog.level(),
+              nodeId));
     Catalog added = catalog.with(next).onDisk(heard.node());
     return plugins()
         .objectionToMoves(added)
@@ -96,9 +99,6 @@ record NodePlanner(
     if (without.sites().isEmpty())
       return new Refuse(
           refusal(Cause.LAST_NODE, "%s is the last node: add another one first", nodeId));
-    SortedSet<String> behind = behind(catalog);
-    if (!answers) behind.remove(nodeId);
-    if (!behind.isEmpty()) return notAllUpdated(behind);
     Catalog next = catalog.with(without);
     Optional<CatalogReply> objection = plugins().objectionToRemoval(nodeId, next);
     if (objection.isPresent()) return new Refuse(objection.get());
@@ -125,7 +125,6 @@ record NodePlanner(
     return hasListened ? new Refuse(refused) : new AwaitNews(refused);
   }
 
-  /** While a node runs an earlier release, this records the new disk and moves nothing. */
   Plan replace(CatalogRequest.Replace asked, Catalog catalog) {
     String nodeId = asked.nodeId();
     Topology topology = nodes.topology(catalog);
@@ -148,7 +147,7 @@ record NodePlanner(
     Optional<CatalogReply> noRoom = room().objectionTo(List.of(nodeId));
     if (noRoom.isPresent() && !catalog.disks().say(node)) return new AwaitNews(noRoom.get());
     Catalog next = catalog.disks().say(node) ? catalog : catalog.onDisk(node);
-    if (member != null && !nodes.founders().contains(node) && behind(catalog).isEmpty())
+    if (member != null && !nodes.founders().contains(node))
       next = next.with(topology.with(nodes.entry(node).in(member.state())));
     return planOf(next, catalog);
   }
@@ -207,27 +206,21 @@ record NodePlanner(
     return next.equals(catalog) ? new Unchanged() : new Write(next);
   }
 
-  /** Returns the founders that may not be able to read a catalog with a topology. */
-  private SortedSet<String> behind(Catalog catalog) {
-    if (catalog.topology().isPresent()) return new TreeSet<>();
-    return new TreeSet<>(
-        levels.below(Topology.LEVEL, new TreeSet<>(nodes.topology(catalog).nodes().keySet())));
+  boolean allows(String nodeId, int level) {
+    return levels.allowedBy(nodeId) >= level;
   }
 
-  /** Returns how to release the format, if one of these nodes holds it below a level. */
-  Optional<String> hold(int level, SortedSet<String> behind) {
-    return levels.holds().among(behind).objection(level);
+  /** Returns the members that have not said that they allow a format. */
+  SortedSet<String> behind(int level, Catalog catalog) {
+    SortedSet<String> members = new TreeSet<>(nodes.topology(catalog).nodes().keySet());
+    members.removeIf(nodeId -> allows(nodeId, level));
+    return members;
   }
 
-  private Plan notAllUpdated(SortedSet<String> behind) {
-    Optional<String> hold = hold(Topology.LEVEL, behind);
-    if (hold.isPresent()) return new AwaitNews(refusal(Cause.NOT_ALL_UPDATED, "%s", hold.get()));
-    return new AwaitNews(
-        refusal(
-            Cause.NOT_ALL_UPDATED,
-            "The membership can change once all nodes run a release that supports it: upgrade or start %s;"
-                + " if several are gone for good, use \"moot recover\"",
-            names(behind)));
+  CatalogReply notAllUpdated(int level, Catalog catalog) {
+    SortedSet<String> behind = behind(level, catalog);
+    return new CatalogReply.NotAllUpdated(
+        "", behind, levels.holds().among(behind).objection(level));
   }
 
   static String names(SortedSet<String> all) {

@@ -3,7 +3,6 @@ package folkmoot.node.catalog;
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.KeyspaceCache;
 import folkmoot.gateway.client.StoreClient;
-import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.CatalogReply;
@@ -16,7 +15,6 @@ import folkmoot.protocol.raft.Configuration;
 import folkmoot.protocol.raft.LogStatus;
 import folkmoot.protocol.raft.SurvivorRule;
 import folkmoot.protocol.raft.Voter;
-import folkmoot.protocol.stream.SkippedRange;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -364,15 +362,10 @@ final class RecoveryHandler {
   private void call(String group, String nodeId, String verb, String key, byte[] body) {
     ActorRef<Command> self = context.getSelf();
     SortedMap<String, String> parameters = new TreeMap<>();
-    if (planner.mayRebase()) parameters.put(LogStatus.REBASE, "true");
-    if (planner.mayUse(Format.EARLIER_STAMPS)) parameters.put(LogStatus.REFUSE_STAMPS, "true");
+    parameters.put(LogStatus.REFUSE_STAMPS, "true");
     if (verb.equals(LogStatus.TAKE_OVER)
         && !request.keepsPositions()
-        && planner.hasPositions(group)) {
-      if (planner.mayUse(Format.SKIPPED_POSITIONS))
-        parameters.put(LogStatus.SKIP_POSITIONS, "true");
-      else context.getLog().warn("{}: {}", group, SkippedRange.NEEDS_FORMAT);
-    }
+        && planner.hasPositions(group)) parameters.put(LogStatus.SKIP_POSITIONS, "true");
     store.submitAt(
         group,
         nodeId,

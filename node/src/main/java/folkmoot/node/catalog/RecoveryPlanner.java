@@ -1,6 +1,5 @@
 package folkmoot.node.catalog;
 
-import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceContent;
@@ -52,13 +51,7 @@ record RecoveryPlanner(NodePlanner membership, SortedSet<String> lost, Catalog c
         return Optional.of(member.nodeId() + " does not answer: start it, or name it as lost");
     if (topology().nodes().values().stream().allMatch(node -> isGone(node.disk())))
       return Optional.of("No member has kept its disk");
-    SortedSet<String> behind = membership.levels().below(Topology.LEVEL, survivors());
-    return behind.isEmpty()
-        ? Optional.empty()
-        : membership
-            .hold(Topology.LEVEL, behind)
-            .or(() ->
-                Optional.of("These nodes need an upgrade first: " + NodePlanner.names(behind)));
+    return Optional.empty();
   }
 
   /** Returns the disk on which a node runs, unless that one was replaced. */
@@ -82,22 +75,11 @@ record RecoveryPlanner(NodePlanner membership, SortedSet<String> lost, Catalog c
     return nodeIds;
   }
 
-  /** Tells whether all survivors can give the recovered groups new versions. */
-  boolean mayRebase() {
-    return membership.levels().below(Format.BASE_OF_VERSIONS.level(), survivors()).isEmpty();
-  }
-
   boolean hasPositions(String group) {
     return catalog
         .find(Keyspace.nameOf(group))
         .filter(found -> KeyspaceContent.of(found.settings()).hasPositions(found.name()))
         .isPresent();
-  }
-
-  /** Tells whether all survivors can read a format. */
-  boolean mayUse(Format format) {
-    int level = format.level();
-    return catalog.level() >= level || membership.levels().below(level, survivors()).isEmpty();
   }
 
   boolean isGone(Voter copy) {
@@ -204,8 +186,6 @@ record RecoveryPlanner(NodePlanner membership, SortedSet<String> lost, Catalog c
       }
     }
     next = next.with(nodes);
-    if (mayRebase()) next = next.atLevel(Format.BASE_OF_VERSIONS.level());
-    if (mayUse(Format.EARLIER_STAMPS)) next = next.atLevel(Format.EARLIER_STAMPS.level());
     SortedMap<String, Voter> byGroup = new TreeMap<>();
     survivors.forEach(
         each -> each.replica().ifPresent(replica -> byGroup.put(each.group(), replica)));

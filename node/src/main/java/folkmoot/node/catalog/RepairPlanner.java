@@ -11,7 +11,6 @@ import folkmoot.protocol.engine.raft.RaftStrategy;
 import folkmoot.protocol.placement.DiskRepairRule;
 import folkmoot.protocol.raft.Voter;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -68,8 +67,10 @@ final class RepairPlanner {
     heard.retainAll(topology.disksIn(NodeEntry.State.values()));
     if (!rule.hearsMajority(topology.disksIn(NodeEntry.State.MEMBER), heard))
       return Optional.of("no majority of the members answers");
-    return naming(behind(), "these nodes have not said that they allow the needed format: ")
-        .or(candidate::lackOfRoom)
+    if (!planner.membership().allows(candidate.volunteer().nodeId(), catalog.level()))
+      return Optional.of("the new disk does not allow the format in use");
+    return candidate
+        .lackOfRoom()
         .or(() -> naming(keyspaces(this::isOfPlugin), "these keyspaces belong to plug-ins: "))
         .or(() -> naming(keyspaces(this::needsSpare), "these PBFT keyspaces need a spare: "))
         .or(() ->
@@ -103,15 +104,6 @@ final class RepairPlanner {
     return rule.waitsForMoves(candidate.timeLeft().negated(), candidate.waitingTime())
         ? rule.awaitedMoves(before, planner.types())
         : new TreeSet<>();
-  }
-
-  private SortedSet<String> behind() {
-    SortedSet<String> behind = new TreeSet<>(planner.below(rule.neededFormat(), catalog));
-    behind.remove(lostId);
-    int format = Math.max(rule.neededFormat(), catalog.level());
-    SortedSet<String> volunteer = new TreeSet<>(Set.of(candidate.volunteer().nodeId()));
-    behind.addAll(planner.membership().levels().below(format, volunteer));
-    return behind;
   }
 
   /** Returns those keyspaces of the lost disk that meet a condition. */

@@ -2,7 +2,6 @@ package folkmoot.node.catalog;
 
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
-import folkmoot.protocol.catalog.Topology;
 import folkmoot.protocol.monitor.RepairReport;
 import folkmoot.protocol.placement.PlacementRule;
 import java.time.Duration;
@@ -46,7 +45,6 @@ final class Repairs {
 
   /** Tries the overdue repair whose last attempt is the oldest, and reports on all repairs. */
   void look(Catalog catalog, CatalogPlanner planner) {
-    raiseFormat(catalog, planner);
     List<DiskWatch.Candidate> candidates = disks.candidates(catalog, planner.membership().nodes());
     List<DiskWatch.Candidate> due = candidates.stream().filter(DiskWatch.Candidate::isDue).toList();
     attempts.keySet().retainAll(due.stream().map(Repairs::key).toList());
@@ -63,17 +61,6 @@ final class Repairs {
         reports.putIfAbsent(
             each.lost().nodeId(), report(each, RepairReport.MOVING, "is moving the copies")));
     dependencies.repair().report(List.copyOf(reports.values()));
-  }
-
-  /**
-   * Records the format while all members allow it. Otherwise two dead nodes would block each other
-   * at a leader that has never heard them.
-   */
-  private void raiseFormat(Catalog catalog, CatalogPlanner planner) {
-    if (disks.expectsRepairs()
-        && catalog.level() < Topology.LEVEL
-        && catalog.find(Keyspace.DEFAULT).isPresent()
-        && planner.below(Topology.LEVEL, catalog).isEmpty()) requests.raiseFormat(Topology.LEVEL);
   }
 
   private Duration nextAttempt(DiskWatch.Candidate candidate) {

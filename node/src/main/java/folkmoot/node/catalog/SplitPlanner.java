@@ -4,7 +4,6 @@ import folkmoot.node.catalog.CatalogPlanner.Plan;
 import folkmoot.node.catalog.CatalogPlanner.Refuse;
 import folkmoot.node.catalog.CatalogPlanner.Unchanged;
 import folkmoot.node.catalog.CatalogPlanner.Write;
-import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.CopyLimit;
 import folkmoot.protocol.catalog.InvalidSetting;
@@ -17,7 +16,6 @@ import folkmoot.protocol.placement.PlacementRule;
 import folkmoot.protocol.split.SplitFailure;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedSet;
 import java.util.function.UnaryOperator;
 
 /** Decides whether a split begins or is cancelled. The {@link Splitter} does all that follows. */
@@ -66,13 +64,9 @@ record SplitPlanner(CatalogPlanner planner, Catalog catalog) {
   }
 
   private Plan begin(Keyspace keyspace, int partitions) {
-    int level = Format.SPLITS.level();
-    SortedSet<String> behind = planner.below(level, catalog);
-    if (!behind.isEmpty())
-      return new Refuse(planner.notAllUpdated(keyspace.settings().strategy(), level, behind));
     // The moves that spread the children need the nodes in the catalog.
     Catalog withNodes = catalog.with(planner.membership().nodes().topology(catalog));
-    Catalog next = withNodes.atLevel(level).splitting(keyspace, partitions);
+    Catalog next = withNodes.splitting(keyspace, partitions);
     boolean moves =
         PlacementRule.pending(next, planner.types()).stream()
             .anyMatch(move -> keyspace.group(move.group()).isPresent());

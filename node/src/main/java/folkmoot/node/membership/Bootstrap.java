@@ -1,5 +1,6 @@
 package folkmoot.node.membership;
 
+import folkmoot.node.catalog.FormatUpgrade;
 import folkmoot.node.transport.Transport;
 import folkmoot.protocol.membership.BootstrapRule;
 import folkmoot.protocol.membership.DiskAssignments;
@@ -7,7 +8,7 @@ import folkmoot.protocol.membership.Hello;
 import folkmoot.protocol.membership.InitialMembers;
 import folkmoot.protocol.membership.KnownPeers;
 import folkmoot.protocol.membership.NodeRoster;
-import folkmoot.protocol.membership.Start;
+import folkmoot.protocol.membership.Speaks;
 import folkmoot.protocol.membership.Successions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -18,6 +19,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -49,9 +51,6 @@ public final class Bootstrap {
   /** The catalog names these members. */
   public record Members(NodeRoster roster) implements Command {}
 
-  /** Another node has last heard this start at the address of this node. */
-  public record HeardAs(Start start) implements Command {}
-
   /** The process of another node has ended. */
   public record PeerDown(String nodeId) implements Command {}
 
@@ -59,6 +58,8 @@ public final class Bootstrap {
   public record Announce() implements Command {}
 
   private record Heard(Transport.Received received) implements Command {}
+
+  private record Peer(Hello hello, Speaks speaks) {}
 
   private record SayHello() implements Command {}
 
@@ -85,7 +86,7 @@ public final class Bootstrap {
    * @param news true if it did so for the first time, or says that it was started again or wiped,
    *     that it joined a cluster or that it is in a newer formation; else it is merely still there
    */
-  public record PeerSeen(Hello hello, boolean news) implements Outcome {}
+  public record PeerSeen(Hello hello, Speaks speaks, boolean news) implements Outcome {}
 
   /**
    * A node that was seen is forgotten: its disk is gone, or it is no member and has fallen silent.
@@ -96,7 +97,14 @@ public final class Bootstrap {
   public record MembersChanged(NodeRoster roster) implements Outcome {}
 
   /** A node said Hello that is on another disk than it was said to be on: it is not heard. */
-  public record PeerRefused(Hello hello) implements Outcome {}
+  public record PeerRefused(Hello hello, Speaks speaks) implements Outcome {}
+
+  /**
+   * A member is not heard, since its release or its pin is too old for this node.
+   *
+   * @param reason one sentence for a human
+   */
+  public record MemberTooOld(String reason) implements Outcome {}
 
   /**
    * This node was removed, was assigned another disk, or runs on an old copy of its disk: it may
@@ -122,6 +130,7 @@ public final class Bootstrap {
   private final HelloSender hellos;
   private final HelloTurns turns;
   private final HelloFilter filter;
+  private final Introductions introductions = new Introductions();
   private final BootstrapRule rule;
   private final ActorRef<? super Outcome> parent;
   private KnownPeers knownPeers = KnownPeers.NONE;
@@ -129,7 +138,7 @@ public final class Bootstrap {
   private final AddressBook book;
 
   /** The nodes of which the parent was told, by node id. */
-  private final SortedMap<String, Hello> seen = new TreeMap<>();
+  private final SortedMap<String, Peer> seen = new TreeMap<>();
 
   private String reason = "";
 
@@ -187,9 +196,10 @@ public final class Bootstrap {
   }
 
   private Behavior<Command> start() {
-    transport.tell(
-        new Transport.Register(
-            Hello.CHANNEL, context.messageAdapter(Transport.Received.class, Heard::new)));
+    ActorRef<Transport.Received> heard =
+        context.messageAdapter(Transport.Received.class, Heard::new);
+    transport.tell(new Transport.Register(Speaks.CHANNEL, heard));
+    transport.tell(new Transport.Register(Hello.CHANNEL, heard));
     repeatHello(settings.helloWhileAlone());
     if (book.disks().decisions() > 0) transport.tell(new Transport.Admit(book.disks()));
     if (identity.founding().isPresent()) stopOnAnotherDisk();
@@ -201,12 +211,11 @@ public final class Bootstrap {
   private Behavior<Command> alone() {
     return Behaviors.receiveMessage(command ->
         switch (command) {
-          case Heard heard -> hearAlone(heard);
+          case Heard heard -> hear(heard.received(), this::hearAlone);
           case SayHello hello -> sayHello(hello);
           case Announce _ -> onAnnounce();
           case InFormation formation -> enterFormation(formation);
           case Knows knows -> know(knows);
-          case HeardAs heardAs -> stopOnAnOldCopy(heardAs);
           case Members _, PeerDown _ -> Behaviors.unhandled();
         });
   }
@@ -214,68 +223,91 @@ public final class Bootstrap {
   private Behavior<Command> settled(InitialMembers founding) {
     return Behaviors.receiveMessage(command ->
         switch (command) {
-          case Heard heard -> hearSettled(heard, founding);
+          case Heard heard -> hear(heard.received(), peer -> hearSettled(peer, founding));
           case Members members -> onMembers(members);
           case PeerDown down -> onPeerDown(down);
           case SayHello hello -> sayHello(hello);
           case Announce _ -> onAnnounce();
           case InFormation formation -> enterFormation(formation);
           case Knows knows -> know(knows);
-          case HeardAs heardAs -> stopOnAnOldCopy(heardAs);
         });
   }
 
-  private Behavior<Command> hearAlone(Heard heard) {
-    Optional<Hello> counts = hello(heard).filter(this::isOnItsDisk).filter(knownPeers::counts);
-    if (counts.isEmpty()) return Behaviors.same();
-    Hello hello = counts.get();
+  private Behavior<Command> hear(
+      Transport.Received received, Function<Peer, Behavior<Command>> then) throws IOException {
+    switch (received.message()) {
+      case Speaks speaks when speaks.heard().filter(identity.start()::isOutdatedBy).isPresent() -> {
+        parent.tell(new NotTheDisk(identity.markAsOldCopy()));
+        return Behaviors.ignore();
+      }
+      case Speaks speaks -> introductions.onSpeaks(received.fromAddress(), speaks);
+      case Hello hello -> {
+        if (!hello.address().equals(settings.address()))
+          return admitted(hello).map(then).orElse(Behaviors.same());
+      }
+      // Another cluster sends to this address. Its answer tells whether it means this node.
+      default -> hellos.ask(received.fromAddress(), knownPeers);
+    }
+    return Behaviors.same();
+  }
+
+  /** A node that is not admitted gets no address, so only greetings are sent to it. */
+  private Optional<Peer> admitted(Hello hello) {
+    Optional<Speaks> speaks = introductions.onHello(hello);
+    Optional<String> objection = FormatUpgrade.objection(hello.self().nodeId(), speaks);
+    if (objection.isEmpty()) return speaks.map(said -> new Peer(hello, said));
+    if (speaks.isEmpty() && !introductions.isMute(hello)) return Optional.empty();
+    filter.warnOnce(hello.address() + " is not heard: " + objection.get());
+    if (identity.founding().isEmpty()) await(objection.get());
+    else if (filter.isOfOwnCluster(hello) && book.roster().members().containsKey(hello.self()))
+      parent.tell(new MemberTooOld(objection.get()));
+    if (knownPeers.latest().containsKey(hello.address()))
+      transport.tell(new Transport.Close(hello.address()));
+    knownPeers = knownPeers.withoutAddresses(hello.address()::equals);
+    forget(other -> other.address().equals(hello.address()));
+    return Optional.empty();
+  }
+
+  private Behavior<Command> hearAlone(Peer peer) {
+    Hello hello = peer.hello();
+    if (!isOnItsDisk(peer) || !knownPeers.counts(hello)) return Behaviors.same();
     boolean news = remember(hello);
     // A disk that waits to be admitted has ignored the answers of the other members.
     boolean hasWaited = book.disks().say(identity.voter());
     Behavior<Command> next = decide(Behaviors.same());
-    if (BootstrapRule.objection(book.localNode(), knownPeers, hello).isEmpty()) see(hello, news);
+    if (BootstrapRule.objection(book.localNode(), knownPeers, hello).isEmpty()) see(peer, news);
     hellos.sendToNew(knownPeers);
     if (news || next != Behaviors.<Command>same()) hellos.sendToAll(knownPeers, !hasWaited);
     hellos.answer(hello, knownPeers);
     return next;
   }
 
-  private Behavior<Command> hearSettled(Heard heard, InitialMembers founding) {
-    if (heard.received().message() instanceof Hello hello
-        && !hello.founding().equals(identity.founding())
+  private Behavior<Command> hearSettled(Peer peer, InitialMembers founding) {
+    Hello hello = peer.hello();
+    if (!hello.founding().equals(identity.founding())
         && rule.yields(book.localNode(), book.roster(), hello)) {
       parent.tell(new BelongsElsewhere(hello.peers()));
       return Behaviors.ignore();
     }
-    Optional<Hello> counts = hello(heard).filter(this::isOnItsDisk).filter(knownPeers::counts);
-    if (counts.isEmpty()) return Behaviors.same();
-    Hello hello = counts.get();
-    if (filter.belongsHere(hello, founding, knownPeers)) see(hello, remember(hello));
+    if (!isOnItsDisk(peer) || !knownPeers.counts(hello)) return Behaviors.same();
+    if (filter.belongsHere(hello, founding, knownPeers)) see(peer, remember(hello));
     hellos.sendToNew(knownPeers);
     hellos.answer(hello, knownPeers);
     return Behaviors.same();
-  }
-
-  private Optional<Hello> hello(Heard heard) {
-    if (heard.received().message() instanceof Hello hello) {
-      return Optional.of(hello).filter(other -> !other.address().equals(settings.address()));
-    }
-    // Another cluster sends to this address. Its answer tells whether it means this node.
-    hellos.ask(heard.received().fromAddress(), knownPeers);
-    return Optional.empty();
   }
 
   /**
    * Both sides look: who was lost and comes back is not heard by those who know of it, and learns
    * it from them. One that belongs to no cluster yet waits until it is said to be the disk.
    */
-  private boolean isOnItsDisk(Hello hello) {
+  private boolean isOnItsDisk(Peer peer) {
+    Hello hello = peer.hello();
     if (filter.isOfOwnCluster(hello)) learn(hello.successions().disks());
     else if (hello.founding().isPresent()) return true;
     Optional<String> ownObjection = book.disks().objectionTo(identity.voter());
     if (identity.founding().isEmpty()) ownObjection.ifPresent(why -> awaitAdmission(why, hello));
     Optional<String> objection = filter.objectionToDisk(hello);
-    objection.ifPresent(why -> refuse(hello, why));
+    objection.ifPresent(why -> refuse(peer, why));
     boolean isHeard = ownObjection.isEmpty() && objection.isEmpty();
     if (!isHeard) hellos.answer(hello, knownPeers);
     return isHeard;
@@ -295,12 +327,13 @@ public final class Bootstrap {
   }
 
   /** While a node answers on its own disk, no other disk is offered as its replacement. */
-  private void refuse(Hello hello, String why) {
+  private void refuse(Peer peer, String why) {
+    Hello hello = peer.hello();
     filter.warnOnce(hello.address() + " is not heard: " + why);
     boolean isTaken =
         hello.self().nodeId().equals(identity.voter().nodeId())
             || !knownPeers.namesakeOf(hello).isEmpty();
-    if (!isTaken) parent.tell(new PeerRefused(hello));
+    if (!isTaken) parent.tell(new PeerRefused(hello, peer.speaks()));
   }
 
   private void learn(DiskAssignments said) {
@@ -323,12 +356,6 @@ public final class Bootstrap {
         .ifPresent(why -> parent.tell(new NotTheDisk(why + remedy)));
   }
 
-  private Behavior<Command> stopOnAnOldCopy(HeardAs heard) throws IOException {
-    if (!identity.start().isOutdatedBy(heard.start())) return Behaviors.same();
-    parent.tell(new NotTheDisk(identity.markAsOldCopy()));
-    return Behaviors.ignore();
-  }
-
   private Behavior<Command> know(Knows known) {
     learn(known.successions().disks());
     return Behaviors.same();
@@ -348,7 +375,7 @@ public final class Bootstrap {
   }
 
   private void forget(Predicate<Hello> isGone) {
-    for (Hello hello : seen.values().stream().filter(isGone).toList()) {
+    for (Hello hello : seen.values().stream().map(Peer::hello).filter(isGone).toList()) {
       String nodeId = hello.self().nodeId();
       seen.remove(nodeId);
       parent.tell(new PeerGone(nodeId));
@@ -362,11 +389,12 @@ public final class Bootstrap {
     return news;
   }
 
-  private void see(Hello hello, boolean news) {
+  private void see(Peer peer, boolean news) {
+    Hello hello = peer.hello();
     if (hello.founding().isEmpty() || filter.isOfOwnCluster(hello)) book.heard(hello);
-    seen.put(hello.self().nodeId(), hello);
+    seen.put(hello.self().nodeId(), peer);
     if (news) transport.tell(new Transport.Bind(hello.self().nodeId(), hello.address()));
-    parent.tell(new PeerSeen(hello, news));
+    parent.tell(new PeerSeen(hello, peer.speaks(), news));
   }
 
   private Behavior<Command> decide(Behavior<Command> otherwise) {
@@ -431,8 +459,9 @@ public final class Bootstrap {
               && !hello.equals(knownPeers.latest().get(hello.address())));
     }
     List<Hello> confirmed =
-        turns.confirmed(seen.values().stream().filter(filter::isOfOwnCluster).toList());
-    confirmed.forEach(hello -> see(hello, false));
+        turns.confirmed(
+            seen.values().stream().map(Peer::hello).filter(filter::isOfOwnCluster).toList());
+    confirmed.forEach(hello -> see(seen.get(hello.self().nodeId()), false));
     hellos.sendRound(knownPeers, turns, confirmed);
     hellos.closeIdleLinks();
     return Behaviors.same();

@@ -21,8 +21,8 @@
  *     <td>another node, or a new incarnation of it</td></tr>
  * <tr><td>Bootstrap.PeerRefused, NotTheDisk, BelongsElsewhere</td><td>Bootstrap</td><td>guardian</td>
  *     <td>another node, or this one, has not the disk that the cluster has assigned to it</td></tr>
- * <tr><td>Bootstrap.HeardAs</td><td>guardian</td><td>Bootstrap</td>
- *     <td>the start of this node that another one knows; it reveals an old copy</td></tr>
+ * <tr><td>Bootstrap.MemberTooOld</td><td>Bootstrap</td><td>guardian</td>
+ *     <td>a member is not admitted, which ends an upgrade that is not supported</td></tr>
  * <tr><td>Bootstrap.PeerGone, MembersChanged</td><td>Bootstrap</td><td>guardian, then Membership</td>
  *     <td>a node is forgotten; the members have changed</td></tr>
  * <tr><td>Bootstrap.Members</td><td>Keyspaces</td><td>Bootstrap</td>

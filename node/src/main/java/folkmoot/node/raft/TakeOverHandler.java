@@ -122,7 +122,7 @@ final class TakeOverHandler {
     long millis = replica.logMillis();
     long index = replica.log().lastIndex();
     List<LogEntry> entries = new ArrayList<>();
-    List<StoreCommand> fences = new ArrayList<>(fences(allowed, millis));
+    List<StoreCommand> fences = new ArrayList<>(fences(millis));
     if (allowed.contains(LogStatus.SKIP_POSITIONS))
       fences.add(new StoreCommand.SkipPositions(VersionRule.baseAt(millis)));
     for (StoreCommand fence : fences) {
@@ -138,18 +138,13 @@ final class TakeOverHandler {
    * The indices of lost entries are used again. Fencing tokens and versions must not be, and the
    * calls of those entries must not be applied again.
    */
-  private List<StoreCommand> fences(Set<String> allowed, long millis) {
+  private List<StoreCommand> fences(long millis) {
     String keyspace = Keyspace.nameOf(replica.settings().group());
-    boolean refusesStamps = allowed.contains(LogStatus.REFUSE_STAMPS);
-    if (keyspace.equals(Keyspace.SERVICES)) {
-      StoreCommand generation = new StoreCommand.Increment(LockRule.GENERATION, 1);
-      return refusesStamps
-          ? List.of(generation, new StoreCommand.Rebase(VersionRule.ONLY_STAMPS))
-          : List.of(generation);
-    }
+    if (keyspace.equals(Keyspace.SERVICES))
+      return List.of(
+          new StoreCommand.Increment(LockRule.GENERATION, 1),
+          new StoreCommand.Rebase(VersionRule.ONLY_STAMPS));
     if (keyspace.equals(Keyspace.SYSTEM)) return List.of();
-    long base = VersionRule.baseAt(millis);
-    if (refusesStamps) return List.of(new StoreCommand.Rebase(VersionRule.refusingStamps(base)));
-    return allowed.contains(LogStatus.REBASE) ? List.of(new StoreCommand.Rebase(base)) : List.of();
+    return List.of(new StoreCommand.Rebase(VersionRule.refusingStamps(VersionRule.baseAt(millis))));
   }
 }

@@ -15,7 +15,6 @@ import folkmoot.node.scrub.ScrubSettings;
 import folkmoot.node.watch.WatchSettings;
 import folkmoot.protocol.Format;
 import folkmoot.protocol.FormatHolds;
-import folkmoot.protocol.Release;
 import folkmoot.protocol.catalog.PlacementSettings;
 import folkmoot.protocol.client.QuorumSize;
 import folkmoot.protocol.client.WriteConcern;
@@ -113,7 +112,7 @@ public record NodeSettings(
         eventLoop(Setting.of(folkmoot, "event-loop")),
         OpenNetwork.of(Setting.of(folkmoot, "insecure", "INSECURE")),
         logFormat(folkmoot),
-        maxFormat(Setting.of(folkmoot, "max-format", "MAX_FORMAT"), where),
+        maxFormat(Setting.of(folkmoot, "max-format", "MAX_FORMAT")),
         Setting.of(folkmoot, "avoid-leading", "AVOID_LEADING").flag(),
         repair(folkmoot, where),
         archiveTarget(folkmoot),
@@ -156,14 +155,10 @@ public record NodeSettings(
   }
 
   /** A format that this release does not know is allowed: the setting outlasts a rollback. */
-  private static Optional<Integer> maxFormat(Setting setting, NodeAddresses where) {
-    if (!setting.isGiven()) return Optional.empty();
-    int format = setting.count(Release.FIRST_LEVEL, FormatHolds.HIGHEST);
-    for (String host : where.hosts())
-      if (host.contains("_") && format < Format.UNDERSCORES.level())
-        throw setting.refused(
-            "older releases cannot reach a host with '_': give " + host + " an alias without one");
-    return Optional.of(format);
+  private static Optional<Integer> maxFormat(Setting setting) {
+    return setting.isGiven()
+        ? Optional.of(setting.count(Format.OLDEST.level(), FormatHolds.HIGHEST))
+        : Optional.empty();
   }
 
   private static String writeQuorum(Config folkmoot, NodeAddresses where) {

@@ -1,8 +1,8 @@
 package folkmoot.protocol.catalog;
 
+import folkmoot.protocol.Format;
 import folkmoot.protocol.Internal;
 import folkmoot.protocol.Invariants;
-import folkmoot.protocol.Release;
 import folkmoot.protocol.membership.DiskAssignments;
 import folkmoot.protocol.raft.Voter;
 import folkmoot.protocol.split.SplitFailure;
@@ -50,7 +50,7 @@ public record Catalog(
           0,
           Optional.empty(),
           DiskAssignments.NONE,
-          Release.FIRST_LEVEL,
+          Format.OLDEST.level(),
           new TreeMap<>(),
           new TreeMap<>());
 
@@ -88,14 +88,7 @@ public record Catalog(
   /** With these nodes. */
   public Catalog with(Topology next) {
     return new Catalog(
-        created,
-        seal,
-        disks,
-        Math.max(level, Topology.LEVEL),
-        keys,
-        keyspaces,
-        Optional.of(next),
-        formerNames);
+        created, seal, disks, level, keys, keyspaces, Optional.of(next), formerNames);
   }
 
   /** With another revision of a group, which may be {@code system}. */
@@ -136,7 +129,7 @@ public record Catalog(
     return new Catalog(created, seal, next, level, keys, keyspaces, topology, formerNames);
   }
 
-  /** With a keyspace that needs this level. */
+  /** Returns this with a format of at least this level. */
   public Catalog atLevel(int needed) {
     return new Catalog(
         created, seal, disks, Math.max(level, needed), keys, keyspaces, topology, formerNames);

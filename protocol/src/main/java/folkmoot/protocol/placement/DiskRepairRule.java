@@ -63,11 +63,6 @@ public interface DiskRepairRule {
     return Collections.min(List.of(wait, RepairOffer.SHORTEST_WAIT));
   }
 
-  /** Returns the format that all nodes must allow. Below it, a new disk gets no vote. */
-  default int neededFormat() {
-    return Topology.LEVEL;
-  }
-
   /** The catalog has at most five voters, so its majority may be a minority of the members. */
   default boolean hearsMajority(SortedSet<Voter> members, Set<Voter> heard) {
     return Configuration.of(members).isQuorum(heard::contains);

@@ -35,10 +35,9 @@ public record LogStatus(
    */
   public static final String INHERIT = "inherit";
 
-  /** The parameter that allows a take-over to give all keys new versions. */
-  public static final String REBASE = "rebase";
-
-  /** With this parameter, the copy that takes over refuses the stamps of all earlier calls. */
+  /**
+   * A copy of release 1.1.0 that takes over renews versions and stamps only with this parameter.
+   */
   public static final String REFUSE_STAMPS = "refuseStamps";
 
   /** With this parameter, the copy that takes over skips the positions of lost events. */

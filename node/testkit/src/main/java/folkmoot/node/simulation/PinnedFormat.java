@@ -31,7 +31,7 @@ final class PinnedFormat implements Workload {
   PinnedFormat(ServicesWorld world, Format least) {
     this.world = world;
     this.cluster = world.cluster();
-    this.pin = world.chance().nextInt(least.level(), Release.LEVEL);
+    this.pin = Release.LEVEL;
     cluster.maxFormat = Optional.of(pin);
     cluster.onCatalog =
         () -> {

@@ -110,7 +110,7 @@ final class SimulatedNode implements NodeActors.Guardian {
             "default",
             0,
             Successions.of(speaker.machine.disk().assignments));
-    Optional<Speaks> speaks = Optional.of(speaker.speaks());
+    Speaks speaks = speaker.speaks();
     if (speaker == this) {
       actors.onDiskSeen(hello, speaks);
       return;
