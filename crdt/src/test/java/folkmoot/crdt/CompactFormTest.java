@@ -29,8 +29,8 @@ class CompactFormTest {
     return new ReplicaId("node-" + number + " " + "0123456789abcdef".repeat(2), 1);
   }
 
-  private static UpdateContext at(boolean mayCompact) {
-    return new UpdateContext(node(0), NOW, LIMITS, UpdateContext.Replicas.NONE, mayCompact);
+  private static UpdateContext at() {
+    return new UpdateContext(node(0), NOW, LIMITS, UpdateContext.Replicas.NONE);
   }
 
   /** Five nodes have written in turns. */
@@ -45,8 +45,8 @@ class CompactFormTest {
     return OrSet.EMPTY.with(written(count, (i, by) -> "" + i), Optional.empty());
   }
 
-  private static Outcome<OrSet> add(OrSet set, String element, boolean mayCompact) {
-    return ReplicatedType.OR_SET.update(set, new Update.Add(element), at(mayCompact));
+  private static Outcome<OrSet> add(OrSet set, String element) {
+    return ReplicatedType.OR_SET.update(set, new Update.Add(element), at());
   }
 
   private static <T> T made(Outcome<T> outcome) {
@@ -56,7 +56,7 @@ class CompactFormTest {
 
   @Test
   void ten_thousand_numbers_fit_into_a_set() {
-    OrSet set = made(add(numbers(10_000), "10000", true));
+    OrSet set = made(add(numbers(10_000), "10000"));
 
     assertThat(OrSet.CODEC.decode(OrSet.CODEC.encode(set)).elements()).hasSize(10_001);
   }
@@ -69,24 +69,22 @@ class CompactFormTest {
             written(5000, (i, by) -> new OrMap.Write(prefix + i, NOW + i * 1_000_000L, by, "" + i)),
             Optional.empty());
 
-    OrMap map = made(ReplicatedType.OR_MAP.update(before, new Update.Put("f", "1"), at(true)));
+    OrMap map = made(ReplicatedType.OR_MAP.update(before, new Update.Put("f", "1"), at()));
 
     assertThat(OrMap.CODEC.decode(OrMap.CODEC.encode(map))).isEqualTo(map);
     assertThat(map.fields()).hasSize(5001);
   }
 
   @Test
-  void only_an_update_that_needs_the_form_and_may_use_it_brings_it_about() {
-    OrSet fits = made(add(numbers(1000), "x", true));
+  void only_an_update_that_needs_the_form_brings_it_about() {
+    OrSet fits = made(add(numbers(1000), "x"));
     assertThat(Codec.isCompactForm(OrSet.CODEC.encode(fits))).isFalse();
     OrSet merged = fits.mergeData(numbers(3000)).remove("7");
     assertThat(Codec.isCompactForm(OrSet.CODEC.encode(merged))).isFalse();
 
-    assertThat(((Outcome.Refused<OrSet>) add(merged, "y", false)).refusal())
-        .isInstanceOf(Refusal.NeedsCompactForm.class);
-    assertThat(((Outcome.Refused<OrSet>) add(fits, "y".repeat(52_000), true)).refusal())
+    assertThat(((Outcome.Refused<OrSet>) add(fits, "y".repeat(52_000))).refusal())
         .isInstanceOf(Refusal.TooLarge.class);
-    OrSet delta = made(add(merged, "y", true)).deltaData().orElseThrow();
+    OrSet delta = made(add(merged, "y")).deltaData().orElseThrow();
     assertThat(Codec.isCompactForm(OrSet.CODEC.encode(merged.mergeData(delta)))).isTrue();
   }
 

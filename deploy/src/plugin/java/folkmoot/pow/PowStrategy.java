@@ -26,17 +26,9 @@ enum PowStrategy implements EngineType {
   static final String CONSISTENCY = "consistency";
   private static final int USUAL_REPLICAS = 3;
 
-  /** The first level with plug-ins. A higher one would shut out nodes of that release. */
-  private static final int LEVEL = 6;
-
   @Override
   public String strategy() {
     return ProofOfWork.NAME;
-  }
-
-  @Override
-  public int level() {
-    return LEVEL;
   }
 
   @Override

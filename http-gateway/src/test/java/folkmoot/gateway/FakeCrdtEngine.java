@@ -115,7 +115,7 @@ final class FakeCrdtEngine {
       long id, Operation.Merge merge, ReplicatedType<T> type) {
     @SuppressWarnings("unchecked")
     Entry<T> entry = (Entry<T>) store.getOrDefault(merge.key(), new Entry<>(type, type.empty()));
-    UpdateContext at = new UpdateContext(SELF, ++now, LIMITS, FakeCrdtEngine::replica, false);
+    UpdateContext at = new UpdateContext(SELF, ++now, LIMITS, FakeCrdtEngine::replica);
     Outcome<T> outcome = type.update(entry.value(), merge.update(), at);
     if (outcome instanceof Outcome.Refused<T> refused) return refused(id, refused.refusal());
     Entry<T> after = new Entry<>(type, ((Outcome.Made<T>) outcome).value());

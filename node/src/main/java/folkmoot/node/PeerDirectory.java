@@ -106,7 +106,7 @@ final class PeerDirectory implements RaftReplica.NodeFacts, PeerLocations, Keysp
   }
 
   private int allowedLevel(Speaks.Hold hold) {
-    return hold.allowedLevel(formatLevel());
+    return hold.allowedLevel(formatLevel.getAsInt());
   }
 
   /** A node that is down still holds the format, until it says otherwise. */
@@ -140,13 +140,8 @@ final class PeerDirectory implements RaftReplica.NodeFacts, PeerLocations, Keysp
     return speaks == null ? Fitness.WELL : speaks.fitness();
   }
 
-  @Override
-  public boolean knowsRanks(String nodeId) {
-    return Optional.ofNullable(spoken.get(nodeId)).flatMap(Speaks::fitnessRank).isPresent();
-  }
-
   Speaks withOwnHold(Speaks speaks) {
-    return ownHold.map(hold -> speaks.holding(hold, formatLevel())).orElse(speaks);
+    return ownHold.map(hold -> speaks.holding(hold, formatLevel.getAsInt())).orElse(speaks);
   }
 
   /** The node does not count as heard until its next Hello. */
@@ -298,11 +293,6 @@ final class PeerDirectory implements RaftReplica.NodeFacts, PeerLocations, Keysp
 
   void readFormatLevelFrom(IntSupplier source) {
     formatLevel = source;
-  }
-
-  @Override
-  public int formatLevel() {
-    return formatLevel.getAsInt();
   }
 
   @Override

@@ -9,10 +9,8 @@ import folkmoot.protocol.FormatHolds;
 import folkmoot.protocol.membership.Speaks;
 import folkmoot.protocol.raft.Voter;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,11 +30,6 @@ class PeerDirectoryTest {
         .holding(new Speaks.Hold(maxFormat, knownLevel), formatInUse);
   }
 
-  private boolean allows(int level) {
-    return peers.below(level, new TreeSet<>(List.of("node-1", "node-2"))).isEmpty();
-  }
-
-  /** Released nodes read only {@code level}, and send no message above it. */
   @ParameterizedTest
   @CsvSource({"6, 1, 6", "6, 9, 9", "11, 1, 10"})
   void aHoldAllowsWhatIsInUseAndNothingThatTheReleaseLacks(int maxFormat, int inUse, int allowed) {
@@ -46,8 +39,7 @@ class PeerDirectoryTest {
 
     peers.readFormatLevelFrom(() -> inUse);
     peers.speaks("node-2", holding(maxFormat, 10, 1));
-    assertThat(allows(allowed)).isTrue();
-    assertThat(allows(allowed + 1)).isFalse();
+    assertThat(peers.allowedBy("node-2")).isEqualTo(allowed);
   }
 
   /** Else requests would be sent to it, and would wait for their whole timeout. */

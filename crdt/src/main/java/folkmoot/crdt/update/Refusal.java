@@ -1,6 +1,5 @@
 package folkmoot.crdt.update;
 
-import folkmoot.protocol.engine.crdt.CrdtStrategy;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Locale;
@@ -167,19 +166,6 @@ public sealed interface Refusal {
     @Override
     public String code() {
       return "crdt_full";
-    }
-  }
-
-  /** The value fits only in the compact form, which the cluster does not allow yet. */
-  record NeedsCompactForm(long size, long limit) implements Refusal {
-    @Override
-    public String sentence() {
-      return new TooLarge("A value", size, limit).sentence() + CrdtStrategy.NEEDS_COMPACT_FORM;
-    }
-
-    @Override
-    public String code() {
-      return "too_large";
     }
   }
 

@@ -9,10 +9,8 @@ import java.util.Optional;
  * @param by who makes it; only this replica itself may use its name, and one update at a time
  * @param now what its clock says, in microseconds since 1970
  * @param replicas as they are known there
- * @param mayCompact whether all nodes read the compact form of sets and maps
  */
-public record UpdateContext(
-    ReplicaId by, long now, Limits limits, Replicas replicas, boolean mayCompact) {
+public record UpdateContext(ReplicaId by, long now, Limits limits, Replicas replicas) {
 
   /** The replica id of a node. */
   @FunctionalInterface

@@ -169,7 +169,7 @@ final class UpdateFunctions {
     T compact = compacted.apply(after);
     if (codec.encode(compact).length > most - most / 10)
       return refused(new Refusal.TooLarge("A value", bytes, most));
-    return at.mayCompact() ? made(compact) : refused(new Refusal.NeedsCompactForm(bytes, most));
+    return made(compact);
   }
 
   private static <T> Optional<Outcome<T>> made(T value) {

@@ -58,7 +58,7 @@ class BucketTest {
   }
 
   private static UpdateContext at(ReplicaId by, Limits limits) {
-    return new UpdateContext(by, 0, limits, UpdateContext.Replicas.NONE, false);
+    return new UpdateContext(by, 0, limits, UpdateContext.Replicas.NONE);
   }
 
   private static Bucket filled(ReplicaId by, String prefix) {

@@ -83,8 +83,7 @@ class AllowedByUpdatesTest {
               new ReplicaId("disk-" + node, 1),
               1000 - chance.nextInt(100) * node,
               Limits.DEFAULT,
-              nodeId -> Optional.of(new ReplicaId("disk" + nodeId.substring(4), 1)),
-              false);
+              nodeId -> Optional.of(new ReplicaId("disk" + nodeId.substring(4), 1)));
       if (!(type.update(values.get(node), update, at) instanceof Outcome.Made<T> made)) return;
       values.set(node, made.value());
       asked.add(new Asked("node-" + node, update, 2 * step, 2 * step + 1, true));

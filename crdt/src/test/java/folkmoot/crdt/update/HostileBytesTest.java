@@ -70,7 +70,7 @@ class HostileBytesTest {
 
   private static UpdateContext at(ReplicaId by, long now) {
     return new UpdateContext(
-        by, now, Limits.DEFAULT, node -> Optional.of(new ReplicaId("disk-0", 1)), false);
+        by, now, Limits.DEFAULT, node -> Optional.of(new ReplicaId("disk-0", 1)));
   }
 
   private static byte[] damaged(byte[] bytes, SplittableRandom chance) {

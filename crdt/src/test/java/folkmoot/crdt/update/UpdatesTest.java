@@ -177,11 +177,7 @@ class UpdatesTest {
 
   private static UpdateContext at(Limits limits) {
     return new UpdateContext(
-        HERE,
-        1,
-        limits,
-        node -> node.equals("node-there") ? Optional.of(THERE) : Optional.empty(),
-        false);
+        HERE, 1, limits, node -> node.equals("node-there") ? Optional.of(THERE) : Optional.empty());
   }
 
   private static Refusal refusal(ReplicatedType<?> type, Update update) {

@@ -140,12 +140,12 @@ final class CatalogWriter {
 
   static Kind kindOf(CatalogRequest request) {
     if (request instanceof CatalogRequest.RecordRecovery) return Kind.RECOVERY;
-    if (request instanceof CatalogRequest.RaiseLevel
-        || request instanceof CatalogRequest.EnableSteps) return Kind.FORMAT;
+    if (request instanceof CatalogRequest.EnableSteps) return Kind.SERVICES;
     boolean isStep =
         request instanceof CatalogRequest.Advance
             || request instanceof CatalogRequest.AdvanceSplit
             || request instanceof CatalogRequest.Repair
+            || request instanceof CatalogRequest.RaiseLevel
             || request instanceof CatalogRequest.RecordKeys;
     return isStep ? Kind.STEP : Kind.OPERATOR;
   }

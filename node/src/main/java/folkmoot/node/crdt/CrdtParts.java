@@ -5,7 +5,6 @@ import folkmoot.crdt.bucket.BucketName;
 import folkmoot.crdt.text.TextDocument;
 import folkmoot.crdt.update.UpdateContext;
 import folkmoot.node.engine.Engine;
-import folkmoot.protocol.Format;
 import folkmoot.protocol.heap.Share;
 import folkmoot.protocol.membership.DiskAssignments;
 import java.util.SplittableRandom;
@@ -194,12 +193,7 @@ final class CrdtParts {
         dependencies.disk().replica(),
         dependencies.clock().wallMicros(),
         settings.limits(),
-        dependencies.replicas(),
-        dependencies
-            .catalog()
-            .get()
-            .filter(known -> known.level() >= Format.COMPACT_FORM.level())
-            .isPresent());
+        dependencies.replicas());
   }
 
   private void onBucketHeard(BucketName bucket, Bucket before, Bucket after) {

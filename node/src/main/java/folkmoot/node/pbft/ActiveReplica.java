@@ -25,7 +25,6 @@ import folkmoot.protocol.pbft.PbftMessage.Request;
 import folkmoot.protocol.pbft.PbftMessage.Resign;
 import folkmoot.protocol.pbft.PbftMessage.StableCheckpoint;
 import folkmoot.protocol.pbft.PbftMessage.Status;
-import folkmoot.protocol.pbft.RequestRule;
 import folkmoot.protocol.pbft.Signed;
 import folkmoot.protocol.pbft.SignedMessage;
 import java.time.Duration;
@@ -334,8 +333,6 @@ final class ActiveReplica
       return;
     }
     if (parts.requests().isJustAnswered(request, parts.isPrimary(), parts.clock().nanos())) return;
-    // Older members refuse a batch with it, so a faulty client could have the primary deposed.
-    if (!RequestRule.isKnownAt(dependencies.formatLevel().getAsInt(), request.message())) return;
     // The others then replace this primary.
     if (parts.isPrimary() && !dependencies.storesWrites().getAsBoolean() && hasWrites(request))
       return;

@@ -82,9 +82,8 @@ final class ClientSession {
    * The operation as it is signed: a write gets the next place.
    *
    * @param primary whom a repetition with the same idempotency key is told as the leader
-   * @param level of the format of the cluster
    */
-  ClientOperation place(PendingOperation operation, String primary, int level) {
+  ClientOperation place(PendingOperation operation, String primary) {
     Operation asked = operation.request().operation();
     if (asked instanceof Operation.Read read) return new ClientOperation.Read(read.key());
     if (asked instanceof Operation.Scan scan) return new ClientOperation.Scan(scan.range());
@@ -99,8 +98,7 @@ final class ClientSession {
             operation.request().mark().key(),
             SessionToken.EMPTY);
     WriteCommands commands =
-        new WriteCommands(
-            group, primary, PbftLimits.SESSIONS, PbftLimits.IDEMPOTENCY_KEYS.atLevel(level));
+        new WriteCommands(group, primary, PbftLimits.SESSIONS, PbftLimits.IDEMPOTENCY_KEYS);
     return new ClientOperation.Write(
         StoreCommandCodec.encode(commands.command(mark, (Operation.Write) asked, copies)));
   }

@@ -337,7 +337,7 @@ final class PbftClient {
 
   /** Asks once in each life of the node, since only the state knows whether it was done before. */
   private void endHistory() {
-    if (hasAskedToEndHistory || !EndOfHistory.isAllowedAt(dependencies.directory().level())) return;
+    if (hasAskedToEndHistory) return;
     hasAskedToEndHistory = true;
     order(List.of(), EndOfHistory.operations());
   }
@@ -363,8 +363,7 @@ final class PbftClient {
     List<ClientOperation> operations = new ArrayList<>();
     if (next.stream().filter(PendingOperation::isRead).count() > 1)
       operations.add(PartialReads.MARK);
-    int level = dependencies.directory().level();
-    next.forEach(each -> operations.add(session.place(each, primary(), level)));
+    next.forEach(each -> operations.add(session.place(each, primary())));
     order(next, operations);
   }
 

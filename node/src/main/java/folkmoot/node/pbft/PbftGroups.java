@@ -267,7 +267,6 @@ final class PbftGroups {
             dependencies.diskBudget().roomOf(group.id()),
             dependencies.storesWrites(),
             new LargeAnswers(dependencies.reads()),
-            engine.directory()::level,
             dependencies.observers().of(engine, settled(group)),
             () -> upToDate.add(group.id())));
   }

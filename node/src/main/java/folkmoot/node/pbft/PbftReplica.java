@@ -17,7 +17,6 @@ import folkmoot.protocol.pbft.PbftRules;
 import folkmoot.protocol.pbft.Signed;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -102,7 +101,6 @@ final class PbftReplica {
    * @param disk where snapshots are read
    * @param keptBytes most bytes of batches before the stable checkpoint that are kept for others
    * @param spareLogBytes the log may have so much more than twice what the replica keeps
-   * @param formatLevel of the catalog, as this node knows it
    * @param observer is told each step
    * @param upToDate is run once, see {@link StartLag}
    */
@@ -129,7 +127,6 @@ final class PbftReplica {
       DiskBudget.Room room,
       BooleanSupplier storesWrites,
       LargeAnswers answers,
-      IntSupplier formatLevel,
       PbftObserver observer,
       Runnable upToDate) {}
 

@@ -12,9 +12,6 @@ final class HistoryKeeper {
   private final Replica replica;
   private final LeaderWrites writes;
 
-  /** The format level for which this leader has last chosen the bounds. */
-  private int level;
-
   HistoryKeeper(Replica replica, LeaderWrites writes) {
     this.replica = replica;
     this.writes = writes;
@@ -22,17 +19,12 @@ final class HistoryKeeper {
 
   /** Proposes the bounds of this leader, unless the state already has them. */
   void proposeBounds() {
-    level = Math.max(replica.storageEvents().historyKept().level(), replica.facts().formatLevel());
-    HistoryBounds wanted = replica.settings().memory().history().atLevel(level);
     // Nobody watches the catalog, and its old versions would make up most of its snapshots.
-    // References need a log entry anyway, so the logs of lower formats stay as they were.
-    if (wanted.refers() && replica.settings().group().equals(Keyspace.SYSTEM))
-      wanted = new HistoryBounds(1, 1).atLevel(level);
+    HistoryBounds wanted =
+        replica.settings().group().equals(Keyspace.SYSTEM)
+            ? HistoryBounds.of(1, 1)
+            : replica.settings().memory().history();
     if (!wanted.equals(replica.storageEvents().historyKept()))
       writes.proposeOwn(new StoreCommand.KeepHistory(wanted));
-  }
-
-  void proposeBoundsIfFormatRose() {
-    if (replica.facts().formatLevel() > level) proposeBounds();
   }
 }

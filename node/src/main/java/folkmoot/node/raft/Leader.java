@@ -115,7 +115,6 @@ final class Leader extends ReplicaRole {
 
   @Override
   void onWrite(ClientRequest request, Operation.Write write) {
-    if (hasCaughtUp) history.proposeBoundsIfFormatRose();
     // The staleness of a held key counts from the last confirmation before its hold.
     if (write instanceof Operation.Holding) rounds.keepFresh();
     writes.accept(request, write);

@@ -212,14 +212,12 @@ final class LeadershipTransfer {
     successors.next(attempt).ifPresent(voter -> askToStand(voter, attempt.worstRank()));
   }
 
-  /** The first release refuses a message with a field that it does not know. */
   private void askToStand(Voter voter, int worstRank) {
-    Optional<Integer> named =
-        Optional.of(worstRank).filter(any -> replica.facts().knowsRanks(voter.nodeId()));
     replica
         .peers()
         .send(
             voter,
-            new RaftMessage.TimeoutNow(replica.settings().group(), term, replica.self(), named));
+            new RaftMessage.TimeoutNow(
+                replica.settings().group(), term, replica.self(), Optional.of(worstRank)));
   }
 }

@@ -127,7 +127,7 @@ final class Proposals {
             replica.settings().group(),
             replica.self().nodeId(),
             replica.rules().session().keeping(memory.sessions()),
-            memory.idempotencyKeys().atLevel(replica.facts().formatLevel()));
+            memory.idempotencyKeys());
     StoreCommand command = commands.command(mark, write, copies);
     long doubt = logClock.doubtMillis();
     return StoreCommandCodec.encode(doubt == 0 ? command : new Lifetimes(doubt).of(command));

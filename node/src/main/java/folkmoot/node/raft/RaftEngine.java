@@ -92,7 +92,7 @@ public final class RaftEngine implements Engine, KeepsStates {
       CatchUpPlaces catchUps) {}
 
   // It only wakes subscriptions. A history this short is gone before a flush would write it.
-  private static final HistoryBounds SHORT_HISTORY = new HistoryBounds(4000, 1 << 20);
+  private static final HistoryBounds SHORT_HISTORY = HistoryBounds.of(4000, 1 << 20);
 
   private final Dependencies dependencies;
   private final CacheBudget logCacheBudget;

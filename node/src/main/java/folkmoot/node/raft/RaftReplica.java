@@ -12,7 +12,6 @@ import folkmoot.node.store.StateStore.Versioned;
 import folkmoot.node.time.Clock;
 import folkmoot.node.transport.Transport;
 import folkmoot.protocol.DiskUse;
-import folkmoot.protocol.Release;
 import folkmoot.protocol.archive.ArchiveRule;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientRequest;
@@ -187,11 +186,6 @@ public final class RaftReplica {
       return "";
     }
 
-    /** Returns the format level of the catalog, which all nodes understand. */
-    default int formatLevel() {
-      return Release.FIRST_LEVEL;
-    }
-
     /** Returns the index after which the archive needs the log of a group. */
     default long bookmark(String group) {
       return Long.MAX_VALUE;
@@ -214,11 +208,6 @@ public final class RaftReplica {
     /** Returns how fit to lead another node has last said it is. */
     default Fitness fitnessOf(String nodeId) {
       return Fitness.WELL;
-    }
-
-    /** Returns true if the release of another node reads the rank in a request to stand. */
-    default boolean knowsRanks(String nodeId) {
-      return false;
     }
 
     /** Whose node was heard: what a replica goes by while its group rests. */

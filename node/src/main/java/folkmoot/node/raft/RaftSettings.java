@@ -100,12 +100,12 @@ public record RaftSettings(
   public record Memory(Keeping idempotencyKeys, Keeping sessions, HistoryBounds history) {
     /** With the default of changes. */
     public Memory(Keeping idempotencyKeys, Keeping sessions) {
-      this(idempotencyKeys, sessions, HistoryBounds.DEFAULT);
+      this(idempotencyKeys, sessions, HistoryBounds.USUAL);
     }
 
     /** As {@code reference.conf} has it. */
     public static final Memory DEFAULT =
-        new Memory(new Keeping(100_000, 600_000, 32 << 20), new Keeping(1024, 600_000));
+        new Memory(Keeping.ofKeys(100_000, 600_000, 32 << 20), new Keeping(1024, 600_000));
   }
 
   /**

@@ -5,7 +5,6 @@ import folkmoot.gateway.client.StoreClient;
 import folkmoot.gateway.verify.CopyHashes;
 import folkmoot.gateway.verify.GroupVerification;
 import folkmoot.node.time.Clock;
-import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.metrics.Counter;
 import folkmoot.protocol.metrics.MeterFamily;
@@ -100,12 +99,6 @@ public final class CopyVerifier {
   /** Each group with several copies belongs to one of its members. */
   private SortedSet<String> share() {
     SortedSet<String> groups = new TreeSet<>();
-    // Work that nobody has asked for must not end the way back to an older release.
-    if (node.store()
-        .keyspaces()
-        .catalog()
-        .filter(catalog -> catalog.level() >= Format.VERIFY.level())
-        .isEmpty()) return groups;
     for (Keyspace keyspace : node.store().keyspaces().all()) {
       if (!GroupVerification.isOffered(node.store().keyspaces(), keyspace)) continue;
       for (Keyspace.Group group : keyspace.groups()) {

@@ -52,11 +52,11 @@ final class RaftTuning {
         Setting.of(folkmoot, "raft.gateway-session-lifetime")
             .duration(Duration.ofMinutes(1), Duration.ofDays(7));
     HistoryBounds history =
-        new HistoryBounds(
+        HistoryBounds.of(
             Setting.of(folkmoot, "raft.history-events").count(100, 10_000_000),
             Setting.of(folkmoot, "raft.history-bytes").bytes(64 << 10, 1 << 30));
     return new Memory(
-        new Keeping(keys, keyLife.toMillis(), answerBytes),
+        Keeping.ofKeys(keys, keyLife.toMillis(), answerBytes),
         new Keeping(sessions, sessionLife.toMillis()),
         history);
   }

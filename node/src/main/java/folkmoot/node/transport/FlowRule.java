@@ -1,7 +1,5 @@
 package folkmoot.node.transport;
 
-import folkmoot.protocol.Format;
-
 /** The rules of {@link FlowControl}. A simulation scales them down, or breaks one for a mutant. */
 public interface FlowRule {
   FlowRule STANDARD = new FlowRule() {};
@@ -16,9 +14,9 @@ public interface FlowRule {
     return (long) (2 * bytesPerNano * idleRoundTripNanos);
   }
 
-  /** Tells whether a peer confirms what it gets. A window to any other would never open again. */
-  default boolean hasWindow(int peerLevel) {
-    return peerLevel >= Format.FLOW_CONTROL.level();
+  /** Tells whether a link has a window at all. Without one, bulk data would delay all else. */
+  default boolean hasWindow() {
+    return true;
   }
 
   /** Tells whether an unconfirmed position is sent again. It may be lost with the last frames. */

@@ -1,8 +1,6 @@
 package folkmoot.node.transport;
 
 import folkmoot.node.logging.Routine;
-import folkmoot.protocol.Format;
-import folkmoot.protocol.Release;
 import folkmoot.protocol.client.Forwarded;
 import folkmoot.protocol.faults.FaultMessage;
 import folkmoot.protocol.faults.Impairment;
@@ -34,7 +32,7 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  * Sends and receives all messages between this node and one peer. Messages that wait in the mailbox
  * together share a frame: the first of them sends a {@link Flush}, which arrives after the others.
  * Messages of the {@link ExpressLane} have frames of their own, which can pass the other frames.
- * Those other frames are under {@link FlowControl}, if the peer has a release that confirms them.
+ * Those other frames are under {@link FlowControl}.
  */
 final class PeerConnection {
   /** Most channels that get a warning of their own; further ones are logged at debug. */
@@ -113,9 +111,6 @@ final class PeerConnection {
   private String clusterId;
   private boolean hasReportedOtherCluster;
 
-  /** The level of messages that the peer has said to understand in its present incarnation. */
-  private int peerLevel = Release.FIRST_LEVEL;
-
   /** Messages that were packed since the last frame left. */
   private int packed;
 
@@ -185,10 +180,6 @@ final class PeerConnection {
   private Behavior<Command> onSend(Send send) {
     WireMessage message = send.message();
     String channel = message.channel();
-    if (shared.codec().level(message) > peerLevel) {
-      context.getLog().debug("{} does not understand {} yet", peer, channel);
-      return Behaviors.same();
-    }
     Optional<Object> subject = send.delivery().subject();
     if (subject.isPresent() && flow.isOnItsWay(channel, subject.get())) {
       send.delivery().onRefusal().accept(Delivery.Refusal.ON_ITS_WAY);
@@ -197,10 +188,10 @@ final class PeerConnection {
     boolean isUrgent =
         expressLane.admits(message) && !(ExpressLane.isHeartbeat(message) && flow.isBusy(channel));
     boolean isLimited =
-        shared.resources().rule().hasWindow(peerLevel) && !isUrgent && !passesTheWindow(message);
+        shared.resources().rule().hasWindow() && !isUrgent && !passesTheWindow(message);
     byte[] bytes;
     try {
-      bytes = shared.codec().encode(withHeardStart(message), peerLevel);
+      bytes = shared.codec().encode(withHeardStart(message));
     } catch (IllegalArgumentException refused) {
       return fail(channel, "could not be encoded", refused);
     }
@@ -273,7 +264,6 @@ final class PeerConnection {
   /** The peer puts chunks together in one order only, and injected faults keep one order, too. */
   private boolean fitsExpress(byte[] message) {
     return express.isPresent()
-        && peerLevel >= Format.EXPRESS_LANE.level()
         && !faults.isImpaired()
         && Payload.WHOLE_HEADER_BYTES + message.length <= shared.settings().frameBytes();
   }
@@ -361,7 +351,6 @@ final class PeerConnection {
             context, "{} speaks at {}, incarnation {}", frame.from(), peer, frame.incarnation());
         reassembly.reset();
         flow.reset();
-        peerLevel = Release.FIRST_LEVEL;
       }
       case SAME -> {}
     }
@@ -398,10 +387,7 @@ final class PeerConnection {
       onLinkMessage(own);
       return;
     }
-    if (message instanceof Speaks speaks) {
-      peerLevel = speaks.knownLevel();
-      lives.hear(speaks.start());
-    }
+    if (message instanceof Speaks speaks) lives.hear(speaks.start());
     String channel = message.channel();
     Transport.Register recipient = recipients.get(channel);
     boolean isGreeting = channel.equals(Hello.CHANNEL) || channel.equals(Speaks.CHANNEL);

@@ -11,8 +11,6 @@ import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import folkmoot.protocol.ByteReader;
-import folkmoot.protocol.Format;
-import folkmoot.protocol.Release;
 import folkmoot.protocol.client.Forwarded;
 import folkmoot.protocol.crdt.CrdtBudget;
 import folkmoot.protocol.crdt.CrdtMessage;
@@ -45,15 +43,14 @@ import java.util.Optional;
  * <p>Nodes of different versions exchange messages during an upgrade. So unknown fields are
  * ignored, and a missing {@code Optional} is empty: a field that is added later must be an {@code
  * Optional}. Any other field that is missing, null or of another type makes the message invalid.
- * The first release also refuses unknown and missing fields. Each kind of message has the
- * {@linkplain Release level} from which nodes understand it. Safe for use by many threads.
+ * Safe for use by many threads.
  */
 public final class WireCodec {
   private static final byte VERSION = 2;
   private static final byte APPEND_ENTRIES = 1;
   private static final byte APPEND_ENTRIES_REPLY = 2;
 
-  private record Rare(byte kind, int level, ObjectReader reader, ObjectWriter writer) {}
+  private record Rare(byte kind, ObjectReader reader, ObjectWriter writer) {}
 
   private final Map<Byte, Rare> byKind = new HashMap<>();
   private final Map<Class<?>, Rare> byType = new HashMap<>();
@@ -73,17 +70,16 @@ public final class WireCodec {
     register(mapper, 13, SnapshotMessage.SnapshotChunk.class);
     register(mapper, 14, SnapshotMessage.SnapshotRefused.class);
     register(mapper, 15, RaftMessage.Recovering.class);
-    register(mapper, 16, RaftMessage.AddressedVote.class, Format.MEMBERSHIP);
-    register(mapper, 17, RaftMessage.LiftThrottle.class, Format.MEMBERSHIP);
-    register(mapper, 18, SnapshotMessage.SnapshotDelayed.class, Format.FLOW_CONTROL);
+    register(mapper, 16, RaftMessage.AddressedVote.class);
+    register(mapper, 17, RaftMessage.LiftThrottle.class);
+    register(mapper, 18, SnapshotMessage.SnapshotDelayed.class);
     register(mapper, 32, Hello.class);
     register(mapper, 33, NodeHeartbeat.class);
-    register(mapper, 34, JoinBlocked.class, Format.JOIN_BLOCKED);
-    // Every node gets it: those of the first release drop it.
+    register(mapper, 34, JoinBlocked.class);
     register(mapper, 35, Speaks.class);
-    register(mapper, 36, NodeReport.class, Format.REPORTS);
-    register(mapper, 37, LinkMessage.Position.class, Format.FLOW_CONTROL);
-    register(mapper, 38, LinkMessage.Confirmation.class, Format.FLOW_CONTROL);
+    register(mapper, 36, NodeReport.class);
+    register(mapper, 37, LinkMessage.Position.class);
+    register(mapper, 38, LinkMessage.Confirmation.class);
     register(mapper, 48, Forwarded.Request.class);
     register(mapper, 49, Forwarded.Reply.class);
     register(mapper, 64, FaultMessage.Stage.class);
@@ -96,26 +92,20 @@ public final class WireCodec {
     register(mapper, 83, WatchMessage.Changes.class);
     register(mapper, 84, WatchMessage.Gone.class);
     register(mapper, 85, WatchMessage.Refused.class);
-    register(mapper, 88, CrdtMessage.class, Format.MEMBERSHIP);
-    register(mapper, 89, CrdtBudget.class, Format.MEMORY_BUDGETS);
-    register(mapper, 96, SignedMessage.class, Format.PBFT);
-    register(mapper, 112, ReplicaMessage.class, Format.QUORUM);
-    // Only nodes that have the engine get it, and they all know it.
-    register(mapper, 120, EngineMessage.class, Format.PLUG_INS);
+    register(mapper, 88, CrdtMessage.class);
+    register(mapper, 89, CrdtBudget.class);
+    register(mapper, 96, SignedMessage.class);
+    register(mapper, 112, ReplicaMessage.class);
+    register(mapper, 120, EngineMessage.class);
   }
 
   /**
-   * Encodes a message in the form that every release reads.
+   * Encodes a message.
    *
    * @throws IllegalArgumentException if the message is of no kind that this version knows, or has a
    *     field that no bytes can say
    */
   public byte[] encode(WireMessage message) {
-    return encode(message, Release.FIRST_LEVEL);
-  }
-
-  /** The same for a peer of this level, which may read cheaper forms. */
-  byte[] encode(WireMessage message, int peerLevel) {
     try {
       if (message instanceof RaftMessage.AppendEntries append) {
         return AppendEntriesCodec.encode(VERSION, APPEND_ENTRIES, append);
@@ -123,15 +113,10 @@ public final class WireCodec {
       if (message instanceof RaftMessage.AppendEntriesReply reply) {
         return AppendEntriesCodec.encode(VERSION, APPEND_ENTRIES_REPLY, reply);
       }
-      if (message instanceof NodeHeartbeat beat && peerLevel < Format.LISTED_REPLICAS.level())
-        return encodeRare(beat.withoutReplicas());
-      // In CBOR, an older release skips the clock, so nodes compare theirs at any format.
+      // The binary form has no clocks.
       if (message instanceof NodeHeartbeat beat && beat.wallMillis().isEmpty())
         return HeartbeatCodec.encode(VERSION, beat);
-      Optional<byte[]> cheaper =
-          peerLevel >= Format.FORWARDED_PUTS_IN_BINARY.level()
-              ? ForwardCodec.encode(VERSION, message)
-              : Optional.empty();
+      Optional<byte[]> cheaper = ForwardCodec.encode(VERSION, message);
       return cheaper.isPresent() ? cheaper.get() : encodeRare(message);
     } catch (IOException | RuntimeException broken) {
       throw new IllegalArgumentException(
@@ -162,20 +147,8 @@ public final class WireCodec {
     }
   }
 
-  /** The level that a node must have to understand a message of this kind. */
-  int level(WireMessage message) {
-    Rare rare = byType.get(message.getClass());
-    return rare == null ? Release.FIRST_LEVEL : rare.level();
-  }
-
   private void register(ObjectMapper mapper, int kind, Class<? extends WireMessage> type) {
-    register(mapper, kind, type, Format.FOUNDING);
-  }
-
-  private void register(
-      ObjectMapper mapper, int kind, Class<? extends WireMessage> type, Format format) {
-    Rare rare =
-        new Rare((byte) kind, format.level(), mapper.readerFor(type), mapper.writerFor(type));
+    Rare rare = new Rare((byte) kind, mapper.readerFor(type), mapper.writerFor(type));
     byKind.put(rare.kind(), rare);
     byType.put(type, rare);
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.node.memory.MemoryEngine;
 import folkmoot.protocol.DiskUse;
+import folkmoot.protocol.Release;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.CatalogRule;
 import folkmoot.protocol.catalog.CopyLimit;
@@ -44,15 +45,10 @@ class CatalogPlannerTest {
 
   /** The only node that can keep data is node-3. */
   private static CatalogPlanner planner(Keyspaces.Heard... heard) {
-    return planner((level, nodeIds) -> new TreeSet<>(), heard);
+    return planner(TYPES, heard);
   }
 
-  private static CatalogPlanner planner(Keyspaces.Levels levels, Keyspaces.Heard... heard) {
-    return planner(TYPES, levels, heard);
-  }
-
-  private static CatalogPlanner planner(
-      EngineTypes types, Keyspaces.Levels levels, Keyspaces.Heard... heard) {
+  private static CatalogPlanner planner(EngineTypes types, Keyspaces.Heard... heard) {
     SortedMap<String, Keyspaces.Heard> byNode = new TreeMap<>();
     for (Keyspaces.Heard each : heard) byNode.put(each.node().nodeId(), each);
     KnownNodes nodes = new KnownNodes(new TreeSet<>(List.of(OLD)), new TreeMap<>(), byNode);
@@ -60,7 +56,7 @@ class CatalogPlannerTest {
     return new CatalogPlanner(
         new NodePlanner(
             nodes,
-            levels,
+            nodeId -> Release.LEVEL,
             new PlacementRule(types, CatalogRule.strict(), 2, 2),
             RemovalRule.STRICT),
         true,
@@ -119,17 +115,6 @@ class CatalogPlannerTest {
   }
 
   @Test
-  void theLevelRisesOnlyWhenAllMembersHaveIt() {
-    CatalogRequest raise = new CatalogRequest.RaiseLevel(7, Duration.ZERO, client.getRef());
-    CatalogPlanner withOldNode = planner((level, nodeIds) -> nodeIds);
-    assertThat(withOldNode.plan(raise, Catalog.EMPTY)).isInstanceOf(CatalogPlanner.Refuse.class);
-
-    Catalog raised = written(planner().plan(raise, Catalog.EMPTY));
-    assertThat(raised.level()).isEqualTo(7);
-    assertThat(withOldNode.plan(raise, raised)).isEqualTo(new CatalogPlanner.Unchanged());
-  }
-
-  @Test
   void aNodeGetsNoMoreCopiesThanItsHeapHolds() {
     CatalogPlanner planner = planner(heard(OLD, "aa"));
     KeyspaceSettings one = new KeyspaceSettings("memory", 1, 1, new TreeSet<>());
@@ -146,7 +131,7 @@ class CatalogPlannerTest {
   }
 
   @Test
-  void aNameThatWasDroppedGetsABaseOnceAllNodesHaveTheLevel() {
+  void aNameThatWasDroppedGetsABase() {
     EngineTypes raft = new EngineTypes(List.of(RaftStrategy.RAFT));
     CatalogRequest create =
         new CatalogRequest.Create(
@@ -154,54 +139,19 @@ class CatalogPlannerTest {
             new KeyspaceSettings("raft", 1, 1, new TreeSet<>()),
             Duration.ZERO,
             client.getRef());
-    CatalogPlanner updated = planner(raft, (level, nodeIds) -> new TreeSet<>(), heard(OLD, "aa"));
+    CatalogPlanner updated = planner(raft, heard(OLD, "aa"));
     Catalog first = written(updated.plan(create, Catalog.EMPTY));
     Catalog dropped = CatalogCodec.decode(CatalogCodec.encode(first.without("stock")));
 
     Catalog again =
         CatalogCodec.decode(CatalogCodec.encode(written(updated.plan(create, dropped))));
-    Catalog mixed =
-        written(planner(raft, (level, nodeIds) -> nodeIds, heard(OLD, "aa")).plan(create, dropped));
 
-    Keyspaces.Levels at18 = (level, nodeIds) -> level > 18 ? nodeIds : new TreeSet<>();
-    Catalog pinned = written(planner(raft, at18, heard(OLD, "aa")).plan(create, dropped));
-
-    assertThat(List.of(first, again, pinned, mixed))
-        .extracting(
-            catalog -> catalog.groups().get(0).versionBase() + " at level " + catalog.level())
-        .containsExactly(
-            "0 at level 1",
-            (CLOCK_BASE + 1) + " at level 19",
-            CLOCK_BASE + " at level 8",
-            "0 at level 1");
+    assertThat(List.of(first, again))
+        .extracting(catalog -> catalog.groups().get(0).versionBase())
+        .containsExactly(0L, CLOCK_BASE + 1);
   }
 
-  @Test
-  void aNodeAwaitsTheLevelsOfAllOthersBeforeItUsesANameAgain() {
-    EngineTypes raft = new EngineTypes(List.of(RaftStrategy.RAFT));
-    CatalogRequest create =
-        new CatalogRequest.Create(
-            "stock",
-            new KeyspaceSettings("raft", 1, 1, new TreeSet<>()),
-            Duration.ZERO,
-            client.getRef());
-    Keyspaces.Levels unknown = (level, nodeIds) -> level > 1 ? nodeIds : new TreeSet<>();
-    CatalogPlanner deaf = justStarted(planner(raft, unknown));
-    Catalog dropped = written(deaf.plan(create, Catalog.EMPTY)).without("stock");
-
-    assertThat(deaf.plan(create, dropped)).isInstanceOf(CatalogPlanner.AwaitNews.class);
-    written(justStarted(planner(raft, unknown, heard(OLD, "aa"))).plan(create, dropped));
-    assertThat(planner(raft, unknown).plan(create, dropped))
-        .isInstanceOf(CatalogPlanner.AwaitNews.class);
-
-    // For the limit of stamps alone, it waits only for nodes that may be alive.
-    Catalog at18 = dropped.atLevel(18);
-    assertThat(deaf.plan(create, at18)).isInstanceOf(CatalogPlanner.AwaitNews.class);
-    written(planner(raft, unknown).plan(create, at18));
-    written(deaf.plan(create, dropped.atLevel(19)));
-  }
-
-  private Catalog createOn(int nodes, int partitions, int allowedLevel, Catalog catalog) {
+  private Catalog createOn(int nodes, int partitions) {
     SortedSet<Voter> founders = new TreeSet<>();
     for (int node = 1; node <= nodes; node++) founders.add(new Voter("node-" + node, "disk"));
     EngineTypes raft = new EngineTypes(List.of(RaftStrategy.RAFT));
@@ -209,7 +159,7 @@ class CatalogPlannerTest {
     NodePlanner membership =
         new NodePlanner(
             known,
-            (level, nodeIds) -> level > allowedLevel ? nodeIds : new TreeSet<>(),
+            nodeId -> Release.LEVEL,
             new PlacementRule(raft, CatalogRule.strict(), 2, 2),
             RemovalRule.STRICT);
     KeyspaceSettings settings = new KeyspaceSettings("raft", 3, partitions, new TreeSet<>());
@@ -218,42 +168,23 @@ class CatalogPlannerTest {
             new CatalogPlanner(membership, true, () -> "", new CopyLimit(74 << 20, 0), CLOCK_BASE)
                 .plan(
                     new CatalogRequest.Create("many", settings, Duration.ZERO, client.getRef()),
-                    catalog));
+                    Catalog.EMPTY));
     Catalog read = CatalogCodec.decode(CatalogCodec.encode(next));
-    assertThat(PlacementRule.pending(read.with(known.topology(read)).atLevel(19), raft))
-        .as("moves after an upgrade")
+    assertThat(PlacementRule.pending(read.with(known.topology(read)), raft))
         .allMatch(move -> move.group().equals("system"));
     return read;
   }
 
   @Test
-  void aKeyspaceIsEvenOnlyIfAllNodesAgreeOnItsPlaces() {
-    assertThat(
-            List.of(
-                createOn(9, 36, 19, Catalog.EMPTY),
-                createOn(9, 36, 19, Catalog.EMPTY.without("many")),
-                createOn(9, 36, 18, Catalog.EMPTY),
-                createOn(9, 1, 19, Catalog.EMPTY),
-                createOn(3, 36, 19, Catalog.EMPTY),
-                createOn(3, 36, 19, Catalog.EMPTY.atLevel(19))))
-        .extracting(
-            catalog -> catalog.find("many").orElseThrow().isEven() + " at " + catalog.level())
-        .containsExactly(
-            "true at 19", "true at 19", "false at 1", "false at 1", "false at 1", "true at 19");
-  }
-
-  private static CatalogPlanner justStarted(CatalogPlanner planner) {
-    return new CatalogPlanner(
-        planner.membership(), false, planner.seals(), planner.copies(), planner.clockBase());
+  void aKeyspaceWithSeveralPartitionsIsEven() {
+    assertThat(List.of(createOn(9, 36), createOn(3, 36), createOn(9, 1)))
+        .extracting(catalog -> catalog.find("many").orElseThrow().isEven())
+        .containsExactly(true, true, false);
   }
 
   @Test
   void servicesThatALostCatalogMayHaveHadGetHigherTokens() {
-    CatalogPlanner planner =
-        planner(
-            new EngineTypes(List.of(RaftStrategy.RAFT)),
-            (level, nodeIds) -> new TreeSet<>(),
-            heard(OLD, "aa"));
+    CatalogPlanner planner = planner(new EngineTypes(List.of(RaftStrategy.RAFT)), heard(OLD, "aa"));
     CatalogRequest enable = new CatalogRequest.EnableSteps(true, Duration.ZERO, client.getRef());
 
     assertThat(written(planner.plan(enable, Catalog.EMPTY)).groups().get(0).versionBase()).isZero();
@@ -310,8 +241,7 @@ class CatalogPlannerTest {
 
   @Test
   void aSplitNeedsRoomInTheHeapAndInTheCatalog() {
-    CatalogPlanner planner =
-        planner(new EngineTypes(List.of(RaftStrategy.RAFT)), (level, nodeIds) -> new TreeSet<>());
+    CatalogPlanner planner = planner(new EngineTypes(List.of(RaftStrategy.RAFT)));
     BiFunction<Catalog, Integer, CatalogPlanner.Plan> split =
         (catalog, partitions) ->
             planner.plan(
@@ -322,7 +252,7 @@ class CatalogPlannerTest {
     Catalog other = small.with("other", one, List.of(new TreeSet<>(List.of(OTHER))));
     Catalog crowded = other.splitting(other.find("other").orElseThrow(), Catalog.MAX_GROUPS - 4);
 
-    assertThat(written(split.apply(small, 8)).level()).isEqualTo(18);
+    written(split.apply(small, 8));
     assertThat(split.apply(small, 256)).asString().contains("would give node-3 256 copies");
     assertThat(split.apply(crowded, 8)).asString().contains("is at most 4");
   }

@@ -3,13 +3,13 @@ package folkmoot.node.catalog;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.protocol.DiskUse;
+import folkmoot.protocol.Release;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.CatalogRule;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceSettings;
 import folkmoot.protocol.client.CatalogReply;
 import folkmoot.protocol.client.CatalogReply.NodeRefused.Cause;
-import folkmoot.protocol.client.CatalogRequest;
 import folkmoot.protocol.engine.EngineTypes;
 import folkmoot.protocol.engine.raft.RaftStrategy;
 import folkmoot.protocol.membership.DiskAssignments;
@@ -17,7 +17,6 @@ import folkmoot.protocol.membership.RepairOffer;
 import folkmoot.protocol.placement.PlacementRule;
 import folkmoot.protocol.placement.RemovalRule;
 import folkmoot.protocol.raft.Voter;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -25,7 +24,6 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.apache.pekko.actor.testkit.typed.javadsl.TestInbox;
 import org.junit.jupiter.api.Test;
 
 class NodePlannerTest {
@@ -43,8 +41,6 @@ class NodePlannerTest {
           new KeyspaceSettings("raft", 3, 1, new TreeSet<>(List.of("a", "b", "c")))
               .withConcern("2"),
           List.of(FOUNDERS));
-
-  private final SortedSet<String> oldReleases = new TreeSet<>();
 
   private NodePlanner hearing(Voter... disks) {
     SortedMap<String, Keyspaces.Heard> heard = new TreeMap<>();
@@ -65,7 +61,7 @@ class NodePlannerTest {
   private NodePlanner hearing(SortedMap<String, Keyspaces.Heard> heard) {
     return new NodePlanner(
         new KnownNodes(FOUNDERS, new TreeMap<>(), heard),
-        (level, nodeIds) -> new TreeSet<>(nodeIds.stream().filter(oldReleases::contains).toList()),
+        nodeId -> Release.LEVEL,
         new PlacementRule(new EngineTypes(List.of(RaftStrategy.RAFT)), CatalogRule.strict(), 2, 2),
         RemovalRule.STRICT);
   }
@@ -85,16 +81,9 @@ class NodePlannerTest {
   }
 
   @Test
-  void nothingNewIsWrittenWhileANodeRunsAnOldRelease() {
-    oldReleases.add("c");
-    NodePlanner planner = hearing(A, EMPTY_B, C, D);
-    assertThat(planner.schedule(FOUNDED)).isEqualTo(FOUNDED);
-    assertThat(cause(planner.add("d", FOUNDED))).isEqualTo(Cause.NOT_ALL_UPDATED);
-    assertThat(cause(planner.remove("b", FOUNDED, true))).isEqualTo(Cause.NOT_ALL_UPDATED);
-    CatalogRequest.Replace replace =
-        new CatalogRequest.Replace(
-            "b", Optional.empty(), Duration.ZERO, TestInbox.<CatalogReply>create().getRef());
-    assertThat(written(planner.replace(replace, FOUNDED))).isEqualTo(FOUNDED.onDisk(EMPTY_B));
+  void aNodeThatDoesNotKnowTheFormatInUseIsNotAdded() {
+    assertThat(cause(hearing(A, B, C, D).add("d", FOUNDED.atLevel(Release.LEVEL + 1))))
+        .isEqualTo(Cause.NOT_ALL_UPDATED);
   }
 
   @Test

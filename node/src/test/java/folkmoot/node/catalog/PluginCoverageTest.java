@@ -3,6 +3,7 @@ package folkmoot.node.catalog;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.protocol.DiskUse;
+import folkmoot.protocol.Release;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.CatalogRule;
 import folkmoot.protocol.catalog.Keyspace;
@@ -50,7 +51,7 @@ class PluginCoverageTest {
     EngineTypes types = new EngineTypes(nodeIds.contains("a") ? List.of(TYPE) : List.of());
     return new NodePlanner(
         new KnownNodes(FOUNDERS, new TreeMap<>(), heard),
-        (level, all) -> new TreeSet<>(),
+        nodeId -> Release.LEVEL,
         new PlacementRule(types, CatalogRule.strict(), 9, 9),
         RemovalRule.STRICT);
   }

@@ -3,7 +3,6 @@ package folkmoot.node.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import folkmoot.protocol.Format;
 import folkmoot.protocol.Release;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Forwarded;
@@ -52,21 +51,19 @@ class ForwardCodecTest {
 
   @ParameterizedTest
   @MethodSource("messages")
-  void onlyAPeerThatKnowsTheBinaryFormGetsIt(WireMessage message) {
-    byte[] binary = codec.encode(message, Format.FORWARDED_PUTS_IN_BINARY.level());
+  void theBinaryFormIsReadAsItWasWritten(WireMessage message) {
+    byte[] binary = codec.encode(message);
     assertThat(binary[1]).isIn(ForwardCodec.PUT, ForwardCodec.WRITTEN);
     assertThat(codec.decode(binary))
         .usingRecursiveComparison()
         .withStrictTypeChecking()
         .isEqualTo(message);
-    assertThat(codec.encode(message, Format.FORWARDED_PUTS_IN_BINARY.level() - 1))
-        .isEqualTo(codec.encode(message));
   }
 
   @ParameterizedTest
   @MethodSource("messages")
   void anotherLengthIsRefused(WireMessage message) {
-    byte[] binary = codec.encode(message, Format.FORWARDED_PUTS_IN_BINARY.level());
+    byte[] binary = codec.encode(message);
     for (int length = 0; length <= binary.length + 1; length++) {
       byte[] other = Arrays.copyOf(binary, length);
       if (length != binary.length)
@@ -82,8 +79,7 @@ class ForwardCodecTest {
               1,
               new ClientReply.Written(
                   2, 3, 4, 5, new ClientReply.Served("a", role, Optional.empty())));
-      assertThat(codec.decode(codec.encode(reply, Format.FORWARDED_PUTS_IN_BINARY.level())))
-          .isEqualTo(reply);
+      assertThat(codec.decode(codec.encode(reply))).isEqualTo(reply);
     }
   }
 

@@ -3,7 +3,6 @@ package folkmoot.node.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import folkmoot.protocol.Format;
 import folkmoot.protocol.membership.NodeHeartbeat;
 import java.util.Arrays;
 import java.util.List;
@@ -27,13 +26,11 @@ class HeartbeatCodecTest {
 
   @ParameterizedTest
   @MethodSource("heartbeats")
-  void onlyAPeerThatKnowsTheBinaryFormGetsIt(NodeHeartbeat beat) {
-    byte[] binary = codec.encode(beat, Format.LISTED_REPLICAS.level());
+  void theBinaryFormIsReadAsItWasWritten(NodeHeartbeat beat) {
+    byte[] binary = codec.encode(beat);
     assertThat(binary[1]).isEqualTo(HeartbeatCodec.KIND);
     assertThat(codec.decode(binary)).isEqualTo(beat);
     assertThatIllegalArgumentException()
         .isThrownBy(() -> codec.decode(Arrays.copyOf(binary, binary.length - 1)));
-    assertThat(codec.encode(beat, Format.LISTED_REPLICAS.level() - 1)[1])
-        .isNotEqualTo(HeartbeatCodec.KIND);
   }
 }

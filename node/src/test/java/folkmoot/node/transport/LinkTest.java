@@ -3,12 +3,10 @@ package folkmoot.node.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.gateway.CountedHeap;
-import folkmoot.protocol.Format;
 import folkmoot.protocol.Release;
 import folkmoot.protocol.faults.Impairment;
 import folkmoot.protocol.heap.Share;
 import folkmoot.protocol.membership.Hello;
-import folkmoot.protocol.membership.JoinBlocked;
 import folkmoot.protocol.membership.NodeHeartbeat;
 import folkmoot.protocol.membership.Speaks;
 import folkmoot.protocol.membership.Start;
@@ -21,7 +19,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.apache.pekko.actor.testkit.typed.CapturedLogEvent;
 import org.apache.pekko.actor.testkit.typed.javadsl.BehaviorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestInbox;
@@ -128,10 +125,6 @@ class LinkTest {
     for (Frame frame : say(node2, message)) node1.run(new PeerConnection.Receive(frame, true));
   }
 
-  private void node2Speaks(int level) {
-    tellNode1(SpeaksSamples.plain("disk-b", 1, level, "now"));
-  }
-
   private boolean goesExpress(WireMessage message) {
     return say(node1, message).isEmpty() && expressFrames.size() == 1;
   }
@@ -142,7 +135,7 @@ class LinkTest {
 
   @Test
   void aVotePassesAMessageInChunksAndBothArrive() {
-    node2Speaks(Format.EXPRESS_LANE.level());
+    tellNode1(HELLO);
     List<Frame> chunks = say(node1, WireSamples.appendOf(2000), VOTE);
     assertThat(expressFrames).hasSize(1);
     arrive(chunks.get(0));
@@ -154,7 +147,7 @@ class LinkTest {
 
   @Test
   void heartbeatsOfAGroupPassOnlyWhileItIsIdle() {
-    node2Speaks(Format.EXPRESS_LANE.level());
+    tellNode1(HELLO);
     assertThat(goesExpress(BEAT)).isTrue();
     assertThat(goesExpress(HEARTBEAT)).isTrue();
     assertThat(goesExpress(WireSamples.appendOf(10))).isFalse();
@@ -169,7 +162,7 @@ class LinkTest {
 
   @Test
   void aGroupThatConfirmsManyReadsIsNotIdle() {
-    node2Speaks(Format.EXPRESS_LANE.level());
+    tellNode1(HELLO);
     for (int round = 0; round < 3; round++) {
       beat(1);
       for (int sent = 0; sent < ExpressLane.MOST_PER_BEAT; sent++)
@@ -181,15 +174,8 @@ class LinkTest {
   }
 
   @Test
-  void aPeerOfAnOlderReleaseHasOneLane() {
-    node2Speaks(Format.EXPRESS_LANE.level() - 1);
-    assertThat(say(node1, VOTE, BEAT, HEARTBEAT)).hasSize(1);
-    assertThat(expressFrames).isEmpty();
-  }
-
-  @Test
   void anInjectedCutStopsVotesToo() {
-    node2Speaks(Format.EXPRESS_LANE.level());
+    tellNode1(HELLO);
     node1.run(new PeerConnection.Impaired(new Impairment(true, false, 0, 0, 0, 0), 1));
     assertThat(say(node1, VOTE, BEAT)).isEmpty();
     assertThat(expressFrames).isEmpty();
@@ -218,7 +204,7 @@ class LinkTest {
 
   @Test
   void aFullWindowLetsUrgentMessagesPassAndOpensByAConfirmation() {
-    node2Speaks(Format.FLOW_CONTROL.level());
+    tellNode1(HELLO);
     List<Frame> sent = fillTheWindow();
     assertThat(say(node1, WireSamples.appendOf(10))).isEmpty();
     assertThat(goesExpress(VOTE)).isTrue();
@@ -240,7 +226,7 @@ class LinkTest {
 
   @Test
   void aConfirmationPassesAFullWindowOnALinkWithAnInjectedFault() {
-    node2Speaks(Format.FLOW_CONTROL.level());
+    tellNode1(HELLO);
     node1.run(new PeerConnection.Impaired(new Impairment(false, false, 0, 1e-9, 0, 0), 1));
     fillTheWindow();
     Frame any = say(node2, BEAT).get(0);
@@ -254,7 +240,7 @@ class LinkTest {
 
   @Test
   void aSenderLearnsWhyItsMessageWasNotSent() {
-    node2Speaks(Format.FLOW_CONTROL.level());
+    tellNode1(HELLO);
     fillTheWindow();
     List<Delivery.Refusal> refusals = new ArrayList<>();
     for (int subject : new int[] {1, 1})
@@ -267,14 +253,6 @@ class LinkTest {
   }
 
   @Test
-  void aPeerOfAReleaseThatConfirmsNothingHasNoWindow() {
-    node2Speaks(Format.FLOW_CONTROL.level() - 1);
-    fillTheWindow();
-    assertThat(say(node1, WireSamples.appendOf(10))).hasSize(1);
-    assertThat(budget.used()).isZero();
-  }
-
-  @Test
   void aPeerBehindACutGetsNoBacklogAtAll() {
     WireMessage data = WireSamples.appendOf(100);
     node1.run(new PeerConnection.Cut());
@@ -284,19 +262,6 @@ class LinkTest {
     assertThat(say(node1, data)).isEmpty();
     tellNode1(BEAT);
     assertThat(say(node1, data)).isNotEmpty();
-  }
-
-  @Test
-  void aMessageOfALaterLevelWaitsUntilThePeerHasSaidThatLevel() {
-    WireMessage later = new JoinBlocked(7, new TreeSet<>());
-    assertThat(say(node2, later)).isEmpty();
-    say(node1, SpeaksSamples.plain("disk-a", 3, Release.LEVEL, "now")).forEach(this::arrive);
-    assertThat(say(node2, later)).hasSize(1);
-
-    BehaviorTestKit<PeerConnection.Command> olderRelease = link(WireSamples.N1, 4, CLUSTER);
-    say(olderRelease, WireSamples.timeoutNow(1)).forEach(this::arrive);
-    assertThat(say(node2, later)).as("the peer was started again").isEmpty();
-    assertThat(failures()).isZero();
   }
 
   @Test

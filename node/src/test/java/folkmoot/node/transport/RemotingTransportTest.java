@@ -8,12 +8,10 @@ import folkmoot.gateway.CountedHeap;
 import folkmoot.gateway.metrics.PrometheusMeters;
 import folkmoot.node.FreePorts;
 import folkmoot.node.Poll;
-import folkmoot.protocol.Format;
 import folkmoot.protocol.client.Forwarded;
 import folkmoot.protocol.heap.Share;
 import folkmoot.protocol.membership.Hello;
 import folkmoot.protocol.membership.NodeHeartbeat;
-import folkmoot.protocol.membership.Speaks;
 import folkmoot.protocol.raft.Voter;
 import folkmoot.protocol.wire.WireMessage;
 import java.io.IOException;
@@ -166,10 +164,7 @@ class RemotingTransportTest {
   void heartbeatsOnTheExpressLaneReachTheLinks() {
     Peer one = start("node-1", 0, 1);
     Peer two = start("node-2", 0, 1);
-    one.system.tell(new Transport.Register(Speaks.CHANNEL, one.heard.getRef()));
     two.system.tell(new Transport.Register(NodeHeartbeat.CHANNEL, two.heard.getRef()));
-    two.send(one, SpeaksSamples.plain("disk-node-2", 1, Format.EXPRESS_LANE.level(), "now"));
-    one.hear();
     one.send(two, new NodeHeartbeat(1, 0));
     assertThat(two.hear()).isEqualTo(new NodeHeartbeat(1, 0));
     assertThat(config(0).getStringList("pekko.remote.artery.large-message-destinations"))

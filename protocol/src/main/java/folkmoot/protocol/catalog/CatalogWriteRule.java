@@ -17,8 +17,8 @@ public interface CatalogWriteRule {
     STEP,
     /** A request of an operator. */
     OPERATOR,
-    /** A rise of the format, which many requests of clients may need at once. */
-    FORMAT,
+    /** The creation of the services, which many requests of clients may need at once. */
+    SERVICES,
     /** The last part of a recovery from a lost majority. */
     RECOVERY
   }
@@ -37,15 +37,17 @@ public interface CatalogWriteRule {
    */
   default List<Kind> order(Kind last) {
     return switch (last) {
-      case STEP -> List.of(Kind.RECOVERY, Kind.OPERATOR, Kind.FORMAT, Kind.STEP);
-      case FORMAT -> List.of(Kind.RECOVERY, Kind.OPERATOR, Kind.STEP, Kind.FORMAT);
-      case OPERATOR, RECOVERY -> List.of(Kind.RECOVERY, Kind.STEP, Kind.FORMAT, Kind.OPERATOR);
+      case STEP -> List.of(Kind.RECOVERY, Kind.OPERATOR, Kind.SERVICES, Kind.STEP);
+      case SERVICES -> List.of(Kind.RECOVERY, Kind.OPERATOR, Kind.STEP, Kind.SERVICES);
+      case OPERATOR, RECOVERY -> List.of(Kind.RECOVERY, Kind.STEP, Kind.SERVICES, Kind.OPERATOR);
     };
   }
 
-  /** Returns how many changes may wait. Of those that need one format, only the first writes. */
+  /**
+   * Returns how many changes may wait. Of those that create the services, only the first writes.
+   */
   default int mostWaiting(Kind kind) {
-    return kind == Kind.FORMAT ? 16_384 : 256;
+    return kind == Kind.SERVICES ? 16_384 : 256;
   }
 
   /**

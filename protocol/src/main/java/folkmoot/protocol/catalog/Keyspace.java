@@ -61,9 +61,6 @@ public record Keyspace(
     }
   }
 
-  /** Earlier releases assume that settings never change. */
-  public static final int ALTER_LEVEL = 9;
-
   /** The Raft group in whose data the catalog is. */
   public static final String SYSTEM = "system";
 

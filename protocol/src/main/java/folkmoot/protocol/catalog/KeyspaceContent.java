@@ -1,8 +1,6 @@
 package folkmoot.protocol.catalog;
 
-import folkmoot.protocol.Format;
 import folkmoot.protocol.Internal;
-import folkmoot.protocol.Release;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -30,15 +28,6 @@ public enum KeyspaceContent {
       case "streams" -> STREAMS;
       case "entities" -> ENTITIES;
       default -> KEYS;
-    };
-  }
-
-  /** Returns the level that all nodes need for such a keyspace. */
-  public int level() {
-    return switch (this) {
-      case KEYS -> Release.FIRST_LEVEL;
-      case STREAMS -> Format.STREAMS.level();
-      case ENTITIES -> Format.ENTITIES.level();
     };
   }
 

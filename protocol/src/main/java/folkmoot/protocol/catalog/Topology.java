@@ -18,8 +18,6 @@ import java.util.TreeSet;
  *     as long as its disk lives, so these replica ids have no revision.
  */
 public record Topology(long revision, SortedMap<String, NodeEntry> nodes, Keyspace.Group system) {
-  /** The level of the first release that can change its membership. */
-  public static final int LEVEL = 5;
 
   public Topology {
     nodes = Collections.unmodifiableSortedMap(new TreeMap<>(nodes));

@@ -2,13 +2,11 @@ package folkmoot.protocol.engine;
 
 import folkmoot.protocol.Format;
 import folkmoot.protocol.Internal;
-import folkmoot.protocol.Release;
 import folkmoot.protocol.backup.ExportKind;
 import folkmoot.protocol.catalog.InvalidSetting;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceSettings;
 import folkmoot.protocol.catalog.NodeLocation;
-import folkmoot.protocol.catalog.Partitioning;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.QuorumSize;
 import folkmoot.protocol.client.ReadLevel;
@@ -37,17 +35,9 @@ public interface EngineType {
   /** The name of the strategy in the HTTP contract and in the catalog: lower case. */
   String strategy();
 
-  /**
-   * The {@linkplain Release level} that all nodes must have before a keyspace of this strategy can
-   * be created.
-   */
-  int level();
-
-  /** Returns the level that all nodes need for a keyspace with these settings. */
-  default int level(KeyspaceSettings settings) {
-    return Partitioning.of(settings) == Partitioning.TAG
-        ? Math.max(level(), Format.PARTITION_BY_TAG.level())
-        : level();
+  /** Returns the {@linkplain Format format} that a keyspace of this strategy needs. */
+  default int level() {
+    return Format.OLDEST.level();
   }
 
   /** Returns the level that all nodes need before they are sent this call. */

@@ -64,11 +64,6 @@ public record NodeHeartbeat(
         agreed.filter(millis -> millis != steady));
   }
 
-  public NodeHeartbeat withoutReplicas() {
-    return new NodeHeartbeat(
-        number, echoed, Optional.empty(), wallMillis, confirmed, shownMillis, agreedMillis);
-  }
-
   public NodeHeartbeat(long number, long echoed) {
     this(number, echoed, Optional.empty());
   }

@@ -1,6 +1,5 @@
 package folkmoot.protocol.once;
 
-import folkmoot.protocol.Format;
 import java.util.Locale;
 
 /**
@@ -16,21 +15,14 @@ public record Keeping(int most, long millis, long answerBytes, boolean expiresGr
   /** So many writes are enough to delete a whole table of expired keys. */
   private static final int WRITES_OF_AN_EXPIRY = 4096;
 
-  public Keeping(int most, long millis, long answerBytes) {
-    this(most, millis, answerBytes, false);
-  }
-
+  /** Creates the form of sessions, and of the idempotency keys in logs below format 18. */
   public Keeping(int most, long millis) {
-    this(most, millis, 0);
+    this(most, millis, 0, false);
   }
 
-  /** Returns this with all that the nodes of a format level can read, and nothing else. */
-  public Keeping atLevel(int formatLevel) {
-    return new Keeping(
-        most,
-        millis,
-        formatLevel >= Format.BYTES_OF_STORED_ANSWERS.level() ? answerBytes : 0,
-        formatLevel >= Format.GRADUAL_EXPIRY.level());
+  /** Returns the form in which new entries keep idempotency keys. */
+  public static Keeping ofKeys(int most, long millis, long answerBytes) {
+    return new Keeping(most, millis, answerBytes, true);
   }
 
   /** Returns how many expired keys one write may delete. */

@@ -28,9 +28,6 @@ public record Keyed(
   /** The code of the conflict that answers a repetition which has come too late. */
   public static final String FORGOTTEN = "idempotency_key_forgotten";
 
-  /** Only nodes of this level read an age. */
-  public static final int AGE_LEVEL = 9;
-
   public Keyed(Digest name, Digest request, int copies, String leader, Keeping keeping) {
     this(name, request, copies, leader, keeping, Optional.empty());
   }

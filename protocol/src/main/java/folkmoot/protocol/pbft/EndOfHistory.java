@@ -1,6 +1,5 @@
 package folkmoot.protocol.pbft;
 
-import folkmoot.protocol.Format;
 import folkmoot.protocol.pbft.PbftMessage.Request;
 import folkmoot.protocol.store.StoreCommand;
 import folkmoot.protocol.store.StoreCommandCodec;
@@ -16,7 +15,7 @@ import java.util.List;
  * <p>Any node may send this request any number of times: it changes no key, and no request can make
  * the history larger again.
  *
- * <p>From format 18 on, a node sends it with its first write to the group.
+ * <p>A node sends it with its first write to the group.
  */
 public final class EndOfHistory {
   /** A store always keeps the last page of its history. Every release applies these bounds. */
@@ -24,11 +23,6 @@ public final class EndOfHistory {
       StoreCommandCodec.encode(new StoreCommand.KeepHistory(new HistoryBounds(1, 1)));
 
   private EndOfHistory() {}
-
-  /** Tells whether all nodes of a cluster with this format accept the request. */
-  public static boolean isAllowedAt(int level) {
-    return level >= Format.PBFT_WITHOUT_HISTORY.level();
-  }
 
   public static List<ClientOperation> operations() {
     return List.of(new ClientOperation.Write(COMMAND.clone()));

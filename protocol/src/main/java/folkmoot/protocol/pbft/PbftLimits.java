@@ -1,6 +1,7 @@
 package folkmoot.protocol.pbft;
 
 import folkmoot.protocol.once.Keeping;
+import java.util.Set;
 
 /**
  * Limits that all members of a group must share. They belong to the protocol and are no settings: a
@@ -47,7 +48,14 @@ public final class PbftLimits {
   public static final Keeping SESSIONS = new Keeping(1024, 3_600_000);
 
   /** How many idempotency keys are remembered, how long, and how many bytes of their answers. */
-  public static final Keeping IDEMPOTENCY_KEYS = new Keeping(100_000, 600_000, 32 << 20);
+  public static final Keeping IDEMPOTENCY_KEYS = Keeping.ofKeys(100_000, 600_000, 32 << 20);
+
+  /** Members check old batches again, so the forms of earlier formats stay valid. */
+  static final Set<Keeping> SIGNED_IDEMPOTENCY_KEYS =
+      Set.of(
+          IDEMPOTENCY_KEYS,
+          new Keeping(100_000, 600_000, 32 << 20, false),
+          new Keeping(100_000, 600_000));
 
   private PbftLimits() {}
 }

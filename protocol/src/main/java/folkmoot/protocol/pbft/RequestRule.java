@@ -1,23 +1,18 @@
 package folkmoot.protocol.pbft;
 
-import folkmoot.protocol.Format;
 import folkmoot.protocol.backup.ExportRequest;
-import folkmoot.protocol.data.TimeWindow;
 import folkmoot.protocol.data.Transaction;
-import folkmoot.protocol.data.VersionRule;
 import folkmoot.protocol.entity.EntityLimits;
 import folkmoot.protocol.entity.EventKeys;
 import folkmoot.protocol.once.Keeping;
 import folkmoot.protocol.once.Keyed;
 import folkmoot.protocol.once.Turn;
 import folkmoot.protocol.pbft.PbftMessage.Request;
-import folkmoot.protocol.store.Growth;
 import folkmoot.protocol.store.StoreCommand;
 import folkmoot.protocol.store.StoreCommandCodec;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Decides whether members execute a request. The client checks its own requests by the same rule
@@ -39,56 +34,6 @@ public interface RequestRule {
   /** The same for a keyspace of entities, whose messages are events of streams. */
   static RequestRule ofEntities() {
     return withAppends(EntityLimits.APPENDS);
-  }
-
-  /** Tells whether all nodes of a cluster with this format know what a request asks for. */
-  static boolean isKnownAt(int level, Request request) {
-    if (EndOfHistory.is(request)) return EndOfHistory.isAllowedAt(level);
-    if (level < Format.GRADUAL_EXPIRY.level()
-        && request.operations().stream().anyMatch(RequestRule::hasKeyOfFormat20)) return false;
-    if (level < Format.EARLIER_STAMPS.level()
-        && request.operations().stream().anyMatch(RequestRule::concernsEarlierStamps)) return false;
-    if (level < Format.ENTITY_CONTROLS.level()
-        && request.operations().stream().anyMatch(RequestRule::appendsEventOfEntity)) return false;
-    return level >= Format.BYTES_OF_STORED_ANSWERS.level()
-        || request.operations().stream().noneMatch(RequestRule::limitsAnswersOrHasStamp);
-  }
-
-  private static boolean appendsEventOfEntity(ClientOperation operation) {
-    return operation instanceof ClientOperation.Write write
-        && decode(write).map(Growth::bare).orElse(null) instanceof StoreCommand.Transact all
-        && Stream.concat(all.transaction().then().stream(), all.transaction().otherwise().stream())
-            .anyMatch(RequestRule::isEventOfEntity);
-  }
-
-  private static boolean isEventOfEntity(Transaction.Step step) {
-    return step instanceof Transaction.Step.Append && step.key().startsWith(EventKeys.STREAMS);
-  }
-
-  private static boolean concernsEarlierStamps(ClientOperation operation) {
-    if (!(operation instanceof ClientOperation.Write write)) return false;
-    StoreCommand bare = decode(write).map(Growth::bare).orElse(null);
-    return bare instanceof StoreCommand.Transact all
-        ? all.transaction().window().flatMap(TimeWindow::earlierMillis).isPresent()
-        : bare instanceof StoreCommand.Rebase rebase && VersionRule.refusesStamps(rebase.base());
-  }
-
-  private static boolean hasKeyOfFormat20(ClientOperation operation) {
-    return operation instanceof ClientOperation.Write write
-        && decode(write).orElse(null) instanceof StoreCommand.Once once
-        && once.keyed()
-            .filter(key -> key.keeping().expiresGradually() || key.isOfCaller())
-            .isPresent();
-  }
-
-  private static boolean limitsAnswersOrHasStamp(ClientOperation operation) {
-    return operation instanceof ClientOperation.Write write
-        && decode(write).orElse(null) instanceof StoreCommand.Once once
-        && (once.keyed()
-                .filter(key -> key.keeping().answerBytes() > 0 || key.stamp().isPresent())
-                .isPresent()
-            || (once.change() instanceof StoreCommand.Transact all
-                && all.transaction().window().isPresent()));
   }
 
   private static RequestRule withAppends(int mostEvents) {
@@ -152,9 +97,7 @@ public interface RequestRule {
     if (turn.sequence() - turn.lowest() >= PbftLimits.SESSION_WRITES)
       return Optional.of("too many writes of the session are awaited");
     Keeping keeping = once.keyed().map(Keyed::keeping).orElse(PbftLimits.IDEMPOTENCY_KEYS);
-    if (!keeping.equals(PbftLimits.IDEMPOTENCY_KEYS)
-        && !keeping.equals(PbftLimits.IDEMPOTENCY_KEYS.atLevel(0))
-        && !keeping.equals(PbftLimits.IDEMPOTENCY_KEYS.atLevel(Format.GRADUAL_EXPIRY.level())))
+    if (!PbftLimits.SIGNED_IDEMPOTENCY_KEYS.contains(keeping))
       return Optional.of("an idempotency key is to be remembered for another time");
     return switch (once.change()) {
       case StoreCommand.Transact transact when !mayAppend(transact.transaction(), mostEvents) ->
@@ -183,7 +126,8 @@ public interface RequestRule {
     for (boolean side : List.of(true, false))
       for (Transaction.Step step : transaction.steps(side)) {
         if (!(step instanceof Transaction.Step.Append append)) continue;
-        int mostNameBytes = 80 + (isEventOfEntity(append) ? EntityLimits.ID_BYTES : 0);
+        int mostNameBytes =
+            80 + (append.key().startsWith(EventKeys.STREAMS) ? EntityLimits.ID_BYTES : 0);
         if (append.key().getBytes(StandardCharsets.UTF_8).length > mostNameBytes) return false;
         events += Math.max(1, append.events().size());
       }

@@ -1,6 +1,5 @@
 package folkmoot.protocol.watch;
 
-import folkmoot.protocol.Format;
 import java.util.Locale;
 
 /**
@@ -14,14 +13,15 @@ import java.util.Locale;
  *     Such a history also refers
  */
 public record HistoryBounds(long events, long bytes, boolean refers, boolean omitsEvents) {
-  /** The format level that references need. */
-  public static final int REFERENCES_LEVEL = 12;
 
   /** A value of this size is large. */
   public static final int LARGE_VALUE_BYTES = 16 << 10;
 
   /** What holds until a leader says otherwise. */
   public static final HistoryBounds DEFAULT = new HistoryBounds(50_000, 16L << 20);
+
+  /** What a leader says with the default settings. */
+  public static final HistoryBounds USUAL = of(DEFAULT.events(), DEFAULT.bytes());
 
   public HistoryBounds {
     if (events < 1 || bytes < 1)
@@ -38,19 +38,12 @@ public record HistoryBounds(long events, long bytes, boolean refers, boolean omi
     this(events, bytes, refers, false);
   }
 
+  /** Returns the form that leaders propose, which is the smallest. The others are in old logs. */
+  public static HistoryBounds of(long events, long bytes) {
+    return new HistoryBounds(events, bytes, true, true);
+  }
+
   public HistoryBounds withReferences() {
     return new HistoryBounds(events, bytes, true, omitsEvents);
-  }
-
-  /** Returns the format level that this history needs, or 0 if every release reads it. */
-  public int level() {
-    if (omitsEvents) return Format.HISTORY_WITHOUT_EVENTS.level();
-    return refers ? REFERENCES_LEVEL : 0;
-  }
-
-  /** Returns the same bounds for the smallest history that a format level allows. */
-  public HistoryBounds atLevel(int level) {
-    return new HistoryBounds(
-        events, bytes, level >= REFERENCES_LEVEL, level >= Format.HISTORY_WITHOUT_EVENTS.level());
   }
 }

@@ -14,17 +14,17 @@ class CatalogWriteRuleTest {
 
   @Test
   void stepsGoFirstButAnOperatorGetsEverySecondTurn() {
-    assertThat(turns(Kind.STEP, Kind.OPERATOR, Kind.FORMAT))
+    assertThat(turns(Kind.STEP, Kind.OPERATOR, Kind.SERVICES))
         .containsExactly(Kind.STEP, Kind.OPERATOR, Kind.STEP, Kind.OPERATOR);
   }
 
   /** On a full disk, each rise of the format fails, and a drop must not wait for all of them. */
   @Test
   void risesOfTheFormatAlternateWithEachOtherKind() {
-    assertThat(turns(Kind.OPERATOR, Kind.FORMAT))
-        .containsExactly(Kind.FORMAT, Kind.OPERATOR, Kind.FORMAT, Kind.OPERATOR);
-    assertThat(turns(Kind.STEP, Kind.FORMAT))
-        .containsExactly(Kind.STEP, Kind.FORMAT, Kind.STEP, Kind.FORMAT);
+    assertThat(turns(Kind.OPERATOR, Kind.SERVICES))
+        .containsExactly(Kind.SERVICES, Kind.OPERATOR, Kind.SERVICES, Kind.OPERATOR);
+    assertThat(turns(Kind.STEP, Kind.SERVICES))
+        .containsExactly(Kind.STEP, Kind.SERVICES, Kind.STEP, Kind.SERVICES);
   }
 
   @Test

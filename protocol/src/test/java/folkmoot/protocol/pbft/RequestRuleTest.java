@@ -2,12 +2,9 @@ package folkmoot.protocol.pbft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import folkmoot.protocol.Format;
 import folkmoot.protocol.backup.ExportRequest;
 import folkmoot.protocol.data.ScanRange;
-import folkmoot.protocol.data.TimeWindow;
 import folkmoot.protocol.data.Transaction;
-import folkmoot.protocol.data.VersionRule;
 import folkmoot.protocol.hold.HoldCommand;
 import folkmoot.protocol.load.LoadStep;
 import folkmoot.protocol.once.Digest;
@@ -152,48 +149,11 @@ class RequestRuleTest {
   }
 
   @Test
-  void storedAnswersHaveALimitInBytesOnceAllNodesKnowIt() {
-    int level = Format.BYTES_OF_STORED_ANSWERS.level();
-    Keeping limited = PbftLimits.IDEMPOTENCY_KEYS.atLevel(level);
-    Keeping former = limited.atLevel(level - 1);
-    assertThat(limited.answerBytes()).isPositive();
-    assertThat(objection(withKey(former, TURN))).isEmpty();
-    assertThat(objection(withKey(new Keeping(limited.most(), limited.millis(), 1), TURN)))
-        .isPresent();
-
-    assertThat(RequestRule.isKnownAt(level, requestWith(limited))).isTrue();
-    assertThat(RequestRule.isKnownAt(level - 1, requestWith(limited))).isFalse();
-    assertThat(RequestRule.isKnownAt(level - 1, requestWith(former))).isTrue();
-    assertThat(RequestRule.isKnownAt(level - 1, new Request(1, 1, EndOfHistory.operations())))
-        .isFalse();
-  }
-
-  @Test
-  void keysExpireGraduallyOnceAllNodesKnowHow() {
-    int level = Format.GRADUAL_EXPIRY.level();
-    Keeping gradual = PbftLimits.IDEMPOTENCY_KEYS.atLevel(level);
-    assertThat(objection(withKey(gradual, TURN))).isEmpty();
-    assertThat(RequestRule.isKnownAt(level, requestWith(gradual))).isTrue();
-    assertThat(RequestRule.isKnownAt(level - 1, requestWith(gradual))).isFalse();
-    assertThat(RequestRule.isKnownAt(level - 1, requestWith(gradual.atLevel(level - 1)))).isTrue();
-  }
-
-  @Test
-  void earlierStampsAreRefusedOnlyOnceAllNodesKnowHow() {
-    int level = Format.EARLIER_STAMPS.level();
-    Transaction joined =
-        new Transaction(
-            List.of(), List.of(), List.of(), 0, Optional.of(new TimeWindow(2, 3, Optional.of(1L))));
-    for (StoreCommand.Change change :
-        List.of(
-            new StoreCommand.Rebase(VersionRule.refusingStamps(1000)),
-            new StoreCommand.Transact(joined))) {
-      byte[] command =
-          StoreCommandCodec.encode(new StoreCommand.Once(TURN, Optional.empty(), change));
-      Request request = new Request(1, 1, List.of(new ClientOperation.Write(command)));
-      assertThat(RequestRule.isKnownAt(level, request)).isTrue();
-      assertThat(RequestRule.isKnownAt(level - 1, request)).isFalse();
-    }
+  void theKeysOfEarlierFormatsStayValid() {
+    assertThat(objection(withKey(new Keeping(100_000, 600_000), TURN))).isEmpty();
+    assertThat(objection(withKey(new Keeping(100_000, 600_000, 32 << 20, false), TURN))).isEmpty();
+    assertThat(objection(withKey(Keeping.ofKeys(100_000, 600_000, 32 << 20), TURN))).isEmpty();
+    assertThat(objection(withKey(Keeping.ofKeys(100_000, 600_000, 1), TURN))).isPresent();
   }
 
   @Test

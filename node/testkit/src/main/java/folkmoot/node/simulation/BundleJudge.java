@@ -13,9 +13,7 @@ import folkmoot.gateway.client.BundleSplit;
 import folkmoot.gateway.client.Origins;
 import folkmoot.gateway.client.RequestOptions;
 import folkmoot.gateway.client.StoreClient;
-import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Ancestry;
-import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceSettings;
 import folkmoot.protocol.client.CatalogRequest;
@@ -79,26 +77,16 @@ final class BundleJudge {
 
   /** Creates the keyspace, and then starts the users. */
   void begin(int partitions) {
-    Catalog catalog = world.catalogs().latest();
-    boolean lacksFormat = late.isPresent() && catalog.level() < Format.STAMPS.level();
-    if (catalog.find(KEYSPACE).isPresent() && !lacksFormat) {
+    if (world.catalogs().latest().find(KEYSPACE).isPresent()) {
       for (int user = 0; user < 3; user++) next(late.map(LateCalls::newClient));
-      // From then on, late attempts may find keys that have expired but are not deleted yet.
-      if (late.isPresent()) world.within(6000, () -> raise(Format.GRADUAL_EXPIRY));
       return;
     }
-    if (catalog.find(KEYSPACE).isPresent()) raise(Format.STAMPS);
     KeyspaceSettings settings =
         new KeyspaceSettings(
             RaftStrategy.RAFT.strategy(), KeyspaceSettings.USUAL, partitions, new TreeSet<>());
     world.tellCatalog(
         new CatalogRequest.Create(KEYSPACE, settings, TIMEOUT, world.system().nobody()));
     world.within(300, () -> begin(partitions));
-  }
-
-  private void raise(Format format) {
-    world.tellCatalog(
-        new CatalogRequest.RaiseLevel(format.level(), TIMEOUT, world.system().nobody()));
   }
 
   private void next(Optional<CallStamps> stamps) {
@@ -114,8 +102,7 @@ final class BundleJudge {
         world
             .anyNode()
             .map(node -> node.actors.client)
-            .filter(client -> client.keyspaces().find(KEYSPACE).isPresent())
-            .filter(client -> late.isEmpty() || LateCalls.knowsStamps(client));
+            .filter(client -> client.keyspaces().find(KEYSPACE).isPresent());
     if (store.isEmpty()) {
       world.within(50, () -> submit(split, onAnswer, then));
       return;
@@ -146,7 +133,6 @@ final class BundleJudge {
     world
         .anyNode()
         .map(node -> node.actors.client)
-        .filter(LateCalls::knowsStamps)
         .ifPresent(store -> part.submit(store, OPTIONS, unheard -> {}));
   }
 

@@ -93,8 +93,8 @@ record Conditions(
     Random chance = seededRandom.of("conditions", 0);
     RaftSettings.Snapshots drawnSnapshots = drawSnapshots(seededRandom.of("snapshots", 0));
     int watchers = new int[] {0, 0, 3}[seededRandom.of("watchers", 0).nextInt(3)];
-    HistoryBounds history = watchers == 0 ? HistoryBounds.DEFAULT : drawHistory(seededRandom);
-    boolean remembersAll = watchers > 0 && history.equals(HistoryBounds.DEFAULT);
+    HistoryBounds history = watchers == 0 ? HistoryBounds.USUAL : drawHistory(seededRandom);
+    boolean remembersAll = watchers > 0 && history.equals(HistoryBounds.USUAL);
     RaftSettings.Snapshots snapshots =
         remembersAll ? inLargeChunks(drawnSnapshots) : drawnSnapshots;
 
@@ -270,7 +270,7 @@ record Conditions(
     int[] sessions = {8, 1000, 1000};
     int[] sessionMillis = {1500, 600_000, 600_000};
     return new RaftSettings.Memory(
-        new Keeping(keys[chance.nextInt(4)], keyMillis[chance.nextInt(4)]),
+        Keeping.ofKeys(keys[chance.nextInt(4)], keyMillis[chance.nextInt(4)], 0),
         new Keeping(sessions[chance.nextInt(3)], sessionMillis[chance.nextInt(3)]),
         history);
   }
@@ -278,8 +278,8 @@ record Conditions(
   /** Often so little that who was away for a moment has lost something. */
   private static HistoryBounds drawHistory(SeededRandom seededRandom) {
     int lot = seededRandom.of("history", 0).nextInt(4);
-    if (lot < 2) return HistoryBounds.DEFAULT;
-    return lot == 2 ? new HistoryBounds(20, 1 << 20) : new HistoryBounds(10_000, 3000);
+    if (lot < 2) return HistoryBounds.USUAL;
+    return lot == 2 ? HistoryBounds.of(20, 1 << 20) : HistoryBounds.of(10_000, 3000);
   }
 
   /** Mostly none: a seed looks for one kind of trouble. */

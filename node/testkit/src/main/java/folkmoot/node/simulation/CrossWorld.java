@@ -4,7 +4,6 @@ import folkmoot.gateway.Answer;
 import folkmoot.gateway.client.RequestOptions;
 import folkmoot.gateway.client.StoreClient;
 import folkmoot.node.simulation.machine.Machines;
-import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.Partitioning;
 import folkmoot.protocol.client.Operation;
@@ -31,8 +30,7 @@ record CrossWorld(
     Random chance,
     Keyspace keyspace,
     int partitions,
-    HoldRules rules,
-    Format format) {
+    HoldRules rules) {
   static final Duration TIMEOUT = Duration.ofSeconds(2);
   static final RequestOptions OPTIONS = RequestOptions.of(TIMEOUT);
   static final WriteConcern MAJORITY = new WriteConcern.Majority();
@@ -63,8 +61,7 @@ record CrossWorld(
         cluster
             .node(cluster.members().get(chance.nextInt(cluster.members().size())))
             .map(node -> node.actors.client)
-            .filter(client -> client.keyspaces().find(keyspace.name()).isPresent())
-            .filter(client -> client.keyspaces().level() >= format.level());
+            .filter(client -> client.keyspaces().find(keyspace.name()).isPresent());
     if (store.isEmpty()) {
       within(50, () -> ask(patience, call, then));
       return;

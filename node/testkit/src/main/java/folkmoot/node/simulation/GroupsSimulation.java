@@ -25,7 +25,6 @@ import folkmoot.node.NodeRules;
 import folkmoot.node.raft.RaftSettings;
 import folkmoot.node.simulation.machine.Machines;
 import folkmoot.node.simulation.machine.SimulatedMachine;
-import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.PlacementSettings;
 import folkmoot.protocol.hold.HoldRules;
@@ -251,10 +250,7 @@ public final class GroupsSimulation extends SimulationDriver {
     HoldRules holds = plan.nodes().holds();
     if (plan.has(WorkloadKind.LIFETIMES))
       workloads.add(new LifetimeJudge(this, worldOf("lifetimes")));
-    if (plan.has(PINNED_FORMAT))
-      workloads.add(
-          new PinnedFormat(
-              worldOf("pin"), late.isPresent() ? Format.STAMPS : Format.ACROSS_PARTITIONS));
+    if (plan.has(PINNED_FORMAT)) workloads.add(new PinnedFormat(worldOf("pin")));
     if (plan.has(WorkloadKind.ARCHIVE)) archives = Optional.of(new Archives(this));
     archives.ifPresent(workloads::add);
     if (plan.has(ENTITIES)) {
@@ -530,7 +526,7 @@ public final class GroupsSimulation extends SimulationDriver {
     if (plan.has(SPLITS) && movesCopies()) drawn = drawn.withRetention(ENOUGH_LOG_BYTES);
     if (hasLateCalls()) {
       RaftSettings.Memory memory = drawn.memory();
-      Keeping threeKeys = new Keeping(3, memory.idempotencyKeys().millis());
+      Keeping threeKeys = Keeping.ofKeys(3, memory.idempotencyKeys().millis(), 0);
       drawn =
           drawn.with(
               drawn.snapshots(),

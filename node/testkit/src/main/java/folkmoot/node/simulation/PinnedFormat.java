@@ -1,96 +1,84 @@
 package folkmoot.node.simulation;
 
-import folkmoot.node.simulation.machine.SimulatedMachine;
+import folkmoot.node.catalog.FormatUpgrade;
+import folkmoot.node.raft.RaftSettings;
 import folkmoot.protocol.Format;
-import folkmoot.protocol.Release;
-import folkmoot.protocol.client.CatalogReply;
+import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.client.CatalogRequest;
-import folkmoot.protocol.data.ScanRange;
-import folkmoot.protocol.entity.EntityFormat;
-import folkmoot.protocol.raft.Voter;
+import folkmoot.protocol.once.Keeping;
+import folkmoot.protocol.watch.HistoryBounds;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
- * Pins the format, and unpins it by a rolling restart. Until the last member has restarted, the
- * format must not rise, and no entity may store what an older release cannot read.
+ * Plays an upgrade under faults. The nodes begin with a pin, and write idempotency keys and the
+ * bounds of histories as the first release did. Then the catalog gets the format of that release,
+ * and all nodes restart without the pin. They must go on from those logs, and raise the format.
  */
 final class PinnedFormat implements Workload {
   private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
   private final ServicesWorld world;
   private final RaftCluster cluster;
-  private final int pin;
-
-  /** A node that joins after the format has risen only warns of its lower value. */
-  private Optional<Set<Voter>> membersAtRise = Optional.empty();
 
   /** The nodes must not have started. */
-  PinnedFormat(ServicesWorld world, Format least) {
+  PinnedFormat(ServicesWorld world) {
     this.world = world;
     this.cluster = world.cluster();
-    this.pin = Release.LEVEL;
-    cluster.maxFormat = Optional.of(pin);
-    cluster.onCatalog =
-        () -> {
-          if (cluster.latestCatalog().level() <= pin) membersAtRise = Optional.empty();
-          else if (membersAtRise.isEmpty()) membersAtRise = Optional.of(cluster.memberDisks());
-        };
+    cluster.maxFormat = Optional.of(Format.OLDEST.level());
+    cluster.memoryOfNodes = PinnedFormat::ofFirstRelease;
+  }
+
+  private static RaftSettings.Memory ofFirstRelease(RaftSettings.Memory memory) {
+    return new RaftSettings.Memory(
+        new Keeping(memory.idempotencyKeys().most(), memory.idempotencyKeys().millis()),
+        memory.sessions(),
+        new HistoryBounds(memory.history().events(), memory.history().bytes()));
+  }
+
+  private static Catalog ofFirstRelease(Catalog now) {
+    return new Catalog(
+        now.created(),
+        now.seal(),
+        now.disks(),
+        1,
+        now.keys(),
+        now.keyspaces(),
+        now.topology(),
+        now.formerNames());
   }
 
   @Override
   public void start() {
-    look();
-    world.after(Duration.ofMillis(world.chance().nextInt(3000, 7000)), this::unpin);
+    cluster.onCatalog =
+        () -> {
+          if (!FormatUpgrade.isDue(cluster.latestCatalog())) return;
+          world.count("old_catalog");
+          world.within(5, this::restart);
+        };
+    world.after(Duration.ofMillis(world.chance().nextInt(2000, 5000)), this::lowerFormat);
   }
 
-  private void unpin() {
+  private void lowerFormat() {
+    if (cluster.machines().isCalm) restart();
+    if (cluster.maxFormat.isEmpty()) return;
+    world.tellCatalog(
+        new CatalogRequest.Repair(PinnedFormat::ofFirstRelease, TIMEOUT, world.system().nobody()));
+    world.within(1000, this::lowerFormat);
+  }
+
+  private void restart() {
+    if (cluster.maxFormat.isEmpty()) return;
     cluster.maxFormat = Optional.empty();
-    List<SimulatedMachine> pinned = pinned();
-    if (pinned.isEmpty()) {
-      world.count("format_unpinned");
-      return;
-    }
-    cluster.machines().stop(pinned.get(0));
-    world.within(1000, this::unpin);
-  }
-
-  private List<SimulatedMachine> pinned() {
-    return cluster.members().stream()
-        .filter(machine ->
-            cluster.node(machine).flatMap(node -> node.environment.maxFormat()).isPresent())
-        .toList();
-  }
-
-  private void look() {
-    if (pinned().isEmpty() && cluster.maxFormat.isEmpty()) return;
-    world.within(500, this::look);
-    Set<Voter> members = membersAtRise.orElseGet(cluster::memberDisks);
-    if (pinned().stream().noneMatch(machine -> members.contains(machine.voter))) return;
-    int level = cluster.latestCatalog().level();
-    for (ScanRange.Item item :
-        cluster.entities.map(nodes -> nodes.storedInAll("")).orElse(List.of()))
-      if (!item.key().startsWith(EntityJudge.WITNESSES) && !item.key().startsWith(CallJudge.RERUNS))
-        level = Math.max(level, EntityFormat.levelOf(item.key(), item.value()));
-    world.log().check(level <= pin, "format: %s is in use, and %s pin %s", level, pinned(), pin);
-    world
-        .anyNode()
-        .ifPresent(node ->
-            cluster.askCatalog(
-                node.machine,
-                replyTo -> new CatalogRequest.RaiseLevel(pin + 1, TIMEOUT, replyTo),
-                TIMEOUT,
-                this::onReply));
-  }
-
-  private void onReply(Optional<CatalogReply> reply) {
-    if (reply.orElse(null) instanceof CatalogReply.NotAllUpdated) world.count("format_refused");
+    cluster.memoryOfNodes = memory -> memory;
+    if (cluster.machines().isCalm) return;
+    world.count("format_unpinned");
+    cluster.members().forEach(machine -> cluster.machines().crash(machine, 100));
   }
 
   @Override
   public List<String> unfinished() {
-    return pinned().stream().map(machine -> machine + " pins the format").toList();
+    return FormatUpgrade.notReady(cluster.latestCatalog()).stream().toList();
   }
 }

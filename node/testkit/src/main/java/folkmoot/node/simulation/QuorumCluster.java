@@ -109,7 +109,7 @@ final class QuorumCluster extends KeyspaceCluster {
 
   @Override
   SimulatedEnvironment environment(SimulatedMachine running) {
-    // The copies must also bear wrong clocks by themselves, as they do beside older nodes.
+    // The copies must also bear wrong clocks by themselves.
     ClockRule clocks = parts.hasRealCatalog() ? ClockRule.STANDARD : WrongClocks.NOT_COMPARED;
     return new SimulatedEnvironment(
         running,

@@ -224,7 +224,7 @@ final class RaftCluster extends SimulatedCluster {
           new RaftEngine.Settings(
               conditions.timing(),
               conditions.limits(),
-              conditions.memory(),
+              memoryOfNodes.apply(conditions.memory()),
               conditions.snapshots()),
           conditions.journal(),
           hosting

@@ -5,6 +5,7 @@ import folkmoot.node.catalog.CatalogCodec;
 import folkmoot.node.catalog.Keyspaces;
 import folkmoot.node.engine.Engine;
 import folkmoot.node.raft.RaftReplica;
+import folkmoot.node.raft.RaftSettings;
 import folkmoot.node.simulation.machine.Machines;
 import folkmoot.node.simulation.machine.SimulatedMachine;
 import folkmoot.node.simulation.machine.SimulatedSystem;
@@ -22,6 +23,7 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -43,7 +45,10 @@ abstract class SimulatedCluster implements Machines.Processes, AutoCloseable {
   /** The setting {@code max-format} of the nodes that start from now on. */
   Optional<Integer> maxFormat = Optional.empty();
 
-  /** Without this, the nodes say nothing of their disks, as those before format 19. */
+  /** Changes what the nodes that start from now on write about their memory. */
+  UnaryOperator<RaftSettings.Memory> memoryOfNodes = memory -> memory;
+
+  /** Without this, which is a mutant, the nodes say nothing of their disks. */
   boolean announcesRoom = true;
 
   private final Machines machines;

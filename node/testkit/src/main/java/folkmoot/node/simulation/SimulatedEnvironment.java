@@ -108,9 +108,6 @@ class SimulatedEnvironment implements NodeEnvironment {
   Optional<Archive.Setup> archive = Optional.empty();
   BooleanSupplier avoidsLeading = () -> false;
 
-  /** Without this, the node announces no fitness, as one of release 1.0.0. */
-  boolean knowsRanks = true;
-
   /** The clock of this start is so far ahead of that of its machine, by which the judges go. */
   long wrongMillis;
 

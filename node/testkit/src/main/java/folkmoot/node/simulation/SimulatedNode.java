@@ -140,7 +140,7 @@ final class SimulatedNode implements NodeActors.Guardian {
             Optional.of(environment.repairOffer()),
             Optional.of(actors.diskUse()).filter(any -> cluster.announcesRoom),
             Optional.empty());
-    Speaks unpinned = environment.knowsRanks ? plain.withFitness(actors.fitness()) : plain;
+    Speaks unpinned = plain.withFitness(actors.fitness());
     return environment
         .maxFormat()
         .map(pin -> unpinned.holding(new Speaks.Hold(pin, Release.LEVEL), actors.keyspaces.level()))

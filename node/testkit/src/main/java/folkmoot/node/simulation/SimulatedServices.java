@@ -57,8 +57,7 @@ final class SimulatedServices implements Participants, Workload {
       users.addAll(List.of(sagas, starvation));
     }
     if (plan.has(WorkloadKind.LOCKS)) users.add(new LockJudge(world, rules.locks()));
-    if (plan.has(WorkloadKind.STREAMS))
-      users.add(new StreamJudge(world, rules, plan.has(WorkloadKind.PINNED_FORMAT)));
+    if (plan.has(WorkloadKind.STREAMS)) users.add(new StreamJudge(world, rules));
     if (hasQueue) users.add(new QueueJudge(world, rules.queues()));
     return this;
   }

@@ -2,7 +2,6 @@ package folkmoot.node.simulation;
 
 import folkmoot.gateway.services.ServiceClient;
 import folkmoot.gateway.services.StreamSubscription;
-import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.data.Counters;
@@ -49,14 +48,10 @@ final class StreamJudge implements Workload {
   private int names;
   private int appendsAfterRecovery;
 
-  /** A recovery may find the format pinned, and then gives positions again. */
-  private boolean mayBePinned;
-
-  StreamJudge(ServicesWorld world, ServiceRules rules, boolean mayBePinned) {
+  StreamJudge(ServicesWorld world, ServiceRules rules) {
     this.world = world;
     this.rule = rules.streams();
     this.subscriptions = rules.subscriptions();
-    this.mayBePinned = mayBePinned;
   }
 
   @Override
@@ -66,8 +61,6 @@ final class StreamJudge implements Workload {
   }
 
   private void append(String stream, long known) {
-    if (!isAfterLoss())
-      mayBePinned &= world.catalogs().latest().level() < Format.SKIPPED_POSITIONS.level();
     if (world.isHealed() && (!isAfterLoss() || appendsAfterRecovery >= 6)) return;
     Optional<Long> expected = world.chance().nextInt(3) > 0 ? Optional.of(known) : Optional.empty();
     List<String> types =
@@ -103,7 +96,7 @@ final class StreamJudge implements Workload {
 
   private void see(long position, String type) {
     String first = seen.computeIfAbsent(position, any -> type);
-    if (isAfterLoss() && !mayBePinned)
+    if (isAfterLoss())
       world.log().check(first.equals(type), "recovery: %s has the position of %s", type, first);
   }
 

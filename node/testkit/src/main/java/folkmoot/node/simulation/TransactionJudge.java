@@ -7,7 +7,6 @@ import folkmoot.gateway.client.RequestOptions;
 import folkmoot.node.simulation.machine.SimulatedMachine;
 import folkmoot.node.store.SortedMapStateStore;
 import folkmoot.node.store.StateStore;
-import folkmoot.protocol.Format;
 import folkmoot.protocol.backup.BackupRecord;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
@@ -125,10 +124,10 @@ final class TransactionJudge implements Workload {
     driver.go(Duration.ofSeconds(1));
   }
 
-  /** Creates the keyspace, raises the format, and then starts the users. */
+  /** Creates the keyspace, and then starts the users. */
   private void create() {
     Catalog catalog = world.catalogs().latest();
-    if (catalog.find(KEYSPACE).isPresent() && catalog.level() >= format().level()) {
+    if (catalog.find(KEYSPACE).isPresent()) {
       start(catalog.find(KEYSPACE).get(), Collections.max(growth));
       return;
     }
@@ -136,16 +135,8 @@ final class TransactionJudge implements Workload {
         new KeyspaceSettings(
             RaftStrategy.RAFT.strategy(), KeyspaceSettings.USUAL, growth.get(0), new TreeSet<>());
     world.tellCatalog(
-        catalog.find(KEYSPACE).isEmpty()
-            ? new CatalogRequest.Create(
-                KEYSPACE, settings, CrossWorld.TIMEOUT, world.system().nobody())
-            : new CatalogRequest.RaiseLevel(
-                format().level(), CrossWorld.TIMEOUT, world.system().nobody()));
+        new CatalogRequest.Create(KEYSPACE, settings, CrossWorld.TIMEOUT, world.system().nobody()));
     world.within(100, this::create);
-  }
-
-  private Format format() {
-    return late.isPresent() ? Format.STAMPS : Format.ACROSS_PARTITIONS;
   }
 
   /** Returns what plays a scene after the start. Until then no node is hit after a command. */
@@ -160,7 +151,7 @@ final class TransactionJudge implements Workload {
   private void start(Keyspace keyspace, int partitions) {
     cross =
         new CrossWorld(
-            world.around(), world.cluster(), world.chance(), keyspace, partitions, rules, format());
+            world.around(), world.cluster(), world.chance(), keyspace, partitions, rules);
     for (int counter = 0; counter < 2 * PARTITIONS; counter++)
       counters.add(cross.keyIn(counter % PARTITIONS, "c" + counter + "-"));
     for (int user = 0; user < USERS; user++)

@@ -64,7 +64,7 @@ final class Watchers {
     List<LogEntry> log = invariants.committed();
     List<ChangeEvent> truth = new ChangeTruth(log, invariants::outcome).events();
     for (WatchRecord record : records) record.judge(truth, end);
-    if (!bounds.equals(HistoryBounds.DEFAULT)) return;
+    if (!bounds.equals(HistoryBounds.USUAL)) return;
     int gaps = records.stream().mapToInt(WatchRecord::gaps).sum();
     findings.check(gaps == 0, "watch: %s gaps, and all is remembered", gaps);
   }

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
  * first probe shows that the workload has made progress.
  */
 public enum WorkloadKind {
-  PINNED_FORMAT("format_refused", "format_unpinned"),
+  PINNED_FORMAT("old_catalog", "format_unpinned"),
   ENTITIES("command_answered", "activity_rerun", "call_cancelled", "found", "downgrade", "parked"),
   SUBSCRIPTIONS(
       "order_answered",

@@ -8,6 +8,7 @@ import folkmoot.protocol.membership.BootstrapRule;
 import folkmoot.protocol.membership.DiskAssignments;
 import folkmoot.protocol.membership.Hello;
 import folkmoot.protocol.membership.RepairOffer;
+import folkmoot.protocol.membership.Speaks;
 import folkmoot.protocol.raft.Voter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -25,6 +26,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.FishingOutcomes;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
@@ -63,6 +65,8 @@ final class BootstrapFixture {
     SimulatedDisk disk = new SimulatedDisk();
     DiskAssignments disks = DiskAssignments.NONE;
     boolean joins;
+    volatile boolean speaks = true;
+    UnaryOperator<Speaks> hold = said -> said;
     Executor rosterWrites = Runnable::run;
     String host;
     Voter voter;
@@ -101,7 +105,7 @@ final class BootstrapFixture {
               List.of(),
               TreeMap::new,
               TreeMap::new,
-              speaks -> speaks,
+              hold,
               RepairOffer.NONE);
       bootstrap =
           testKit.spawn(
@@ -182,9 +186,8 @@ final class BootstrapFixture {
                   listening.containsKey(house.address())
                       && !cutOff.contains(house.address())
                       && !cutOff.contains(send.toAddress());
-              if (to != null && up && send.message() instanceof Hello hello) {
-                to.tell(new Transport.Received(house.name, house.address(), hello));
-              }
+              if (to != null && up && (house.speaks || send.message() instanceof Hello))
+                to.tell(new Transport.Received(house.name, house.address(), send.message()));
               return Behaviors.same();
             })
         .onMessage(

@@ -8,6 +8,7 @@ import folkmoot.node.time.SettledTime;
 import folkmoot.protocol.membership.DiskAssignments;
 import folkmoot.protocol.membership.FoundingRule;
 import folkmoot.protocol.membership.InitialMembers;
+import folkmoot.protocol.membership.Speaks;
 import folkmoot.protocol.membership.Successions;
 import folkmoot.protocol.raft.Voter;
 import java.io.IOException;
@@ -134,6 +135,42 @@ class BootstrapTest {
                 .self()
                 .nodeId())
         .isEqualTo("c");
+  }
+
+  @Test
+  void aMemberThatIsTooOldIsNotHeardUntilItIsUpgraded() {
+    foundAll();
+    c.crash();
+    c.hold = said -> said.holding(new Speaks.Hold(17, 20), 1);
+    c.start();
+    assertThat(a.await(Bootstrap.MemberTooOld.class).reason())
+        .startsWith("c has a MAX_FORMAT below 20");
+    assertThat(a.await(Bootstrap.PeerGone.class).nodeId()).isEqualTo("c");
+
+    c.crash();
+    c.hold = said -> said.holding(new Speaks.Hold(19, 19), 1);
+    c.start();
+    a.await(
+        Bootstrap.MemberTooOld.class,
+        old -> old.reason().contains("c runs a release before 1.1.0"));
+
+    c.crash();
+    c.hold = said -> said;
+    c.start();
+    assertThat(
+            a.await(Bootstrap.PeerSeen.class, seen -> seen.hello().self().equals(c.voter))
+                .hello()
+                .incarnation())
+        .isEqualTo(4);
+  }
+
+  @Test
+  void aMemberThatNeverSaysItsFormatIsTooOld() {
+    foundAll();
+    c.crash();
+    c.speaks = false;
+    c.start();
+    assertThat(a.await(Bootstrap.MemberTooOld.class).reason()).contains("before 1.1.0");
   }
 
   @Test

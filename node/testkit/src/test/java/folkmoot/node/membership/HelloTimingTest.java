@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.node.simulation.machine.SimulatedDisk;
 import folkmoot.node.time.SettledTime;
+import folkmoot.node.transport.SpeaksSamples;
 import folkmoot.node.transport.Transport;
+import folkmoot.protocol.Release;
 import folkmoot.protocol.membership.BootstrapRule;
 import folkmoot.protocol.membership.DiskAssignments;
 import folkmoot.protocol.membership.Hello;
@@ -71,8 +73,12 @@ class HelloTimingTest {
             NoHeartbeats.turns(),
             Runnable::run,
             parent.ref()));
+    assertThat(transport.expectMessageClass(Transport.Register.class).channel())
+        .isEqualTo(Speaks.CHANNEL);
     Transport.Register register = transport.expectMessageClass(Transport.Register.class);
     assertThat(register.channel()).isEqualTo(Hello.CHANNEL);
+    Speaks speaks = SpeaksSamples.plain(B.diskId(), 1, Release.LEVEL, "now");
+    register.recipient().tell(new Transport.Received("b", "b:1", speaks));
     return register.recipient();
   }
 

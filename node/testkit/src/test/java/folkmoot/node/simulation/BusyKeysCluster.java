@@ -14,7 +14,6 @@ import folkmoot.node.simulation.machine.Machines;
 import folkmoot.node.simulation.machine.NarrowLink;
 import folkmoot.node.simulation.machine.SimulatedConnections;
 import folkmoot.node.simulation.machine.SimulatedMachine;
-import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceSettings;
 import folkmoot.protocol.catalog.PlacementSettings;
@@ -47,9 +46,6 @@ final class BusyKeysCluster extends SimulatedCluster {
     Duration timeout = OPTIONS.timeout();
     KeyspaceSettings settings = new KeyspaceSettings("raft", NODES, PARTITIONS, new TreeSet<>());
     askCatalog(new CatalogRequest.Create(KEYSPACE, settings, timeout, system().nobody()));
-    askCatalog(
-        new CatalogRequest.RaiseLevel(
-            Format.ACROSS_PARTITIONS.level(), timeout, system().nobody()));
     setOneWayTime(ONE_WAY);
   }
 

@@ -10,7 +10,6 @@ import folkmoot.protocol.catalog.KeyspaceSettings;
 import folkmoot.protocol.client.CatalogReply;
 import folkmoot.protocol.client.CatalogRequest;
 import folkmoot.protocol.raft.Voter;
-import folkmoot.protocol.watch.HistoryBounds;
 import folkmoot.protocol.watch.Position;
 import java.util.ArrayList;
 import java.util.List;
@@ -78,7 +77,6 @@ class CatalogStoriesTest {
   @Test
   void aReturningNodeFetchesNoOldVersionsOfTheCatalog() {
     try (DiskSpaceStories cluster = new DiskSpaceStories(3, 0)) {
-      cluster.ask(to -> new CatalogRequest.RaiseLevel(HistoryBounds.REFERENCES_LEVEL, TIMEOUT, to));
       cluster.machines().crash(cluster.machine(3));
       cluster.pass(3000);
       for (int number = 1; number <= 30; number++) cluster.create("more" + number, "raft", 1, 2);

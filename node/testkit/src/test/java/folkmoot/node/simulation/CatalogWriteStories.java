@@ -6,7 +6,6 @@ import folkmoot.node.raft.ReplicaObserver;
 import folkmoot.node.simulation.machine.Machines;
 import folkmoot.node.simulation.machine.SimulatedConnections;
 import folkmoot.node.simulation.machine.SimulatedMachine;
-import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceSettings;
@@ -92,9 +91,8 @@ final class CatalogWriteStories extends SimulatedCluster {
 
   /** They are more than the queue takes of an operator. */
   private void equalRequests() {
-    int level = Format.SPLITS.level();
     for (int number = 1; number <= 300; number++)
-      ask(follower(0), to -> new CatalogRequest.RaiseLevel(level, TIMEOUT, to));
+      ask(follower(0), to -> new CatalogRequest.EnableSteps(true, TIMEOUT, to));
     awaitReplies(300, CatalogReply.Shown.class);
     require(logged.size() == 1, "equal requests write one catalog, and not " + logged.size());
   }

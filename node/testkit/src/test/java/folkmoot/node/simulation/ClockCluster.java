@@ -24,9 +24,6 @@ final class ClockCluster extends SplitStoryCluster {
   static final long HOUR = 3_600_000;
   private static final int KEYS = 30;
 
-  /** These nodes compare no clocks, as those of release 1.0.0. */
-  final Set<Integer> older = new TreeSet<>();
-
   /** These nodes have the setting {@code avoid-leading}. */
   final Set<Integer> avoiding = new TreeSet<>();
 
@@ -108,14 +105,6 @@ final class ClockCluster extends SplitStoryCluster {
     assertThat(content().keySet().stream().filter(key -> key.startsWith("k")))
         .as("the keys that have not expired")
         .hasSize(count);
-  }
-
-  @Override
-  NodeRules rulesOf(SimulatedMachine machine) {
-    NodeRules rules = super.rulesOf(machine);
-    return older.contains(members().indexOf(machine))
-        ? rules.with(WrongClocks.NOT_COMPARED)
-        : rules;
   }
 
   @Override

@@ -72,9 +72,9 @@ class ClockStoriesTest {
   }
 
   @Test
-  void oneThatWaitsForEverNeverLeadsBesideOlderNodes() {
+  void oneThatWaitsForEverNeverLeadsWithoutAnAgreedTime() {
     requireFound(
-        ClockStory.BESIDE_OLDER_NODES,
+        ClockStory.TWO_RESTART_WHILE_THE_THIRD_IS_DOWN,
         "",
         new ClockRule() {
           @Override

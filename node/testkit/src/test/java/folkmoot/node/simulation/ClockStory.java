@@ -222,21 +222,6 @@ enum ClockStory {
       cluster.pass(11_000);
       cluster.requireKeys(0);
     }
-  },
-
-  /** It cannot compare, and must not wait for ever. */
-  BESIDE_OLDER_NODES {
-    @Override
-    void play(ClockCluster cluster) {
-      cluster.older.addAll(List.of(0, 1));
-      cluster.avoiding.addAll(List.of(0, 1));
-      cluster.begin();
-      cluster.restart(2);
-      cluster.until("the others take over", () -> !cluster.leads(2));
-      cluster.until("it leads again", () -> cluster.leads(2));
-      cluster.requireAllKeys();
-      assertThat(cluster.skewOf(2)).isEmpty();
-    }
   };
 
   private final int nodes;

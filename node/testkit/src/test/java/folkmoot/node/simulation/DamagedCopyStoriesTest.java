@@ -9,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import folkmoot.node.NodeRules;
 import folkmoot.node.raft.RaftSettings;
 import folkmoot.node.simulation.machine.SimulatedMachine;
-import folkmoot.protocol.Format;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
@@ -24,7 +23,6 @@ import folkmoot.testkit.TestNode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -53,7 +51,6 @@ class DamagedCopyStoriesTest {
 
   /** A write meets damage at the leader, whose only follower then goes down. */
   private static void stoppedState(SplitStoryCluster cluster) {
-    cluster.maxFormat = Optional.of(Format.SPLITS.level());
     cluster.start(1);
     String group = cluster.group(0);
     int damaged = cluster.leaderOf(cluster.put(0, "sum", "1", MAJORITY));

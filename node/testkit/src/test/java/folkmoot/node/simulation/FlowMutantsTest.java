@@ -12,8 +12,6 @@ import folkmoot.node.simulation.machine.SimulatedConnections;
 import folkmoot.node.simulation.machine.SimulatedMachine;
 import folkmoot.node.simulation.machine.SmallLinks;
 import folkmoot.node.transport.FlowRule;
-import folkmoot.protocol.Format;
-import folkmoot.protocol.Release;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.quorum.ConflictPolicy;
 import folkmoot.protocol.quorum.PatienceRule;
@@ -60,15 +58,6 @@ class FlowMutantsTest {
               }
             }),
         trap(
-            "the link to an older release has a window",
-            FlowMutantsTest::servesAPeerThatConfirmsNothing,
-            new SmallLinks() {
-              @Override
-              public boolean hasWindow(int peerLevel) {
-                return true;
-              }
-            }),
-        trap(
             "the window does not grow",
             FlowMutantsTest::usesHalfOfALongLink,
             new SmallLinks() {
@@ -103,7 +92,7 @@ class FlowMutantsTest {
   }
 
   private static boolean opensAfterALoss(TwoTransports link) {
-    link.connect(Release.LEVEL, MEGABIT);
+    link.connect(MEGABIT);
     link.network().cut(link.near.address(), link.far.address());
     link.near.send(TwoTransports.BULK, MANY);
     link.run(Duration.ofMillis(100));
@@ -114,31 +103,23 @@ class FlowMutantsTest {
   }
 
   private static boolean fillsBothDirections(TwoTransports link) {
-    link.connect(Release.LEVEL, MEGABIT);
+    link.connect(MEGABIT);
     link.near.send(TwoTransports.BULK, MANY);
     link.far.send(TwoTransports.BULK, MANY);
     link.run(Duration.ofSeconds(2));
     return link.near.received().size() == MANY && link.far.received().size() == MANY;
   }
 
-  private static boolean servesAPeerThatConfirmsNothing(TwoTransports link) {
-    link.connect(Format.FLOW_CONTROL.level() - 1, MEGABIT);
-    link.network().cut(link.far.address(), link.near.address());
-    link.near.send(TwoTransports.BULK, MANY);
-    link.run(Duration.ofSeconds(2));
-    return link.far.received().size() == MANY;
-  }
-
   private static boolean usesHalfOfALongLink(TwoTransports link) {
     int inTwoSeconds = (int) (2 * 10 * MEGABIT / Byte.SIZE / TwoTransports.MESSAGE_BYTES);
-    link.connect(Release.LEVEL, 10 * MEGABIT);
+    link.connect(10 * MEGABIT);
     link.near.send(TwoTransports.BULK, inTwoSeconds);
     link.run(Duration.ofSeconds(4));
     return link.far.received().size() == inTwoSeconds;
   }
 
   private static boolean letsTheCatalogPass(TwoTransports link) {
-    link.connect(Release.LEVEL, MEGABIT);
+    link.connect(MEGABIT);
     link.near.send(TwoTransports.BULK, MANY);
     link.near.send(TwoTransports.CATALOG, 1);
     link.run(Duration.ofSeconds(2));

@@ -167,7 +167,7 @@ final class HeartbeatStories {
     return millis;
   }
 
-  /** A node returns as one before format 19, and comes to lead some groups. Then it freezes. */
+  /** A node returns without lists of replicas, and comes to lead some groups. Then it freezes. */
   static long rollback(ManyGroupsCluster cluster) {
     int leader = cluster.leader();
     int older = cluster.follower(1);

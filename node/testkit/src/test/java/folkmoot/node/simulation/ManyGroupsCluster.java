@@ -78,9 +78,7 @@ final class ManyGroupsCluster extends SplitStoryCluster {
   /** Sees each message with its sender, and returns true if it is lost. */
   BiPredicate<Integer, Transport.Send> loses = (from, send) -> false;
 
-  /**
-   * From their next start on, these nodes neither send lists nor read them, as before format 19.
-   */
+  /** From their next start on, these nodes neither send lists nor read them. */
   final Set<Integer> older = new HashSet<>();
 
   int messages;

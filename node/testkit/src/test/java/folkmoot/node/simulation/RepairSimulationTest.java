@@ -209,15 +209,6 @@ class RepairSimulationTest {
               }
             }),
         hunt(
-            Story.HELD_FORMAT,
-            "a repair needs no format",
-            new DiskRepairRule() {
-              @Override
-              public int neededFormat() {
-                return 1;
-              }
-            }),
-        hunt(
             Story.NEW_DISK,
             "a new disk is ready when it votes in default",
             new DiskRepairRule() {

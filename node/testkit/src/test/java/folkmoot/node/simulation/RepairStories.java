@@ -13,7 +13,6 @@ import folkmoot.protocol.catalog.KeyspaceChange;
 import folkmoot.protocol.catalog.KeyspaceSettings;
 import folkmoot.protocol.catalog.NodeEntry;
 import folkmoot.protocol.catalog.PlannedMove;
-import folkmoot.protocol.catalog.Topology;
 import folkmoot.protocol.client.CatalogRequest;
 import folkmoot.protocol.membership.RepairOffer;
 import folkmoot.protocol.monitor.RepairReport;
@@ -57,8 +56,7 @@ final class RepairStories extends SimulatedCluster {
     SECOND_LOSS_OF_THREE_COPIES(5, 0, RepairStories::secondLossOfThreeCopies),
     MOVE_ONTO_THE_SILENT_DISK(5, 1, cluster -> cluster.moveOntoTheSilentDisk(true)),
     STALLED_MOVE_ONTO_THE_SILENT_DISK(5, 1, cluster -> cluster.moveOntoTheSilentDisk(false)),
-    PBFT_MEMBER(4, 1, RepairStories::pbftMember),
-    HELD_FORMAT(3, 0, RepairStories::heldFormat);
+    PBFT_MEMBER(4, 1, RepairStories::pbftMember);
 
     private final int founders;
     private final int spares;
@@ -413,10 +411,6 @@ final class RepairStories extends SimulatedCluster {
     awaitRepairBy(spare);
   }
 
-  private void heldFormat() {
-    requireBlocked(followers().get(0), machines()::wipe, "allow the needed format");
-  }
-
   // ---- their steps
 
   private void create(String name, String strategy, int partitions, List<SimulatedMachine> at) {
@@ -529,11 +523,6 @@ final class RepairStories extends SimulatedCluster {
       @Override
       public RepairOffer repairOffer() {
         return new RepairOffer(Optional.of((long) WAIT), Optional.of((long) WAIT));
-      }
-
-      @Override
-      public Optional<Integer> maxFormat() {
-        return Optional.of(Topology.LEVEL - 1).filter(any -> story == Story.HELD_FORMAT);
       }
     };
   }

@@ -27,9 +27,6 @@ final class SickNodeCluster extends SplitStoryCluster {
   /** These nodes have the setting {@code avoid-leading}. */
   final Set<Integer> avoiding = new TreeSet<>();
 
-  /** These nodes announce no rank, as those of release 1.0.0. */
-  final Set<Integer> older = new TreeSet<>();
-
   /** All timeouts have backed off by at least this factor. */
   int backOff = 1;
 
@@ -49,7 +46,6 @@ final class SickNodeCluster extends SplitStoryCluster {
         environment -> {
           int node = members().indexOf(environment.machine);
           environment.avoidsLeading = () -> avoiding.contains(node);
-          environment.knowsRanks = !older.contains(node);
         };
   }
 

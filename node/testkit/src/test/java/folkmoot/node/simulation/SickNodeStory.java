@@ -4,9 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.node.NodeRules;
 import folkmoot.protocol.catalog.Keyspace;
-import folkmoot.protocol.raft.RaftMessage;
-import java.util.ArrayList;
-import java.util.List;
 
 /** Makes nodes sick step by step, and checks who leads then. */
 enum SickNodeStory {
@@ -70,25 +67,6 @@ enum SickNodeStory {
       cluster.within(
           4000, "it is found slow", () -> cluster.isSlow(sick) && cluster.ledBy(sick).isEmpty());
       assertThat(cluster.nodes().filter(cluster::isSlow)).containsExactly(sick);
-    }
-  },
-
-  SLOW_LEADER_BESIDE_OLDER_NODES {
-    @Override
-    void play(SickNodeCluster cluster) {
-      cluster.older.addAll(List.of(1, 2));
-      cluster.begin(3);
-      cluster.within(10_000, "it leads a group", () -> !cluster.ledBy(0).isEmpty());
-      List<RaftMessage.TimeoutNow> requests = new ArrayList<>();
-      cluster.onSend =
-          send -> {
-            if (send.message() instanceof RaftMessage.TimeoutNow request) requests.add(request);
-          };
-      cluster.slowSyncs(0, 400);
-      cluster.gateway = 1;
-      cluster.within(3500, "it leads nothing", () -> cluster.ledBy(0).isEmpty());
-      assertThat(requests).isNotEmpty().allMatch(request -> request.worstRank().isEmpty());
-      cluster.requireUsualPuts();
     }
   },
 

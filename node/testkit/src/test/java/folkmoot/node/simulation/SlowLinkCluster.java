@@ -20,7 +20,6 @@ import folkmoot.node.simulation.machine.NarrowLink;
 import folkmoot.node.simulation.machine.SeededExecutor;
 import folkmoot.node.simulation.machine.SimulatedConnections;
 import folkmoot.node.simulation.machine.SimulatedMachine;
-import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceChange;
 import folkmoot.protocol.catalog.KeyspaceSettings;
@@ -33,7 +32,6 @@ import folkmoot.protocol.client.Role;
 import folkmoot.protocol.client.WriteConcern;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.heap.Share;
-import folkmoot.protocol.watch.HistoryBounds;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -102,14 +100,6 @@ final class SlowLinkCluster extends SimulatedCluster {
         .tellCatalog(
             new Keyspaces.Asked(
                 new CatalogRequest.Create(KEYSPACE, settings, TIMEOUT, system().nobody())));
-    // The gateway raises the format at a large write.
-    int level =
-        strategy.equals("pbft")
-            ? Format.PBFT_WITHOUT_HISTORY.level()
-            : HistoryBounds.REFERENCES_LEVEL;
-    first()
-        .tellCatalog(
-            new Keyspaces.Asked(new CatalogRequest.RaiseLevel(level, TIMEOUT, system().nobody())));
     run(TIMEOUT);
     cutOffTheSlowNode();
     run(TIMEOUT);

@@ -43,7 +43,7 @@ class SmallLinksTest {
     SmallLinks unlimited =
         new SmallLinks() {
           @Override
-          public boolean hasWindow(int peerLevel) {
+          public boolean hasWindow() {
             return false;
           }
         };

@@ -28,7 +28,6 @@ import folkmoot.node.store.StateStore;
 import folkmoot.node.transport.SendBudget;
 import folkmoot.node.transport.Transport;
 import folkmoot.node.watch.WatchSettings;
-import folkmoot.protocol.Format;
 import folkmoot.protocol.call.CallResult;
 import folkmoot.protocol.call.Participants;
 import folkmoot.protocol.catalog.Catalog;
@@ -149,7 +148,6 @@ class SplitStoryCluster extends SimulatedCluster {
   void found() {
     startAll();
     until("the cluster is founded", () -> catalog.find(Keyspace.DEFAULT).isPresent());
-    ask(catalogLeader, to -> new CatalogRequest.RaiseLevel(Format.SPLITS.level(), TIMEOUT, to));
   }
 
   void create(int partitions, KeyspaceContent content, Set<String> nodeIds) {

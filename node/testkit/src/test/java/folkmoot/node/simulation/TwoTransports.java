@@ -13,6 +13,7 @@ import folkmoot.node.transport.SpeaksSamples;
 import folkmoot.node.transport.Transport;
 import folkmoot.node.transport.TransportSettings;
 import folkmoot.node.transport.WireCodec;
+import folkmoot.protocol.Release;
 import folkmoot.protocol.heap.Share;
 import folkmoot.protocol.metrics.Meters;
 import folkmoot.protocol.raft.Voter;
@@ -104,12 +105,12 @@ final class TwoTransports implements AutoCloseable {
     return new EngineMessage(group, group, new byte[MESSAGE_BYTES]);
   }
 
-  /** Gives both directions a bandwidth, and lets both nodes name the level of their release. */
-  void connect(int level, long bitsPerSecond) {
+  /** Gives both directions a bandwidth, and lets both nodes hear each other. */
+  void connect(long bitsPerSecond) {
     for (End end : List.of(near, far)) {
       network()
           .narrow(end.address(), end.other().address(), new NarrowLink(bitsPerSecond, ONE_WAY));
-      end.tellOther(SpeaksSamples.plain(end.voter.diskId(), 1, level, "test"));
+      end.tellOther(SpeaksSamples.plain(end.voter.diskId(), 1, Release.LEVEL, "test"));
     }
     run(Duration.ofSeconds(1));
   }

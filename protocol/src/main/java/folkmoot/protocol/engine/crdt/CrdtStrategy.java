@@ -1,7 +1,6 @@
 package folkmoot.protocol.engine.crdt;
 
 import folkmoot.protocol.Format;
-import folkmoot.protocol.Release;
 import folkmoot.protocol.backup.ExportKind;
 import folkmoot.protocol.catalog.InvalidSetting;
 import folkmoot.protocol.catalog.KeyspaceRule;
@@ -49,11 +48,6 @@ public enum CrdtStrategy implements EngineType {
   @Override
   public String strategy() {
     return "crdt";
-  }
-
-  @Override
-  public int level() {
-    return Release.FIRST_LEVEL;
   }
 
   @Override

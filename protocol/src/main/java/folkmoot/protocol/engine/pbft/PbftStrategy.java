@@ -1,6 +1,5 @@
 package folkmoot.protocol.engine.pbft;
 
-import folkmoot.protocol.Format;
 import folkmoot.protocol.backup.ExportKind;
 import folkmoot.protocol.catalog.InvalidSetting;
 import folkmoot.protocol.catalog.Keyspace;
@@ -51,16 +50,6 @@ public enum PbftStrategy implements EngineType {
   @Override
   public String strategy() {
     return "pbft";
-  }
-
-  @Override
-  public int level() {
-    return Format.PBFT.level();
-  }
-
-  @Override
-  public int level(KeyspaceSettings settings) {
-    return Math.max(Format.PBFT.level(), KeyspaceContent.of(settings).level());
   }
 
   @Override

@@ -1,6 +1,5 @@
 package folkmoot.protocol.engine.quorum;
 
-import folkmoot.protocol.Format;
 import folkmoot.protocol.backup.ExportKind;
 import folkmoot.protocol.catalog.InvalidSetting;
 import folkmoot.protocol.catalog.KeyspaceRule;
@@ -100,25 +99,6 @@ public enum QuorumStrategy implements EngineType {
   @Override
   public String strategy() {
     return name().toLowerCase(Locale.ROOT);
-  }
-
-  @Override
-  public int level() {
-    return Format.QUORUM.level();
-  }
-
-  @Override
-  public int level(KeyspaceSettings settings) {
-    return policy(settings) == ConflictPolicy.MERGE
-        ? Format.QUORUM_MERGE_AND_TTL.level()
-        : EngineType.super.level(settings);
-  }
-
-  @Override
-  public int level(Operation.EngineCall call) {
-    return call.parameters().containsKey("ttl")
-        ? Format.QUORUM_MERGE_AND_TTL.level()
-        : Format.QUORUM.level();
   }
 
   @Override

@@ -1,7 +1,6 @@
 package folkmoot.protocol.engine.raft;
 
 import folkmoot.protocol.Internal;
-import folkmoot.protocol.Release;
 import folkmoot.protocol.backup.ExportKind;
 import folkmoot.protocol.catalog.InvalidSetting;
 import folkmoot.protocol.catalog.KeyspaceContent;
@@ -44,16 +43,6 @@ public enum RaftStrategy implements EngineType {
   @Override
   public String strategy() {
     return name().toLowerCase(Locale.ROOT);
-  }
-
-  @Override
-  public int level() {
-    return Release.FIRST_LEVEL;
-  }
-
-  @Override
-  public int level(KeyspaceSettings settings) {
-    return Math.max(KeyspaceContent.of(settings).level(), EngineType.super.level(settings));
   }
 
   @Override
