@@ -55,7 +55,7 @@ public final class FolkmootStateStore<A>
     this.system = system;
     this.serialization = SerializationExtension.get(system);
     this.connection = Connections.of(system).keyspace(settings);
-    this.states = new States(connection, system.log());
+    this.states = new States(connection);
     this.queries =
         new PartitionQueries(connection, PartitionQueries.scopeOf(settings, system.log()::warning));
   }

@@ -2,18 +2,15 @@ package folkmoot.pekko;
 
 import com.typesafe.config.Config;
 import folkmoot.client.EventFilter;
-import folkmoot.client.FolkmootException;
 import folkmoot.client.StoredEvent;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.pekko.NotUsed;
-import org.apache.pekko.japi.pf.PFBuilder;
 import org.apache.pekko.persistence.query.Offset;
 import org.apache.pekko.persistence.query.Sequence;
 import org.apache.pekko.stream.javadsl.Source;
@@ -62,23 +59,7 @@ record PartitionQueries(Connection connection, Optional<UnaryOperator<EventFilte
               + keyspace.partitions()
               + " partitions: name its slices in the setting slices of the plug-in");
     EventFilter ofPartition = scope.map(limit -> limit.apply(filter)).orElse(filter);
-    AtomicLong passed = new AtomicLong(after);
-    return FolkmootSources.events(keyspace.client(), ofPartition.tag(tag), after)
-        .map(event -> {
-          passed.set(event.position());
-          return event;
-        })
-        // A node of an earlier release cannot select by tag.
-        .recoverWithRetries(
-            1,
-            new PFBuilder<Throwable, Source<StoredEvent, NotUsed>>()
-                .match(
-                    FolkmootException.class,
-                    refusal -> refusal.code().equals("unknown_parameter"),
-                    refusal ->
-                        FolkmootSources.events(keyspace.client(), ofPartition, passed.get())
-                            .filter(event -> EventCodec.tags(event).contains(tag)))
-                .build());
+    return FolkmootSources.events(keyspace.client(), ofPartition.tag(tag), after);
   }
 
   /** The type of an entity is what its persistence id has before the first bar, or empty. */

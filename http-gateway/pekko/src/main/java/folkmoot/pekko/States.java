@@ -1,33 +1,22 @@
 package folkmoot.pekko;
 
 import folkmoot.client.EventStream;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
-import org.apache.pekko.event.LoggingAdapter;
 import org.apache.pekko.persistence.state.exception.DeleteRevisionException;
 
 /** Reads and writes durable states, each in a key at the stream of its persistence id. */
 final class States {
-  /** For so long writes have no change after a cluster has refused one. */
-  private static final Duration WITHOUT_CHANGES = Duration.ofSeconds(1);
-
   private final Connection connection;
-  private final LoggingAdapter log;
   private final Turns turns = new Turns();
 
   /** Pekko ignores that a deletion has failed, and counts on from its revision. */
   private final RecentIds<Long> failedDeletions = new RecentIds<>();
 
-  private final AtomicBoolean hasWarned = new AtomicBoolean();
-  private volatile long changesFromNanos = System.nanoTime();
-
-  States(Connection connection, LoggingAdapter log) {
+  States(Connection connection) {
     this.connection = connection;
-    this.log = log;
   }
 
   private <T> CompletableFuture<T> inTurn(
@@ -75,7 +64,7 @@ final class States {
         id,
         stream ->
             StoredState.read(stream)
-                .thenCompose(stored -> write(stream, stored.next(revision, value, tag))));
+                .thenCompose(stored -> stored.next(revision, value, tag).writeTo(stream)));
   }
 
   /** Writes the revision after the stored one, which must be {@code revision} if that is given. */
@@ -96,7 +85,7 @@ final class States {
                   long next = stored.revision() + 1;
                   if (revision.orElse(next) != next)
                     throw conflict.apply(wrongRevision(id, stored, revision.getAsLong()));
-                  return write(stream, stored.next(next, value, tag.orElse(stored.tag())));
+                  return stored.next(next, value, tag.orElse(stored.tag())).writeTo(stream);
                 }))
         .exceptionallyCompose(failure ->
             CompletableFuture.failedFuture(
@@ -117,23 +106,5 @@ final class States {
         + (repeatsDeletion
             ? ", or need pekko.persistence.typed.recurse-when-unstashing-read-only-commands = true"
             : "");
-  }
-
-  /** Writes with a change, unless a node is older or the format is held. */
-  private CompletableFuture<Long> write(EventStream stream, StoredState state) {
-    if (System.nanoTime() - changesFromNanos < 0) return state.writeTo(stream, false);
-    return state
-        .writeTo(stream, true)
-        .exceptionallyCompose(failure -> {
-          if (!Connection.hasCode(failure, "not_all_updated")
-              && !Connection.hasCode(failure, "unknown_parameter"))
-            return CompletableFuture.failedFuture(failure);
-          changesFromNanos = System.nanoTime() + WITHOUT_CHANGES.toNanos();
-          if (!hasWarned.getAndSet(true))
-            log.warning(
-                "Queries will not see the changes of durable states that are written before the cluster allows format 16: {}",
-                Stages.cause(failure).getMessage());
-          return state.writeTo(stream, false);
-        });
   }
 }

@@ -39,13 +39,12 @@ record StoredState(long revision, Optional<Payload> value, String tag, long vers
   }
 
   /** Writes it, unless the key has changed since it was read. */
-  CompletableFuture<Long> writeTo(EventStream stream, boolean withChange) {
+  CompletableFuture<Long> writeTo(EventStream stream) {
     WriteOptions unchanged =
         version == 0 ? WriteOptions.ifAbsent() : WriteOptions.ifVersion(version);
     ObjectNode change = JsonNodeFactory.instance.objectNode();
     if (!tag.isEmpty()) change.putArray("tags").add(tag);
-    WriteOptions options =
-        withChange ? unchanged.and(WriteOptions.change(change.toString())) : unchanged;
+    WriteOptions options = unchanged.and(WriteOptions.change(change.toString()));
     return Admission.awaiting(() -> stream.put(KEY, toJson(), options));
   }
 

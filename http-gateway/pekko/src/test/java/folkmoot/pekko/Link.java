@@ -1,7 +1,5 @@
 package folkmoot.pekko;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -11,40 +9,29 @@ import java.util.Queue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.FutureTask;
-import java.util.function.UnaryOperator;
 
-/** Passes connections on to a node until it is cut, and may change the text of requests. */
+/** Passes connections on to a node until it is cut. */
 final class Link {
   private final ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
   private final Queue<Socket> sockets = new ConcurrentLinkedQueue<>();
 
   Link(int target) throws IOException {
-    this(target, text -> text);
-  }
-
-  Link(int target, UnaryOperator<String> change) throws IOException {
     inThread(() -> {
       while (true) {
         Socket client = server.accept();
         Socket node = new Socket(InetAddress.getLoopbackAddress(), target);
         sockets.addAll(List.of(client, node));
         if (server.isClosed()) cut();
-        inThread(() -> pass(client, node, change));
-        inThread(() -> pass(node, client, text -> text));
+        inThread(() -> pass(client, node));
+        inThread(() -> pass(node, client));
       }
     });
   }
 
-  private static Void pass(Socket from, Socket to, UnaryOperator<String> change)
-      throws IOException {
+  private static Void pass(Socket from, Socket to) throws IOException {
     try (to) {
       to.setTcpNoDelay(true);
-      byte[] part = new byte[1 << 16];
-      for (int length = from.getInputStream().read(part);
-          length >= 0;
-          length = from.getInputStream().read(part))
-        to.getOutputStream()
-            .write(change.apply(new String(part, 0, length, ISO_8859_1)).getBytes(ISO_8859_1));
+      from.getInputStream().transferTo(to.getOutputStream());
     }
     return null;
   }

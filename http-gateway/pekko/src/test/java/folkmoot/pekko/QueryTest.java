@@ -14,7 +14,6 @@ import folkmoot.client.Publishers;
 import folkmoot.client.StoredEvent;
 import folkmoot.client.Versioned;
 import folkmoot.node.KeyspaceSplit;
-import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.NoSuchElementException;
@@ -300,27 +299,6 @@ folkmoot.pekko.journal.event-adapter-bindings { "java.lang.Integer" = twice }
             () -> PartitionQueries.scopeOf(ConfigFactory.parseString(settings), warning -> {}))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("slices");
-  }
-
-  @Test
-  void aNodeOfAnEarlierReleaseServesTagsToo() throws IOException {
-    new Writer(system, "mixed")
-        .write(
-            1,
-            List.of(
-                new Tagged("a", Set.of("odd")),
-                new Tagged("b", Set.of("even")),
-                new Tagged("c", Set.of("odd"))));
-    Link older = new Link(Fixture.NODE.httpPort(), request -> request.replace("tag=", "tab="));
-    ActorSystem behind =
-        Fixture.application("queries", "folkmoot.pekko.urls = [\"" + older.url() + "\"]");
-    try {
-      assertThat(events(Fixture.queries(behind).currentEventsByTag("odd", START)))
-          .containsExactly("a", "c");
-    } finally {
-      Fixture.stop(behind);
-      older.cut();
-    }
   }
 
   @Test

@@ -5,7 +5,9 @@ import static folkmoot.pekko.Fixture.failure;
 import static folkmoot.pekko.Fixture.within;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import folkmoot.client.EventStream;
+import folkmoot.client.WriteOptions;
 import java.io.NotSerializableException;
 import java.util.List;
 import java.util.Optional;
@@ -143,21 +145,16 @@ class StateStoreTest {
     assertThat(new Writer(system, "box|a").replay(1)).containsExactly(0L);
   }
 
+  /** Earlier releases of the plug-in have stored such states. */
   @Test
-  void aNodeOfAnEarlierReleaseTakesAStateWithoutAChangeAndTheKeyIsTheTruth() throws IOException {
+  void theKeyIsTheTruthForAStateThatWasWrittenWithoutAChange() {
     within(store.upsertObject("mixed|a", 1, "new", "green"));
-    Link older =
-        new Link(Fixture.NODE.httpPort(), request -> request.replace("change=", "chance="));
-    ActorSystem behind =
-        Fixture.application("states", "folkmoot.pekko.urls = [\"" + older.url() + "\"]");
-    try {
-      within(Fixture.states(behind, "").upsertObject("mixed|a", 2, "old", "green"));
-      assertThat(all(store.currentChanges("green", Offset.noOffset()), system))
-          .map(StateStoreTest::told)
-          .containsExactly("mixed|a 2 old");
-    } finally {
-      Fixture.stop(behind);
-      older.cut();
-    }
+    EventStream stream = Fixture.NODE.client().keyspace("states").stream("mixed|a");
+    ObjectNode stored = within(stream.get(StoredState.KEY, ObjectNode.class)).orElseThrow().value();
+    within(stream.put(StoredState.KEY, stored.put("revision", 2), WriteOptions.NONE));
+
+    assertThat(all(store.currentChanges("green", Offset.noOffset()), system))
+        .map(StateStoreTest::told)
+        .containsExactly("mixed|a 2 new");
   }
 }
