@@ -111,7 +111,8 @@ class TracingTest {
           exchange.close();
         });
     bank.start();
-    node = start("main", Map.of());
+    node = startNode();
+    job(node.client(), "first").ask(new Jobs.Look()).join();
     remote =
         FolkmootClient.builder("http://127.0.0.1:" + node.httpPort()).timeout(PATIENCE).build();
     // The node has made calls already, which must not keep an application from doing this.
@@ -122,18 +123,11 @@ class TracingTest {
     return VISITS.computeIfAbsent(path, first -> new CompletableFuture<>());
   }
 
-  private static EmbeddedNode start(String name, Map<String, ?> settings) {
-    EmbeddedNode started = startWithoutCommand(name, settings);
-    job(started.client(), "first").ask(new Jobs.Look()).join();
-    return started;
-  }
-
-  private static EmbeddedNode startWithoutCommand(String name, Map<String, ?> settings) {
+  private static EmbeddedNode startNode() {
     String url = "http://127.0.0.1:" + bank.getAddress().getPort();
     Map<String, String> participants = Map.of("bank.url", url, "shop.url", url + "/" + Jobs.SECRET);
     EmbeddedNode started =
-        EmbeddedNode.builder(folder.resolve(name))
-            .settings(ConfigFactory.parseMap(settings))
+        EmbeddedNode.builder(folder)
             .settings(ConfigFactory.parseMap(participants).atPath("folkmoot.participants"))
             .entities(Jobs.TYPE)
             .activities(Jobs.WORKER, Jobs.SEER)
@@ -462,33 +456,15 @@ class TracingTest {
   }
 
   @Test
-  void below_its_format_a_message_arrives_without_its_trace() throws Exception {
-    try (EmbeddedNode held = start("held", Map.of("folkmoot.max-format", "17"))) {
-      SpanContext caller = ask(held.client(), "sender", new Jobs.Send(false));
-      job(held.client(), "other").await("noted"::equals, PATIENCE).join();
+  void a_command_without_a_stamp_passes_its_trace_on() throws Exception {
+    SpanContext caller = Spans.sampled();
+    String path = "/v1/keyspaces/jobs/entities/job/raw/Call?timeout=30000";
+    send(
+        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + node.httpPort() + path))
+            .header("traceparent", traceparent(caller))
+            .POST(BodyPublishers.ofString("{\"path\":\"/raw\"}")));
 
-      assertThat(attribute(SPANS.await(caller, "job Send"), "folkmoot.turn"))
-          .isEqualTo("committed");
-      assertThat(named(caller, "job Note")).isEmpty();
-
-      as(caller, () -> startSaga(held.client(), "/held")).join();
-      assertThat(visit("/held").get().headers().containsKey("traceparent")).isFalse();
-    }
-  }
-
-  @Test
-  void the_first_command_of_a_new_cluster_passes_its_trace_on_without_a_stamp() throws Exception {
-    try (EmbeddedNode fresh = startWithoutCommand("fresh", Map.of())) {
-      SpanContext caller = Spans.sampled();
-      String path = "/v1/keyspaces/jobs/entities/job/raw/Call?timeout=30000";
-      send(
-          HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + fresh.httpPort() + path))
-              .header("traceparent", traceparent(caller))
-              .POST(BodyPublishers.ofString("{\"path\":\"/fresh\"}")));
-
-      assertThat(visit("/fresh").get().headers().getFirst("traceparent"))
-          .contains(caller.getTraceId());
-    }
+    assertThat(visit("/raw").get().headers().getFirst("traceparent")).contains(caller.getTraceId());
   }
 
   private static CompletableFuture<JsonNode> startSaga(FolkmootClient client, String path) {

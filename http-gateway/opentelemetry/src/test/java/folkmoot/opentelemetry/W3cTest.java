@@ -16,13 +16,10 @@ class W3cTest {
   private static final String PARENT = "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01";
 
   @Test
-  void a_release_without_baggage_reads_the_rest_of_a_stored_context() {
+  void a_stored_context_keeps_its_state_and_its_baggage() {
     TraceContext context = new TraceContext(PARENT, "a=1, b=2", "c=3;d,e=4");
-    // Format 18 has the traceparent before the first space, and the tracestate behind it.
-    String[] stored = context.text().split(" ", 2);
 
-    assertThat(Span.fromContext(W3c.read(new TraceContext(stored[0], stored[1]))).getSpanContext())
-        .isEqualTo(Span.fromContext(W3c.read(context)).getSpanContext())
+    assertThat(Span.fromContext(W3c.read(context)).getSpanContext())
         .matches(read -> read.isSampled() && read.getTraceState().size() == 2);
     assertThat(TraceContext.of(context.text())).isEqualTo(context);
   }
