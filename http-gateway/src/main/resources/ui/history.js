@@ -49,10 +49,8 @@ export function receive(view, events = []) {
   observer.view = {
     ...view,
     nodes: view.nodes.map(({ id, reachable, state, copies }) => ({ id, reachable, state, copies })),
-    // A node of an older release names no moves.
-    moves: view.moves?.slice(0, MAX_MOVES) ?? [],
-    moveCount: view.moves?.length ?? 0,
-    repairs: view.repairs ?? [],
+    moves: view.moves.slice(0, MAX_MOVES),
+    moveCount: view.moves.length,
   };
   observer.viewAt = now;
   if (events.length) observer.events = [...observer.events, ...events].slice(-MAX_EVENTS);

@@ -83,13 +83,11 @@ async function ofCall(page, { id, attempts }) {
 }
 
 /** @type {(answer: import('./api.js').Answer, retry: Retry) => Progress} */
-function ofAnswer({ ok, error, isUnknown, json }, { queue, item }) {
+function ofAnswer({ ok, error, isUnknown, json }, { item }) {
   if (isUnknown) return { tone: 'warn', word: 'Unknown', text: error, isFinal: !item.nonce };
   if (!ok) return ended('bad', 'Refused', error);
   if (json.waitsFor) return ended('warn', 'Waiting', `No attempt begins: it waits for ${json.waitsFor}.`);
   if (json.dropped) return ended('warn', 'Dropped', 'It is dropped: the entity has cancelled or replaced this timer.');
-  if (queue === 'parked' && !item.nonce)
-    return ended('warn', 'Queued', 'Queued. A node of an older release tells no result.');
   return queued('');
 }
 

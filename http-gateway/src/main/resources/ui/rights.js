@@ -11,7 +11,7 @@ const matches = (pattern, keyspace) =>
   pattern.endsWith('*') ? keyspace.startsWith(pattern.slice(0, -1)) : keyspace === pattern;
 
 /**
- * A node of an older release names no grants, so the page offers everything there.
+ * The page offers everything until it knows the grants.
  * @param {Role} needed
  * @param {string} keyspace  a name, or * for all keyspaces
  * @returns {boolean}
