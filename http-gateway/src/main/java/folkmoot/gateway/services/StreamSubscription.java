@@ -1,7 +1,5 @@
 package folkmoot.gateway.services;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
@@ -11,9 +9,7 @@ import folkmoot.protocol.stream.StreamEvent;
 import folkmoot.protocol.stream.StreamKeys;
 import folkmoot.protocol.stream.SubscriptionRule;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -65,9 +61,6 @@ public final class StreamSubscription {
   private final SubscriptionRule rule;
   private final Optional<String> stream;
   private final String prefix;
-
-  /** Of all streams: the positions that were scanned, and whose events were not delivered yet. */
-  private final Deque<ScanRange.Item> positions = new ArrayDeque<>();
 
   private Optional<ActorRef<Batch>> subscriber = Optional.empty();
   private List<SkippedRange> skipped = List.of();
@@ -144,36 +137,14 @@ public final class StreamSubscription {
     return Behaviors.same();
   }
 
+  /** A scan of positions brings their events along. */
   private void read() {
-    if (positions.isEmpty()) {
-      ScanRange next = StreamKeys.after(prefix, delivered, PAGE_EVENTS, PAGE_BYTES);
-      scan(
-          readsTargets()
-              ? next.within(ScanRange.Bounds.NONE.with(ScanRange.Content.VALUES_AND_TARGETS))
-              : next,
-          this::onPage);
-      return;
-    }
-    String first = eventKey(positions.peek());
-    String events = StreamKeys.events(StreamKeys.streamOf(first));
-    List<ScanRange.Item> run =
-        positions.stream().takeWhile(each -> eventKey(each).startsWith(events)).toList();
-    long last = StreamKeys.numberOf(run.getLast().key());
+    ScanRange next = StreamKeys.after(prefix, delivered, PAGE_EVENTS, PAGE_BYTES);
     scan(
-        StreamKeys.after(events, StreamKeys.numberOf(first) - 1, run.size(), PAGE_BYTES),
-        page -> onRun(page, last));
-  }
-
-  /**
-   * A scan of positions can bring their events along, but not from the older nodes that the
-   * services may have.
-   */
-  private boolean readsTargets() {
-    return stream.isEmpty() && client.ofStreams().isPresent();
-  }
-
-  private static String eventKey(ScanRange.Item position) {
-    return new String(position.value(), UTF_8);
+        stream.isEmpty()
+            ? next.within(ScanRange.Bounds.NONE.with(ScanRange.Content.VALUES_AND_TARGETS))
+            : next,
+        this::onPage);
   }
 
   private void scan(ScanRange range, Consumer<ClientReply.Page> then) {
@@ -226,15 +197,13 @@ public final class StreamSubscription {
               prefix,
               rule.watchAfter(page.index()),
               context.messageAdapter(ChangeSignal.Changes.class, Woken::new)));
-    } else if (readsTargets()) {
+    } else if (stream.isEmpty()) {
       List<StreamEvent> events = new ArrayList<>();
       for (ScanRange.Item item : page.items()) {
         if (item.key().startsWith(prefix)) delivered = StreamKeys.numberOf(item.key());
         else events.add(StreamEvent.of(item));
       }
       deliver(events);
-    } else if (stream.isEmpty()) {
-      positions.addAll(page.items());
     } else {
       List<StreamEvent> events = page.items().stream().map(StreamEvent::of).toList();
       delivered = events.getLast().version();
@@ -242,23 +211,9 @@ public final class StreamSubscription {
     }
   }
 
-  /** Takes the events of neighbouring positions of one stream. Some may have been deleted since. */
-  private void onRun(ClientReply.Page page, long lastPosition) {
-    List<StreamEvent> events =
-        page.items().stream()
-            .map(StreamEvent::of)
-            .filter(event -> event.position() <= lastPosition)
-            .toList();
-    delivered = events.isEmpty() ? lastPosition : events.getLast().position();
-    while (!positions.isEmpty() && StreamKeys.numberOf(positions.peek().key()) <= delivered)
-      positions.poll();
-    if (!events.isEmpty()) deliver(events);
-  }
-
   private void deliver(List<StreamEvent> events) {
     timers.cancel(new Heartbeat());
-    subscriber.ifPresent(
-        waiting -> waiting.tell(new Batch(events, !hasMore && positions.isEmpty(), skipped)));
+    subscriber.ifPresent(waiting -> waiting.tell(new Batch(events, !hasMore, skipped)));
     subscriber = Optional.empty();
   }
 }
