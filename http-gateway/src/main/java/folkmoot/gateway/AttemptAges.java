@@ -1,54 +1,37 @@
 package folkmoot.gateway;
 
-import folkmoot.protocol.Format;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.IdempotencyKey;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.StampRefusals;
 import folkmoot.protocol.once.IdempotencyRule;
-import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 
 /**
  * Adds to the age of a write the time that it has spent at this node. Meanwhile another attempt may
- * have been applied, and its idempotency key dropped. It also drops the stamps that the format of
- * the cluster does not allow.
+ * have been applied, and its idempotency key dropped.
  *
  * @param heldNanos for how long a request may have waited unread, because this node stood still
- * @param formatLevel of the cluster, as this node knows it
  */
-public record AttemptAges(IdempotencyRule rule, LongSupplier heldNanos, IntSupplier formatLevel) {
-  /** The table of keys lasts so long at its default size, under the highest load. */
-  private static final Duration MOST_WITHOUT_AGE = Duration.ofSeconds(5);
-
+public record AttemptAges(IdempotencyRule rule, LongSupplier heldNanos) {
   /** Returns the earliest time at which a request that is read now may have come. */
   long arrivedNanos(long now) {
     return now - rule.heldNanos(heldNanos.getAsLong(), 0);
-  }
-
-  /** A node that stood still may have missed that a repetition has raised the format. */
-  boolean isTooLate(IdempotencyKey key, Operation operation, long waitedNanos) {
-    return waitedNanos >= MOST_WITHOUT_AGE.toNanos()
-        && operation instanceof Operation.Write
-        && !key.takesAge(operation, formatLevel.getAsInt());
   }
 
   /** A command to an entity bears the time of its first attempt instead of an age. */
   Operation backdated(Operation operation) {
     if (!(operation instanceof Operation.Ask ask)) return operation;
     long heldMillis = TimeUnit.NANOSECONDS.toMillis(rule.heldNanos(heldNanos.getAsLong(), 0));
-    IdempotencyKey key = readable(ask.key());
-    return heldMillis == 0 && key.equals(ask.key())
+    return heldMillis == 0
         ? ask
         : new Operation.Ask(
             ask.type(),
             ask.id(),
             ask.command(),
             ask.body(),
-            key,
+            ask.key(),
             ask.rememberMillis(),
             ask.firstSentMillis() - heldMillis,
             ask.traces(),
@@ -56,14 +39,9 @@ public record AttemptAges(IdempotencyRule rule, LongSupplier heldNanos, IntSuppl
   }
 
   IdempotencyKey aged(IdempotencyKey key, Operation operation, long waitedNanos) {
-    return readable(
-        key.takesAge(operation, formatLevel.getAsInt())
-            ? key.aged(rule.age(key.ageMillis(), TimeUnit.NANOSECONDS.toMillis(waitedNanos)))
-            : key);
-  }
-
-  private IdempotencyKey readable(IdempotencyKey key) {
-    return formatLevel.getAsInt() >= Format.STAMPS.level() ? key : key.stamped(Optional.empty());
+    return operation instanceof Operation.Write
+        ? key.aged(rule.age(key.ageMillis(), TimeUnit.NANOSECONDS.toMillis(waitedNanos)))
+        : key;
   }
 
   /**

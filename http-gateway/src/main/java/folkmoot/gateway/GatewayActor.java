@@ -119,11 +119,6 @@ final class GatewayActor implements Flights.Owner {
       return Behaviors.same();
     }
     long arrived = submit.key().isPresent() ? ages.arrivedNanos(now) : now;
-    if (submit.key().isPresent()
-        && ages.isTooLate(submit.key().get(), submit.operation(), now - arrived)) {
-      flights.finish(answer, new Answer.Timeout());
-      return Behaviors.same();
-    }
     if (isAsk) {
       asks++;
       answer = answer.andThen(ended -> asks--);

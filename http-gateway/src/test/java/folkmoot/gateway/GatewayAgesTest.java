@@ -6,7 +6,6 @@ import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.IdempotencyKey;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.once.Digest;
-import folkmoot.protocol.once.Keyed;
 import folkmoot.protocol.token.SessionToken;
 import java.time.Duration;
 import java.util.Optional;
@@ -53,17 +52,6 @@ class GatewayAgesTest extends GatewayFixture {
     heldNanos.set(Duration.ofSeconds(7).toNanos());
     put(Optional.of(1000L));
     assertThat(ageOf(asked())).hasValue(8000L);
-  }
-
-  @Test
-  void belowTheFormatOfAgesAFirstAttemptGetsNoneAndALateOneIsNotSent() {
-    formatLevel.set(Keyed.AGE_LEVEL - 1);
-    heldNanos.set(Duration.ofSeconds(4).toNanos());
-    put(Optional.empty());
-    assertThat(ageOf(asked())).isEmpty();
-    heldNanos.set(Duration.ofSeconds(5).toNanos());
-    assertThat(put(Optional.empty()).getNow(null)).isInstanceOf(Answer.Timeout.class);
-    nothingMoreLeaves();
   }
 
   @Test

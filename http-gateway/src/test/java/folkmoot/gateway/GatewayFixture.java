@@ -2,7 +2,6 @@ package folkmoot.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import folkmoot.protocol.Release;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ClientReply.NotLeader;
 import folkmoot.protocol.client.ClientReply.Served;
@@ -24,7 +23,6 @@ import folkmoot.protocol.token.SessionToken;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.apache.pekko.actor.testkit.typed.Effect;
@@ -43,7 +41,6 @@ abstract class GatewayFixture {
   private final AtomicLong nanos = new AtomicLong(Long.MAX_VALUE - 1_000);
   private final AtomicLong numbers = new AtomicLong();
   final AtomicLong heldNanos = new AtomicLong();
-  final AtomicInteger formatLevel = new AtomicInteger(Release.LEVEL);
   final TestInbox<ClientRequest> engine = TestInbox.create();
   final TestInbox<Forward> forwarder = TestInbox.create();
   final BehaviorTestKit<Gateway.Command> gateway =
@@ -53,7 +50,7 @@ abstract class GatewayFixture {
               new Gateway.Dependencies(
                   engine.getRef()::tell,
                   forwarder.getRef(),
-                  new AttemptAges(IdempotencyRule.strict(), heldNanos::get, formatLevel::get),
+                  new AttemptAges(IdempotencyRule.strict(), heldNanos::get),
                   RoundTrips.NONE,
                   HoldRules.STANDARD,
                   SplitRules.STANDARD,

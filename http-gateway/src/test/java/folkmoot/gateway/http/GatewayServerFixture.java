@@ -28,7 +28,6 @@ import folkmoot.gateway.server.GatewayServer;
 import folkmoot.gateway.services.ServiceClient;
 import folkmoot.protocol.DiskUse;
 import folkmoot.protocol.FormatHolds;
-import folkmoot.protocol.Release;
 import folkmoot.protocol.backup.ArchiveStatus;
 import folkmoot.protocol.client.CatalogRequest;
 import folkmoot.protocol.client.ClientReply.Served;
@@ -157,7 +156,7 @@ final class GatewayServerFixture implements AutoCloseable {
                       engine.tell(request);
                     },
                     forwarder,
-                    new AttemptAges(IdempotencyRule.strict(), () -> 0, () -> Release.FIRST_LEVEL),
+                    new AttemptAges(IdempotencyRule.strict(), () -> 0),
                     RoundTrips.NONE,
                     HoldRules.STANDARD,
                     SplitRules.STANDARD,

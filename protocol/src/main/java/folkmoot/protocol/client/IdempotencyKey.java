@@ -3,7 +3,6 @@ package folkmoot.protocol.client;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import folkmoot.protocol.Internal;
 import folkmoot.protocol.once.Digest;
-import folkmoot.protocol.once.Keyed;
 import java.util.Optional;
 
 /**
@@ -14,8 +13,7 @@ import java.util.Optional;
  * @param ageMillis of a repetition, or of an attempt that was held up: at most so long ago the
  *     first attempt was sent
  * @param stamp the time that all attempts of the call carry, in microseconds since 1970
- * @param ofCaller is true if a caller has chosen the key, and not a client for one call. It needs
- *     {@code Format.KEYS_OF_CALLERS}
+ * @param ofCaller is true if a caller has chosen the key, and not a client for one call
  */
 public record IdempotencyKey(
     Digest name,
@@ -37,15 +35,6 @@ public record IdempotencyKey(
 
   public IdempotencyKey(Digest name, Digest request) {
     this(name, request, Optional.empty());
-  }
-
-  /** Tells whether all replicas read an age of this write. The level of bundles is above that. */
-  @Internal
-  public boolean takesAge(Operation operation, int formatLevel) {
-    return operation instanceof Operation.Write
-        && (ageMillis.isPresent()
-            || operation instanceof Operation.Bundle
-            || formatLevel >= Keyed.AGE_LEVEL);
   }
 
   @Internal
