@@ -356,9 +356,7 @@ public final class NodeActors {
                 this::execute,
                 forwarder,
                 new AttemptAges(
-                    environment.rules().raft().idempotency(),
-                    heartbeatTable::heldHereNanos,
-                    keyspaces::level),
+                    environment.rules().raft().idempotency(), heartbeatTable::heldHereNanos),
                 roundTrips(),
                 holds,
                 environment.rules().splits(),

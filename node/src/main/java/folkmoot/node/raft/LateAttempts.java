@@ -4,6 +4,7 @@ import folkmoot.node.heartbeat.PeerLiveness;
 import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.IdempotencyKey;
 import folkmoot.protocol.client.Mark;
+import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.once.IdempotencyRule;
 import folkmoot.protocol.once.Keeping;
 import java.util.Optional;
@@ -50,8 +51,7 @@ final class LateAttempts {
   /** Returns nothing for a write without a key, and for a first attempt that was not held up. */
   Optional<Late> of(ClientRequest request) {
     IdempotencyKey key = request.mark().key().orElse(null);
-    if (key == null || !key.takesAge(request.operation(), replica.facts().formatLevel()))
-      return Optional.empty();
+    if (key == null || !(request.operation() instanceof Operation.Write)) return Optional.empty();
     PeerLiveness pulses = replica.facts().heartbeats();
     long heldNanos = rule.heldNanos(pulses.heldHereNanos(), pulses.heldNanos(request.clientId()));
     long nowNanos = replica.clock().nanos();
