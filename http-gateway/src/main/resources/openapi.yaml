@@ -719,7 +719,7 @@ paths:
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/OtherPage" }
         "404": { $ref: "#/components/responses/NoKeyspace" }
-        "409": { description: The nodes of the partition need a newer release. Or the copy is damaged. }
+        "409": { description: The copy is damaged. }
         "410": { description: The snapshot is gone. Begin again without a cursor. }
         "429": { $ref: "#/components/responses/Busy" }
         "503": { $ref: "#/components/responses/Unserved" }
@@ -744,7 +744,6 @@ paths:
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/OtherPage" }
         "404": { $ref: "#/components/responses/NoKeyspace" }
-        "409": { description: A node needs a newer release. Or the format is held. }
         "429": { $ref: "#/components/responses/Busy" }
         "503": { $ref: "#/components/responses/Unserved" }
   /v1/keyspaces/{keyspace}/cuts/renew:
@@ -811,7 +810,6 @@ paths:
         "403": { $ref: "#/components/responses/OtherPage" }
         "404": { $ref: "#/components/responses/NoKeyspace" }
         "408": { $ref: "#/components/responses/TooSlow" }
-        "409": { $ref: "#/components/responses/NoBundles" }
         "413": { $ref: "#/components/responses/TooLarge" }
         "415": { $ref: "#/components/responses/OtherForm" }
         "429": { $ref: "#/components/responses/Busy" }
@@ -839,7 +837,6 @@ paths:
         "403": { $ref: "#/components/responses/OtherPage" }
         "404": { $ref: "#/components/responses/NoKeyspace" }
         "408": { $ref: "#/components/responses/TooSlow" }
-        "409": { $ref: "#/components/responses/NoBundles" }
         "413": { $ref: "#/components/responses/TooLarge" }
         "415": { $ref: "#/components/responses/OtherForm" }
         "429": { $ref: "#/components/responses/Busy" }
@@ -867,7 +864,6 @@ paths:
         "403": { $ref: "#/components/responses/OtherPage" }
         "404": { $ref: "#/components/responses/NoKeyspace" }
         "408": { $ref: "#/components/responses/TooSlow" }
-        "409": { $ref: "#/components/responses/NoBundles" }
         "413": { $ref: "#/components/responses/TooLarge" }
         "415": { $ref: "#/components/responses/OtherForm" }
         "429": { $ref: "#/components/responses/Busy" }
@@ -896,7 +892,6 @@ paths:
         "403": { $ref: "#/components/responses/OtherPage" }
         "404": { $ref: "#/components/responses/NoKeyspace" }
         "408": { $ref: "#/components/responses/TooSlow" }
-        "409": { $ref: "#/components/responses/NoBundles" }
         "413": { $ref: "#/components/responses/TooLarge" }
         "415": { $ref: "#/components/responses/OtherForm" }
         "429": { $ref: "#/components/responses/Busy" }
@@ -996,7 +991,7 @@ paths:
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/OtherPage" }
         "404": { $ref: "#/components/responses/NoKeyspace" }
-        "409": { description: The partition or a copy refuses the load. Or the format is too low. }
+        "409": { description: The partition or a copy refuses the load. }
         "413": { $ref: "#/components/responses/TooLarge" }
         "429": { $ref: "#/components/responses/Busy" }
         "503": { $ref: "#/components/responses/Unserved" }
@@ -1008,24 +1003,24 @@ paths:
       - { name: partition, in: query, schema: { type: integer, format: int32, minimum: 0, default: 0 } }
       - name: versions
         in: query
-        description: With an empty body, gives all keys of the partition versions that no cluster has given before. If all nodes allow format 19, it also does what stamps=new does. Not for _services.
+        description: With an empty body, gives all keys of the partition versions that no cluster has given before. It also does what stamps=new does. Not for _services.
         schema: { type: string, enum: [new] }
       - name: positions
         in: query
-        description: With an empty body, gives the next event of a partition of streams, or of _services, a position that no cluster has given before. It writes format 19.
+        description: With an empty body, gives the next event of a partition of streams, or of _services, a position that no cluster has given before.
         schema: { type: string, enum: [new] }
       - name: formerPartitions
         in: query
-        description: With an empty body, records the earlier numbers of partitions of a keyspace of streams, with commas between them. It writes format 19.
+        description: With an empty body, records the earlier numbers of partitions of a keyspace of streams, with commas between them.
         schema: { type: string }
       - { name: inherited, in: query, description: "With formerPartitions: the last position of the parent of this partition.", schema: { type: integer, format: int64, minimum: 0 } }
       - name: stamps
         in: query
-        description: With an empty body, makes the partition answer all earlier stamps with stamp_too_old. It writes format 19.
+        description: With an empty body, makes the partition answer all earlier stamps with stamp_too_old.
         schema: { type: string, enum: [new] }
       - name: mode
         in: query
-        description: Loads the records as sorted files, and empties the history of changes, which ends watches. It needs a Raft keyspace of keys, and writes format 12.
+        description: Loads the records as sorted files, and empties the history of changes, which ends watches. It needs a Raft keyspace of keys.
         schema: { type: string, enum: [bulk] }
       - $ref: "#/components/parameters/idempotencyKey"
       - $ref: "#/components/parameters/attemptAge"
@@ -1046,7 +1041,7 @@ paths:
                 required: [count]
                 properties:
                   count: { type: integer, format: int32 }
-                  refusesEarlierStamps: { type: boolean, description: "Only after versions=new or stamps=new. False if the format could not rise to 19." }
+                  refusesEarlierStamps: { type: boolean, description: "Only after versions=new or stamps=new. It is always true." }
         "400": { $ref: "#/components/responses/Refused" }
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/OtherPage" }
@@ -2110,7 +2105,7 @@ paths:
       - { $ref: "#/components/parameters/timeout" }
     get:
       summary: List the entities of a type that have a state, in the order of their ids or of a sorted index.
-      description: An index that is not complete yet gives 503 `index_building`, and one that no node has 400 `unknown_index`. A sorted one gives 409 `not_all_updated` while the format is pinned below 20.
+      description: An index that is not complete yet gives 503 `index_building`, and one that no node has 400 `unknown_index`.
       operationId: listEntities
       tags: [entities]
       responses:
@@ -2230,7 +2225,7 @@ paths:
           description: "entity_type_not_found"
           content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
         "409":
-          description: "command_rejected with its reason, entity_erased, idempotency_key_reused, or not_all_updated."
+          description: "command_rejected with its reason, entity_erased or idempotency_key_reused."
           content: { application/json: { schema: { $ref: "#/components/schemas/EntityRejection" } } }
         "422":
           description: "handler_failed"
@@ -2268,7 +2263,7 @@ paths:
           description: "entity_type_not_found"
           content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
         "409":
-          description: "not_compatible or not_all_updated"
+          description: "not_compatible"
           content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
         default: { $ref: "#/components/responses/ServiceFailure" }
     delete:
@@ -2306,9 +2301,6 @@ paths:
         "200":
           description: "All partitions are paused."
           content: { application/json: { schema: { $ref: "#/components/schemas/Success" } } }
-        "409":
-          description: "not_all_updated"
-          content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
         default: { $ref: "#/components/responses/ServiceFailure" }
     delete:
       summary: End the pause.
@@ -2389,9 +2381,6 @@ paths:
           content: { application/json: { schema: { $ref: "#/components/schemas/Success" } } }
         "404":
           description: "consumer_not_found"
-          content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
-        "409":
-          description: "not_all_updated"
           content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
         "412":
           description: "precondition_failed: read again."
@@ -2875,7 +2864,7 @@ components:
       description: Frames with the result of each call, as the partitions answer.
       content: { application/octet-stream: { schema: { type: string, format: binary } } }
     NoBundles:
-      description: The cluster does not have the format of bundles. Nothing was applied, so the calls may be sent alone.
+      description: The node does not serve bundles now. Nothing was applied, so the calls may be sent alone.
       content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
     Forbidden:
       description: >-
@@ -3169,7 +3158,7 @@ components:
             required: [error, code]
             properties: { error: { type: string }, code: { const: session_token_lost } }
     NotRun:
-      description: As for other writes; or an increment is impossible, or some nodes are too old for a step or hold the format. Nothing was applied.
+      description: As for other writes; or an increment is impossible. Nothing was applied.
       content:
         application/json:
           schema:
@@ -3177,8 +3166,7 @@ components:
             required: [error, code, outcome]
             properties:
               error: { type: string }
-              code: { enum: [stamp_too_old, stamp_too_new, idempotency_key_reused, session_token_lost, not_an_integer, out_of_range, not_all_updated] }
-              nodes: { type: array, items: { type: string } }
+              code: { enum: [stamp_too_old, stamp_too_new, idempotency_key_reused, session_token_lost, not_an_integer, out_of_range] }
               outcome: { const: not_applied }
     Subscription:
       description: >-
@@ -3190,8 +3178,7 @@ components:
       content: { text/event-stream: { schema: { type: string } } }
     ServiceFailure:
       description: >-
-        400, 401, 403, 408, 409, 413, 415, 429, 503 or 504, as for keys and transactions. 409 is not_all_updated until all nodes have a release
-        with the services, and while the format is held below theirs. 429 may also be waiting_requests or subscriptions.
+        400, 401, 403, 408, 409, 413, 415, 429, 503 or 504, as for keys and transactions. 429 may also be waiting_requests or subscriptions.
       content:
         application/json:
           schema:
@@ -3712,7 +3699,7 @@ components:
       type: object
       required: [name, owner, data, remainingMs, waiters]
       properties:
-        remainingMs: { type: [integer, "null"], format: int64, description: "With the grace. Null while a leader has an older release." }
+        remainingMs: { type: [integer, "null"], format: int64, description: "With the grace." }
         waiters: { type: integer, format: int64 }
         name: { $ref: "#/components/schemas/Name" }
         owner: { $ref: "#/components/schemas/Name" }
@@ -4014,7 +4001,7 @@ components:
             With none, anybody who reaches it over the
             network can read and change all data.
         release: { type: string, description: The release that the node runs. }
-        commit: { type: string, description: "The commit of its build, or `unknown`. Older releases leave it out." }
+        commit: { type: string, description: "The commit of its build, or `unknown`." }
         level:
           type: integer
           format: int32
@@ -4244,7 +4231,7 @@ components:
         replicas: { type: object, additionalProperties: { $ref: "#/components/schemas/ReplicaReport" }, description: "At most 64, those in trouble first." }
         omitted: { type: integer, format: int32 }
         omittedServe: { type: boolean }
-        leads: { type: [integer, "null"], format: int32, description: "Null from a release below level 5, as is `moving`." }
+        leads: { type: [integer, "null"], format: int32 }
         moving: { anyOf: [{ type: array, items: { $ref: "#/components/schemas/MoveReport" } }, { type: "null" }] }
     ReplicaReport:
       type: object

@@ -115,11 +115,6 @@ final class RetryPolicy {
       case SeenLost _ when state.uncertain() -> {
         return new NextAction.Finish(new Answer.Timeout());
       }
-      // The format may rise, and the host of an earlier try may then run the command.
-      case ClientReply.Conflict conflict
-          when conflict.code().equals(EntityRefusals.NOT_ALL_UPDATED) && state.uncertain() -> {
-        return new NextAction.Finish(new Answer.Timeout());
-      }
       // The leader may not have heard yet of a type that this node has just begun to run.
       case Refused no
           when no.code().equals(EntityRefusals.UNKNOWN_TYPE) && state.tries().hops() == 1 -> {

@@ -12,7 +12,6 @@ import folkmoot.protocol.catalog.Topology;
 import folkmoot.protocol.client.CatalogReply;
 import folkmoot.protocol.client.CatalogRequest;
 import folkmoot.protocol.client.DamagedSurvivor;
-import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.engine.EngineType;
 import folkmoot.protocol.engine.EngineTypes;
 import folkmoot.protocol.engine.crdt.CrdtStrategy;
@@ -92,10 +91,6 @@ public final class FakeCatalog {
   private CatalogReply answer(CatalogRequest request) {
     if (request instanceof CatalogRequest.Create create) return create(create);
     if (request instanceof CatalogRequest.EnableSteps) return enableSteps();
-    if (request instanceof CatalogRequest.RaiseLevel raise) {
-      become(catalog.atLevel(raise.level()));
-      return new CatalogReply.Shown(List.of());
-    }
     if (request instanceof CatalogRequest.Drop drop) return drop(drop.name());
     if (request instanceof CatalogRequest.Alter alter) return alter(alter.name());
     if (request instanceof CatalogRequest.Replace replace) return replace(replace);
@@ -142,19 +137,13 @@ public final class FakeCatalog {
     return new CatalogReply.Created(catalog.find(create.name()).orElseThrow());
   }
 
-  /** A catalog without a seal stands for a cluster with an older node. */
   private CatalogReply enableSteps() {
-    if (catalog.seal().isEmpty())
-      return new CatalogReply.NotAllUpdated(
-          "raft", new TreeSet<>(List.of("node-3")), Optional.empty());
     KeyspaceSettings settings = new KeyspaceSettings("raft", 3, 1, new TreeSet<>());
     become(
-        catalog
-            .atLevel(Transaction.NEW_STEPS_LEVEL)
-            .with(
-                Keyspace.SERVICES,
-                settings,
-                RaftStrategy.RAFT.place(Keyspace.SERVICES, settings, SITES)));
+        catalog.with(
+            Keyspace.SERVICES,
+            settings,
+            RaftStrategy.RAFT.place(Keyspace.SERVICES, settings, SITES)));
     return new CatalogReply.Shown(List.of());
   }
 

@@ -1,5 +1,6 @@
 package folkmoot.gateway;
 
+import folkmoot.protocol.backup.DamagedCopy;
 import folkmoot.protocol.backup.ExportPage;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientReply;
@@ -37,7 +38,6 @@ import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.hold.HoldCommand;
 import folkmoot.protocol.hold.HoldId;
 import folkmoot.protocol.hold.HoldReplies;
-import folkmoot.protocol.quorum.FieldRule;
 import folkmoot.protocol.stream.StreamEvent;
 import folkmoot.protocol.stream.StreamKeys;
 import folkmoot.protocol.token.Point;
@@ -141,14 +141,6 @@ public final class FakeEngine {
       return merging.inspect(id, inspect.key());
     if (request.operation() instanceof Operation.ScanMerged scan)
       return merging.scan(id, scan.range());
-    if (request.operation() instanceof Operation.EngineCall call
-        && call.key().equals("!older")
-        && FieldRule.parse(call.body()).isEmpty())
-      return Optional.of(
-          new ClientReply.Refused(
-              id,
-              "invalid_value",
-              "A value of this keyspace must be a JSON object with at most 128 fields"));
     if (request.operation() instanceof Operation.EngineCall call)
       return trouble(id, call.key())
           .orElseGet(() ->
@@ -199,6 +191,9 @@ public final class FakeEngine {
               ? Optional.empty()
               : Optional.of(Optional.of(new Unavailable(id, "It is being rebuilt", self)));
       case "!unavailable" -> Optional.of(Optional.of(new Unavailable(id, "The log is full", self)));
+      case "!damaged" ->
+          Optional.of(
+              Optional.of(new Unavailable(id, DamagedCopy.reason("a checksum is wrong"), self)));
       case "!unknown" -> Optional.of(Optional.of(new Unknown(id, "The leader changed", self)));
       case "!refused" ->
           Optional.of(Optional.of(new Refused(id, "w_too_large", "w is more than 3")));

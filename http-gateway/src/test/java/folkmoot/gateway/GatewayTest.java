@@ -12,7 +12,6 @@ import folkmoot.protocol.client.Forward;
 import folkmoot.protocol.client.IdempotencyKey;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
-import folkmoot.protocol.client.Role;
 import folkmoot.protocol.client.WriteConcern;
 import folkmoot.protocol.data.Precondition;
 import folkmoot.protocol.data.Transaction;
@@ -91,23 +90,6 @@ class GatewayTest extends GatewayFixture {
     }
     assertThat(answer.getNow(null)).isInstanceOf(Answer.Timeout.class);
     nothingMoreLeaves();
-  }
-
-  @Test
-  void aRefusalForTheFormatSaysNothingOfTheTryAtAnotherHost() {
-    IdempotencyKey key = new IdempotencyKey(new Digest(1, 1), new Digest(2, 2), Optional.empty());
-    CompletableFuture<Answer> answer =
-        submit(new Operation.Ask("account", "ann", "Deposit", new byte[0], key, 60_000, 0));
-    ClientRequest first = asked();
-    reply(first, notLeader(first, "node-1", "node-2"));
-    forwarder.receiveMessage();
-    gateway.run(new Gateway.PeerDown("node-2"));
-    ClientRequest second = asked();
-    ClientReply.Served here = new ClientReply.Served("node-1", Role.LEADER, Optional.empty());
-    reply(
-        second,
-        new ClientReply.Conflict(second.requestId(), EntityRefusals.NOT_ALL_UPDATED, "", here));
-    assertThat(answer.getNow(null)).isInstanceOf(Answer.Timeout.class);
   }
 
   @Test

@@ -1,7 +1,6 @@
 package folkmoot.embedded;
 
 import static folkmoot.embedded.BundleRequests.post;
-import static folkmoot.embedded.BundleRequests.raiseFormat;
 import static folkmoot.embedded.BundleRequests.text;
 import static folkmoot.embedded.Nodes.failure;
 import static folkmoot.embedded.Nodes.within;
@@ -54,12 +53,6 @@ class BundlesTest {
     within(node.client().createKeyspace("parts", Map.of("partitions", 4)));
     within(node.client().createKeyspace("log", Map.of("content", "streams", "partitions", 2)));
     within(node.client().createKeyspace("copies", Map.of("strategy", "quorum")));
-    raiseFormat(
-        node,
-        15,
-        () ->
-            node.client().keyspace("log").stream("first")
-                .append(EventStream.ANY_VERSION, List.of(new NewEvent("Raised", 1))));
     remote =
         FolkmootClient.builder(Nodes.url(node.httpPort())).timeout(Duration.ofMinutes(2)).build();
   }
@@ -266,7 +259,6 @@ class BundlesTest {
   void aBundleAboveTheBurstPassesAsADebt(@TempDir Path folder) {
     String settings = "folkmoot.gateway { client-rate = 1, client-burst = 5 }";
     try (EmbeddedNode limited = Nodes.ready(folder, settings)) {
-      raiseFormat(limited, 14, () -> limited.client().keyspace("default").put("first", 1));
       byte[] body = BundleCodec.write(Collections.nCopies(256, of(Bundle.Verb.GET, "k", 0)));
       assertThat(post(limited, "default/bundles/reads", "", body).statusCode()).isEqualTo(200);
       assertThat(post(limited, "default/bundles/reads", "", body).statusCode()).isEqualTo(429);

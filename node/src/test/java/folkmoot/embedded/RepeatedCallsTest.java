@@ -83,17 +83,6 @@ class RepeatedCallsTest {
     }
   }
 
-  @Test
-  void underAPinnedFormatAKeyWorksAsBefore() {
-    try (EmbeddedNode node = Nodes.ready(folder, "folkmoot.max-format = 19")) {
-      for (int call = 0; call < 2; call++)
-        assertThat(within(node.client().keyspace("default").increment("balance", 100, PAYMENT)))
-            .isEqualTo(100);
-      assertThat(within(node.client().call("GET", "/status", "")).at("/format/inUse").asInt())
-          .isLessThan(20);
-    }
-  }
-
   record Place(String item) {}
 
   private static final Activity<String, Void> CHARGE =

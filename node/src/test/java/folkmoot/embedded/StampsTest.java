@@ -4,9 +4,6 @@ import static folkmoot.embedded.Nodes.within;
 import static folkmoot.node.Poll.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import folkmoot.client.EventStream;
 import folkmoot.client.FolkmootClient;
 import folkmoot.client.HeldLock;
@@ -14,7 +11,6 @@ import folkmoot.client.KeyspaceClient;
 import folkmoot.client.NewEvent;
 import folkmoot.client.WriteOptions;
 import folkmoot.node.Poll;
-import folkmoot.protocol.Format;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -33,7 +29,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.slf4j.LoggerFactory;
 
 /** Late attempts and wrong stamps come to a node that remembers three idempotency keys. */
 @Tag("slow")
@@ -288,48 +283,5 @@ class StampsTest {
         .startsWith("400 ")
         .contains("has 2 places", "1 lines");
     assertThat(send("GET /key/bad", "")).startsWith("404 ");
-  }
-
-  @Test
-  void replacedDataRefuseNoStampWhileTheFormatIsPinnedAt18(@TempDir Path folder) {
-    try (EmbeddedNode held = Nodes.ready(folder, "folkmoot.max-format = 18")) {
-      String[] early = {"Idempotency-Key", "k", "X-Call-Stamp", stamp(-1_000_000)};
-      within(held.client().createKeyspace("again", Map.of()));
-      within(held.client().call("DELETE", "/v1/keyspaces/again", ""));
-      Logger logger = (Logger) LoggerFactory.getLogger("folkmoot.node.catalog");
-      ListAppender<ILoggingEvent> log = new ListAppender<>();
-      log.start();
-      logger.addAppender(log);
-      within(held.client().createKeyspace("again", Map.of()));
-      logger.detachAppender(log);
-      assertThat(List.copyOf(log.list))
-          .extracting(ILoggingEvent::getFormattedMessage)
-          .anyMatch(line -> line.contains("may be applied again"));
-      within(held.client().call("POST", "/v1/keyspaces/again/import?versions=new", ""));
-      assertThat(Nodes.send(held, "PUT", "/v1/keyspaces/again/keys/a", "1", early).statusCode())
-          .isEqualTo(200);
-      assertThat(within(held.client().call("GET", "/status", "")).at("/format/inUse").asInt())
-          .isEqualTo(18);
-    }
-  }
-
-  @Test
-  void aHeldFormatDropsTheStampAndServes(@TempDir Path folder) {
-    try (EmbeddedNode held =
-        Nodes.ready(folder, "folkmoot.max-format = " + (Format.STAMPS.level() - 1))) {
-      assertThat(
-              Nodes.send(
-                      held,
-                      "PUT",
-                      "/key/a",
-                      "1",
-                      "Idempotency-Key",
-                      "k",
-                      "X-Call-Stamp",
-                      stamp(HOUR_MICROS))
-                  .statusCode())
-          .isEqualTo(200);
-      assertThat(within(held.client().keyspace("default").increment("count", 1))).isOne();
-    }
   }
 }

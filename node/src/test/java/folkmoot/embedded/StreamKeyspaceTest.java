@@ -266,31 +266,6 @@ class StreamKeyspaceTest {
   }
 
   @Test
-  void aHeldFormatRefusesWhatEarlierReleasesDoNotKnow(@TempDir Path folder) {
-    try (EmbeddedNode held = Nodes.ready(folder, "folkmoot.max-format = 15")) {
-      within(held.client().createKeyspace("held", Map.of("content", "streams")));
-      EventStream stream = held.client().keyspace("held").stream("a");
-      EventStream ofLongId = held.client().keyspace("held").stream("x".repeat(201));
-      List<NewEvent> one = List.of(new NewEvent("t", 1));
-      assertThat(within(stream.beginAt(3, one))).isEqualTo(3);
-      within(stream.put("k", 1, WriteOptions.ifAbsent()));
-      assertThat(
-              Stream.<CompletableFuture<?>>of(
-                  stream.erase(),
-                  stream.put("k", 2, WriteOptions.change("1")),
-                  ofLongId.append(0, one),
-                  ofLongId.put("k", 1, WriteOptions.NONE),
-                  held.client()
-                      .call(
-                          "POST",
-                          "/v1/keyspaces/held/import?partition=0",
-                          "{\"key\":\"s/b\",\"value\":\"erased\"}")))
-          .map(call -> Nodes.failure(call).code())
-          .containsOnly("not_all_updated");
-    }
-  }
-
-  @Test
   void eachPartitionHasTheStreamsOfItsSlicesWithPositionsWithoutGaps() {
     List<String> names = IntStream.range(0, 1200).mapToObj(number -> "cart-" + number).toList();
     names.stream()

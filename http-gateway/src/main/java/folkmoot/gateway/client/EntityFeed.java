@@ -101,7 +101,7 @@ public record EntityFeed(
   /** Holds a scan, and those of its events that are of this type and not erased. */
   private record Scanned(ClientReply.Page page, List<Event> events) {}
 
-  /** Creates a consumer in each partition that lacks it. The caller must have raised the format. */
+  /** Creates a consumer in each partition that lacks it. */
   public void create(String consumer, Runnable then) {
     all().write((calls, done) -> create(calls, keyOf(consumer), done), any -> then.run());
   }

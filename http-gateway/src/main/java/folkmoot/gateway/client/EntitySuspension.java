@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 
 /**
  * Pauses and resumes the timers, messages and calls of a keyspace. Each call ends with its callback
- * or with {@code onFailure}, and may be repeated. The caller must raise the format before a pause.
+ * or with {@code onFailure}, and may be repeated.
  */
 public record EntitySuspension(
     StoreClient store, Keyspace keyspace, RequestOptions options, Consumer<Answer> onFailure) {

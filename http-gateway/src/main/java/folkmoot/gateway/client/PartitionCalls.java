@@ -2,7 +2,6 @@ package folkmoot.gateway.client;
 
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.KeyspaceCache;
-import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientReply;
@@ -124,12 +123,11 @@ record PartitionCalls(
 
   private boolean hasBundles() {
     KeyspaceCache known = store.keyspaces();
-    return known.level() >= Format.BUNDLES.level()
-        && known
-            .strategy(group)
-            .flatMap(known.types()::find)
-            .filter(EngineType::hasBundles)
-            .isPresent();
+    return known
+        .strategy(group)
+        .flatMap(known.types()::find)
+        .filter(EngineType::hasBundles)
+        .isPresent();
   }
 
   void scan(ScanRange range, Consumer<ClientReply.Page> then) {

@@ -3,7 +3,6 @@ package folkmoot.gateway.client;
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.Gateway;
 import folkmoot.gateway.KeyspaceCache;
-import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientReply;
@@ -46,8 +45,9 @@ public record StoreClient(
 
   /**
    * Does an operation in the partition of its keys. Keys of several partitions are refused, unless
-   * the operation {@link #crossesPartitions} and the cluster has the format for that. A scan of
-   * several partitions is answered with {@link Answer.Merged}.
+   * its engine has holds and the request may be forwarded. The answer is then a {@link
+   * ClientReply.Ran} with the version 0. A scan of several partitions is answered with {@link
+   * Answer.Merged}.
    */
   public void execute(
       Keyspace keyspace, Operation operation, RequestOptions options, Consumer<Answer> answer) {
@@ -59,8 +59,7 @@ public record StoreClient(
 
     if (groups.size() == 1)
       submit(groups.get(0).id(), fitted(operation, groups.get(0)), options, answer);
-    else if (mayCross(keyspace, options.mayForward())
-        && keyspaces.level() >= Format.ACROSS_PARTITIONS.level())
+    else if (mayCross(keyspace, options.mayForward()))
       coordinator.transact(
           this,
           keyspace,
@@ -84,14 +83,6 @@ public record StoreClient(
    */
   public Duration timeout(Duration usual) {
     return coordinator.roundTrips().forAttempts(usual, 2);
-  }
-
-  /**
-   * Tells whether a batch or a transaction runs across partitions. Its answer is then a {@link
-   * ClientReply.Ran} with the version 0.
-   */
-  public boolean crossesPartitions(Keyspace keyspace, Operation operation, boolean mayForward) {
-    return GroupLookup.groups(keyspace, operation).size() > 1 && mayCross(keyspace, mayForward);
   }
 
   private boolean mayCross(Keyspace keyspace, boolean mayForward) {

@@ -7,7 +7,6 @@ import folkmoot.gateway.routes.bundle.BundleRoute;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Body;
 import folkmoot.gateway.routes.common.DataAnswers;
-import folkmoot.gateway.routes.common.FormatGate;
 import folkmoot.gateway.routes.common.PercentDecoding;
 import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.Responses;
@@ -48,7 +47,6 @@ final class DataRoutes {
   private final KeyspaceRoute keyspaces;
   private final Offers offers;
   private final KeyRoute keys;
-  private final LargeValues largeValues;
   private final BatchRoute batches;
   private final ScanRoute scans;
   private final IncrementRoute increments;
@@ -67,7 +65,6 @@ final class DataRoutes {
   DataRoutes(
       RouteDependencies shared,
       KeyspaceRoute keyspaces,
-      FormatGate gate,
       ServiceRoutes streams,
       BundleRoute bundles) {
     this.bundles = bundles;
@@ -80,27 +77,24 @@ final class DataRoutes {
     this.keyspaces = keyspaces;
     this.offers = new Offers(directory.types());
     this.keys = new KeyRoute(settings, gateway, answers);
-    this.largeValues = new LargeValues(gate);
-    this.batches = new BatchRoute(settings, gateway, answers, gate, shared.behind().heap());
+    this.batches = new BatchRoute(settings, gateway, answers, shared.behind().heap());
     this.scans =
         new ScanRoute(
             settings,
             gateway,
             answers,
-            gate,
             MeterFamily.of(shared.behind().meters(), "folkmoot_ranges_")
                 .counter(
                     "deleted_keys", "Keys that deletions of ranges at this node have removed."));
     this.increments = new IncrementRoute(settings, gateway, answers);
     this.replicas = new ReplicasRoute(settings, gateway, responses, answers);
-    this.transactions =
-        new TransactionRoute(settings, gateway, answers, gate, shared.behind().heap());
+    this.transactions = new TransactionRoute(settings, gateway, answers, shared.behind().heap());
     this.watches =
         new WatchRoute(
             shared.system(), settings, shared.behind(), responses, answers, shared.log());
-    this.entities = new EntityRoute(shared, gate, watches);
-    this.merging = new CrdtRoute(settings, gateway, responses, answers, replicas, watches, gate);
-    this.calls = new EngineCallRoute(settings, gateway, responses, answers, gate);
+    this.entities = new EntityRoute(shared, watches);
+    this.merging = new CrdtRoute(settings, gateway, responses, answers, replicas, watches);
+    this.calls = new EngineCallRoute(settings, gateway, responses, answers);
   }
 
   CompletionStage<HttpResponse> serve(RequestInfo request, Body body) throws BadRequest {
@@ -165,7 +159,6 @@ final class DataRoutes {
         return calls.serve(request, body, type, feature, Route.firstSegment(rest));
       if (type.features().contains(Feature.CRDT_OPERATION))
         return merging.serve(request, body, rest);
-      largeValues.observeWrite(type, body);
       if (!type.readLevels().contains(ofScans)) ofScans = ReadLevel.EVENTUAL;
     }
     return switch (route) {
@@ -200,7 +193,6 @@ final class DataRoutes {
   private CompletionStage<HttpResponse> key(
       RequestInfo request, Body body, String segment, ReadLevel defaultLevel) throws BadRequest {
     if (segment.indexOf('/') >= 0) throw BadRequest.notFound();
-    largeValues.observeKey(request, body);
     return keys.serve(request, body, segment, defaultLevel);
   }
 }

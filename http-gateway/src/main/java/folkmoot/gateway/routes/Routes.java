@@ -12,7 +12,6 @@ import folkmoot.gateway.routes.common.Backends;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Body;
 import folkmoot.gateway.routes.common.CatalogAsker;
-import folkmoot.gateway.routes.common.FormatGate;
 import folkmoot.gateway.routes.common.Idempotency;
 import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.Responses;
@@ -29,7 +28,6 @@ import folkmoot.gateway.routes.monitor.PageRoute;
 import folkmoot.gateway.routes.monitor.RunbookRoute;
 import folkmoot.gateway.routes.multi.MultiRoute;
 import folkmoot.gateway.routes.services.ServiceRoutes;
-import folkmoot.protocol.Format;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -41,11 +39,7 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** Chooses the class that answers a request, by its route. */
 final class Routes {
-  /** By this weight, 8 192 keys raise the format. One write deletes so many in about 16 ms. */
-  private static final int BYTES_OF_A_KEY = 512;
-
   private final Responses responses;
-  private final FormatGate gate;
   private final int maxJsonDepth;
   private final MultiRoute multi;
   private final DataRoutes data;
@@ -77,20 +71,15 @@ final class Routes {
     Backends backends = shared.behind();
     StoreCalls gateway = shared.submitter();
     this.responses = shared.responses();
-    CatalogAsker catalog =
-        new CatalogAsker(shared.system(), settings.waits(), backends.catalog(), responses);
-    this.gate =
-        new FormatGate(
-            backends.keyspaces(), catalog, responses, backends.store().coordinator()::nanos);
+    CatalogAsker catalog = shared.catalog();
     this.keyspaces =
-        new KeyspaceRoute(settings, gate, gateway, responses, backends.keyspaces().types());
+        new KeyspaceRoute(settings, catalog, gateway, responses, backends.keyspaces().types());
     this.multi = new MultiRoute(shared, pipeline, accounts::holdRequest);
     this.maxJsonDepth = settings.limits().maxJsonDepth();
 
-    this.backups = new BackupRoutes(shared, keyspaces, gate);
-    this.services = new ServiceRoutes(shared, gate, leaving);
-    this.data =
-        new DataRoutes(shared, keyspaces, gate, services, new BundleRoute(shared, gate, accounts));
+    this.backups = new BackupRoutes(shared, keyspaces);
+    this.services = new ServiceRoutes(shared, leaving);
+    this.data = new DataRoutes(shared, keyspaces, services, new BundleRoute(shared, accounts));
     MonitorClient assessments =
         new MonitorClient(backends.monitor(), backends.faults().isPresent(), responses);
     this.monitor = new MonitorRoutes(assessments);
@@ -123,60 +112,7 @@ final class Routes {
   /** Answers a request, or refuses it. */
   CompletionStage<HttpResponse> serve(RequestInfo request, Body body) throws BadRequest {
     body.requireArrived();
-    if (request.writes() && (body instanceof Body.Calls || request.idempotencyKey().isPresent()))
-      gate.preferToSave(Format.GRADUAL_EXPIRY, BYTES_OF_A_KEY);
-    return storesKeyOfCaller(request)
-        ? gate.preferBriefly(
-            Format.KEYS_OF_CALLERS, request, passed -> serveWithStamp(passed, body))
-        : serveWithStamp(request, body);
-  }
-
-  /** Entities and sagas keep their keys apart from those of the partition, and for their time. */
-  private static boolean storesKeyOfCaller(RequestInfo request) {
-    return request.writes()
-        && Idempotency.isOfCaller(request)
-        && !request.route().has(Route.Trait.BUNDLE)
-        && switch (request.route().subject()) {
-          case KEYS, STREAMS -> true;
-          case SERVICES -> request.route() != Route.SAGAS;
-          case ENTITIES, BULK, SYSTEM -> false;
-        };
-  }
-
-  private CompletionStage<HttpResponse> serveWithStamp(RequestInfo request, Body body)
-      throws BadRequest {
-    return hasStamp(request, body) || isTracedCommand(request)
-        ? gate.preferBriefly(Format.STAMPS, request, passed -> serveWithAge(passed, body))
-        : serveWithAge(request, body);
-  }
-
-  /** An entity can store a trace from the same format on as a partition can store a stamp. */
-  private static boolean isTracedCommand(RequestInfo request) {
-    return request.route() == Route.ENTITY_COMMAND && request.traceContext().isPresent();
-  }
-
-  /** The stamps of a multi request count when its lines are served. */
-  private static boolean hasStamp(RequestInfo request, Body body) throws BadRequest {
-    if (body instanceof Body.Calls calls) return calls.attempt().stamp() > 0;
-    return request.route() != Route.MULTI
-        && request.writes()
-        && Idempotency.stamp(request).isPresent();
-  }
-
-  private CompletionStage<HttpResponse> serveWithAge(RequestInfo request, Body body)
-      throws BadRequest {
-    return Idempotency.attemptAge(request).isEmpty()
-            || !request.writes()
-            || !request.route().fitsInLine()
-        ? dispatch(request, body)
-        : gate.require(
-            Format.ATTEMPT_AGE,
-            request,
-            gate.catalog().patience(request),
-            passed -> dispatch(passed, body));
-  }
-
-  private CompletionStage<HttpResponse> dispatch(RequestInfo request, Body body) throws BadRequest {
+    requireValidTimes(request, body);
     if (request.method().equals("OPTIONS")) return done(responses.preflight(request));
     if (request.route().has(Route.Trait.BUNDLE))
       return data.serve(request, request.form().binary(body));
@@ -188,6 +124,16 @@ final class Routes {
       case SERVICES -> services.serve(request, text);
       case BULK, SYSTEM -> serveByRoute(request, text);
     };
+  }
+
+  /**
+   * Refuses a malformed stamp or age, also if the route has no use for it. A multi request has a
+   * stamp for each line, and embedded calls bring their own.
+   */
+  private static void requireValidTimes(RequestInfo request, Body body) throws BadRequest {
+    if (request.writes() && request.route() != Route.MULTI && !(body instanceof Body.Calls))
+      Idempotency.stamp(request);
+    Idempotency.attemptAge(request);
   }
 
   private CompletionStage<HttpResponse> serveByRoute(RequestInfo request, Body text)

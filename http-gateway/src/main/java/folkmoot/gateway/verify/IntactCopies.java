@@ -82,12 +82,9 @@ public record IntactCopies(
         answer -> caller.accept(pageOf(node, answer)));
   }
 
-  /** A release that does not know the request answers with no keys. It counts, since it serves. */
-  private Optional<ExportPage> pageOf(String node, Answer answer) {
+  private static Optional<ExportPage> pageOf(String node, Answer answer) {
     if (!(answer.clientReply().orElse(null) instanceof ClientReply.Page scan)
         || !scan.served().nodeId().equals(node)) return Optional.empty();
-    if (scan.items().isEmpty())
-      return Optional.of(ExportPage.empty(ExportPage.Status.READ, leastIndex));
     return Optional.of(ExportPage.of(scan.items().get(0)))
         .filter(page -> page.status() == ExportPage.Status.READ);
   }

@@ -303,12 +303,7 @@ class ContractTest {
       probe(door, "PATCH", V1_KEY, at.replace("{key}", key) + "?timeout=200", "{}");
     probe(door, "PATCH", V1_KEY, at.replace("{key}", "k"), "{}" + " ".repeat(2000));
     probe(door, "PATCH", V1_KEY, V1_KEY.replace("{key}", "k"), "{}");
-    String older = at.replace("{key}", "!older");
-    String[] mergePatch = {"Content-Type", "application/merge-patch+json"};
-    probe(door, "PATCH", V1_KEY, older, "{\"a\":{}}", mergePatch);
-    assertThat(seen).contains("PATCH " + V1_KEY + " 409");
-    assertThat(door.send("PATCH", older, "{\"a\":null}", mergePatch).statusCode()).isEqualTo(200);
-    assertThat(door.send("PATCH", older, "[{}]", mergePatch).statusCode()).isEqualTo(400);
+    probe(door, "PATCH", V1_KEY, at.replace("{key}", "!reused"), "{}");
     probe(door, "PATCH", V1_KEY, elsewhere(V1_KEY), "{}");
     for (String name :
         new String[] {"fields", "fields?w=1", "nowhere", "moving", "unavailable", "unknown"})
@@ -353,8 +348,8 @@ class ContractTest {
           "export-unavailable",
           "export-silence"
         }) probe(door, "POST", VERIFY, VERIFY.replace("{keyspace}", name) + "?timeout=200", "");
-    // This keyspace answers as a release without exports does.
-    probe(door, "GET", EXPORT, EXPORT, "");
+    door.send("POST", KEYSPACES, "{\"name\":\"export-damaged\"}");
+    probe(door, "GET", EXPORT, EXPORT.replace("{keyspace}", "export-damaged") + "?timeout=200", "");
     probe(door, "GET", EXPORT, EXPORT + "?partition=1", "");
     for (String key : new String[] {"a", "", "!overloaded", "!unavailable", "!unknown", "!reused"})
       probe(
@@ -385,10 +380,9 @@ class ContractTest {
         probe(door, "POST", cuts + verb, path + verb, body);
       probe(door, "POST", cuts + verb, cuts + verb, cut);
       probe(door, "POST", cuts + verb, elsewhere(cuts + verb), cut);
-      // The pipeline and the gate of the format give these, as for all other routes.
+      // The pipeline gives these, as for all other routes.
       for (int status : new int[] {429, 503}) seen.add("POST " + cuts + verb + " " + status);
     }
-    seen.add("POST " + cuts + " 409");
     String group =
         GatewayServerFixture.json(door.get(KEYSPACES + "/export-overloaded"))
             .at("/groups/0/id")
@@ -445,8 +439,8 @@ class ContractTest {
       probe(door, "POST", route, path, "{}", key);
       probe(door, "POST", route, path, " ".repeat(1_100_000), key);
       probe(door, "POST", route, route.replace("{keyspace}", "none"), "{}", key);
-      // The pipeline and the gate of the format give these, as for all other routes.
-      for (int status : new int[] {408, 409, 429, 503}) seen.add("POST " + route + " " + status);
+      // The pipeline gives these, as for all other routes.
+      for (int status : new int[] {408, 429, 503}) seen.add("POST " + route + " " + status);
     }
   }
 

@@ -83,8 +83,6 @@ class ScanTest {
     assertThat(scan.statusCode()).isEqualTo(504);
     assertThat(json(scan).get("code").asText()).isEqualTo("timeout");
 
-    // The first range raises the format, which must not be what is late.
-    door.get(KEYS + "?from=a");
     HttpResponse<String> deletion = door.send("DELETE", KEYS + "?prefix=!silence&timeout=20", "");
     assertThat(deletion.statusCode()).isEqualTo(503);
     assertThat(json(deletion).get("code").asText()).isEqualTo("timeout");

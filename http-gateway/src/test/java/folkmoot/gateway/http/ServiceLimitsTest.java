@@ -90,25 +90,6 @@ class ServiceLimitsTest {
     }
   }
 
-  @Test
-  void aClusterWithAnOlderNodeTakesNoNewStep() {
-    try (GatewayServerFixture node = new GatewayServerFixture(false)) {
-      String txn = "/v1/keyspaces/default/txn";
-      String steps =
-          "{\"then\":[{\"get\":{\"key\":\"a\"}}],\"else\":[{\"increment\":{\"key\":\"a\"}}]}";
-      for (HttpResponse<String> response :
-          List.of(node.send("POST", txn, steps), node.put(LOCK, WAITER), node.get(SUBSCRIBE))) {
-        assertThat(response.statusCode()).isEqualTo(409);
-        assertThat(response.body())
-            .contains(
-                "not_all_updated",
-                "This request needs a newer release on node-3: update them first");
-      }
-      assertThat(node.send("POST", txn, steps.replace("increment", "delete")).statusCode())
-          .isEqualTo(200);
-    }
-  }
-
   private static void append(GatewayServerFixture node) {
     node.send("POST", "/v1/streams/s/events", "{\"events\":[{\"type\":\"a\"}]}");
   }

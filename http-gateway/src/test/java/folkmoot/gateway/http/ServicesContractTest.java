@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import folkmoot.protocol.Format;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.WriteConcern;
@@ -182,15 +181,12 @@ class ServicesContractTest {
   }
 
   @Test
-  void aStepAcrossPartitionsRaisesTheFormat() {
+  void aStepMayCrossPartitions() {
     server.send("POST", "/v1/keyspaces", "{\"name\":\"wide\",\"partitions\":16}");
     String narrow = TXN.replace("default", "wide");
     String wide = narrow.replace("]", ",{'delete':{'key':'b'}},{'delete':{'key':'c'}}]");
-    int level = Format.SAGAS_ACROSS_PARTITIONS.level();
-    probe(202, "POST /v1/sagas", "", saga(narrow, narrow));
-    assertThat(server.services.keyspaces().level()).isLessThan(level);
+
     probe(202, "POST /v1/sagas", "", saga(narrow, wide));
-    assertThat(server.services.keyspaces().level()).isEqualTo(level);
   }
 
   @Test

@@ -23,9 +23,6 @@ public record ScanRange(
     int limit,
     int mostBytes,
     @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Bounds> bounds) {
-  /** Earlier releases ignore {@link #bounds}. */
-  public static final int BOUNDS_LEVEL = 9;
-
   /**
    * Narrows a scan.
    *
@@ -51,8 +48,8 @@ public record ScanRange(
     VALUES_AND_EXPIRY,
 
     /**
-     * Each value names a key, and the item of that key follows, if there is one. Only keyspaces of
-     * streams are scanned so.
+     * Each value names a key, and the item of that key follows, if there is one. Only Raft groups
+     * are scanned so.
      */
     VALUES_AND_TARGETS
   }

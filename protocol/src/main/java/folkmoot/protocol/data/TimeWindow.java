@@ -8,7 +8,7 @@ import java.util.Optional;
  *
  * @param fromMillis is the latest stamp of the calls in the transaction
  * @param untilMillis is the first time that is too late
- * @param earlierMillis is their earliest stamp, if that is another one. It needs format 19
+ * @param earlierMillis is their earliest stamp, if that is another one
  */
 public record TimeWindow(
     long fromMillis,

@@ -110,13 +110,6 @@ public record Transaction(
   /** Ten years. */
   public static final long MAX_TTL_MILLIS = Duration.ofDays(3650).toMillis();
 
-  /** Tells whether all nodes must have {@link #NEW_STEPS_LEVEL} to apply it. */
-  public boolean hasNewSteps() {
-    return !Stream.concat(then.stream(), otherwise.stream())
-        .allMatch(step ->
-            step instanceof Step.Put || step instanceof Step.Delete || step instanceof Step.Get);
-  }
-
   public Transaction {
     compare = List.copyOf(compare);
     then = List.copyOf(then);

@@ -9,8 +9,8 @@ package folkmoot.protocol.data;
  * at which the lost majority had committed others.
  *
  * <p>The new data also lack the idempotency keys and receipts of the old. An odd base, in the
- * catalog or in an entry, therefore makes the group refuse all earlier stamps. It needs format 19:
- * all bases of older releases are even.
+ * catalog or in an entry, therefore makes the group refuse all earlier stamps. The bases that
+ * releases before 1.0.0 have stored are even.
  */
 public final class VersionRule {
   /** No clock gives a higher base. So versions stay below 2^53, which every JSON reader holds. */

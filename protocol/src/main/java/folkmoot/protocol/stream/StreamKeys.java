@@ -9,6 +9,9 @@ import java.util.regex.Pattern;
  * digits, so keys sort by them.
  */
 public final class StreamKeys {
+  /** The longest name of a stream in a keyspace of streams, in bytes of UTF-8. */
+  public static final int MAX_NAME_BYTES = 255;
+
   /** The position of the last event that was appended to any stream. */
   public static final String LAST_POSITION = "position";
 

@@ -7,7 +7,6 @@ import folkmoot.gateway.json.JsonWriter;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Body;
 import folkmoot.gateway.routes.common.CatalogAsker;
-import folkmoot.gateway.routes.common.FormatGate;
 import folkmoot.gateway.routes.common.PercentDecoding;
 import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.Responses;
@@ -56,7 +55,6 @@ public final class KeyspaceRoute {
           0);
 
   private final GatewaySettings settings;
-  private final FormatGate gate;
   private final CatalogAsker catalog;
   private final StoreCalls gateway;
   private final Responses responses;
@@ -64,13 +62,12 @@ public final class KeyspaceRoute {
 
   public KeyspaceRoute(
       GatewaySettings settings,
-      FormatGate gate,
+      CatalogAsker catalog,
       StoreCalls gateway,
       Responses responses,
       EngineTypes types) {
     this.settings = settings;
-    this.gate = gate;
-    this.catalog = gate.catalog();
+    this.catalog = catalog;
     this.gateway = gateway;
     this.responses = responses;
     this.types = types;
@@ -173,9 +170,7 @@ public final class KeyspaceRoute {
               409,
               Responses.error(refused.message(), refused.cause().name().toLowerCase(Locale.ROOT))
                   .field("outcome", Responses.NOT_APPLIED));
-      case CatalogReply.NotAllUpdated behind ->
-          gate.refusal(
-              request, behind, "The strategy \"" + behind.strategy() + "\" with these settings");
+      case CatalogReply.NotAllUpdated behind -> notAllUpdated(request, behind);
       case CatalogReply.Unavailable _,
           CatalogReply.Unknown _,
           CatalogReply.Replaced _,
@@ -187,6 +182,16 @@ public final class KeyspaceRoute {
           CatalogReply.Recovered _ ->
           catalog.failure(request, reply);
     };
+  }
+
+  private HttpResponse notAllUpdated(RequestInfo request, CatalogReply.NotAllUpdated behind) {
+    String subject = "The strategy \"" + behind.strategy() + "\" with these settings";
+    return responses.json(
+        request,
+        409,
+        Responses.error(behind.explain(subject), "not_all_updated")
+            .list("nodes", behind.nodes())
+            .field("outcome", Responses.NOT_APPLIED));
   }
 
   private HttpResponse error(

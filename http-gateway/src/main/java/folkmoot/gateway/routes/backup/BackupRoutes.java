@@ -4,13 +4,11 @@ import folkmoot.gateway.routes.admin.KeyspaceRoute;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Body;
 import folkmoot.gateway.routes.common.Continuation;
-import folkmoot.gateway.routes.common.FormatGate;
 import folkmoot.gateway.routes.common.PercentDecoding;
 import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.Route;
 import folkmoot.gateway.routes.common.RouteDependencies;
 import folkmoot.gateway.routes.common.ServiceQuery;
-import folkmoot.protocol.Format;
 import folkmoot.protocol.backup.ExportKind;
 import folkmoot.protocol.backup.ExportRequest;
 import folkmoot.protocol.catalog.Keyspace;
@@ -37,19 +35,17 @@ public final class BackupRoutes {
 
   private final RouteDependencies shared;
   private final KeyspaceRoute keyspaces;
-  private final FormatGate gate;
   private final ExportMeters meters;
   private final VerifyRoute verifications;
   private final HeapAccount largePages;
   private final Semaphore pages = new Semaphore(MOST_PAGES);
 
-  public BackupRoutes(RouteDependencies shared, KeyspaceRoute keyspaces, FormatGate gate) {
+  public BackupRoutes(RouteDependencies shared, KeyspaceRoute keyspaces) {
     this.shared = shared;
     this.keyspaces = keyspaces;
-    this.gate = gate;
     this.largePages = shared.behind().heap().account(Share.EXPORT_PAGES);
-    this.verifications = new VerifyRoute(shared, gate);
-    this.meters = new ExportMeters(shared.behind().meters(), gate.keyspaces());
+    this.verifications = new VerifyRoute(shared);
+    this.meters = new ExportMeters(shared.behind().meters(), shared.behind().keyspaces());
   }
 
   public CompletionStage<HttpResponse> export(RequestInfo request) throws BadRequest {
@@ -111,25 +107,21 @@ public final class BackupRoutes {
     boolean renewsStamps = query.text("stamps").isPresent();
     if (renewsStamps) checkStamps(query, lines);
     if (query.text("versions").isPresent()) return renewVersions(request, query, lines);
-    if (query.text("mode").isPresent()) return loadInBulk(request, query, lines, timeout);
-    return gate.requireSteps(
-        request,
-        name(request).equals(Keyspace.SERVICES),
-        timeout,
-        catalog ->
-            withKeyspace(
-                request,
-                keyspace -> {
-                  ImportRoute route =
-                      new ImportRoute(PartitionRequest.of(shared, request, keyspace));
-                  if (renewsStamps) return route.renewStamps(gate);
-                  if (skips) return route.skipPositions(gate);
-                  return hasSplit ? route.rememberSplit(gate) : route.serve(lines, false, gate);
-                }));
+    if (query.text("mode").isPresent()) return loadInBulk(request, query, lines);
+    Continuation<Keyspace> load =
+        keyspace -> {
+          ImportRoute route = new ImportRoute(PartitionRequest.of(shared, request, keyspace));
+          if (renewsStamps) return route.renewStamps();
+          if (skips) return route.skipPositions();
+          return hasSplit ? route.rememberSplit() : route.serve(lines, false);
+        };
+    return name(request).equals(Keyspace.SERVICES)
+        ? shared.catalog().withServices(request, shared.submitter().left(request, timeout), load)
+        : withKeyspace(request, load);
   }
 
   private CompletionStage<HttpResponse> loadInBulk(
-      RequestInfo request, ServiceQuery query, byte[] lines, Duration timeout) throws BadRequest {
+      RequestInfo request, ServiceQuery query, byte[] lines) throws BadRequest {
     if (!query.text("mode").orElseThrow().equals("bulk"))
       throw BadRequest.bad("The parameter mode must be bulk", "invalid_parameter");
     return withKeyspace(
@@ -138,8 +130,7 @@ public final class BackupRoutes {
           ImportRoute route = new ImportRoute(PartitionRequest.of(shared, request, keyspace));
           if (!route.offersBulk())
             throw BadRequest.bad("mode=bulk needs a Raft keyspace of keys", "not_offered");
-          return gate.require(
-              Format.BULK_IMPORTS, request, timeout, passed -> route.serve(lines, true, gate));
+          return route.serve(lines, true);
         });
   }
 
@@ -155,7 +146,7 @@ public final class BackupRoutes {
     return withKeyspace(
         request,
         keyspace ->
-            new ImportRoute(PartitionRequest.of(shared, request, keyspace)).renewVersions(gate));
+            new ImportRoute(PartitionRequest.of(shared, request, keyspace)).renewVersions());
   }
 
   private static void checkStamps(ServiceQuery query, byte[] lines) throws BadRequest {
@@ -172,8 +163,7 @@ public final class BackupRoutes {
     byte[] page = body.bytes(LoadPage.MAX_BYTES, "Page");
     return withKeyspace(
         request,
-        keyspace ->
-            new StageRoute(PartitionRequest.of(shared, request, keyspace)).serve(page, gate));
+        keyspace -> new StageRoute(PartitionRequest.of(shared, request, keyspace)).serve(page));
   }
 
   /** Takes, renews or closes a cut. */
@@ -185,8 +175,7 @@ public final class BackupRoutes {
     byte[] text = CutRoute.read(body);
     return withKeyspace(
         request,
-        keyspace ->
-            new CutRoute(shared, gate).serve(request.in(keyspace), keyspace, text, timeout));
+        keyspace -> new CutRoute(shared).serve(request.in(keyspace), keyspace, text, timeout));
   }
 
   /** Compares the copies of a keyspace. */
@@ -200,7 +189,7 @@ public final class BackupRoutes {
 
   private CompletionStage<HttpResponse> withKeyspace(
       RequestInfo request, Continuation<Keyspace> then) throws BadRequest {
-    Optional<Keyspace> known = gate.keyspaces().find(name(request));
+    Optional<Keyspace> known = shared.behind().keyspaces().find(name(request));
     return known.isPresent()
         ? then.apply(known.get())
         : keyspaces.learn(

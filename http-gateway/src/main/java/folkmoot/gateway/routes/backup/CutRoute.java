@@ -6,12 +6,10 @@ import folkmoot.gateway.hold.CutId;
 import folkmoot.gateway.json.JsonWriter;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Body;
-import folkmoot.gateway.routes.common.FormatGate;
 import folkmoot.gateway.routes.common.JsonFields;
 import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.Route;
 import folkmoot.gateway.routes.common.RouteDependencies;
-import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.engine.EngineType;
 import java.time.Duration;
@@ -21,16 +19,14 @@ import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** Takes, renews and closes the cuts of a keyspace. */
-record CutRoute(RouteDependencies shared, FormatGate gate) {
+record CutRoute(RouteDependencies shared) {
   private static final int MAX_BODY_BYTES = 8 << 10;
 
   CompletionStage<HttpResponse> serve(
       RequestInfo request, Keyspace keyspace, byte[] body, Duration timeout) throws BadRequest {
-    if (gate.keyspaces().types().of(keyspace).filter(EngineType::hasHolds).isEmpty())
+    if (shared.behind().keyspaces().types().of(keyspace).filter(EngineType::hasHolds).isEmpty())
       throw BadRequest.bad("A cut needs a keyspace of Raft groups", "not_offered");
-    if (request.route() == Route.CUTS)
-      return gate.require(
-          Format.ACROSS_PARTITIONS, request, timeout, passed -> take(request, keyspace, timeout));
+    if (request.route() == Route.CUTS) return take(request, keyspace, timeout);
     CutId cut = parse(JsonFields.of(body, "invalid_parameter", 1, "cut").string("cut"), keyspace);
     CompletableFuture<CutId.Renewal> done = new CompletableFuture<>();
     StoreClient store = shared.submitter().store();

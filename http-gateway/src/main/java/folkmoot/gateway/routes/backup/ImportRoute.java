@@ -8,13 +8,9 @@ import folkmoot.gateway.json.JsonReader;
 import folkmoot.gateway.json.JsonWriter;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.CatalogAsker;
-import folkmoot.gateway.routes.common.Continuation;
-import folkmoot.gateway.routes.common.FormatGate;
 import folkmoot.gateway.routes.common.Idempotency;
 import folkmoot.gateway.routes.common.Keys;
-import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.ServiceQuery;
-import folkmoot.protocol.Format;
 import folkmoot.protocol.access.AccessRole;
 import folkmoot.protocol.backup.BackupRecord;
 import folkmoot.protocol.backup.ExportKind;
@@ -33,7 +29,6 @@ import folkmoot.protocol.data.Transaction.Step;
 import folkmoot.protocol.data.VersionRule;
 import folkmoot.protocol.entity.Attachment;
 import folkmoot.protocol.entity.Due;
-import folkmoot.protocol.entity.EntityFormat;
 import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.entity.Stored;
 import folkmoot.protocol.saga.SagaCodec;
@@ -41,7 +36,6 @@ import folkmoot.protocol.saga.SagaStore;
 import folkmoot.protocol.saga.StepMarkerRule;
 import folkmoot.protocol.stream.Slices;
 import folkmoot.protocol.stream.StreamEvent;
-import folkmoot.protocol.stream.StreamFormat;
 import folkmoot.protocol.stream.StreamKeys;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -79,40 +73,11 @@ public record ImportRoute(PartitionRequest request) {
   /**
    * @param isBulk the records may bypass the history of changes
    */
-  CompletionStage<HttpResponse> serve(byte[] body, boolean isBulk, FormatGate gate)
-      throws BadRequest {
+  CompletionStage<HttpResponse> serve(byte[] body, boolean isBulk) throws BadRequest {
     requireLog();
     List<BackupRecord> records = records(body);
     long now = request.shared().wallMillis();
     records.removeIf(record -> record.isExpiredAt(now));
-    return gate.require(
-        records.stream().filter(record -> !record.isMarker()).mapToInt(this::level).max().orElse(0),
-        request.info(),
-        request.timeout(),
-        passed -> submit(body, records, now, isBulk));
-  }
-
-  private boolean isSkippedRange(BackupRecord record) {
-    return record.key().startsWith(StreamKeys.SKIPPED) && request.hasPositions();
-  }
-
-  private int level(BackupRecord record) {
-    if (isSkippedRange(record)) return Format.SKIPPED_POSITIONS.level();
-    return switch (KeyspaceContent.of(request.keyspace().settings())) {
-      case ENTITIES -> EntityFormat.levelOf(record.key(), record.value());
-      case STREAMS -> StreamFormat.levelOf(record.key(), record.value());
-      case KEYS -> isSaga(record) ? SagaCodec.saga(record.value()).level() : 0;
-    };
-  }
-
-  private boolean isSaga(BackupRecord record) {
-    return request.keyspace().name().equals(Keyspace.SERVICES)
-        && (record.key().startsWith(SagaStore.SAGAS)
-            || record.key().startsWith(SagaStore.UNFINISHED));
-  }
-
-  private CompletionStage<HttpResponse> submit(
-      byte[] body, List<BackupRecord> records, long now, boolean isBulk) throws BadRequest {
     if (records.isEmpty()) return written(0);
     return request.after(
         request.submit(
@@ -131,51 +96,43 @@ public record ImportRoute(PartitionRequest request) {
   }
 
   /**
-   * Gives all keys of the partition versions that no earlier cluster has given. If the format
-   * allows it, the same entry refuses earlier stamps.
+   * Gives all keys of the partition versions that no earlier cluster has given. The same entry
+   * refuses earlier stamps.
    */
-  CompletionStage<HttpResponse> renewVersions(FormatGate gate) throws BadRequest {
+  CompletionStage<HttpResponse> renewVersions() throws BadRequest {
     requireLog();
     long base = VersionRule.baseAt(request.shared().wallMillis());
-    return gate.requireEither(
-        Format.EARLIER_STAMPS,
-        Format.BASE_OF_VERSIONS,
-        request.info(),
-        request.timeout(),
-        isNewer -> rebase(isNewer ? VersionRule.refusingStamps(base) : base));
+    return rebase(VersionRule.refusingStamps(base));
   }
 
   /** Makes the partition refuse earlier stamps, and keeps its versions. */
-  CompletionStage<HttpResponse> renewStamps(FormatGate gate) throws BadRequest {
+  CompletionStage<HttpResponse> renewStamps() throws BadRequest {
     requireLog();
-    return gate.require(
-        Format.EARLIER_STAMPS,
-        request.info(),
-        request.timeout(),
-        passed -> rebase(VersionRule.ONLY_STAMPS));
+    return rebase(VersionRule.ONLY_STAMPS);
   }
 
   /** Gives the next event a position that no earlier cluster has given. */
-  CompletionStage<HttpResponse> skipPositions(FormatGate gate) throws BadRequest {
+  CompletionStage<HttpResponse> skipPositions() throws BadRequest {
     if (!request.query().text("positions").orElseThrow().equals("new"))
       throw BadRequest.bad("The parameter positions must be new", "invalid_parameter");
+    requirePositions();
     long above = VersionRule.baseAt(request.shared().wallMillis());
-    return ofStreams(
-        gate, passed -> renew(new Operation.SkipPositions(above, MAJORITY), new JsonWriter(20)));
+    return renew(new Operation.SkipPositions(above, MAJORITY), new JsonWriter(20));
   }
 
   /** Stores in the catalog what the first line of an export says of splits. */
-  CompletionStage<HttpResponse> rememberSplit(FormatGate gate) throws BadRequest {
+  CompletionStage<HttpResponse> rememberSplit() throws BadRequest {
     Keyspace keyspace = request.keyspace();
     List<Integer> former = formerPartitions(keyspace.groups().size());
     long inherited = request.query().number("inherited", 0, ServiceQuery.MAX_NUMBER, 0);
+    requirePositions();
     // After a drop or a split, the number of the partition means another one.
     UnaryOperator<Keyspace> step =
         now ->
             now.number() == keyspace.number()
                 ? new Ancestry(now).restored(former, request.partition(), inherited)
                 : now;
-    return ofStreams(gate, passed -> record(step, gate.catalog(), request.left()));
+    return record(step, request.shared().catalog(), request.left());
   }
 
   private List<Integer> formerPartitions(int present) throws BadRequest {
@@ -202,17 +159,15 @@ public record ImportRoute(PartitionRequest request) {
                 : CompletableFuture.completedFuture(catalog.failure(request.info(), reply)));
   }
 
-  private CompletionStage<HttpResponse> ofStreams(FormatGate gate, Continuation<RequestInfo> then)
-      throws BadRequest {
+  private void requirePositions() throws BadRequest {
     if (!request.hasPositions())
       throw BadRequest.bad("positions and formerPartitions are only for streams", "not_offered");
-    return gate.require(Format.SKIPPED_POSITIONS, request.info(), request.timeout(), then);
   }
 
   private CompletionStage<HttpResponse> rebase(long base) {
     return renew(
         new Operation.Rebase(base, MAJORITY),
-        new JsonWriter(48).field("refusesEarlierStamps", VersionRule.refusesStamps(base)));
+        new JsonWriter(48).field("refusesEarlierStamps", true));
   }
 
   private CompletionStage<HttpResponse> renew(Operation write, JsonWriter success) {
@@ -285,6 +240,10 @@ public record ImportRoute(PartitionRequest request) {
     } else {
       checkOfKeys(key, record.value());
     }
+  }
+
+  private boolean isSkippedRange(BackupRecord record) {
+    return record.key().startsWith(StreamKeys.SKIPPED) && request.hasPositions();
   }
 
   private void checkOfEntities(String key, byte[] value) throws BadRequest {

@@ -114,7 +114,7 @@ record SnapshotExport(PartitionRequest request, ExportAnswer answer) {
     return request.type().maxFaultyNodes(keyspace.settings()) > 0;
   }
 
-  /** Members of all releases must give the same page, so it has the usual size. */
+  /** All members must give the same page, so it has the usual size. */
   private CompletionStage<HttpResponse> askGroup(ExportRequest asked) {
     return request.after(
         request.submit(
@@ -147,11 +147,6 @@ record SnapshotExport(PartitionRequest request, ExportAnswer answer) {
 
   private CompletionStage<HttpResponse> show(
       ExportRequest asked, ClientReply.Page scan, List<BackupRecord> gaps) throws BadRequest {
-    if (scan.items().isEmpty())
-      throw new BadRequest(
-          409,
-          "An export needs a newer release on the nodes of this partition: update them first",
-          "not_all_updated");
     ExportPage page = ExportPage.of(scan.items().get(0));
     if (page.status() == ExportPage.Status.BUSY) return answer.busy();
     if (page.status() == ExportPage.Status.LOST) throw ExportAnswer.lost();

@@ -6,12 +6,8 @@ import folkmoot.gateway.client.LoadSteps;
 import folkmoot.gateway.json.InvalidJson;
 import folkmoot.gateway.json.JsonWriter;
 import folkmoot.gateway.routes.common.BadRequest;
-import folkmoot.gateway.routes.common.Continuation;
-import folkmoot.gateway.routes.common.FormatGate;
 import folkmoot.gateway.routes.common.Keys;
-import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.ServiceQuery;
-import folkmoot.protocol.Format;
 import folkmoot.protocol.client.LoadCall;
 import folkmoot.protocol.load.LoadPage;
 import folkmoot.protocol.load.LoadRule;
@@ -44,35 +40,31 @@ final class StageRoute {
             request::left);
   }
 
-  CompletionStage<HttpResponse> serve(byte[] body, FormatGate gate) throws BadRequest {
+  CompletionStage<HttpResponse> serve(byte[] body) throws BadRequest {
     if (!new ImportRoute(request).offersBulk())
       throw BadRequest.bad("A load needs a Raft keyspace of keys", "not_offered");
     String step = query.text("step").orElse("");
     if (!step.equals("page") && body.length > 0)
       throw BadRequest.bad("Only step=page takes a body", "invalid_parameter");
-    Continuation<RequestInfo> action =
-        switch (step) {
-          case "open" -> open();
-          case "page" -> page(body);
-          case "adopt" -> adopt();
-          case "abort" -> abort();
-          default ->
-              throw BadRequest.bad(
-                  "The parameter step must be open, page, adopt or abort", "invalid_parameter");
-        };
-    return gate.require(Format.STAGED_LOADS, request.info(), request.timeout(), action);
+    return switch (step) {
+      case "open" -> open();
+      case "page" -> page(body);
+      case "adopt" -> adopt();
+      case "abort" -> abort();
+      default ->
+          throw BadRequest.bad(
+              "The parameter step must be open, page, adopt or abort", "invalid_parameter");
+    };
   }
 
-  private Continuation<RequestInfo> open() throws BadRequest {
+  private CompletionStage<HttpResponse> open() throws BadRequest {
     query.allow("partition", "step", "name");
-    long name = bits("name");
-    return passed ->
-        answer(
-            steps.open(name),
-            load -> new JsonWriter(200).field("load", load).list("nodes", request.group().nodes()));
+    return answer(
+        steps.open(bits("name")),
+        load -> new JsonWriter(200).field("load", load).list("nodes", request.group().nodes()));
   }
 
-  private Continuation<RequestInfo> page(byte[] body) throws BadRequest {
+  private CompletionStage<HttpResponse> page(byte[] body) throws BadRequest {
     query.allow("partition", "step", "load", "page", "node");
     LoadCall.Page page =
         new LoadCall.Page(load(), query.number("page", 0, ServiceQuery.MAX_NUMBER), body);
@@ -83,14 +75,13 @@ final class StageRoute {
           "invalid_parameter");
     Collection<String> nodes = node.isPresent() ? List.of(node.get()) : request.group().nodes();
     // The check reads every byte, which is too much for the thread of the connection.
-    return passed ->
-        request.after(
-            CompletableFuture.completedFuture(body),
-            records -> {
-              check(records);
-              return answer(
-                  steps.stage(page, nodes), pages -> new JsonWriter(30).field("pages", pages));
-            });
+    return request.after(
+        CompletableFuture.completedFuture(body),
+        records -> {
+          check(records);
+          return answer(
+              steps.stage(page, nodes), pages -> new JsonWriter(30).field("pages", pages));
+        });
   }
 
   private void check(byte[] page) throws BadRequest {
@@ -122,22 +113,21 @@ final class StageRoute {
   }
 
   /** Only a seal of all voters leads to the entry, so no request can make a partition wait. */
-  private Continuation<RequestInfo> adopt() throws BadRequest {
+  private CompletionStage<HttpResponse> adopt() throws BadRequest {
     query.allow("partition", "step", "load", "records", "hash");
     StagedContent content =
         new StagedContent(
             load(), query.number("records", 1, ServiceQuery.MAX_NUMBER), bits("hash"));
-    return passed -> answer(steps.finish(content), index -> adopted(true));
+    return answer(steps.finish(content), index -> adopted(true));
   }
 
   private static JsonWriter adopted(boolean isAdopted) {
     return new JsonWriter(30).field("adopted", isAdopted);
   }
 
-  private Continuation<RequestInfo> abort() throws BadRequest {
+  private CompletionStage<HttpResponse> abort() throws BadRequest {
     query.allow("partition", "step", "load");
-    long load = load();
-    return passed -> answer(steps.abort(load), index -> new JsonWriter(20).field("success", true));
+    return answer(steps.abort(load()), index -> new JsonWriter(20).field("success", true));
   }
 
   private long load() throws BadRequest {

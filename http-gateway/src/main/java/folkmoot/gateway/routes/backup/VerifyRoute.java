@@ -3,12 +3,10 @@ package folkmoot.gateway.routes.backup;
 import folkmoot.gateway.client.RequestOptions;
 import folkmoot.gateway.json.JsonWriter;
 import folkmoot.gateway.routes.common.BadRequest;
-import folkmoot.gateway.routes.common.FormatGate;
 import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.RouteDependencies;
 import folkmoot.gateway.verify.CopyHashes;
 import folkmoot.gateway.verify.GroupVerification;
-import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Keyspace;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -26,29 +24,21 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 /** Serves {@code POST /v1/keyspaces/{name}/verify}: it compares one partition after the other. */
 final class VerifyRoute {
   private final RouteDependencies shared;
-  private final FormatGate gate;
   private final Semaphore running = new Semaphore(1);
 
-  VerifyRoute(RouteDependencies shared, FormatGate gate) {
+  VerifyRoute(RouteDependencies shared) {
     this.shared = shared;
-    this.gate = gate;
   }
 
   CompletionStage<HttpResponse> serve(RequestInfo request, Keyspace keyspace, Duration timeout)
       throws BadRequest {
-    if (!GroupVerification.isOffered(gate.keyspaces(), keyspace))
+    if (!GroupVerification.isOffered(shared.behind().keyspaces(), keyspace))
       throw BadRequest.notOfferedBy("A verification", keyspace.settings().strategy(), List.of());
-    return gate.require(
-        Format.VERIFY,
-        request,
-        timeout,
-        passed -> {
-          if (!running.tryAcquire())
-            throw new BadRequest(
-                429, "This node runs one verification at a time", "verification_running");
-          return next(request.in(keyspace), keyspace, timeout, new ArrayList<>())
-              .whenComplete((response, failure) -> running.release());
-        });
+    if (!running.tryAcquire())
+      throw new BadRequest(
+          429, "This node runs one verification at a time", "verification_running");
+    return next(request.in(keyspace), keyspace, timeout, new ArrayList<>())
+        .whenComplete((response, failure) -> running.release());
   }
 
   private CompletionStage<HttpResponse> next(

@@ -6,20 +6,16 @@ import folkmoot.gateway.GatewaySettings;
 import folkmoot.gateway.routes.common.AnswerParts;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Body;
-import folkmoot.gateway.routes.common.FormatGate;
 import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.Responses;
 import folkmoot.gateway.routes.common.Route;
 import folkmoot.gateway.routes.common.RouteDependencies;
-import folkmoot.protocol.Format;
 import folkmoot.protocol.engine.EngineType;
 import folkmoot.protocol.heap.Share;
 import java.io.ByteArrayOutputStream;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -49,17 +45,12 @@ public final class BundleRoute {
     void holdRequest(long bytes);
   }
 
-  /** The client sends its calls alone if the catalog does not raise the format in this time. */
-  private static final Duration WAIT_FOR_FORMAT = Duration.ofSeconds(1);
-
   private final RouteDependencies shared;
-  private final FormatGate gate;
   private final Accounts accounts;
   private final List<HttpHeader> served;
 
-  public BundleRoute(RouteDependencies shared, FormatGate gate, Accounts accounts) {
+  public BundleRoute(RouteDependencies shared, Accounts accounts) {
     this.shared = shared;
-    this.gate = gate;
     this.accounts = accounts;
     this.served = List.of(Responses.header("X-Served-By", shared.responses().self()));
   }
@@ -74,7 +65,9 @@ public final class BundleRoute {
     request.route().requireMethod(request.method());
     if (request.keyspace().isEmpty())
       throw new BadRequest(503, "This node does not know the keyspaces yet", "unavailable");
-    if (gate.keyspaces()
+    if (shared
+        .behind()
+        .keyspaces()
         .types()
         .of(request.keyspace().get())
         .filter(EngineType::hasBundles)
@@ -88,23 +81,11 @@ public final class BundleRoute {
     if (mayAnswerMuch && !accounts.hasRoom())
       return CompletableFuture.completedFuture(
           shared.answers().busy(request, Share.UNSENT_RESPONSES));
-    return gate.require(
-        format(request.route()),
-        request,
-        Collections.min(List.of(bundle.timeout(), WAIT_FOR_FORMAT)),
-        allowed -> {
-          List<CompletableFuture<Bundle.Results>> parts =
-              new BundleRun(shared, accounts, request, bundle).start();
-          return body instanceof Body.Calls calls
-              ? passOn(parts, calls.onResults())
-              : respond(request, bundle, parts);
-        });
-  }
-
-  /** Appends would work with the format of all bundles, but cost less with the next one. */
-  private static Format format(Route route) {
-    if (route == Route.COMMAND_BUNDLE) return Format.BUNDLES_OF_COMMANDS;
-    return route == Route.APPEND_BUNDLE ? Format.HISTORY_WITHOUT_EVENTS : Format.BUNDLES;
+    List<CompletableFuture<Bundle.Results>> parts =
+        new BundleRun(shared, accounts, request, bundle).start();
+    return body instanceof Body.Calls calls
+        ? passOn(parts, calls.onResults())
+        : respond(request, bundle, parts);
   }
 
   private static CompletionStage<HttpResponse> passOn(

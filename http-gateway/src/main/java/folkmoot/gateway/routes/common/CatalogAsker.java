@@ -1,14 +1,18 @@
 package folkmoot.gateway.routes.common;
 
 import folkmoot.gateway.GatewaySettings;
+import folkmoot.gateway.KeyspaceCache;
 import folkmoot.gateway.PekkoStages;
 import folkmoot.gateway.json.JsonWriter;
+import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.CatalogReply;
 import folkmoot.protocol.client.CatalogRequest;
 import folkmoot.protocol.client.ClientReply;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -22,16 +26,19 @@ public final class CatalogAsker {
   private final ActorSystem<?> system;
   private final GatewaySettings.Waits waits;
   private final ActorRef<CatalogRequest> catalog;
+  private final KeyspaceCache keyspaces;
   private final Responses responses;
 
   public CatalogAsker(
       ActorSystem<?> system,
       GatewaySettings.Waits waits,
       ActorRef<CatalogRequest> catalog,
+      KeyspaceCache keyspaces,
       Responses responses) {
     this.system = system;
     this.waits = waits;
     this.catalog = catalog;
+    this.keyspaces = keyspaces;
     this.responses = responses;
   }
 
@@ -81,6 +88,19 @@ public final class CatalogAsker {
             reply instanceof CatalogReply.Unknown unknown
                 ? new CatalogReply.Unavailable(unknown.reason())
                 : reply);
+  }
+
+  /** Goes on with the keyspace of the services, and creates it first if it is missing. */
+  public CompletionStage<HttpResponse> withServices(
+      RequestInfo request, Duration timeout, Continuation<Keyspace> then) throws BadRequest {
+    Optional<Keyspace> known = keyspaces.find(Keyspace.SERVICES);
+    if (known.isPresent()) return then.apply(known.get());
+    // Whatever becomes of the catalog, the request itself is not sent before its answer.
+    return consult(timeout, to -> new CatalogRequest.EnableSteps(true, timeout, to))
+        .thenCompose(reply ->
+            reply instanceof CatalogReply.Shown
+                ? then.respond(keyspaces.find(Keyspace.SERVICES).orElseThrow(), request, responses)
+                : CompletableFuture.completedFuture(failure(request, reply)));
   }
 
   /** The answer to {@code reply}, which is {@code Unavailable} or {@code Unknown}. */

@@ -91,7 +91,7 @@ public final class Idempotency {
    */
   static Optional<IdempotencyKey> withTimes(
       Optional<IdempotencyKey> key, RequestInfo request, Duration timeout) throws BadRequest {
-    // Only routes that may be lines have passed the gate of the level.
+    // The age of a request that may wait, such as one for a lock, does not count.
     Optional<Long> age =
         attemptAge(request)
             .filter(any -> request.route().fitsInLine())
@@ -128,7 +128,7 @@ public final class Idempotency {
     }
   }
 
-  /** Returns the key of a bundle. Its level is above that of ages, so its age always counts. */
+  /** Returns the key of a bundle. */
   public static IdempotencyKey ofBundle(
       String text, byte[] body, long ageMillis, long timeoutMillis, Optional<Long> stamp)
       throws BadRequest {

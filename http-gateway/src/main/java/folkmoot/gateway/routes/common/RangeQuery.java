@@ -30,7 +30,7 @@ public final class RangeQuery {
         query.flag("values", true) ? ScanRange.Content.VALUES : ScanRange.Content.KEYS);
   }
 
-  /** A range that ends before it begins is empty. Stores of all releases know it as from = to. */
+  /** A range that ends before it begins is empty. A store knows it as from = to. */
   public static String notAfter(String from, Optional<String> to, ExportKind order) {
     return to.filter(end -> order.compare(from, end) > 0).orElse(from);
   }

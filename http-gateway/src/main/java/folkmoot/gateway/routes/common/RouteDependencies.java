@@ -14,6 +14,7 @@ public record RouteDependencies(
     GatewaySettings settings,
     Backends behind,
     StoreCalls submitter,
+    CatalogAsker catalog,
     Responses responses,
     DataAnswers answers,
     RequestLog log,
@@ -36,6 +37,8 @@ public record RouteDependencies(
         settings,
         backends,
         new StoreCalls(backends.store(), tokens, regions, responders),
+        new CatalogAsker(
+            system, settings.waits(), backends.catalog(), backends.keyspaces(), responses),
         responses,
         new DataAnswers(responses, tokens, backends.keyspaces()),
         new RequestLog(settings.slowRequest()),

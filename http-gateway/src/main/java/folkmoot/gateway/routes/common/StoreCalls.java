@@ -4,7 +4,6 @@ import folkmoot.gateway.Answer;
 import folkmoot.gateway.client.RangeDeletion;
 import folkmoot.gateway.client.RequestOptions;
 import folkmoot.gateway.client.StoreClient;
-import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.IdempotencyKey;
 import folkmoot.protocol.client.Operation;
@@ -46,19 +45,7 @@ public record StoreCalls(
   private Optional<IdempotencyKey> marked(
       Optional<IdempotencyKey> key, RequestInfo request, Duration timeout) throws BadRequest {
     Optional<IdempotencyKey> timed = Idempotency.withTimes(key, request, timeout);
-    return Idempotency.isOfCaller(request)
-            && store.keyspaces().level() >= Format.KEYS_OF_CALLERS.level()
-        ? timed.map(IdempotencyKey::chosenByCaller)
-        : timed;
-  }
-
-  /** Returns the format that a batch or a transaction needs for where its keys are. */
-  public Format formatForKeys(RequestInfo request, Operation.Write write) throws BadRequest {
-    return request.keyspace().isPresent()
-            && store.keyspaces().level() < Format.ACROSS_PARTITIONS.level()
-            && store.crossesPartitions(request.keyspace().get(), write, request.mayForward())
-        ? Format.ACROSS_PARTITIONS
-        : Format.FOUNDING;
+    return Idempotency.isOfCaller(request) ? timed.map(IdempotencyKey::chosenByCaller) : timed;
   }
 
   /** Gives half of the time to the scans, and half to the writes. */

@@ -7,10 +7,8 @@ import folkmoot.gateway.GatewaySettings;
 import folkmoot.gateway.json.JsonWriter;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Body;
-import folkmoot.gateway.routes.common.Continuation;
 import folkmoot.gateway.routes.common.CrdtBody;
 import folkmoot.gateway.routes.common.DataAnswers;
-import folkmoot.gateway.routes.common.FormatGate;
 import folkmoot.gateway.routes.common.Keys;
 import folkmoot.gateway.routes.common.PercentDecoding;
 import folkmoot.gateway.routes.common.RequestInfo;
@@ -18,25 +16,17 @@ import folkmoot.gateway.routes.common.Responses;
 import folkmoot.gateway.routes.common.StoreCalls;
 import folkmoot.gateway.routes.data.WatchRoute;
 import folkmoot.gateway.routes.monitor.ReplicasRoute;
-import folkmoot.protocol.Format;
-import folkmoot.protocol.client.CatalogReply;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.engine.crdt.CrdtStrategy;
 import folkmoot.protocol.merge.Breadth;
-import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** CRDT keyspaces: POST of an operation on a key, GET of keys, and watches. */
 public final class CrdtRoute {
-  private static final CatalogReply NO_CATALOG =
-      new CatalogReply.Unavailable(
-          "The value fits only in the compact form. Its first use changes the catalog, which does not answer");
-
   private final GatewaySettings settings;
   private final StoreCalls gateway;
   private final Responses responses;
@@ -44,7 +34,6 @@ public final class CrdtRoute {
   private final CrdtScanRoute scans;
   private final ReplicasRoute replicas;
   private final WatchRoute watches;
-  private final FormatGate gate;
 
   public CrdtRoute(
       GatewaySettings settings,
@@ -52,16 +41,14 @@ public final class CrdtRoute {
       Responses responses,
       DataAnswers answers,
       ReplicasRoute replicas,
-      WatchRoute watches,
-      FormatGate gate) {
+      WatchRoute watches) {
     this.settings = settings;
     this.gateway = gateway;
     this.responses = responses;
     this.answers = answers;
-    this.scans = new CrdtScanRoute(settings, gateway, responses, answers, gate);
+    this.scans = new CrdtScanRoute(settings, gateway, responses, answers);
     this.replicas = replicas;
     this.watches = watches;
-    this.gate = gate;
   }
 
   /**
@@ -102,44 +89,7 @@ public final class CrdtRoute {
         new Operation.Merge(key, wanted.type().name(), wanted.update(), asked.breadth());
     return gateway
         .toEngine(request, merge, asked.timeout())
-        .thenCompose(answer ->
-            needsCompactForm(answer)
-                ? repeatCompact(request, merge, asked.timeout(), answer)
-                : CompletableFuture.completedFuture(answer(request, key, asked.breadth(), answer)));
-  }
-
-  private static boolean needsCompactForm(Answer answer) {
-    return answer instanceof Answer.Replied replied
-        && replied.reply() instanceof ClientReply.Refused refused
-        && refused.code().equals(ClientReply.Refused.TOO_LARGE)
-        && refused.reason().endsWith(CrdtStrategy.NEEDS_COMPACT_FORM);
-  }
-
-  /** Repeats an update once the catalog allows the compact form. */
-  private CompletionStage<HttpResponse> repeatCompact(
-      RequestInfo request, Operation.Merge merge, Duration timeout, Answer refusal) {
-    Continuation<CatalogReply> then =
-        reply -> {
-          if (reply instanceof CatalogReply.NotAllUpdated behind)
-            return CompletableFuture.completedFuture(
-                behind
-                    .hold()
-                    .map(hold -> responses.refusal(request, tooLargeWhileHeld(hold)))
-                    .orElseGet(() -> answers.failure(request, refusal)));
-          if (reply instanceof CatalogReply.Unavailable)
-            return CompletableFuture.completedFuture(gate.refusal(request, NO_CATALOG));
-          return gateway
-              .toEngine(request, merge, timeout)
-              .thenApply(answer -> answer(request, merge.key(), merge.breadth(), answer));
-        };
-    return gate.raise(Format.COMPACT_FORM, request, timeout.dividedBy(2))
-        .thenCompose(reply -> then.respond(reply, request, responses));
-  }
-
-  /** The status and the code are those of older releases, which a restore relies on. */
-  private static BadRequest tooLargeWhileHeld(String hold) {
-    return new BadRequest(
-        413, "The value fits only in the compact form. " + hold, ClientReply.Refused.TOO_LARGE);
+        .thenApply(answer -> answer(request, key, asked.breadth(), answer));
   }
 
   private CompletionStage<HttpResponse> read(RequestInfo request, String rawKey) throws BadRequest {
@@ -157,14 +107,9 @@ public final class CrdtRoute {
     CrdtQuery asked = CrdtQuery.ofUpdate(request.target(), members(request), settings.waits());
     requireNoHeaders(request);
     Operation delete = new Operation.DeleteMerged(key, asked.breadth());
-    return gate.require(
-        Format.DELETING_CRDT_KEYS,
-        request,
-        asked.timeout(),
-        passed ->
-            gateway
-                .toEngine(passed, delete, asked.timeout())
-                .thenApply(answer -> answer(passed, key, asked.breadth(), answer)));
+    return gateway
+        .toEngine(request, delete, asked.timeout())
+        .thenApply(answer -> answer(request, key, asked.breadth(), answer));
   }
 
   private static int members(RequestInfo request) {

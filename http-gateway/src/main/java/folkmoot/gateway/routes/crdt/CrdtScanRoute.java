@@ -9,7 +9,6 @@ import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.CrdtBody;
 import folkmoot.gateway.routes.common.Cursors;
 import folkmoot.gateway.routes.common.DataAnswers;
-import folkmoot.gateway.routes.common.FormatGate;
 import folkmoot.gateway.routes.common.Parameters;
 import folkmoot.gateway.routes.common.RangeQuery;
 import folkmoot.gateway.routes.common.RequestInfo;
@@ -42,15 +41,9 @@ final class CrdtScanRoute {
   private final StoreCalls gateway;
   private final Responses responses;
   private final DataAnswers answers;
-  private final FormatGate gate;
 
   CrdtScanRoute(
-      GatewaySettings settings,
-      StoreCalls gateway,
-      Responses responses,
-      DataAnswers answers,
-      FormatGate gate) {
-    this.gate = gate;
+      GatewaySettings settings, StoreCalls gateway, Responses responses, DataAnswers answers) {
     this.settings = settings;
     this.gateway = gateway;
     this.responses = responses;
@@ -61,10 +54,6 @@ final class CrdtScanRoute {
 
   CompletionStage<HttpResponse> serve(RequestInfo request) throws BadRequest {
     Query asked = query(request.target());
-    return gate.require(asked.range(), request, asked.timeout(), allowed -> scan(request, asked));
-  }
-
-  private CompletionStage<HttpResponse> scan(RequestInfo request, Query asked) throws BadRequest {
     return gateway
         .toEngine(request, new Operation.ScanMerged(asked.range()), asked.timeout())
         .thenApply(answer ->

@@ -5,7 +5,6 @@ import folkmoot.gateway.GatewaySettings;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Body;
 import folkmoot.gateway.routes.common.DataAnswers;
-import folkmoot.gateway.routes.common.FormatGate;
 import folkmoot.gateway.routes.common.Idempotency;
 import folkmoot.gateway.routes.common.Parameters;
 import folkmoot.gateway.routes.common.RequestInfo;
@@ -34,16 +33,9 @@ public final class BatchRoute {
   private final GatewaySettings settings;
   private final StoreCalls gateway;
   private final DataAnswers answers;
-  private final FormatGate gate;
 
-  public BatchRoute(
-      GatewaySettings settings,
-      StoreCalls gateway,
-      DataAnswers answers,
-      FormatGate gate,
-      Heap heap) {
+  public BatchRoute(GatewaySettings settings, StoreCalls gateway, DataAnswers answers, Heap heap) {
     this.heldKeys = heap.account(Share.BATCH_KEYS);
-    this.gate = gate;
     this.settings = settings;
     this.gateway = gateway;
     this.answers = answers;
@@ -58,16 +50,6 @@ public final class BatchRoute {
     byte[] text = body.bytes(limits.maxBatchBytes(), "Batch");
     Operation.PutAll batch = new Operation.PutAll(BatchBody.parse(text, limits), concern);
     Optional<IdempotencyKey> key = Idempotency.of(request, "batch", "", text);
-    return gate.require(
-        gateway.formatForKeys(request, batch),
-        request,
-        asked.timeout(),
-        passed -> write(request, batch, asked, key));
-  }
-
-  private CompletionStage<HttpResponse> write(
-      RequestInfo request, Operation.PutAll batch, Parameters asked, Optional<IdempotencyKey> key)
-      throws BadRequest {
     int keys = batch.updates().size() > FEW_KEYS ? batch.updates().size() : 0;
     if (keys > 0 && !heldKeys.hasRoom())
       return CompletableFuture.completedFuture(answers.busy(request, Share.BATCH_KEYS));

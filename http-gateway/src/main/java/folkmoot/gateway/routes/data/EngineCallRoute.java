@@ -8,9 +8,7 @@ import folkmoot.gateway.json.InvalidJson;
 import folkmoot.gateway.json.JsonReader;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Body;
-import folkmoot.gateway.routes.common.Continuation;
 import folkmoot.gateway.routes.common.DataAnswers;
-import folkmoot.gateway.routes.common.FormatGate;
 import folkmoot.gateway.routes.common.Keys;
 import folkmoot.gateway.routes.common.Parameters;
 import folkmoot.gateway.routes.common.PercentDecoding;
@@ -47,15 +45,9 @@ public final class EngineCallRoute {
   private final StoreCalls gateway;
   private final Responses responses;
   private final DataAnswers answers;
-  private final FormatGate gate;
 
   public EngineCallRoute(
-      GatewaySettings settings,
-      StoreCalls gateway,
-      Responses responses,
-      DataAnswers answers,
-      FormatGate gate) {
-    this.gate = gate;
+      GatewaySettings settings, StoreCalls gateway, Responses responses, DataAnswers answers) {
     this.settings = settings;
     this.gateway = gateway;
     this.responses = responses;
@@ -104,15 +96,7 @@ public final class EngineCallRoute {
     Operation.EngineCall call =
         new Operation.EngineCall(
             isPatch ? EngineType.PATCH : feature.label(), key, parameters, value, writes);
-    Duration limit = timeout;
-    Continuation<RequestInfo> send =
-        ready ->
-            gateway
-                .toEngine(request, call, limit)
-                .thenApply(answer -> answer(request, type, call, answer));
-    return type.level(call) > type.level()
-        ? gate.require(type.level(call), request, limit, send)
-        : send.apply(request);
+    return gateway.toEngine(request, call, timeout).thenApply(answer -> answer(request, answer));
   }
 
   /** Names of headers have a hyphen, and those of parameters have none. */
@@ -130,17 +114,7 @@ public final class EngineCallRoute {
     }
   }
 
-  private HttpResponse answer(
-      RequestInfo request, EngineType type, Operation.EngineCall call, Answer answer) {
-    if (answer instanceof Answer.Replied replied
-        && replied.reply() instanceof ClientReply.Refused refused
-        && type.needsNewerRelease(call, refused.reason()))
-      return responses.refusal(
-          request,
-          new BadRequest(
-              409,
-              "A node with this key runs a release that cannot patch nested objects: upgrade all nodes first",
-              "not_all_updated"));
+  private HttpResponse answer(RequestInfo request, Answer answer) {
     if (!(answer instanceof Answer.Replied replied
         && replied.reply() instanceof ClientReply.EngineAnswer told))
       return answers.failure(request, answer);

@@ -3,7 +3,6 @@ package folkmoot.gateway.routes.data;
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.client.RequestOptions;
 import folkmoot.gateway.routes.common.StoreCalls;
-import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
@@ -55,8 +54,6 @@ public final class ErasedHistory implements WatchRoute.Check {
   /** Returns a reply of the watch, or the refusal or the end that replaces it. */
   @Override
   public CompletionStage<WatchReply> apply(WatchReply reply) {
-    if (store.store().keyspaces().level() < Format.ENTITY_CONTROLS.level())
-      return CompletableFuture.completedFuture(reply);
     if (reply instanceof WatchReply.Events batch) return checkOpen(batch);
     if (reply instanceof WatchReply.LetGo gone)
       return raised(gone.rest()).thenApply(rest -> new WatchReply.LetGo(rest.orElse(gone.rest())));

@@ -3,7 +3,6 @@ package folkmoot.gateway.routes.data;
 import folkmoot.gateway.GatewaySettings;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.DataAnswers;
-import folkmoot.gateway.routes.common.FormatGate;
 import folkmoot.gateway.routes.common.Idempotency;
 import folkmoot.gateway.routes.common.Parameters;
 import folkmoot.gateway.routes.common.RangeQuery;
@@ -11,7 +10,6 @@ import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.ScanQuery;
 import folkmoot.gateway.routes.common.StoreCalls;
 import folkmoot.protocol.ByteWriter;
-import folkmoot.protocol.Format;
 import folkmoot.protocol.backup.ExportKind;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.IdempotencyKey;
@@ -27,11 +25,7 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** Reads or deletes a range of keys, a page at a time. */
 public record ScanRoute(
-    GatewaySettings settings,
-    StoreCalls gateway,
-    DataAnswers answers,
-    FormatGate gate,
-    Counter deletedKeys) {
+    GatewaySettings settings, StoreCalls gateway, DataAnswers answers, Counter deletedKeys) {
   private static final List<String> OF_DELETION = List.of("prefix", "from", "to", "w", "timeout");
 
   /**
@@ -46,15 +40,10 @@ public record ScanRoute(
     Idempotency.requireNone(request);
     request.conditions().requireNone();
     if (asked.range().bounds().isPresent()) requireRanges(request);
-    return gate.require(
-        asked.range(),
-        request,
-        asked.timeout(),
-        allowed ->
-            gateway
-                .read(request, asked.operation(), asked.region(), asked.timeout())
-                .thenApply(answer -> answers.scan(request, asked, answer))
-                .thenApply(response -> gateway.regions().told(asked.region(), response)));
+    return gateway
+        .read(request, asked.operation(), asked.region(), asked.timeout())
+        .thenApply(answer -> answers.scan(request, asked, answer))
+        .thenApply(response -> gateway.regions().told(asked.region(), response));
   }
 
   private void requireRanges(RequestInfo request) throws BadRequest {
@@ -63,7 +52,7 @@ public record ScanRoute(
             .keyspace()
             .orElseThrow(
                 () -> new BadRequest(503, "The catalog is not known here yet", "unavailable"));
-    if (gate.keyspaces().types().of(keyspace).filter(EngineType::scansRanges).isEmpty())
+    if (gateway.store().keyspaces().types().of(keyspace).filter(EngineType::scansRanges).isEmpty())
       throw BadRequest.notOfferedBy("A range of keys", keyspace.settings().strategy(), List.of());
   }
 
@@ -83,16 +72,11 @@ public record ScanRoute(
     byte[] range = new ByteWriter().text(bounds.from()).text(bounds.to().orElse("")).toBytes();
     Optional<IdempotencyKey> key = Idempotency.of(request, "range", prefix, range);
     WriteConcern concern = asked.concern(request.keyspace(), settings.quorums());
-    return gate.require(
-        Format.RANGES,
-        request,
-        asked.timeout(),
-        allowed ->
-            gateway
-                .deleteRange(request, prefix, bounds, concern, asked, key)
-                .thenApply(result -> {
-                  deletedKeys.add(result.deleted());
-                  return answers.deleteRange(request, result);
-                }));
+    return gateway
+        .deleteRange(request, prefix, bounds, concern, asked, key)
+        .thenApply(result -> {
+          deletedKeys.add(result.deleted());
+          return answers.deleteRange(request, result);
+        });
   }
 }

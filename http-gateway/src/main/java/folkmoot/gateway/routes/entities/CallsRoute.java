@@ -5,12 +5,10 @@ import folkmoot.gateway.client.RequestOptions;
 import folkmoot.gateway.json.JsonWriter;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Cursors;
-import folkmoot.gateway.routes.common.FormatGate;
 import folkmoot.gateway.routes.common.Names;
 import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.RouteDependencies;
 import folkmoot.gateway.routes.common.ServiceQuery;
-import folkmoot.protocol.Format;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.WriteConcern;
@@ -42,7 +40,7 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
  * Lists, retries and ends the calls and activities of entities. The calls are read from their
  * partitions, and their hosts add what they know of the attempts.
  */
-record CallsRoute(RouteDependencies shared, FormatGate gate) {
+record CallsRoute(RouteDependencies shared) {
   /** The partition, the number in the stream of the type, the type and the idempotency key. */
   private static final Pattern ID =
       Pattern.compile("([0-9]{1,4})-([0-9]{1,18})-([a-z0-9-]{1,64})-(entity-[0-9a-f]{32})");
@@ -195,11 +193,7 @@ record CallsRoute(RouteDependencies shared, FormatGate gate) {
   private static List<JsonWriter> written(List<StoredCall> calls, Optional<Answer> ofHost) {
     List<Repairs.Status> known = statuses(ofHost);
     String silence =
-        ofHost.isEmpty()
-            ? "a node that has its type"
-            : EntityRoute.isOfOlderHost(ofHost.get())
-                ? "its host, which is of an older release"
-                : "its host, which does not answer";
+        ofHost.isEmpty() ? "a node that has its type" : "its host, which does not answer";
     List<JsonWriter> written = new ArrayList<>();
     for (int index = 0; index < calls.size(); index++)
       written.add(
@@ -236,19 +230,14 @@ record CallsRoute(RouteDependencies shared, FormatGate gate) {
       throw notFound();
     int partition = Integer.parseInt(parts.group(1));
     String key = StreamKeys.event(EntityKeys.calls(parts.group(3)), Long.parseLong(parts.group(2)));
-    return gate.require(
-        isRetry ? Format.FOUNDING : Format.ASK_AND_INDEX,
-        info,
-        request.timeout(),
-        passed ->
-            request.respond(
-                request
-                    .read(partition, key)
-                    .thenCompose(item ->
-                        item.map(found -> StoredCall.of(partition, found))
-                            .filter(call -> call.call().idempotencyKey().equals(parts.group(4)))
-                            .map(call -> isRetry ? retry(call, request) : cancel(call, request))
-                            .orElseGet(() -> request.refusal(notFound())))));
+    return request.respond(
+        request
+            .read(partition, key)
+            .thenCompose(item ->
+                item.map(found -> StoredCall.of(partition, found))
+                    .filter(call -> call.call().idempotencyKey().equals(parts.group(4)))
+                    .map(call -> isRetry ? retry(call, request) : cancel(call, request))
+                    .orElseGet(() -> request.refusal(notFound()))));
   }
 
   private CompletionStage<HttpResponse> retry(StoredCall call, QueueRequest request) {
@@ -260,8 +249,6 @@ record CallsRoute(RouteDependencies shared, FormatGate gate) {
                     503,
                     EntityRefusals.noHost("no node that answers runs " + call.entity().type()),
                     "no_entity_host"));
-          if (EntityRoute.isOfOlderHost(answer.get()))
-            return request.refusal(EntityRoute.olderHost());
           byte[] told = QueueRequest.reply(answer.get(), ClientReply.EntityAnswer.class).json();
           Repairs.Status before = Repairs.Status.decode(told).get(0);
           JsonWriter body = new JsonWriter(80).field("success", true);
@@ -270,15 +257,10 @@ record CallsRoute(RouteDependencies shared, FormatGate gate) {
         });
   }
 
-  /**
-   * A host that misses the news finds the call gone at its next attempt. An older one would not.
-   */
+  /** A host that misses the news finds the call gone at its next attempt. */
   private CompletionStage<HttpResponse> cancel(StoredCall call, QueueRequest request) {
     return askHost(Repairs.SHOW_CALLS, List.of(call), request, briefly(request))
-        .thenCompose(answer ->
-            answer.filter(EntityRoute::isOfOlderHost).isPresent()
-                ? request.refusal(EntityRoute.olderHost())
-                : commit(call, statuses(answer).stream().findFirst(), request));
+        .thenCompose(answer -> commit(call, statuses(answer).stream().findFirst(), request));
   }
 
   private CompletionStage<HttpResponse> commit(

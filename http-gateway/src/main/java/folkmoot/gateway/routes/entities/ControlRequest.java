@@ -5,13 +5,11 @@ import folkmoot.gateway.client.RequestOptions;
 import folkmoot.gateway.json.JsonWriter;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Body;
-import folkmoot.gateway.routes.common.FormatGate;
 import folkmoot.gateway.routes.common.JsonFields;
 import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.RouteDependencies;
 import folkmoot.gateway.routes.common.RouteRequest;
 import folkmoot.gateway.routes.common.ServiceQuery;
-import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Keyspace;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -26,15 +24,13 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 final class ControlRequest extends RouteRequest {
   private static final int BODY_BYTES = 4096;
 
-  final FormatGate gate;
   final Keyspace keyspace;
   private final RequestOptions options;
   private final CompletableFuture<Supplier<CompletionStage<HttpResponse>>> response =
       new CompletableFuture<>();
 
-  ControlRequest(RouteDependencies shared, FormatGate gate, RequestInfo info) throws BadRequest {
+  ControlRequest(RouteDependencies shared, RequestInfo info) throws BadRequest {
     super(shared, info, new ServiceQuery(info.target().parameters()));
-    this.gate = gate;
     this.keyspace = info.keyspace().orElseThrow();
     this.options = super.options();
   }
@@ -55,11 +51,6 @@ final class ControlRequest extends RouteRequest {
   CompletionStage<HttpResponse> run(Runnable work) {
     work.run();
     return after(response, Supplier::get);
-  }
-
-  /** Does the same for work that stores what older releases do not know. */
-  CompletionStage<HttpResponse> runInNewFormat(Runnable work) throws BadRequest {
-    return gate.require(Format.ENTITY_CONTROLS, info, options.timeout(), any -> run(work));
   }
 
   void succeedWith(Supplier<JsonWriter> body) {

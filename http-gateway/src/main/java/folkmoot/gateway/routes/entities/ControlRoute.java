@@ -38,7 +38,7 @@ record ControlRoute(ControlRequest request) {
     EntitySuspension pause =
         new EntitySuspension(store, request.keyspace, request.options(), request::fail);
     return switch (request.info().method()) {
-      case "POST" -> request.runInNewFormat(() -> pause.set(true, request::succeed));
+      case "POST" -> request.run(() -> pause.set(true, request::succeed));
       case "DELETE" -> request.run(() -> pause.set(false, request::succeed));
       default -> request.run(() -> pause.read(this::answer));
     };
@@ -72,7 +72,7 @@ record ControlRoute(ControlRequest request) {
     if (pin.isPresent()) requireCode(type, pin.get(), offered);
     Duration timeout = request.left();
     return request
-        .gate
+        .shared()
         .catalog()
         .ask(timeout, to -> new CatalogRequest.Pin(keyspace.name(), type, pin, timeout, to))
         .thenApply(this::response);
@@ -114,6 +114,6 @@ record ControlRoute(ControlRequest request) {
       return responses.noKeyspace(request.info(), gone.name());
     return reply instanceof CatalogReply.Refused no
         ? responses.refusal(request.info(), BadRequest.bad("A pin " + no.reason(), INVALID_PIN))
-        : request.gate.refusal(request.info(), reply);
+        : request.shared().catalog().failure(request.info(), reply);
   }
 }

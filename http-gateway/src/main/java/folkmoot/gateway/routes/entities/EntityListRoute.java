@@ -3,12 +3,10 @@ package folkmoot.gateway.routes.entities;
 import folkmoot.gateway.GatewaySettings;
 import folkmoot.gateway.client.EntityQuery;
 import folkmoot.gateway.routes.common.BadRequest;
-import folkmoot.gateway.routes.common.FormatGate;
 import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.Responses;
 import folkmoot.gateway.routes.common.RouteDependencies;
 import folkmoot.gateway.routes.common.ServiceQuery;
-import folkmoot.protocol.Format;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.entity.IndexKeys;
 import folkmoot.protocol.entity.IndexRule;
@@ -22,7 +20,7 @@ import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** Lists the entities of a type, as an {@link EntityListing} selects them. */
-record EntityListRoute(RouteDependencies shared, FormatGate gate, IndexHistory history) {
+record EntityListRoute(RouteDependencies shared, IndexHistory history) {
   private record Asked(
       RequestInfo request, EntityListing listing, EntityQuery query, ReadLevel level) {}
 
@@ -51,14 +49,10 @@ record EntityListRoute(RouteDependencies shared, FormatGate gate, IndexHistory h
           request, group, type, level, query.options(), past -> run(asked, past));
     if (!listing.index().get().matches("[A-Za-z0-9-]{1,64}"))
       throw unknownIndex(query, listing.index().get());
-    return gate.require(
-        listing.format(query.offeredIndexes(offeredCode(type))),
-        request,
-        timeout,
-        passed ->
-            history
-                .steps(group, type, query.options())
-                .thenCompose(steps -> run(asked, new TypeHistory(true, steps))));
+    listing.requireOrder(query.offeredIndexes(offeredCode(type)));
+    return history
+        .steps(group, type, query.options())
+        .thenCompose(steps -> run(asked, new TypeHistory(true, steps)));
   }
 
   private CompletionStage<HttpResponse> run(Asked asked, TypeHistory past) {
@@ -109,8 +103,6 @@ record EntityListRoute(RouteDependencies shared, FormatGate gate, IndexHistory h
     String index = asked.listing().index().orElseThrow();
     if (!incomplete.isListed() && !indexNames(asked.query()).contains(index))
       return shared.responses().refusal(asked.request(), unknownIndex(asked.query(), index));
-    if (EntityListing.isInRollout(offeredCode(type)))
-      gate.preferInBackground(Format.ENTITY_CONTROLS);
     return shared
         .responses()
         .json(

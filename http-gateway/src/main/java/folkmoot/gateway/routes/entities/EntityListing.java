@@ -6,7 +6,6 @@ import folkmoot.gateway.routes.common.Cursors;
 import folkmoot.gateway.routes.common.Names;
 import folkmoot.gateway.routes.common.RangeQuery;
 import folkmoot.gateway.routes.common.ServiceQuery;
-import folkmoot.protocol.Format;
 import folkmoot.protocol.backup.ExportKind;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.data.ScanRange;
@@ -136,22 +135,18 @@ public record EntityListing(
   }
 
   /**
-   * Returns the format without which its index is never built.
+   * Refuses a range of an index that is not sorted.
    *
    * @param offered the stored names of the indexes that the hosts have
-   * @throws BadRequest if it is a range, and the index is not sorted
    */
-  public Format format(List<String> offered) throws BadRequest {
+  public void requireOrder(List<String> offered) throws BadRequest {
     String name = index.orElse("");
-    if (offered.contains(IndexKeys.sorted(name))) return Format.SORTED_INDEXES;
-    if (!offered.contains(name)) return Format.FOUNDING;
-    if (isRangeOfIndex())
+    if (isRangeOfIndex() && offered.contains(name) && !offered.contains(IndexKeys.sorted(name)))
       throw BadRequest.bad(
           "The index "
               + name
               + " needs the parameter value. For ranges and pages in its order, declare it with sortedIndex",
           INVALID);
-    return Format.ASK_AND_INDEX;
   }
 
   /** Reads one page. The query must begin {@link #after()} its position. */
@@ -164,10 +159,5 @@ public record EntityListing(
     if (index.isEmpty()) query.list(prefix, bounds, level, then);
     else if (value.isPresent()) query.find(rule, code, index.get(), value.get(), then);
     else query.findRange(rule, code, index.get(), prefix, bounds, then);
-  }
-
-  /** Tells whether the nodes have several versions. Only format 19 lets an index be built then. */
-  public static boolean isInRollout(Collection<OfferedCode> code) {
-    return code.stream().map(OfferedCode::version).distinct().count() > 1;
   }
 }

@@ -11,7 +11,6 @@ import folkmoot.gateway.json.JsonWriter;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Body;
 import folkmoot.gateway.routes.common.DataAnswers;
-import folkmoot.gateway.routes.common.FormatGate;
 import folkmoot.gateway.routes.common.Idempotency;
 import folkmoot.gateway.routes.common.Names;
 import folkmoot.gateway.routes.common.Parameters;
@@ -76,7 +75,6 @@ public final class EntityRoute {
   private static final AtomicLong IDS = new AtomicLong();
 
   private final RouteDependencies shared;
-  private final FormatGate gate;
   private final ParkedRoute parked;
   private final CallsRoute calls;
   private final EntityDetails details;
@@ -84,14 +82,13 @@ public final class EntityRoute {
   private final IndexHistory history;
   private final WatchRoute watches;
 
-  public EntityRoute(RouteDependencies shared, FormatGate gate, WatchRoute watches) {
+  public EntityRoute(RouteDependencies shared, WatchRoute watches) {
     this.history = new IndexHistory(shared);
-    this.lists = new EntityListRoute(shared, gate, history);
+    this.lists = new EntityListRoute(shared, history);
     this.watches = watches;
     this.shared = shared;
-    this.gate = gate;
     this.parked = new ParkedRoute(shared);
-    this.calls = new CallsRoute(shared, gate);
+    this.calls = new CallsRoute(shared);
     this.details = new EntityDetails(shared, calls, history);
   }
 
@@ -135,12 +132,11 @@ public final class EntityRoute {
   }
 
   private ControlRoute control(RequestInfo request) throws BadRequest {
-    return new ControlRoute(new ControlRequest(shared, gate, request));
+    return new ControlRoute(new ControlRequest(shared, request));
   }
 
   private FeedRoute feed(RequestInfo request, String segment) throws BadRequest {
-    return FeedRoute.of(
-        new ControlRequest(shared, gate, request), type(PercentDecoding.decode(segment)));
+    return FeedRoute.of(new ControlRequest(shared, request), type(PercentDecoding.decode(segment)));
   }
 
   /** Follows the states of one type. A record without a state is told as a deletion. */
@@ -338,13 +334,6 @@ public final class EntityRoute {
   }
 
   private HttpResponse failure(RequestInfo request, String command, Answer answer) {
-    if (Repairs.isRepair(command) && isOfOlderHost(answer))
-      return shared.responses().refusal(request, olderHost());
-    // A host of format 18 takes an erasure, or a state with a version, for an unknown command.
-    if (Repairs.isChange(command)
-        && answer.clientReply().orElse(null) instanceof ClientReply.Refused unknown
-        && unknown.reason().startsWith("The command does not fit"))
-      return shared.responses().refusal(request, olderHost());
     if (!Repairs.isChange(command)
         && answer.clientReply().orElse(null) instanceof ClientReply.Refused refused
         && refused.code().equals(EntityRefusals.INVALID_STATE))
@@ -352,19 +341,6 @@ public final class EntityRoute {
           .responses()
           .refusal(request, BadRequest.bad(refused.reason(), EntityRefusals.INVALID_COMMAND));
     return shared.answers().failure(request, answer);
-  }
-
-  /** Tells whether a host has taken a repair for a command that its type lacks. */
-  static boolean isOfOlderHost(Answer answer) {
-    return answer.clientReply().orElse(null) instanceof ClientReply.Refused refused
-        && refused.code().equals(EntityRefusals.INVALID_COMMAND);
-  }
-
-  static BadRequest olderHost() {
-    return new BadRequest(
-        409,
-        "The host of this entity is of an older release: update all nodes first",
-        EntityRefusals.NOT_ALL_UPDATED);
   }
 
   static String groupOf(RequestInfo request, EntityId entity) {

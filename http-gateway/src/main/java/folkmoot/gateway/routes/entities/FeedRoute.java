@@ -80,7 +80,7 @@ record FeedRoute(ControlRequest request, EntityFeed feed) {
     JsonFields fields = request.fields(body, "invalid_token", "token");
     Optional<String> inQuery = request.query().text("token");
     if (!fields.has("token") && inQuery.isEmpty())
-      return request.runInNewFormat(() -> feed.create(name, request::succeed));
+      return request.run(() -> feed.create(name, request::succeed));
     if (fields.has("token") && inQuery.isPresent())
       throw fields.wrong("token", "must be in the body or in the query, not in both");
     EntityFeed.Token token =

@@ -8,8 +8,6 @@ import folkmoot.gateway.routes.common.JsonFields;
 import folkmoot.gateway.routes.common.Names;
 import folkmoot.gateway.routes.common.Responses;
 import folkmoot.gateway.routes.common.ServiceQuery;
-import folkmoot.protocol.Format;
-import folkmoot.protocol.Release;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.data.Counters;
 import folkmoot.protocol.data.Transaction;
@@ -26,15 +24,10 @@ import java.util.Optional;
  * @param text as it was sent
  * @param expected the version that the stream must have
  * @param firstVersion that of its first event, in a stream that has never had one
- * @param level the format level that its events need
  */
 @SuppressWarnings("ArrayRecordComponent") // Nobody calls equals.
 public record Append(
-    byte[] text,
-    Optional<Long> expected,
-    Optional<Long> firstVersion,
-    List<byte[]> events,
-    int level) {
+    byte[] text, Optional<Long> expected, Optional<Long> firstVersion, List<byte[]> events) {
   /** The most events of one append. */
   static final int MAX_EVENTS = 1000;
 
@@ -58,10 +51,8 @@ public record Append(
       expected = Optional.of(0L);
     }
     List<byte[]> events = new ArrayList<>();
-    int level = Release.FIRST_LEVEL;
     for (JsonFields event :
         fields.objects("events", MAX_EVENTS, "type", "data", "id", "metadata")) {
-      if (event.has("id") || event.has("metadata")) level = Format.EVENT_METADATA.level();
       String type = event.line("type", Names.MAX_BYTES);
       if (type.contains(","))
         throw event.wrong(
@@ -73,7 +64,7 @@ public record Append(
               event.has("id") ? event.line("id", Names.MAX_BYTES) : "",
               event.raw("metadata", "")));
     }
-    return new Append(text, expected, first, events, level);
+    return new Append(text, expected, first, events);
   }
 
   private static Optional<Long> expected(JsonFields fields) throws BadRequest {

@@ -4,7 +4,6 @@ import folkmoot.gateway.GatewaySettings;
 import folkmoot.gateway.json.JsonWriter;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Responses;
-import folkmoot.protocol.Format;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
@@ -41,13 +40,10 @@ record ErasureRoute(GatewaySettings.Scans scans, Counter erasures) {
 
   CompletionStage<HttpResponse> serve(ServiceRequest request, String stream) throws BadRequest {
     request.query().allow();
-    return request.atLevel(
-        Format.ERASURES.level(),
-        allowed ->
-            request.write(
-                request.once(ErasureRule.STANDARD.begin(stream), ErasureRule.QUARANTINE),
-                Optional.empty(),
-                marked -> new Run(request, stream).deletePage(Optional.empty())));
+    return request.write(
+        request.once(ErasureRule.STANDARD.begin(stream), ErasureRule.QUARANTINE),
+        Optional.empty(),
+        marked -> new Run(request, stream).deletePage(Optional.empty()));
   }
 
   /** One request that has set the mark. */

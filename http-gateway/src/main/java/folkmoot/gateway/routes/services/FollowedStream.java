@@ -5,7 +5,6 @@ import folkmoot.gateway.json.JsonWriter;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Continuation;
 import folkmoot.gateway.routes.common.Warning;
-import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ReadLevel;
@@ -65,9 +64,6 @@ record FollowedStream(ServiceRequest request, String consumer, Optional<String> 
     Transaction put =
         new Transaction(
             List.of(), List.of(new Step.Put(StreamKeys.followed(consumer), value())), List.of(), 0);
-    return request.prefer(
-        Format.FOLLOWED_STREAMS,
-        isInUse ->
-            isInUse ? request.tryWrite(put, any -> begin.apply(position)) : begin.apply(position));
+    return request.tryWrite(put, any -> begin.apply(position));
   }
 }

@@ -98,7 +98,7 @@ final class LockList {
         });
   }
 
-  /** Goes on with nothing if there is no key. A leader of an earlier release tells no times. */
+  /** Goes on with nothing if there is no key. */
   private static CompletionStage<HttpResponse> scan(
       ServiceRequest request,
       String prefix,

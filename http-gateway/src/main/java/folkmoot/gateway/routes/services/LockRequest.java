@@ -48,8 +48,7 @@ final class LockRequest {
     this.lease = lease;
     this.wait = wait;
     this.call =
-        request
-            .stamp()
+        Idempotency.stamp(request.info())
             .flatMap(
                 stamp -> wanted.key().map(key -> new GrantRule.StampedCall(key.name(), stamp)));
     this.isRetry = call.isPresent() && Idempotency.attemptAge(request.info()).isPresent();

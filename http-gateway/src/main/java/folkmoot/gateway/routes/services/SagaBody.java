@@ -11,7 +11,6 @@ import folkmoot.gateway.routes.common.JsonFields;
 import folkmoot.gateway.routes.common.Names;
 import folkmoot.gateway.routes.data.Offers;
 import folkmoot.gateway.routes.data.TransactionBody;
-import folkmoot.protocol.Format;
 import folkmoot.protocol.access.AccessRole;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceContent;
@@ -42,15 +41,7 @@ record SagaBody(GatewaySettings settings, KeyspaceCache keyspaces, Clearance cle
   private static final int MAX_RETRIES = 100;
 
   /** Holds what the request asks for; the deadline counts from the creation. */
-  record Definition(String name, long deadlineMillis, List<SagaStep> steps) {
-    /** Returns the format that the saga needs. */
-    int level() {
-      for (SagaStep step : steps)
-        if (step.action() instanceof SagaStep.Txn txn && !txn.group().equals(txn.plainGroup()))
-          return Format.SAGAS_ACROSS_PARTITIONS.level();
-      return steps.stream().anyMatch(SagaStep::keepsResult) ? Format.SAGA_RESULT.level() : 0;
-    }
-  }
+  record Definition(String name, long deadlineMillis, List<SagaStep> steps) {}
 
   Definition parse(byte[] text) throws BadRequest {
     JsonFields saga =

@@ -65,14 +65,6 @@ final class SagaRoute {
       throws BadRequest {
     SagaBody.Definition asked =
         new SagaBody(settings, keyspaces, request.info().clearance()).parse(text);
-    return request.atLevel(
-        asked.level(),
-        allowed -> request.withTraceOfSaga(trace -> store(request, text, asked, trace)));
-  }
-
-  private CompletionStage<HttpResponse> store(
-      ServiceRequest request, byte[] text, SagaBody.Definition asked, Optional<String> trace)
-      throws BadRequest {
     String id =
         Idempotency.of(request.info(), "sagas", "", text)
             .map(key -> new UUID(key.name().high(), key.name().low()))
@@ -88,7 +80,7 @@ final class SagaRoute {
             asked.steps().size(),
             now,
             now + asked.deadlineMillis(),
-            trace);
+            request.info().traceContext());
     return request.write(
         request.once(SagaStore.STANDARD.create(Saga.begin(header), asked.steps()), SagaStore.KEPT),
         Optional.empty(),

@@ -5,7 +5,6 @@ import folkmoot.gateway.KeyspaceCache;
 import folkmoot.gateway.json.JsonWriter;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Continuation;
-import folkmoot.gateway.routes.common.FormatGate;
 import folkmoot.gateway.routes.common.Idempotency;
 import folkmoot.gateway.routes.common.Parameters;
 import folkmoot.gateway.routes.common.RequestInfo;
@@ -13,7 +12,6 @@ import folkmoot.gateway.routes.common.Responses;
 import folkmoot.gateway.routes.common.RouteDependencies;
 import folkmoot.gateway.routes.common.RouteRequest;
 import folkmoot.gateway.routes.common.ServiceQuery;
-import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.CatalogReply;
 import folkmoot.protocol.client.CatalogRequest;
@@ -41,7 +39,6 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 final class ServiceRequest extends RouteRequest {
   private static final WriteConcern MAJORITY = new WriteConcern.Majority();
 
-  private final FormatGate gate;
   private final Optional<Keyspace> ofStreams;
   private final long beganNanos = System.nanoTime();
   private List<HttpHeader> served;
@@ -52,12 +49,10 @@ final class ServiceRequest extends RouteRequest {
    * @param ofStreams has {@linkplain Keyspace#only only} the partition that the request is about,
    *     if that is one; empty for the services
    */
-  ServiceRequest(
-      RouteDependencies shared, FormatGate gate, RequestInfo info, Optional<Keyspace> ofStreams)
+  ServiceRequest(RouteDependencies shared, RequestInfo info, Optional<Keyspace> ofStreams)
       throws BadRequest {
     super(shared, info, new ServiceQuery(info.target().parameters()));
     this.ofStreams = ofStreams;
-    this.gate = gate;
     this.served = List.of(Responses.header("X-Served-By", shared.responses().self()));
   }
 
@@ -101,8 +96,8 @@ final class ServiceRequest extends RouteRequest {
               reply ->
                   then.apply(Optional.of(reply).filter(expected::isInstance).map(expected::cast)));
         };
-    return ofStreams.isPresent() || gate.keyspaces().find(Keyspace.SERVICES).isPresent()
-        ? ask.apply(gate.keyspaces())
+    return ofStreams.isPresent() || shared.behind().keyspaces().find(Keyspace.SERVICES).isPresent()
+        ? ask.apply(shared.behind().keyspaces())
         : withLatestKeyspaces(ask);
   }
 
@@ -132,41 +127,18 @@ final class ServiceRequest extends RouteRequest {
   CompletionStage<HttpResponse> withLatestKeyspaces(Continuation<KeyspaceCache> then) {
     Duration left = left();
     return after(
-        gate.catalog().consult(left, to -> new CatalogRequest.Show(Optional.empty(), left, to)),
+        shared.catalog().consult(left, to -> new CatalogRequest.Show(Optional.empty(), left, to)),
         reply ->
             reply instanceof CatalogReply.Shown
-                ? then.apply(gate.keyspaces())
-                : CompletableFuture.completedFuture(gate.catalog().failure(info, reply)));
+                ? then.apply(shared.behind().keyspaces())
+                : CompletableFuture.completedFuture(shared.catalog().failure(info, reply)));
   }
 
   /** Creates the keyspace of the services, unless it is there. */
   CompletionStage<HttpResponse> withServices(Continuation<Keyspace> then) throws BadRequest {
-    if (ofStreams.isPresent()) return then.apply(ofStreams.get());
-    return gate.requireSteps(
-        info, true, timeout, catalog -> then.apply(catalog.find(Keyspace.SERVICES).orElseThrow()));
-  }
-
-  /** Goes on once all nodes can read the forms of this level. */
-  CompletionStage<HttpResponse> atLevel(int level, Continuation<RequestInfo> then)
-      throws BadRequest {
-    return gate.require(level, info, timeout, then);
-  }
-
-  /** Tries to raise the format, and tells {@code then} whether the cluster has it. */
-  CompletionStage<HttpResponse> prefer(Format format, Continuation<Boolean> then)
-      throws BadRequest {
-    return gate.prefer(format, info, timeout.dividedBy(4), then);
-  }
-
-  /** Goes on with the context of the request's trace, unless a node could not read it in a saga. */
-  CompletionStage<HttpResponse> withTraceOfSaga(Continuation<Optional<String>> then)
-      throws BadRequest {
-    if (info.traceContext().isEmpty()) return then.apply(Optional.empty());
-    return gate.prefer(
-        Format.SAGA_TRACES,
-        info,
-        timeout.dividedBy(4),
-        isInUse -> then.apply(isInUse ? info.traceContext() : Optional.empty()));
+    return ofStreams.isPresent()
+        ? then.apply(ofStreams.get())
+        : shared.catalog().withServices(info, left(), then);
   }
 
   /**
@@ -174,12 +146,7 @@ final class ServiceRequest extends RouteRequest {
    * effect keeps other attempts out for so long.
    */
   Transaction once(Transaction transaction, Duration kept) throws BadRequest {
-    return LateCallRule.STANDARD.once(transaction, stamp(), kept);
-  }
-
-  /** Returns the stamp of the call, if it has one and all nodes can read it. */
-  Optional<Long> stamp() throws BadRequest {
-    return Idempotency.stamp(info).filter(any -> gate.isInUse(Format.STAMPS));
+    return LateCallRule.STANDARD.once(transaction, Idempotency.stamp(info), kept);
   }
 
   /** Runs a transaction, and goes on whatever becomes of it, as when the disks are full. */

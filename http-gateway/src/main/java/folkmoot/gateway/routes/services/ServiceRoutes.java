@@ -3,7 +3,6 @@ package folkmoot.gateway.routes.services;
 import folkmoot.gateway.GatewaySettings;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Body;
-import folkmoot.gateway.routes.common.FormatGate;
 import folkmoot.gateway.routes.common.Idempotency;
 import folkmoot.gateway.routes.common.Names;
 import folkmoot.gateway.routes.common.PercentDecoding;
@@ -17,7 +16,6 @@ import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.metrics.MeterFamily;
 import folkmoot.protocol.stream.Slices;
-import folkmoot.protocol.stream.StreamFormat;
 import folkmoot.protocol.stream.StreamKeys;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -30,7 +28,6 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
  */
 public final class ServiceRoutes {
   private final RouteDependencies shared;
-  private final FormatGate gate;
   private final LockRoute locks;
   private final StreamRoute streams;
   private final SubscriptionRoute subscriptions;
@@ -38,10 +35,8 @@ public final class ServiceRoutes {
   private final KeyRoute keys;
   private final ErasureRoute erasures;
 
-  public ServiceRoutes(
-      RouteDependencies shared, FormatGate gate, Supplier<Optional<String>> leaving) {
+  public ServiceRoutes(RouteDependencies shared, Supplier<Optional<String>> leaving) {
     this.shared = shared;
-    this.gate = gate;
     this.keys = new KeyRoute(shared.settings(), shared.submitter(), shared.answers());
     KeyPoller poller = new KeyPoller(shared, leaving);
     this.locks = new LockRoute(shared, poller);
@@ -110,7 +105,7 @@ public final class ServiceRoutes {
     String stream =
         Names.require(
             PercentDecoding.decode(Route.firstSegment(rest)),
-            StreamFormat.MAX_NAME_BYTES,
+            StreamKeys.MAX_NAME_BYTES,
             "A name",
             "invalid_name");
     Keyspace partition = keyspace.only(Slices.partitionOf(Slices.of(stream), partitions));
@@ -122,7 +117,7 @@ public final class ServiceRoutes {
             "A write at a stream always awaits a majority: leave w out", "invalid_w");
       String key = rest.substring(rest.lastIndexOf('/') + 1);
       return info.method().equals("PUT")
-          ? new StreamKeyPut(shared, info.in(partition), stream, key, body).serve(gate)
+          ? new StreamKeyPut(shared, info.in(partition), stream, key, body).serve()
           : keys.serve(info.in(partition), body, StreamKeys.keysAt(stream), key, ReadLevel.STRONG);
     }
     ServiceRequest request = request(info, Optional.of(partition));
@@ -139,7 +134,7 @@ public final class ServiceRoutes {
     info.conditions().requireNone();
     info.mayForward();
     if (!info.writes()) Idempotency.requireNone(info);
-    return new ServiceRequest(shared, gate, info, ofStreams);
+    return new ServiceRequest(shared, info, ofStreams);
   }
 
   /** Returns the name in {@code /v1/SERVICE/NAME}. */

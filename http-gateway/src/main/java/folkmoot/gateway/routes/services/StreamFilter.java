@@ -9,7 +9,6 @@ import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.split.AncestorRule;
 import folkmoot.protocol.stream.Slices;
 import folkmoot.protocol.stream.StreamEvent;
-import folkmoot.protocol.stream.StreamFormat;
 import folkmoot.protocol.stream.StreamKeys;
 import java.util.Optional;
 
@@ -37,7 +36,7 @@ record StreamFilter(
           "partitions_changed");
     String prefix = query.text("prefix").orElse("");
     if (!prefix.isEmpty())
-      Names.require(prefix, StreamFormat.MAX_NAME_BYTES, "The prefix", "invalid_parameter");
+      Names.require(prefix, StreamKeys.MAX_NAME_BYTES, "The prefix", "invalid_parameter");
     Slices slices = slices(query.text("slices"));
     return new StreamFilter(
         partition(query, slices, partitions),

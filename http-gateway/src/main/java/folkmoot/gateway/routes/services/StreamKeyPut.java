@@ -8,7 +8,6 @@ import folkmoot.gateway.json.JsonReader;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Body;
 import folkmoot.gateway.routes.common.Continuation;
-import folkmoot.gateway.routes.common.FormatGate;
 import folkmoot.gateway.routes.common.Idempotency;
 import folkmoot.gateway.routes.common.Keys;
 import folkmoot.gateway.routes.common.Parameters;
@@ -17,7 +16,6 @@ import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.Responses;
 import folkmoot.gateway.routes.common.RouteDependencies;
 import folkmoot.gateway.routes.data.KeyRoute;
-import folkmoot.protocol.Format;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
@@ -29,7 +27,6 @@ import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.data.Transaction.Step;
 import folkmoot.protocol.stream.ErasureRule;
 import folkmoot.protocol.stream.StreamEvent;
-import folkmoot.protocol.stream.StreamFormat;
 import folkmoot.protocol.stream.StreamKeys;
 import folkmoot.protocol.stream.StreamRule;
 import java.util.ArrayList;
@@ -100,18 +97,13 @@ final class StreamKeyPut {
     }
   }
 
-  CompletionStage<HttpResponse> serve(FormatGate gate) throws BadRequest {
+  CompletionStage<HttpResponse> serve() throws BadRequest {
     SortedSet<Long> wanted =
         condition.ifMatch().map(Precondition.Tags::versions).orElseGet(TreeSet::new);
-    return gate.require(
-        change.isPresent() ? Format.ERASURES.level() : StreamFormat.levelOf(stream),
-        request,
-        asked.timeout(),
-        allowed ->
-            // A transaction cannot ask for one of several versions.
-            wanted.size() > 1
-                ? withVersion(present -> write(wanted.contains(present) ? present : wanted.first()))
-                : write(wanted.isEmpty() ? 0 : wanted.first()));
+    // A transaction cannot ask for one of several versions.
+    return wanted.size() > 1
+        ? withVersion(present -> write(wanted.contains(present) ? present : wanted.first()))
+        : write(wanted.isEmpty() ? 0 : wanted.first());
   }
 
   /** Writes with the one version for which {@code If-Match} stands. */

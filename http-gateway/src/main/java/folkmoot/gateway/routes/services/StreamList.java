@@ -10,7 +10,6 @@ import folkmoot.gateway.routes.common.ServiceQuery;
 import folkmoot.protocol.data.Counters;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.stream.ErasureRule;
-import folkmoot.protocol.stream.StreamFormat;
 import folkmoot.protocol.stream.StreamKeys;
 import java.util.List;
 import java.util.Optional;
@@ -64,7 +63,7 @@ final class StreamList {
     return text.isEmpty()
         ? text
         : Names.require(
-            text, StreamFormat.MAX_NAME_BYTES, "The parameter " + parameter, "invalid_parameter");
+            text, StreamKeys.MAX_NAME_BYTES, "The parameter " + parameter, "invalid_parameter");
   }
 
   private static Optional<JsonWriter> written(ScanRange.Item item, Optional<String> key) {

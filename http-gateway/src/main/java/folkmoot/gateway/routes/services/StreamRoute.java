@@ -15,7 +15,6 @@ import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.once.LateCallRule;
 import folkmoot.protocol.stream.ErasureRule;
 import folkmoot.protocol.stream.StreamEvent;
-import folkmoot.protocol.stream.StreamFormat;
 import folkmoot.protocol.stream.StreamKeys;
 import folkmoot.protocol.stream.StreamRule;
 import java.util.List;
@@ -64,19 +63,16 @@ final class StreamRoute {
       throws BadRequest {
     request.query().allow();
     Append append = Append.of(body, limits);
-    return request.atLevel(
-        Math.max(append.level(), StreamFormat.levelOf(stream)),
-        allowed ->
-            request.write(
-                // An expected version comes again only after an erasure.
-                request.info().idempotencyKey().isEmpty()
-                    ? request.once(append.to(stream), ErasureRule.QUARANTINE)
-                    : append.to(stream),
-                Idempotency.of(request.info(), "events", stream, append.text()),
-                ran ->
-                    ran.succeeded()
-                        ? request.answer(200, append.success(ran))
-                        : request.answer(409, append.mismatch(ran))));
+    return request.write(
+        // An expected version comes again only after an erasure.
+        request.info().idempotencyKey().isEmpty()
+            ? request.once(append.to(stream), ErasureRule.QUARANTINE)
+            : append.to(stream),
+        Idempotency.of(request.info(), "events", stream, append.text()),
+        ran ->
+            ran.succeeded()
+                ? request.answer(200, append.success(ran))
+                : request.answer(409, append.mismatch(ran)));
   }
 
   /**
@@ -96,7 +92,7 @@ final class StreamRoute {
                 query.number("from", 1, ServiceQuery.MAX_NUMBER, ServiceQuery.MAX_NUMBER) + 1,
                 limit)
             .within(new ScanRange.Bounds("", Optional.empty(), true, ScanRange.Content.VALUES));
-    return request.atLevel(ScanRange.BOUNDS_LEVEL, allowed -> read(request, stream, newest));
+    return read(request, stream, newest);
   }
 
   private static CompletionStage<HttpResponse> read(

@@ -8,8 +8,6 @@ import folkmoot.gateway.Gateway;
 import folkmoot.gateway.KeyspaceCache;
 import folkmoot.gateway.client.StoreClient;
 import folkmoot.gateway.routes.common.StoreCalls;
-import folkmoot.protocol.Format;
-import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceSettings;
 import folkmoot.protocol.client.ClientReply;
@@ -45,7 +43,6 @@ class ErasedHistoryTest {
   private static WatchReply checked(WatchReply reply, Answer ofPartition) {
     TestInbox<Gateway.Command> gateway = TestInbox.create();
     KeyspaceCache keyspaces = new KeyspaceCache(FakeCatalog.TYPES);
-    keyspaces.become(Catalog.EMPTY.atLevel(Format.ENTITY_CONTROLS.level()));
     StoreClient store = new StoreClient("n", gateway.getRef(), keyspaces, null, null);
     StoreCalls calls = new StoreCalls(store, null, null, Runnable::run);
     CompletionStage<WatchReply> result =
