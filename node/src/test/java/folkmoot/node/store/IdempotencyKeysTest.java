@@ -107,10 +107,10 @@ class IdempotencyKeysTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"19, 1", "20, 976"})
-  void fromFormat20OnAWriteDeletesOnlyAFewExpiredKeys(int format, int left) {
+  @CsvSource({"false, 1", "true, 976"})
+  void onlyAnOldEntryDeletesAllExpiredKeys(boolean isGradual, int left) {
     IdempotencyRoom room = new IdempotencyRoom(10_000);
-    Keeping keeping = new Keeping(100_000, 1000).atLevel(format);
+    Keeping keeping = new Keeping(100_000, 1000, 0, isGradual);
     try (StateStore store = in(room)) {
       fill(store, 1000);
       Change sent = increment(1001, 5000, 0, keeping);
@@ -134,7 +134,7 @@ class IdempotencyKeysTest {
 
   @Test
   void theOldestLargeAnswersAreDroppedButTheirWritesAreNotAppliedAgain() {
-    Keeping keeping = new Keeping(1000, 1000, 10_000);
+    Keeping keeping = new Keeping(1000, 1000, 10_000, false);
     try (StateStore store = withShare(3)) {
       store.apply(List.of(putLargeValue()));
       for (int key = 1; key <= 20; key++) store.apply(List.of(read(1 + key, 0, key, keeping)));
@@ -154,7 +154,8 @@ class IdempotencyKeysTest {
     try (StateStore running = withShare(2)) {
       for (long index = 1; index <= 200; index++) {
         Keeping keeping =
-            new Keeping(5 + random.nextInt(20), 5 + random.nextInt(40), 3000L * random.nextInt(4));
+            new Keeping(
+                5 + random.nextInt(20), 5 + random.nextInt(40), 3000L * random.nextInt(4), false);
         List<Change> batch =
             List.of(index == 1 ? putLargeValue() : read(index, index, random.nextInt(30), keeping));
         try (StateStore restarted = SortedMapStateStore.open(medium)) {
@@ -165,7 +166,7 @@ class IdempotencyKeysTest {
           restarted.flush();
         }
       }
-      running.apply(List.of(read(201, 201, 99, new Keeping(100, 10, 10_000))));
+      running.apply(List.of(read(201, 201, 99, new Keeping(100, 10, 10_000, false))));
       assertThat(new LargeAnswers((RecordStateStore) running, false).bytes())
           .isBetween(1000L, 10_000L);
       running.apply(List.of(increment(202, 1000, 0, new Keeping(10, 10))));

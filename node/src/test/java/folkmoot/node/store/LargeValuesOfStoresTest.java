@@ -125,11 +125,11 @@ class LargeValuesOfStoresTest extends BothStores {
   @EnumSource
   void fromLevel15OnTheHistoryHasOnlyTheKeysOfEvents(Ground ground) {
     open(ground);
-    store.apply(first(BOUNDS.atLevel(14)));
+    store.apply(first(BOUNDS.withReferences()));
     StoreCommand append =
         steps(new Step.Append("s", List.of(StreamEvent.proposed("", new byte[100]))));
     apply(append);
-    apply(new StoreCommand.KeepHistory(BOUNDS.atLevel(15)));
+    apply(new StoreCommand.KeepHistory(HistoryBounds.of(BOUNDS.events(), BOUNDS.bytes())));
     reopen();
     apply(append);
     apply(new StoreCommand.Put("k", new byte[1]));

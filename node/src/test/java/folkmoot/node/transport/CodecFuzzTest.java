@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import folkmoot.crdt.bucket.Bucket;
 import folkmoot.crdt.update.ReplicatedType;
 import folkmoot.protocol.ByteWriter;
-import folkmoot.protocol.Release;
 import folkmoot.protocol.backup.ExportPage;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.pbft.LogRecordCodec;
@@ -42,7 +41,7 @@ class CodecFuzzTest {
       List.of(
           new Codec(
               bytes -> WIRE.decode(bytes).channel(),
-              () -> WireSamples.all().stream().map(sample -> WIRE.encode(sample, Release.LEVEL))),
+              () -> WireSamples.all().stream().map(WIRE::encode)),
           new Codec(
               CodecFuzzTest::frame,
               () ->

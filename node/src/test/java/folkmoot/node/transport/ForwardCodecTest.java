@@ -3,7 +3,6 @@ package folkmoot.node.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import folkmoot.protocol.Release;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Forwarded;
 import folkmoot.protocol.client.IdempotencyKey;
@@ -86,8 +85,6 @@ class ForwardCodecTest {
   @Test
   void allOtherMessagesKeepTheirContent() {
     for (WireMessage sample : WireSamples.all())
-      assertThat(codec.decode(codec.encode(sample, Release.LEVEL)))
-          .usingRecursiveComparison()
-          .isEqualTo(sample);
+      assertThat(codec.decode(codec.encode(sample))).usingRecursiveComparison().isEqualTo(sample);
   }
 }
