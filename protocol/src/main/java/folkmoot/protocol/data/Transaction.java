@@ -104,9 +104,6 @@ public record Transaction(
     }
   }
 
-  /** The level of the first release with other steps than put, delete and get. */
-  public static final int NEW_STEPS_LEVEL = 6;
-
   /** Ten years. */
   public static final long MAX_TTL_MILLIS = Duration.ofDays(3650).toMillis();
 
