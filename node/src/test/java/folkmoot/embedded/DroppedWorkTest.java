@@ -65,9 +65,9 @@ class DroppedWorkTest {
   private final Semaphore provider = new Semaphore(0);
   private EmbeddedNode node;
 
-  private void start(EntityType<Do, String, String> type, String settings) {
+  private void start(EntityType<Do, String, String> type) {
     node =
-        Nodes.builder(folder, settings)
+        Nodes.builder(folder, "")
             .entities(type)
             .activities(
                 CHARGE.with((attempt, amount) -> {
@@ -105,7 +105,7 @@ class DroppedWorkTest {
 
   @Test
   void aRejectionThatNobodyHearsRaisesTheAlert() {
-    start(CART.expect("harmless"), "");
+    start(CART.expect("harmless"));
     failure(cart("a").ask(new Do("reject", "heard")));
     ask("a", "send", "harmless");
     ask("a", "ask", "heard");
@@ -119,7 +119,7 @@ class DroppedWorkTest {
 
   @Test
   void aStrictTypeParksItButNothingOfAnErasedEntity() {
-    start(CART.strict().expect("harmless"), "");
+    start(CART.strict().expect("harmless"));
     ask("a", "send", "harmless");
     ask("a", "ask", "heard");
     awaitState("a", "refused");
@@ -142,7 +142,7 @@ class DroppedWorkTest {
 
   @Test
   void anAnswerToAnEarlierLifeRaisesTheAlert() {
-    start(CART, "");
+    start(CART);
     replaceTheCartDuringItsCharge();
     awaitState("a", "900 is paid");
     Nodes.awaitAlert(node, "entity_dropped", "cart in shop (entity_deleted)");
@@ -150,7 +150,7 @@ class DroppedWorkTest {
 
   @Test
   void aStrictTypeParksThatAnswerUntilAnOperatorRetriesIt() {
-    start(CART.strict(), "");
+    start(CART.strict());
     ask("b", "charge", "7");
     ask("b", "set", "8");
     provider.release();
@@ -162,13 +162,6 @@ class DroppedWorkTest {
     assertThat(within(cart("a").state())).contains("900");
     String retry = "/v1/keyspaces/shop/parked/" + parked.get("id").asText() + "/retry";
     within(node.client().call("POST", retry, ""));
-    awaitState("a", "900 is paid");
-  }
-
-  @Test
-  void underAPinnedFormatAnAnswerComesAsBefore() {
-    start(CART.strict(), "folkmoot.max-format = 19");
-    replaceTheCartDuringItsCharge();
     awaitState("a", "900 is paid");
   }
 }

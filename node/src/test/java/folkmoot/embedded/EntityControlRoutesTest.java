@@ -17,7 +17,6 @@ import folkmoot.node.Poll;
 import folkmoot.node.Unhurried;
 import folkmoot.protocol.backup.BackupRecord;
 import folkmoot.protocol.catalog.Partitioning;
-import folkmoot.protocol.data.Counters;
 import folkmoot.protocol.entity.CodeVersion;
 import folkmoot.protocol.entity.EntityId;
 import folkmoot.protocol.entity.EntityKeys;
@@ -426,7 +425,7 @@ class EntityControlRoutesTest {
   /** The test writes the start of the history, which a host would write ten minutes later. */
   @Test
   void noWatchReachesBehindAFinishedErasure() {
-    try (EmbeddedNode node = alone("watch", "", type("cart", 1), type("fed", 1))) {
+    try (EmbeddedNode node = alone("watch", type("cart", 1), type("fed", 1))) {
       Api api = create(node, "shop", "raft", 1);
       api.act("fed/other", "kept");
       api.act("cart/ann", "address");
@@ -454,7 +453,7 @@ class EntityControlRoutesTest {
 
   @Test
   void anOpenWatchPassesTheErasureOfAnotherId() {
-    try (EmbeddedNode node = alone("open", "", type("cart", 1))) {
+    try (EmbeddedNode node = alone("open", type("cart", 1))) {
       Api api = create(node, "shop", "raft", 2);
       String ann = entityIn(0, "cart", "ann");
       try (Stream<String> watch =
@@ -514,43 +513,22 @@ class EntityControlRoutesTest {
     api.ok("DELETE ");
   }
 
-  private static EmbeddedNode alone(String name, String settings, EntityType<?, ?, ?>... types) {
-    EmbeddedNode node = Nodes.builder(folder.resolve(name), settings).entities(types).start();
+  private static EmbeddedNode alone(String name, EntityType<?, ?, ?>... types) {
+    EmbeddedNode node = Nodes.builder(folder.resolve(name), "").entities(types).start();
     within(node.ready());
     return node;
   }
 
   @Test
-  void allNeedsTheNewFormatAndOutlastsItsCode() {
-    try (EmbeddedNode node = alone("alone", "folkmoot.max-format = 18", type("cart", 1))) {
-      Api api = create(node, "shop", "raft", 1);
-      api.act("cart/7", "quiet");
-      for (String request :
-          List.of(
-              "POST /entity-pause",
-              "PUT /feeds/cart/a",
-              "PUT /entity-types/cart/pin {'version':1}"))
-        api.refuses(request, 409, "not_all_updated");
-      api.refuses("DELETE /entities/cart/7?erase=true", 409, "not_all_updated", ANY);
-      for (String key :
-          List.of(
-              EntityKeys.SUSPENDED,
-              EventKeys.consumers("cart") + "a",
-              EventKeys.erasure(new EntityId("cart", "7"), 0)))
-        assertThat(api.load(key, Counters.encode(0))).contains("not_all_updated");
-      for (String request :
-          List.of(
-              "GET /entity-pause",
-              "DELETE /entity-pause",
-              "GET /feeds/cart",
-              "GET /entities/cart/7/events",
-              "DELETE /entity-types/cart/pin")) api.ok(request);
+  void aPinAndTheVersionsOfAStateOutlastTheirCode() {
+    try (EmbeddedNode node = alone("alone", type("cart", 1))) {
+      create(node, "shop", "raft", 1).act("cart/7", "quiet");
     }
-    try (EmbeddedNode node = alone("alone", "", type("cart", 2).compatibleWith(1))) {
+    try (EmbeddedNode node = alone("alone", type("cart", 2).compatibleWith(1))) {
       new Api(node, "shop").ok("PUT /entity-types/cart/pin {'version':1}");
       assertThat(new Api(node, "shop").act("cart/7", "newer")).isEqualTo(2);
     }
-    try (EmbeddedNode node = alone("alone", "")) {
+    try (EmbeddedNode node = alone("alone")) {
       Api api = new Api(node, "shop");
       assertThat(api.send("GET /entities/cart/7"))
           .contains("'stateVersion':2,'compatibleWith':1,'migratedVersion':1");

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import folkmoot.client.Change;
-import folkmoot.client.FolkmootException;
 import folkmoot.client.KeyspaceClient;
 import folkmoot.client.Versioned;
 import folkmoot.entity.Effect;
@@ -19,7 +18,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -41,8 +39,6 @@ class EntityQueriesTest {
 
   record Ticket(String status) {}
 
-  record Label(Set<String> labels) {}
-
   private static final AtomicBoolean IS_BROKEN = new AtomicBoolean(true);
   private static final Map<String, Object> SETTINGS =
       Map.of("content", "entities", "partitions", 4);
@@ -50,14 +46,6 @@ class EntityQueriesTest {
   private static final EntityType<Act, Ticket, String> ABSENT = type("absent");
   private static final EntityType<Act, Ticket, String> TICKET =
       type("ticket").index("status", Ticket::status);
-  private static final EntityType<Label, Integer, Integer> LABELS =
-      EntityType.of(
-          "labels",
-          Label.class,
-          Integer.class,
-          Integer.class,
-          0,
-          (context, count, label) -> Effect.persist(count + 1, count));
 
   private static EmbeddedNode node;
   private static KeyspaceClient desk;
@@ -258,35 +246,5 @@ class EntityQueriesTest {
     String labels = "queue=\"inbox\",type=\"absent\"";
     assertThat(Nodes.metric(node, "folkmoot_entities_queue_length", labels)).isOne();
     assertThat(Nodes.metric(node, "folkmoot_entities_queue_age_seconds", labels)).isGreaterThan(5);
-  }
-
-  @Test
-  void underAHeldFormatAllOldThingsWorkAndNewOnesAreRefusedWithoutAReceipt(@TempDir Path folder) {
-    IS_BROKEN.set(true);
-    try (EmbeddedNode held =
-        Nodes.builder(folder, "folkmoot.max-format = 12").entities(TICKET, PLAIN, LABELS).start()) {
-      within(held.ready());
-      within(held.client().createKeyspace("desk", SETTINGS));
-      KeyspaceClient keys = held.client().keyspace("desk");
-      assertThat(within(keys.entity(LABELS, "1").ask(new Label(Set.of("a", "b")), "key"))).isZero();
-      within(keys.entity(TICKET, "1").ask(new Act("set")));
-      parkedOf(held, "1");
-      assertThat(failure(keys.entity(PLAIN, "1").ask(new Act("ask"), "key")))
-          .returns("not_all_updated", FolkmootException::code)
-          .hasMessageContaining("format 13");
-      assertThat(
-              Nodes.send(
-                      held, "GET", "/v1/keyspaces/desk/entities/ticket?index=status&value=set", "")
-                  .body())
-          .contains("not_all_updated");
-      assertThat(Collector.all(keys.entities(TICKET, ""))).hasSize(1);
-      assertThat(call(held, "GET", "/status").at("/format/inUse").asInt()).isLessThan(13);
-    }
-    try (EmbeddedNode released = Nodes.builder(folder, "").entities(TICKET, PLAIN).start()) {
-      within(released.ready());
-      KeyspaceClient keys = released.client().keyspace("desk");
-      assertThat(within(keys.entity(PLAIN, "1").ask(new Act("ask"), "key"))).isEqualTo("new");
-      assertThat(Collector.all(keys.find(TICKET, "status", "set"))).hasSize(1);
-    }
   }
 }

@@ -1,7 +1,6 @@
 package folkmoot.embedded;
 
 import static folkmoot.embedded.BundleRequests.post;
-import static folkmoot.embedded.BundleRequests.raiseFormat;
 import static folkmoot.embedded.BundleRequests.text;
 import static folkmoot.embedded.Nodes.failure;
 import static folkmoot.embedded.Nodes.within;
@@ -88,7 +87,7 @@ class JointTurnsTest {
     ticks = (HeldTicks) node.system().classicSystem().scheduler();
     within(node.ready());
     within(node.client().createKeyspace("joint", Map.of("content", "entities", "partitions", 1)));
-    raiseFormat(node, 15, () -> entity("first").ask(new Act("count")));
+    within(entity("first").ask(new Act("count")));
     remote =
         FolkmootClient.builder(Nodes.url(node.httpPort())).timeout(Duration.ofMinutes(2)).build();
   }

@@ -202,27 +202,4 @@ class SortedPagesTest {
     assertThat(Nodes.failure(theater.entity(TYPE, "bad").ask(new Show("x".repeat(120), NOW))))
         .hasMessageContainingAll("by-date", "128");
   }
-
-  @Test
-  void underAPinnedFormatOnlyThePagesAreRefused(@TempDir Path folder) {
-    try (EmbeddedNode pinned =
-        Nodes.builder(folder, "folkmoot.max-format = 19").entities(TYPE).start()) {
-      within(pinned.ready());
-      put(create(pinned.client(), "theater"), "a", "Oslo", 0);
-      KeyspaceClient old = pinned.client().keyspace("theater");
-      assertThat(within(Publishers.list(old.find(TYPE, "plain", "Oslo")))).hasSize(1);
-      assertThat(Nodes.failure(old.findPage(TYPE, "by-date", Range.prefix(""), 1, null)).status())
-          .isEqualTo(409);
-    }
-    try (EmbeddedNode free = Nodes.builder(folder, "").entities(TYPE).start()) {
-      within(free.ready());
-      assertThat(
-              within(
-                      free.client()
-                          .keyspace("theater")
-                          .findPage(TYPE, "by-date", Range.prefix(""), 5, null))
-                  .items())
-          .hasSize(1);
-    }
-  }
 }

@@ -257,7 +257,7 @@ final class ActiveEntity {
       node.store()
           .write(
               group,
-              IndexRule.replace(entity.type(), listed.version(), list.within(node.listed(code))),
+              IndexRule.replace(entity.type(), listed.version(), list.within(code.offered())),
               inActor(reply -> onListWritten()));
     } else {
       node.indexLists().remove(ofType);
@@ -282,19 +282,10 @@ final class ActiveEntity {
     if (result.transaction().isPresent()
         && !holdOrWait(TurnSize.afterRun(knownBytes(), result.transaction().get()))) return;
     verdicts.putAll(result.verdicts());
-    if (result.awaitedFormat().isPresent()) {
-      result.awaitedFormat().get().raise(() -> shared.actor().execute(() -> end(Optional.empty())));
-      return;
-    }
     if (verdicts.get(0) instanceof Verdict.Held) {
       known = Optional.empty();
       if (take.inputs().get(0) instanceof Due) forgetAttempts();
       else check(Optional.empty());
-      return;
-    }
-    // The command may have a receipt, or may have run on an old state.
-    if (verdicts.values().stream().anyMatch(Verdict.NeedsFormat.class::isInstance)) {
-      check(Optional.empty());
       return;
     }
 
@@ -366,7 +357,6 @@ final class ActiveEntity {
 
   /** Finds out which inputs were taken, and what the entity is now. */
   private void check(Optional<Turn> doubtful) {
-    long ranOn = known.map(EntityStore.Value::version).orElse(0L);
     known = Optional.empty();
     List<String> keys =
         new ArrayList<>(
@@ -378,16 +368,11 @@ final class ActiveEntity {
     take.inputs().forEach(input -> keys.add(input.key()));
     node.store()
         .read(
-            group,
-            keys,
-            inActor(reply -> whenRead(reply, values -> onChecked(doubtful, ranOn, values))));
+            group, keys, inActor(reply -> whenRead(reply, values -> onChecked(doubtful, values))));
   }
 
-  private void onChecked(
-      Optional<Turn> doubtful, long ranOnVersion, List<EntityStore.Value> values) {
+  private void onChecked(Optional<Turn> doubtful, List<EntityStore.Value> values) {
     known = Optional.of(values.get(0));
-    if (values.get(0).version() != ranOnVersion)
-      verdicts.values().removeIf(Verdict.NeedsFormat.class::isInstance);
     if (values.get(2).version() == 0) node.indexLists().remove(ofType);
     else node.indexLists().put(ofType, values.get(2));
     doubtful.ifPresent(turn -> host.announce(group, List.of(turn), turn.transaction(), List.of()));

@@ -1,6 +1,5 @@
 package folkmoot.node.entity;
 
-import folkmoot.protocol.Format;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.Operation;
@@ -80,8 +79,7 @@ final class CallSender {
 
   void onDone(EntityScheduler.Done done) {
     // The next attempt finds out whether the call is gone.
-    if (done.isHeld() && node.gate(Format.ENTITY_CONTROLS).isInUse())
-      node.store().write(subject.group(), CallRule.keep(done.due()), reply -> {});
+    if (done.isHeld()) node.store().write(subject.group(), CallRule.keep(done.due()), reply -> {});
     queue.onDone(queue.find(StreamKeys.numberOf(done.due().key())).orElseThrow(), done.isHeld());
   }
 

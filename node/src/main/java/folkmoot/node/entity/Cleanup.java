@@ -1,6 +1,5 @@
 package folkmoot.node.entity;
 
-import folkmoot.protocol.Format;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.data.Comparison;
 import folkmoot.protocol.data.ScanRange;
@@ -94,9 +93,7 @@ final class Cleanup {
     boolean isHost =
         node.hosts().host(subject.group(), subject.type()).filter(node.self()::equals).isPresent();
     if (!isHost) job.reset();
-    if (openSteps == 0
-        && (isWoken
-            || (isHost && command == Signal.POLL && node.gate(Format.ENTITY_CONTROLS).isInUse()))) {
+    if (openSteps == 0 && (isWoken || (isHost && command == Signal.POLL))) {
       job.begin(isWoken);
       isWoken = false;
     }

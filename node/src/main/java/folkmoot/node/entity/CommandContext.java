@@ -45,7 +45,6 @@ final class CommandContext<C> implements EntityContext<C> {
   private final SortedMap<String, Long> parkedTimers;
   private final SortedMap<String, StoredEntity.Answers> activities;
   private final List<StoredEvent> events = new ArrayList<>();
-  private boolean hasReadAnswer;
   private boolean erases;
 
   CommandContext(EntityType<C, ?, ?> type, EntityCode.Invocation invocation) {
@@ -53,9 +52,7 @@ final class CommandContext<C> implements EntityContext<C> {
     this.invocation = invocation;
     SplittableRandom numbers = new SplittableRandom(invocation.seed());
     this.random = numbers.split();
-    this.requests =
-        new Requests<>(
-            type, id(), new Nonces(invocation, numbers), invocation.options().notesLife());
+    this.requests = new Requests<>(type, id(), new Nonces(invocation, numbers));
     this.activities = new TreeMap<>(invocation.stored().activities());
     this.timers = new TreeMap<>(invocation.stored().timers());
     this.parkedTimers = new TreeMap<>(invocation.stored().parkedTimers());
@@ -134,15 +131,11 @@ final class CommandContext<C> implements EntityContext<C> {
 
   @Override
   public Answer answer() {
-    Optional<Attachment.Outcome> outcome = invocation.message().attached(Attachment.Outcome.class);
-    hasReadAnswer = outcome.isPresent();
-    return outcome
+    return invocation
+        .message()
+        .attached(Attachment.Outcome.class)
         .<Answer>map(told -> new StoredAnswer(type, told))
         .orElseGet(EntityContext.super::answer);
-  }
-
-  boolean hasReadAnswer() {
-    return hasReadAnswer;
   }
 
   @Override
@@ -342,7 +335,6 @@ final class CommandContext<C> implements EntityContext<C> {
         Receipt.REPLIED,
         answer,
         "",
-        false,
         List.of());
   }
 

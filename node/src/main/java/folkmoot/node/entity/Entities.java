@@ -7,11 +7,9 @@ import folkmoot.gateway.outgoing.ParticipantClient;
 import folkmoot.node.health.Incidents;
 import folkmoot.node.time.Clock;
 import folkmoot.node.transport.Transport;
-import folkmoot.protocol.Format;
 import folkmoot.protocol.call.Participants;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceContent;
-import folkmoot.protocol.client.CatalogRequest;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.Operation;
@@ -81,7 +79,6 @@ public final class Entities implements Consumer<ClientRequest> {
   public record Dependencies(
       StoreClient client,
       ActorRef<Transport.Command> transport,
-      Consumer<CatalogRequest> catalog,
       Participants participants,
       ParticipantClient.Spawner spawner,
       Predicate<String> isSpare,
@@ -117,15 +114,6 @@ public final class Entities implements Consumer<ClientRequest> {
             setup,
             new EntityStore(parts.client()),
             table,
-            FormatGate.startAll(
-                parts,
-                Format.ASK_AND_INDEX,
-                Format.ACTIVITIES,
-                Format.ENTITY_CONTROLS,
-                Format.ENTITY_LIVES,
-                Format.RECORDED_MIGRATIONS,
-                Format.SHARED_DIGESTS,
-                Format.SORTED_INDEXES),
             new CallTargets(setup, parts, table.late()),
             new CallLog(parts.clock(), parts.incidents()),
             parts.clock(),

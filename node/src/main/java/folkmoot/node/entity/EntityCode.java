@@ -20,7 +20,6 @@ import folkmoot.protocol.entity.Effects;
 import folkmoot.protocol.entity.EntityLimits;
 import folkmoot.protocol.entity.EntityRefusals;
 import folkmoot.protocol.entity.EntityRules;
-import folkmoot.protocol.entity.IndexKeys;
 import folkmoot.protocol.entity.Lives;
 import folkmoot.protocol.entity.Message;
 import folkmoot.protocol.entity.OfferedCode;
@@ -105,7 +104,6 @@ public final class EntityCode<C, S, R> {
    * @param keyspaceOfNonces is present if the nonces follow from the command
    * @param isPlainMessage true if nobody would learn of a rejection
    * @param client says how the command of a client is read
-   * @param notesLife true if the format allows requests to name the life of their entity
    * @param steps the migrations that the partition has recorded
    */
   public record Options(
@@ -113,7 +111,6 @@ public final class EntityCode<C, S, R> {
       Optional<String> keyspaceOfNonces,
       boolean isPlainMessage,
       ClientCode client,
-      boolean notesLife,
       StepList steps) {}
 
   /** Tells how the code of a client relates to that of the host. */
@@ -191,11 +188,6 @@ public final class EntityCode<C, S, R> {
     return states.indexNames();
   }
 
-  /** Tells whether its partitions store something of format 20 beside the commands. */
-  boolean prefersNewestFormat() {
-    return !type.migrationVersions().isEmpty() || indexes().stream().anyMatch(IndexKeys::isSorted);
-  }
-
   boolean isInternal(String command) {
     return type.isInternal(command);
   }
@@ -210,6 +202,11 @@ public final class EntityCode<C, S, R> {
     return asked
         .caller()
         .flatMap(named -> digest(asked, TypeJson.of(type).sorted()::withoutDefaults));
+  }
+
+  /** Returns the second digest of a receipt. */
+  Optional<Digest> digestOfRetries(Asked asked) {
+    return sharedDigest(asked).or(() -> sortedDigest(asked));
   }
 
   private Optional<Digest> digest(
@@ -292,8 +289,7 @@ public final class EntityCode<C, S, R> {
             ? Effects.none(invocation.stored(), INVALID, new byte[0], error)
             : failure(invocation.stored(), error);
       }
-      Effects effects = handle(invocation, context, command);
-      return invocation.options().notesLife() ? Lives.noted(invocation.stored(), effects) : effects;
+      return Lives.noted(invocation.stored(), handle(invocation, context, command));
     } catch (NeedsNewerCode needed) {
       return Effects.none(invocation.stored(), WAITS, new byte[0], brief(needed.getMessage()));
     } catch (Throwable failed) {
@@ -305,13 +301,11 @@ public final class EntityCode<C, S, R> {
             Repairs.plainName(message.command()),
             message.to(),
             ShortenedException.of(failed));
-      Effects failure =
-          failure(
-              invocation.stored(),
-              failed instanceof LimitExceeded
-                  ? failed.getMessage()
-                  : "The handler has failed: " + describe(failed));
-      return context.hasReadAnswer() ? failure.needingAnswer() : failure;
+      return failure(
+          invocation.stored(),
+          failed instanceof LimitExceeded
+              ? failed.getMessage()
+              : "The handler has failed: " + describe(failed));
     } finally {
       LogContext.leave();
     }

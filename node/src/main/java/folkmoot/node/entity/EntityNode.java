@@ -1,18 +1,13 @@
 package folkmoot.node.entity;
 
 import folkmoot.node.time.Clock;
-import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Role;
-import folkmoot.protocol.entity.Effects;
-import folkmoot.protocol.entity.EntityFormat;
 import folkmoot.protocol.entity.EntityKeys;
-import folkmoot.protocol.entity.OfferedCode;
 import folkmoot.protocol.entity.StepList;
 import folkmoot.protocol.entity.Stored;
 import folkmoot.protocol.heap.Heap;
-import folkmoot.protocol.membership.TypeDetails;
 import folkmoot.protocol.metrics.Meters;
 import java.time.Duration;
 import java.util.List;
@@ -45,7 +40,6 @@ record EntityNode(
     Entities.Setup setup,
     EntityStore store,
     HostTable hosts,
-    Map<Format, FormatGate> gates,
     CallTargets targets,
     CallLog callLog,
     Clock clock,
@@ -73,26 +67,6 @@ record EntityNode(
 
   String self() {
     return store.client().self();
-  }
-
-  /** Returns the gate of a format for which {@link Entities} has started one. */
-  FormatGate gate(Format format) {
-    return gates.get(format);
-  }
-
-  /** Returns the gate of the format that a command needs, if it needs one. */
-  FormatGate gateFor(Effects effects) {
-    return gate(EntityFormat.of(effects));
-  }
-
-  /** Returns some code as a list of indexes may name it in the present format. */
-  OfferedCode listed(EntityCode<?, ?, ?> code) {
-    OfferedCode offered = code.offered();
-    return gate(Format.ENTITY_CONTROLS).isInUse()
-        ? offered
-        : new OfferedCode(
-            offered.version(),
-            Optional.of(new TypeDetails(offered.lastMigrated(), offered.indexes())));
   }
 
   /**

@@ -108,7 +108,6 @@ final class EntityPartitions {
   private final QueueMeters meters;
   private final List<EntityCode<?, ?, ?>> types;
   private boolean isUpdateDue;
-  private int format;
   private Map<String, SortedMap<String, VersionPin>> pins = Map.of();
   private final SortedMap<String, PartitionActors> partitions = new TreeMap<>();
   private SortedMap<String, ActorRef<EntityHost.Command>> hosts = new TreeMap<>();
@@ -120,7 +119,6 @@ final class EntityPartitions {
     this.wakeUps = new WakeUpRouter(node, transport, this::wakeHere);
     this.backlogs = watched(Backlogs.create(node));
     this.meters = new QueueMeters(node);
-    this.format = node.store().client().keyspaces().level();
     this.types = new ArrayList<>(node.setup().types());
     // Nodes that start together must not step in together.
     context.scheduleOnce(
@@ -279,10 +277,7 @@ final class EntityPartitions {
     pins = new TreeMap<>();
     for (Keyspace keyspace : node.store().client().keyspaces().all())
       if (!keyspace.pins().isEmpty()) pins.put(keyspace.name(), keyspace.pins());
-    int earlierFormat = format;
-    format = node.store().client().keyspaces().level();
-    // Some work waits for a format.
-    if (!pins.equals(before) || format != earlierFormat) onHostsChanged(Optional.empty());
+    if (!pins.equals(before)) onHostsChanged(Optional.empty());
   }
 
   private PartitionActors open(String group) {

@@ -3,14 +3,12 @@ package folkmoot.node.entity;
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.client.RequestOptions;
 import folkmoot.gateway.client.StoreClient;
-import folkmoot.protocol.Format;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.Polls;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.client.WriteConcern;
 import folkmoot.protocol.data.ScanRange;
-import folkmoot.protocol.data.TimeWindow;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.token.Point;
 import java.time.Duration;
@@ -174,19 +172,9 @@ record EntityStore(StoreClient client) {
   void write(String group, Transaction transaction, Consumer<Reply<ClientReply.Ran>> then) {
     submit(
         group,
-        new Operation.Transact(inPresentFormat(transaction), new WriteConcern.Majority()),
+        new Operation.Transact(transaction, new WriteConcern.Majority()),
         true,
         answer -> then.accept(new Reply<>(reply(answer, ClientReply.Ran.class), answer)));
-  }
-
-  private Transaction inPresentFormat(Transaction transaction) {
-    TimeWindow window = transaction.window().orElse(null);
-    return window == null
-            || window.earlierMillis().isEmpty()
-            || client.keyspaces().level() >= Format.EARLIER_STAMPS.level()
-        ? transaction
-        : transaction.within(
-            Optional.of(new TimeWindow(window.fromMillis(), window.untilMillis())));
   }
 
   private static <T> Optional<T> reply(Answer answer, Class<T> type) {

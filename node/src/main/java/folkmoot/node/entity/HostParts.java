@@ -1,18 +1,15 @@
 package folkmoot.node.entity;
 
-import folkmoot.protocol.Format;
 import folkmoot.protocol.data.StepResult;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.data.Transaction.Step;
 import folkmoot.protocol.entity.Asked;
 import folkmoot.protocol.entity.Effects;
 import folkmoot.protocol.entity.Input;
-import folkmoot.protocol.entity.Lives;
 import folkmoot.protocol.entity.StepList;
 import folkmoot.protocol.entity.Stored;
 import folkmoot.protocol.entity.StoredEntity;
 import folkmoot.protocol.entity.Turn;
-import folkmoot.protocol.once.Digest;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,34 +47,6 @@ record HostParts(
         && !node.steps().containsKey(new EntityNode.TypeInGroup(group, code.name()));
   }
 
-  /**
-   * Tells whether a command must run again when the catalog has been asked for format 20. That has
-   * the lives of entities, compatible events, recorded migrations, sorted indexes and shared
-   * digests. A command does without them while the format is pinned.
-   */
-  boolean awaitsFormat(Input input, StoredEntity before, Effects effects) {
-    FormatGate gate = node.gate(Format.ENTITY_LIVES);
-    boolean lacksNotes =
-        (Lives.awaitsAnswer(before, effects) && !Lives.isNoted(effects))
-            || (!effects.events().isEmpty()
-                && !effects.events().get(0).code().equals(code.offered().code()));
-    if (gate.isInUse()) return lacksNotes;
-    return gate.obstacle().isEmpty()
-        && (lacksNotes
-            || code.prefersNewestFormat()
-            || (input instanceof Asked asked
-                && !asked.request().equals(Asked.NO_REQUEST)
-                && asked.caller().isPresent()
-                && !digestOfRetries(asked).equals(code.sharedDigest(asked))));
-  }
-
-  /** Returns the second digest of a receipt. Hosts of 1.0.0 compare it with the sorted one. */
-  Optional<Digest> digestOfRetries(Asked asked) {
-    return node.gate(Format.SHARED_DIGESTS).isInUse()
-        ? code.sharedDigest(asked).or(() -> code.sortedDigest(asked))
-        : code.sortedDigest(asked).or(() -> code.sharedDigest(asked));
-  }
-
   /** A client that names no version may have the code of any node. */
   private EntityCode.ClientCode clientCode(Input input) {
     if (!(input instanceof Asked asked)) return EntityCode.ClientCode.SAME;
@@ -107,7 +76,6 @@ record HostParts(
             keyspaceOfNonces,
             input.isPlainMessage(),
             clientCode(input),
-            node.gate(Format.ENTITY_LIVES).isInUse(),
             node.steps()
                 .getOrDefault(new EntityNode.TypeInGroup(group, code.name()), StepList.NONE));
     EntityCode.Invocation invocation =

@@ -2,7 +2,6 @@ package folkmoot.node.entity;
 
 import folkmoot.protocol.ByteReader;
 import folkmoot.protocol.ByteWriter;
-import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.data.Comparison;
@@ -186,30 +185,17 @@ final class IndexBuilder {
     boolean isOwn = node.setup().rules().index().mayRun(list, code.offered());
     boolean mayAdd = node.hosts().mayAddIndexes(group, code.name(), code.indexes());
     Set<String> wanted = new TreeSet<>(code.indexes());
-    FormatGate sorted = node.gate(Format.SORTED_INDEXES);
-    boolean lacksFormat =
-        !sorted.isInUse()
-            && wanted.removeIf(name -> IndexKeys.isSorted(name) && !list.names().contains(name));
-    if (lacksFormat && sorted.obstacle().isEmpty()) sorted.raise(() -> {});
     boolean lacksIndex = !list.names().containsAll(wanted);
     List<String> pinned = node.hosts().pinnedIndexes(group, code.name());
     wanted.removeIf(name -> !mayAdd && !list.names().contains(name) && !pinned.contains(name));
-    // From this format on, no node runs a command under a list that does not fit its code.
-    boolean mayRebuild = mayAdd || node.gate(Format.ENTITY_CONTROLS).isInUse();
     // An index function may have changed with the version.
     boolean isOutdated =
-        lacksIndex || (!list.names().isEmpty() && !list.code().equals(node.listed(code).code()));
+        lacksIndex || (!list.names().isEmpty() && !list.code().equals(code.offered().code()));
     boolean lists =
         isOutdated
             && (isOwn || node.hosts().mayReplace(group, code.name(), list))
-            && (mayAdd || (mayRebuild && !(isOwn && list.names().equals(wanted))))
-            && (node.gate(Format.ASK_AND_INDEX).isInUse()
-                || node.gate(Format.ASK_AND_INDEX).obstacle().isEmpty());
-    // Older code of an older release could store an entry of its own behind the walk.
-    boolean walks =
-        isOwn
-            && list.needsWalk(walk.pausedVersion())
-            && (mayRebuild || list.built().containsAll(list.names()));
+            && (mayAdd || !(isOwn && list.names().equals(wanted)));
+    boolean walks = isOwn && list.needsWalk(walk.pausedVersion());
     if (EntityKeys.isPaused(values.get(1).bytes()) || !(lists || walks)) {
       boolean isFinished =
           isOwn && !list.built().isEmpty() && !list.needsWalk(walk.pausedVersion());
@@ -221,11 +207,9 @@ final class IndexBuilder {
           walk,
           walk.resumed(values.get(2).bytes())
               .filter(key -> key.startsWith(EntityKeys.records(code.name()))));
-    else if (!node.gate(Format.ASK_AND_INDEX).isInUse())
-      node.gate(Format.ASK_AND_INDEX).raise(() -> self.tell(new Next(() -> look(true))));
     else
       write(
-          IndexRule.replace(code.name(), walk.listVersion(), list.with(node.listed(code), wanted)),
+          IndexRule.replace(code.name(), walk.listVersion(), list.with(code.offered(), wanted)),
           () -> look(true));
   }
 

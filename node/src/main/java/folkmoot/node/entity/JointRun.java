@@ -2,7 +2,6 @@ package folkmoot.node.entity;
 
 import folkmoot.protocol.entity.AskedBundle;
 import folkmoot.protocol.entity.Effects;
-import folkmoot.protocol.entity.EntityFormat;
 import folkmoot.protocol.entity.EntityId;
 import folkmoot.protocol.entity.JointTurnBuilder;
 import folkmoot.protocol.entity.Message;
@@ -172,14 +171,9 @@ final class JointRun {
       overruns.accept(new Overrun.Returned(task.message(), share.latest));
       return false;
     }
-    // Only a turn of its own can refuse a command in the right words, or raise the format.
+    // Only a turn of its own can refuse a command in the right words.
     boolean isLeftOut =
-        effects.status() == EntityCode.INVALID
-            || effects.status() == EntityCode.WAITS
-            || host.awaitsFormat(
-                task.command().input(), share.latest.invocation().stored(), effects)
-            || (!host.node().gateFor(effects).isInUse()
-                && EntityFormat.isNeeded(task.command().input(), effects));
+        effects.status() == EntityCode.INVALID || effects.status() == EntityCode.WAITS;
     if (!isLeftOut) hasRoom &= builder.add(task.bundle(), task.command(), effects);
     return nanos > WORTH_A_WORKER_NANOS
         && !remaining.isEmpty()

@@ -117,11 +117,7 @@ final class Mailboxes {
       request.replyTo().tell(busy(request.requestId()));
     } else if (earlier
         .map(first -> (Asked) first.input)
-        .filter(first ->
-            !isSame(
-                asked,
-                first.request(),
-                () -> code.sharedDigest(first).or(() -> code.sortedDigest(first))))
+        .filter(first -> !isSame(asked, first.request(), () -> code.digestOfRetries(first)))
         .isPresent()) {
       request.replyTo().tell(reused(request.requestId(), mailbox));
     } else {
@@ -161,12 +157,9 @@ final class Mailboxes {
       case Verdict.Suspect _ -> pending.trust = Pending.Trust.SUSPECT;
       case Verdict.Counted _ -> pending.trust = Pending.Trust.TRUSTED;
       case Verdict.Held held -> hold(mailbox, pending, held.reason());
-      case Verdict.NeedsFormat needs when pending.scheduler.isPresent() ->
-          hold(mailbox, pending, needs.reason());
       case Verdict.Decided _,
           Verdict.Gone _,
           Verdict.Invalid _,
-          Verdict.NeedsFormat _,
           Verdict.Forgotten _,
           Verdict.OutsideWindow _ -> {
         if (remove(mailbox, pending)) {
@@ -195,13 +188,6 @@ final class Mailboxes {
                     served(mailbox))
                 : reused(id, mailbox));
       }
-      case Verdict.NeedsFormat needs ->
-          refuse(
-              mailbox,
-              pending,
-              id ->
-                  new ClientReply.Conflict(
-                      id, EntityRefusals.NOT_ALL_UPDATED, needs.reason(), served(mailbox)));
       case Verdict.OutsideWindow outside -> {
         boolean passesOn = node.setup().rules().turn().passesOnRefusal(pending.isUncertain);
         pending.answer(id -> {
@@ -227,7 +213,6 @@ final class Mailboxes {
                       EntityRefusals.noHost("this node has an older version of " + code.name()),
                       served(mailbox)));
         } else {
-          // By this code the gateway knows that the host has understood a repair.
           String refusal =
               Repairs.isRepair(pending.input.message().command())
                   ? EntityRefusals.INVALID_STATE

@@ -1,6 +1,5 @@
 package folkmoot.node.entity;
 
-import folkmoot.protocol.Format;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.entity.Due;
@@ -130,16 +129,7 @@ final class OutboxRelay {
     if (!copied.isEmpty()) return trim(copied);
     if (waitsForInbox()) return later();
     ActorRef<Command> self = context.getSelf();
-    FormatGate format = node.gate(Format.ENTITY_CONTROLS);
-    // This node may not know yet that the nonces of these messages follow from their causes.
-    if (!format.isInUse() && format.obstacle().isEmpty()) {
-      room.release();
-      format.raise(() -> self.tell(new Begin()));
-      return Behaviors.same();
-    }
-    int level = node.store().client().keyspaces().level();
-    Transaction copy =
-        rule.copy(EntityKeys.partitionOf(source), watermark.version(), page.get(), level);
+    Transaction copy = rule.copy(EntityKeys.partitionOf(source), watermark.version(), page.get());
     node.store()
         .write(target, copy, reply -> self.tell(new Copied(page.get(), copy, reply.value())));
     return Behaviors.same();

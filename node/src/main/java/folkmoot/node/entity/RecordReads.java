@@ -36,17 +36,16 @@ final class RecordReads {
         .add(new Read(EntityKeys.record(address.entity()), then));
   }
 
-  /** PBFT cannot read many keys at once, and another node may be of a release that cannot. */
+  /** PBFT cannot read many keys at once. A node without a copy asks the leader. */
   private void send(String group, List<Read> reads) {
-    if (reads.size() < 2 || node.hosts().mayLie(group) || !node.store().isMember(group))
-      sendEach(group, reads);
+    if (reads.size() < 2 || node.hosts().mayLie(group)) sendEach(group, reads);
     else
       node.store()
           .readMany(
               group,
               reads.stream().map(Read::key).toList(),
               EntityLimits.TURN_BYTES,
-              false,
+              !node.store().isMember(group),
               reply -> actor.execute(() -> onPage(group, reads, reply)));
   }
 

@@ -13,7 +13,7 @@ import folkmoot.protocol.once.Digest;
 import java.util.function.ToLongFunction;
 
 /** Turns what a handler asks for into the messages, calls and events that are stored. */
-record Requests<C>(EntityType<C, ?, ?> type, String id, Nonces nonces, boolean notesCompatibility) {
+record Requests<C>(EntityType<C, ?, ?> type, String id, Nonces nonces) {
   private static final String MESSAGE = "message";
   private static final String SUCCESS = "onSuccess";
   private static final String FAILURE = "onFailure";
@@ -88,12 +88,7 @@ record Requests<C>(EntityType<C, ?, ?> type, String id, Nonces nonces, boolean n
   StoredEvent event(StoredEvent.Kind kind, Nonces.Body body) {
     ToLongFunction<String> nonce = nonces.of("event", "", kind.name(), 0, body);
     Digest eventId = new Digest(nonce.applyAsLong("high"), nonce.applyAsLong("low"));
-    return new StoredEvent(
-        kind,
-        eventId,
-        notesCompatibility ? versionOf(type) : CodeVersion.of(type.version()),
-        body.name(),
-        body.json());
+    return new StoredEvent(kind, eventId, versionOf(type), body.name(), body.json());
   }
 
   private static Nonces.Body command(EntityType<?, ?, ?> target, Object command) {

@@ -1,6 +1,5 @@
 package folkmoot.node.entity;
 
-import folkmoot.protocol.Format;
 import folkmoot.protocol.data.Comparison;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.data.Transaction.Step;
@@ -40,8 +39,6 @@ record StepRecorder(EntityNode node, String group, EntityCode<?, ?, ?> code) {
         node.learnSteps(new EntityNode.TypeInGroup(group, code.name()), value, isFresh);
     StepList all = stored.with(code.type().migrationVersions());
     if (all.equals(stored)) return;
-    // The first command raises the format.
-    if (!node.gate(Format.RECORDED_MIGRATIONS).isInUse()) return;
     if (isFresh) write(all, value.version());
     else read(true);
   }

@@ -21,7 +21,7 @@ import java.util.function.IntSupplier;
  *
  * <p>Sharing begins at 8 turns of messages, timers and results. A shared commit has all their
  * comparisons and the limits of one turn. If it meets a conflict or is refused, each turn sends its
- * own transaction. It is an ordinary transaction, so it needs no format and works on PBFT.
+ * own transaction. It is an ordinary transaction, so it works on PBFT.
  */
 final class TurnCommits {
   /** Learns the outcome of a turn. */

@@ -1,13 +1,11 @@
 package folkmoot.node.entity;
 
-import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.entity.Asked;
 import folkmoot.protocol.entity.Attachment;
 import folkmoot.protocol.entity.Due;
 import folkmoot.protocol.entity.Effects;
-import folkmoot.protocol.entity.EntityFormat;
 import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.entity.EntityLimits;
 import folkmoot.protocol.entity.EntityRefusals;
@@ -55,19 +53,11 @@ record TurnRun(
    * @param turn empty if there is nothing to commit
    * @param transaction of the turn
    * @param verdicts of the inputs that need no commit, by their indices
-   * @param awaitedFormat is present if there is no turn, because the catalog must be asked first
    */
   record Result(
       Optional<Turn> turn,
       Optional<Transaction> transaction,
-      SortedMap<Integer, Verdict> verdicts,
-      Optional<FormatGate> awaitedFormat) {}
-
-  private enum Added {
-    YES,
-    NO_ROOM,
-    NO_FORMAT
-  }
+      SortedMap<Integer, Verdict> verdicts) {}
 
   private static final String TOO_LARGE =
       "The effects of the command have more than "
@@ -78,10 +68,9 @@ record TurnRun(
   public void run(IntPredicate mayBegin) {
     SortedMap<Integer, Verdict> verdicts = new TreeMap<>();
     SplittableRandom seeds = new SplittableRandom(seed);
-    Optional<FormatGate> unasked = Optional.empty();
-    Added added = Added.YES;
+    boolean hasRoom = true;
     for (int index = 0;
-        added == Added.YES && index < inputs.size() && builder.mayTake(inputs.get(index));
+        hasRoom && index < inputs.size() && builder.mayTake(inputs.get(index));
         index++) {
       if (!mayBegin.test(index)) return;
       Input input = inputs.get(index);
@@ -96,27 +85,10 @@ record TurnRun(
         break;
       }
       StoredEntity stored = withoutTimerOf(input);
-      FormatGate controls = host.node().gate(Format.ENTITY_CONTROLS);
-      boolean derivesNonces = input instanceof Due && controls.isInUse();
-      Effects effects =
-          effects(input, stored, seeds.nextLong(), derivesNonces || takesKeyOf(input));
+      Effects effects = effects(input, stored, seeds.nextLong());
       if (effects.status() == EntityCode.WAITS) {
         if (builder.isEmpty())
           verdicts.put(index, new Verdict.Held(EntityRefusals.needsNewerCode(effects.error())));
-        break;
-      }
-      // Random nonces would change in a replay, so they serve only while the format cannot rise.
-      if (input instanceof Due
-          && !derivesNonces
-          && effects.hasNonces()
-          && (controls.isInUse() || controls.obstacle().isEmpty())) {
-        added = Added.NO_FORMAT;
-        unasked = Optional.of(controls);
-        break;
-      }
-      if (host.awaitsFormat(input, stored, effects)) {
-        added = Added.NO_FORMAT;
-        unasked = Optional.of(host.node().gate(Format.ENTITY_LIVES));
         break;
       }
       if (effects.status() == EntityCode.INVALID) {
@@ -127,19 +99,9 @@ record TurnRun(
       // A retry is the operator's decision that the present entity gets the answer.
       if (effects.error().equals(EntityCode.EARLIER_LIFE) && input instanceof Due due)
         input = due.with(due.message().in(Optional.empty()));
-      FormatGate gate = host.node().gateFor(effects);
-      Optional<FormatGate.Obstacle> obstacle = gate.obstacle();
-      unasked = Optional.of(gate).filter(any -> obstacle.isEmpty());
-      added = add(input, effects, gate, obstacle.isPresent());
-      if (added == Added.NO_ROOM && builder.isEmpty()) {
-        // A trace never fails a command.
-        if (input instanceof Due due) input = due.with(due.message().with(Optional.empty()));
-        added = add(input, effects.withoutTrace(), gate, obstacle.isPresent());
-      }
-      if (added == Added.NO_ROOM && builder.isEmpty())
-        added = add(input, EntityCode.failure(stored, TOO_LARGE), gate, obstacle.isPresent());
-      Optional<Verdict> verdict = builder.isEmpty() ? verdict(added, obstacle) : Optional.empty();
-      if (verdict.isPresent()) verdicts.put(index, verdict.get());
+      hasRoom = add(input, effects) || (builder.isEmpty() && addSmaller(input, stored, effects));
+      if (builder.isEmpty())
+        verdicts.put(index, new Verdict.Held("The stored entity or command exceeds the limits"));
     }
     if (!mayBegin.test(Workers.END)) return;
     Optional<Turn> turn = builder.isEmpty() ? Optional.empty() : Optional.of(builder.build());
@@ -151,8 +113,7 @@ record TurnRun(
                     .setup()
                     .observer()
                     .proposed(group, List.of(built), built.transaction())),
-            verdicts,
-            turn.isEmpty() && added == Added.NO_FORMAT ? unasked : Optional.empty()));
+            verdicts));
   }
 
   /** The time of the node may have been set back since a timer was found due. */
@@ -162,20 +123,13 @@ record TurnRun(
         && due.atMillis() > host.node().clock().wallMillis();
   }
 
-  /** Judges a command that an empty turn has not taken. */
-  private static Optional<Verdict> verdict(Added added, Optional<FormatGate.Obstacle> obstacle) {
-    if (added == Added.NO_ROOM)
-      return Optional.of(new Verdict.Held("The stored entity or command exceeds the limits"));
-    return obstacle.map(known ->
-        known.isRefusal()
-            ? new Verdict.NeedsFormat(known.reason())
-            : new Verdict.Held(known.reason()));
-  }
-
-  private boolean takesKeyOf(Input input) {
-    return host.code().type().hasKeysFromCommands()
-        && input instanceof Asked asked
-        && !asked.request().equals(Asked.NO_REQUEST);
+  /** Returns nothing if the nonces are random, as those of a client's command usually are. */
+  private Optional<String> keyspaceOfNonces(Input input) {
+    boolean isRandom =
+        input instanceof Asked asked
+            && (!host.code().type().hasKeysFromCommands()
+                || asked.request().equals(Asked.NO_REQUEST));
+    return isRandom ? Optional.empty() : Optional.of(Keyspace.nameOf(group));
   }
 
   private EntityRules rules() {
@@ -218,7 +172,7 @@ record TurnRun(
             .isEmpty();
   }
 
-  private Effects effects(Input input, StoredEntity stored, long ownSeed, boolean derivesNonces) {
+  private Effects effects(Input input, StoredEntity stored, long ownSeed) {
     if (isDropped(input.message()))
       return Effects.none(stored, Receipt.REJECTED, new byte[0], "")
           .remarking(lateSuccess(input.message()));
@@ -230,9 +184,7 @@ record TurnRun(
     return spans.run(
         input,
         () ->
-            earlier != null
-                    && earlier.beganWith(stored, indexes)
-                    && !host.awaitsFormat(input, stored, earlier.effects())
+            earlier != null && earlier.beganWith(stored, indexes)
                 ? earlier.effects()
                 : host.run(
                         group,
@@ -240,36 +192,31 @@ record TurnRun(
                         withPlainAnswer(input),
                         ownSeed,
                         indexes,
-                        derivesNonces ? Optional.of(Keyspace.nameOf(group)) : Optional.empty())
+                        keyspaceOfNonces(input))
                     .effects());
   }
 
-  /**
-   * Adds a command in the newest format, or else as older releases store it.
-   *
-   * @param isFormatRefused true if the catalog was asked for the newest one lately
-   */
-  private Added add(Input input, Effects effects, FormatGate gate, boolean isFormatRefused) {
-    Turn.Taken taken = inNewFormat(input, effects);
-    if (!gate.isInUse() && EntityFormat.isNeeded(taken.input(), taken.effects())) {
-      boolean dropsAnswer =
-          !effects.needsAnswer() && input.message().attached(Attachment.Outcome.class).isPresent();
-      taken =
-          new Turn.Taken(
-              dropsAnswer ? ((Due) input).with(input.message().withoutAttachment()) : input,
-              effects);
-      if (!isFormatRefused || EntityFormat.isNeeded(taken.input(), effects)) return Added.NO_FORMAT;
-    }
-    return builder.add(taken.input(), taken.effects()) ? Added.YES : Added.NO_ROOM;
+  /** Returns false if the turn has no room for the command. */
+  private boolean add(Input input, Effects effects) {
+    Turn.Taken taken = asStored(input, effects);
+    return builder.add(taken.input(), taken.effects());
+  }
+
+  /** Adds a command that does not fit an empty turn: without its trace, or else as a failure. */
+  private boolean addSmaller(Input input, StoredEntity stored, Effects effects) {
+    Input untraced =
+        input instanceof Due due ? due.with(due.message().with(Optional.empty())) : input;
+    return add(untraced, effects.withoutTrace())
+        || add(untraced, EntityCode.failure(stored, TOO_LARGE));
   }
 
   /** A receipt gets the sorted digest, and a timer that is parked stays in its record. */
-  private Turn.Taken inNewFormat(Input input, Effects effects) {
+  private Turn.Taken asStored(Input input, Effects effects) {
     return switch (input) {
       case Asked asked -> {
         boolean mayBeRepeated = !asked.request().equals(Asked.NO_REQUEST);
         yield new Turn.Taken(
-            mayBeRepeated ? asked.withSorted(host.digestOfRetries(asked)) : asked, effects);
+            mayBeRepeated ? asked.withSorted(host.code().digestOfRetries(asked)) : asked, effects);
       }
       case Due due -> {
         Optional<String> timer =
@@ -314,7 +261,6 @@ record TurnRun(
         new Result(
             Optional.empty(),
             Optional.empty(),
-            new TreeMap<>(Map.of(index, new Verdict.Failed(error))),
-            Optional.empty()));
+            new TreeMap<>(Map.of(index, new Verdict.Failed(error)))));
   }
 }

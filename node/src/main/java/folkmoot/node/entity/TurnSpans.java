@@ -2,7 +2,6 @@ package folkmoot.node.entity;
 
 import folkmoot.client.tracing.Tracing;
 import folkmoot.gateway.outgoing.EntitySpans;
-import folkmoot.protocol.Format;
 import folkmoot.protocol.entity.Due;
 import folkmoot.protocol.entity.Effects;
 import folkmoot.protocol.entity.EntityKeys;
@@ -51,9 +50,7 @@ final class TurnSpans {
       case Receipt.REJECTED -> span.set("folkmoot.rejected", "true");
       default -> {}
     }
-    boolean mayStore = host.node().store().client().keyspaces().level() >= Format.TRACES.level();
     return span.context()
-        .filter(any -> mayStore)
         .map(context -> effects.causedBy(new Trace(context.text())))
         .orElse(effects);
   }

@@ -25,9 +25,6 @@ sealed interface Verdict {
   /** This node cannot run it now. Later commands of its queue must wait, too. */
   record Held(String reason) implements Verdict {}
 
-  /** It would store what the present format does not allow. */
-  record NeedsFormat(String reason) implements Verdict {}
-
   /** It has no receipt, and is too old to run. */
   record Forgotten() implements Verdict {}
 

@@ -46,8 +46,6 @@ sealed interface WakeUp {
    * <tr><td>{@link HostAtWork}<td>empty<td>(absent)<td>the type<td>(absent)
    * </table>
    *
-   * <p>A release that does not know {@link HostAtWork} cannot read it, and drops it.
-   *
    * @param isGuess true if the sender does not know the host, so the receiver must pass it on
    */
   record Envelope(WakeUp wakeUp, boolean isGuess) {

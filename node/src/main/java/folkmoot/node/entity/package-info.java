@@ -14,7 +14,6 @@
  *   <tr><td>{@code QueueSurvey}<td>poll of a partition<td>finds all that waits
  *   <tr><td>{@code IndexBuilder}<td>partition and type<td>lists indexes, and walks the records
  *   <tr><td>{@code Cleanup}<td>partition, type and job<td>finishes erasures, or deletes old events
- *   <tr><td>{@code FormatGate}<td>format<td>raises the format
  *   <tr><td>{@code OutboxRelay}<td>outbox with messages<td>moves them to another partition
  *   <tr><td>{@code Backlogs}<td>node<td>finds the partitions that must refuse commands
  * </table>

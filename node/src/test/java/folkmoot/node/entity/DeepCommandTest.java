@@ -54,7 +54,6 @@ class DeepCommandTest {
                 Optional.empty(),
                 false,
                 EntityCode.ClientCode.SAME,
-                false,
                 StepList.NONE)));
   }
 }

@@ -109,7 +109,6 @@ class LongFailuresTest {
                 Optional.empty(),
                 false,
                 EntityCode.ClientCode.SAME,
-                false,
                 StepList.NONE));
     EntityCode<Go, Long, Long> code = new EntityCode<>(throwing(huge(part)));
     assertShort(EntityCode.class, () -> code.run(invocation).error());

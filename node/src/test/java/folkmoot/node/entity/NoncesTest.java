@@ -64,7 +64,6 @@ class NoncesTest {
             Optional.of(keyspace),
             false,
             EntityCode.ClientCode.SAME,
-            false,
             StepList.NONE);
     Effects effects =
         new EntityCode<>(type(requests))

@@ -253,7 +253,6 @@ class ReleasedWakeUpsTest {
         new Entities.Dependencies(
             new StoreClient("a", null, keyspaces, null, null),
             transport.getRef(),
-            request -> {},
             (request, result) -> {},
             new OnlyPartitions(),
             node -> false,

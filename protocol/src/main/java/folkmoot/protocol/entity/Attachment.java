@@ -4,12 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import folkmoot.protocol.ByteReader;
 import folkmoot.protocol.ByteWriter;
-import folkmoot.protocol.Format;
 
-/**
- * Travels with a {@link Message}, beside its body. It needs {@link Format#ASK_AND_INDEX}, or the
- * format that {@link EntityFormat} names.
- */
+/** Travels with a {@link Message}, beside its body. */
 public sealed interface Attachment {
   /**
    * The sender wants an answer, which is one of these two commands.

@@ -1,7 +1,6 @@
 package folkmoot.protocol.entity;
 
 import folkmoot.protocol.ByteReader;
-import folkmoot.protocol.Format;
 
 /**
  * Names the code of a type that has written a record, a message or a list of indexes.
@@ -13,7 +12,7 @@ public record CodeVersion(int number, int compatibleWith) {
     return new CodeVersion(number, number);
   }
 
-  /** Tells whether it admits older code, which needs {@link Format#ENTITY_CONTROLS}. */
+  /** Tells whether it admits older code. */
   public boolean admitsOlder() {
     return compatibleWith < number;
   }

@@ -13,7 +13,6 @@ import java.util.TreeMap;
  * @param scheduled the commands of the timers that it has set, by their names
  * @param status and {@code json} are its answer, as in a {@link Receipt}
  * @param error why it has failed; empty text if it has not
- * @param needsAnswer true if it has failed after its handler has read an answer
  */
 @SuppressWarnings("ArrayRecordComponent") // Nobody calls equals.
 public record Effects(
@@ -25,7 +24,6 @@ public record Effects(
     int status,
     byte[] json,
     String error,
-    boolean needsAnswer,
     List<Remark> remarks) {
   /** Describes a command that is rejected or has failed. */
   public static Effects none(StoredEntity unchanged, int status, byte[] json, String error) {
@@ -38,26 +36,18 @@ public record Effects(
         status,
         json,
         error,
-        false,
         List.of());
   }
 
-  /** Tells whether it stores anything that has a nonce. */
-  public boolean hasNonces() {
-    return !(scheduled.isEmpty() && sent.isEmpty() && calls.isEmpty() && events.isEmpty());
-  }
-
   public Effects withNext(StoredEntity other) {
-    return new Effects(
-        other, scheduled, sent, calls, events, status, json, error, needsAnswer, remarks);
+    return new Effects(other, scheduled, sent, calls, events, status, json, error, remarks);
   }
 
   /** Adds a message behind all others. */
   public Effects sending(Message last) {
     List<Message> all = new ArrayList<>(sent);
     all.add(last);
-    return new Effects(
-        next, scheduled, all, calls, events, status, json, error, needsAnswer, remarks);
+    return new Effects(next, scheduled, all, calls, events, status, json, error, remarks);
   }
 
   /** Gives a trace to all that it stores. A timer only links to it, or a trace might never end. */
@@ -82,18 +72,13 @@ public record Effects(
         status,
         json,
         error,
-        needsAnswer,
         remarks);
-  }
-
-  public Effects needingAnswer() {
-    return new Effects(next, scheduled, sent, calls, events, status, json, error, true, remarks);
   }
 
   public Effects remarking(List<Remark> more) {
     if (more.isEmpty()) return this;
     List<Remark> all = new ArrayList<>(remarks);
     all.addAll(more);
-    return new Effects(next, scheduled, sent, calls, events, status, json, error, needsAnswer, all);
+    return new Effects(next, scheduled, sent, calls, events, status, json, error, all);
   }
 }

@@ -16,7 +16,7 @@ public final class IndexKeys {
 
   /**
    * Returns the name under which a sorted index is listed and stored. So an index that changes its
-   * kind is built anew, as one that changes its name. It needs {@code Format.SORTED_INDEXES}.
+   * kind is built anew, as one that changes its name.
    */
   public static String sorted(String name) {
     return name + SORTED;
@@ -59,15 +59,6 @@ public final class IndexKeys {
   /** Returns the key that says how far the walk over the records of a type has come. */
   public static String walk(String type) {
     return KeyKind.INDEX_WALK.prefix + type;
-  }
-
-  static boolean isEntry(String key) {
-    return key.startsWith(ENTRIES);
-  }
-
-  static boolean isSortedEntry(String key) {
-    String[] parts = key.split("\\|", 3);
-    return isEntry(key) && parts.length == 3 && isSorted(parts[1]);
   }
 
   public static boolean isList(String key) {

@@ -2,7 +2,7 @@ package folkmoot.protocol.entity;
 
 /**
  * Names the life of the entity that has made a request. A life begins with a state, and ends with
- * its deletion, after which another entity may get the id. It needs {@code Format.ENTITY_LIVES}.
+ * its deletion, after which another entity may get the id.
  *
  * @param id is never {@link #NONE}
  * @param outlastsErasure true if the answer may come when even the tombstone of its entity is gone

@@ -13,15 +13,6 @@ import java.util.TreeMap;
 public final class Lives {
   private Lives() {}
 
-  /** Tells whether a command makes a request whose answer belongs to a state. */
-  public static boolean awaitsAnswer(StoredEntity before, Effects effects) {
-    return (before.hasState() || effects.next().hasState()) && firstAnswer(effects).isPresent();
-  }
-
-  public static boolean isNoted(Effects effects) {
-    return firstAnswer(effects).flatMap(Message::life).isPresent();
-  }
-
   private static Optional<Message> firstAnswer(Effects effects) {
     for (Call call : effects.calls())
       if (call.hasResultCommands()) return Optional.of(call.onFailure());
@@ -36,9 +27,10 @@ public final class Lives {
    * first answer, so a replay after a restore gives the same one.
    */
   public static Effects noted(StoredEntity before, Effects effects) {
-    if (!awaitsAnswer(before, effects)) return effects;
-    long id =
-        before.life() != Life.NONE ? before.life() : firstAnswer(effects).orElseThrow().nonce() | 1;
+    Optional<Message> first = firstAnswer(effects);
+    // Only an answer that belongs to a state needs a life.
+    if (first.isEmpty() || !(before.hasState() || effects.next().hasState())) return effects;
+    long id = before.life() != Life.NONE ? before.life() : first.get().nonce() | 1;
     // An erasure deletes the calls and the deadlines of its entity, but cannot reach a question.
     Optional<Life> life = Optional.of(new Life(id, false));
     SortedMap<String, Message> timers = new TreeMap<>(effects.scheduled());
@@ -54,7 +46,6 @@ public final class Lives {
         effects.status(),
         effects.json(),
         effects.error(),
-        effects.needsAnswer(),
         effects.remarks());
   }
 

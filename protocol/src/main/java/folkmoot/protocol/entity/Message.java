@@ -41,10 +41,6 @@ public record Message(
     return new Message(nonce, to, code, command, body, attachment, other, life);
   }
 
-  public Message withoutAttachment() {
-    return new Message(nonce, to, code, command, body, Optional.empty(), trace, life);
-  }
-
   public Message in(Optional<Life> other) {
     return new Message(nonce, to, code, command, body, attachment, trace, other);
   }

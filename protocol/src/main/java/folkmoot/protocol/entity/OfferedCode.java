@@ -10,7 +10,7 @@ import java.util.Optional;
  * Describes the code that one node has for a type of entities.
  *
  * @param version is {@link HostRule#STUCK} if the node no longer runs it
- * @param details older releases do not tell them
+ * @param details are absent for a moment after a node has got the type
  */
 public record OfferedCode(int version, Optional<TypeDetails> details) {
   public CodeVersion code() {

@@ -1,7 +1,6 @@
 package folkmoot.protocol.entity;
 
 import folkmoot.protocol.ByteWriter;
-import folkmoot.protocol.Format;
 import folkmoot.protocol.data.Comparison;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.data.Transaction;
@@ -50,18 +49,9 @@ public interface RelayRule {
     return new ByteWriter().fixed(watermark(last)).bits(last.atMillis()).toBytes();
   }
 
-  /** An older relay would take a watermark with a time for none, and copy its page again. */
-  default byte[] watermarkAt(int level, Due last) {
-    return level >= Format.ENTITY_CONTROLS.level() ? timedWatermark(last) : watermark(last);
-  }
-
-  /** The number of a message has at most eight bytes in practice. */
-  static boolean hasTime(byte[] watermark) {
-    return watermark.length > 2 * Long.BYTES;
-  }
-
   /**
-   * Returns the messages of the page that were copied.
+   * Returns the messages of the page that were copied. A stored watermark may be of an earlier
+   * release, and lack the time. Taking it for none would deliver its page twice.
    *
    * @param watermark no bytes if there is none
    */
@@ -84,15 +74,14 @@ public interface RelayRule {
   }
 
   /** Copies a page. The first step sets the watermark. */
-  default Transaction copy(int source, long watermarkVersion, List<Due> page, int level) {
+  default Transaction copy(int source, long watermarkVersion, List<Due> page) {
     SortedMap<String, List<byte[]>> inboxes = new TreeMap<>();
     for (Due due : page) {
       Step.Append append =
           TurnBuilder.append(EntityKeys.inbox(due.message().to().type()), due.message().encode());
       inboxes.computeIfAbsent(append.key(), first -> new ArrayList<>()).addAll(append.events());
     }
-    List<Step> steps =
-        new ArrayList<>(List.of(remember(source, watermarkAt(level, page.getLast()))));
+    List<Step> steps = new ArrayList<>(List.of(remember(source, timedWatermark(page.getLast()))));
     inboxes.forEach((inbox, events) -> steps.add(new Step.Append(inbox, events)));
     List<Comparison> comparisons = new ArrayList<>(requiresWatermark(source, watermarkVersion));
     comparisons.add(EntityKeys.notPaused());

@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /**
  * Writes and reads what an operator asks of a host. Each request travels as a command whose name no
- * client can send. A host of an older release refuses it as an unknown command.
+ * client can send.
  */
 public final class Repairs {
   /** Replaces the state. Its body is a {@link Change}. */

@@ -10,7 +10,7 @@ import java.util.TreeSet;
 
 /**
  * Lists the versions of a type to which some host of a partition has had a migration. By that,
- * later code sees that it lacks a step. It needs {@code Format.RECORDED_MIGRATIONS}.
+ * later code sees that it lacks a step.
  */
 public record StepList(SortedSet<Integer> versions) {
   public static final StepList NONE = new StepList(new TreeSet<>());

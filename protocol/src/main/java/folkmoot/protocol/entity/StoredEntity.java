@@ -87,14 +87,6 @@ public record StoredEntity(
         && !isErased;
   }
 
-  boolean hasControls() {
-    return isErased || !activities.isEmpty() || (code.admitsOlder() && !isEmpty());
-  }
-
-  boolean isExtended() {
-    return !indexValues.isEmpty() || !parkedTimers.isEmpty();
-  }
-
   public boolean isSameAs(StoredEntity other) {
     return Arrays.equals(state, other.state)
         && timers.equals(other.timers)
@@ -147,9 +139,16 @@ public record StoredEntity(
     return new StoredEntity(code, state, timers, indexValues, parkedTimers, open, isErased, life);
   }
 
+  /** Returns the first layout that has room for all of the record. */
+  private int layout() {
+    if (life != Life.NONE) return WITH_LIFE;
+    if (isErased || !activities.isEmpty() || (code.admitsOlder() && !isEmpty()))
+      return WITH_CONTROLS;
+    return indexValues.isEmpty() && parkedTimers.isEmpty() ? PLAIN : EXTENDED;
+  }
+
   public byte[] encode() {
-    int released = hasControls() ? WITH_CONTROLS : isExtended() ? EXTENDED : PLAIN;
-    int format = life == Life.NONE ? released : WITH_LIFE;
+    int format = layout();
     ByteWriter into =
         new ByteWriter().code(format).number(code.encode()).block(state).number(timers.size());
     timers.forEach((name, dueMillis) -> into.text(name).number(dueMillis));

@@ -10,8 +10,7 @@ import java.util.HexFormat;
  * Holds an event of an entity. Its stream adds the number, the position and the time.
  *
  * @param id is made as a nonce is, so a replay after a restore gives it again
- * @param code that has written it. It admits older code only from {@code Format.COMPATIBLE_EVENTS}
- *     on
+ * @param code that has written it. In an event of an earlier release, it admits no older code
  * @param name the simple name of its record; otherwise {@code set}, {@code deleted} or {@code
  *     erased}
  * @param body JSON in UTF-8; no bytes unless it was emitted

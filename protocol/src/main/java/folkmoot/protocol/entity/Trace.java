@@ -2,13 +2,12 @@ package folkmoot.protocol.entity;
 
 import folkmoot.protocol.ByteReader;
 import folkmoot.protocol.ByteWriter;
-import folkmoot.protocol.Format;
 import folkmoot.protocol.client.Operation;
 import java.util.Optional;
 
 /**
- * Names the span that has caused a message, a call or a saga. An entity needs {@link Format#TRACES}
- * to store it. No digest or random number depends on it.
+ * Names the span that has caused a message, a call or a saga. No digest or random number depends on
+ * it.
  *
  * @param context its W3C Trace Context and Baggage
  * @param isLink true if the work begins a new trace, which only links to that span

@@ -2,7 +2,6 @@ package folkmoot.protocol.entity;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import folkmoot.protocol.Format;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -29,14 +28,5 @@ class TraceTest {
     assertThat(read.hasDeadline()).isFalse();
     assertThat(read.onSuccess().trace()).isEqualTo(TRACE);
     assertThat(read.onFailure().trace()).isEqualTo(TRACE);
-  }
-
-  @Test
-  void a_backup_with_a_trace_needs_its_format() {
-    String key = EntityKeys.timer(PLAIN.to(), "soon", 1000);
-
-    assertThat(EntityFormat.levelOf(key, PLAIN.encode())).isZero();
-    assertThat(EntityFormat.levelOf(key, PLAIN.with(TRACE).encode()))
-        .isEqualTo(Format.TRACES.level());
   }
 }
