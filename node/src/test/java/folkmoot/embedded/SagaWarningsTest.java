@@ -45,12 +45,8 @@ class SagaWarningsTest {
           exchange.close();
         });
     participant.start();
-    node = Nodes.ready(folder, settings());
-  }
-
-  private static String settings() {
-    return "folkmoot.participants.shop.url = \"%s\"\n"
-        .formatted(Nodes.url(participant.getAddress().getPort()));
+    String url = Nodes.url(participant.getAddress().getPort());
+    node = Nodes.ready(folder, "folkmoot.participants.shop.url = \"" + url + "\"");
   }
 
   @AfterAll
@@ -68,59 +64,54 @@ class SagaWarningsTest {
             compensation.isEmpty() ? "" : ",'compensation':" + call.formatted(compensation));
   }
 
-  private static String begin(EmbeddedNode at, String... steps) {
+  private static String begin(String... steps) {
     String saga = "{'name':'order','steps':[" + String.join(",", steps) + "]}";
     return "/v1/sagas/"
-        + within(at.client().call("POST", "/v1/sagas", saga.replace('\'', '"'))).get("id").asText();
+        + within(node.client().call("POST", "/v1/sagas", saga.replace('\'', '"')))
+            .get("id")
+            .asText();
   }
 
-  private static JsonNode await(EmbeddedNode at, String saga, String state) {
-    Supplier<JsonNode> read = () -> within(at.client().call("GET", saga, ""));
+  private static JsonNode await(String saga, String state) {
+    Supplier<JsonNode> read = () -> within(node.client().call("GET", saga, ""));
     Poll.untilAsserted(() -> assertThat(read.get().get("state").asText()).isEqualTo(state));
     return read.get();
   }
 
-  private static JsonNode warningsOf(EmbeddedNode at, String... steps) {
-    return await(at, begin(at, steps), "compensated").get("warnings");
+  private static JsonNode warningsOf(String... steps) {
+    return await(begin(steps), "compensated").get("warnings");
   }
 
   @Test
   void eachStepThatMayHaveRunWithoutACompensationIsNamed() {
     String pay = step("pay", "'/200'", "'/200'");
-    assertThat(warningsOf(node, step("mail", "'/200'", ""), pay, step("ship", "'/500'", "")))
+    assertThat(warningsOf(step("mail", "'/200'", ""), pay, step("ship", "'/500'", "")))
         .map(JsonNode::asText)
         .containsExactly(
             "ship may have run, and has no compensation",
             "mail may have run, and has no compensation");
-    assertThat(warningsOf(node, pay, step("ship", "'/422'", ""))).isEmpty();
+    assertThat(warningsOf(pay, step("ship", "'/422'", ""))).isEmpty();
   }
 
   @Test
   void aPointerOfACompensationThatFindsNothingIsNamed() {
     String inputs = "'/200/refund','inputs':{'amount':'/pay/amuont','sum':'/pay/amount'}";
-    assertThat(warningsOf(node, step("pay", "'/200'", inputs), step("ship", "'/422'", "")))
+    assertThat(warningsOf(step("pay", "'/200'", inputs), step("ship", "'/422'", "")))
         .map(JsonNode::asText)
         .containsExactly("the compensation of pay got null for /pay/amuont");
     assertThat(REQUESTS).contains("/200/refund {\"amount\":null,\"sum\":30}");
   }
 
   @Test
-  void underAPinnedFormatASagaEndsAsBefore(@TempDir Path folder) {
-    try (EmbeddedNode pinned = Nodes.ready(folder, settings() + "folkmoot.max-format = 19")) {
-      assertThat(warningsOf(pinned, step("ship", "'/500'", ""))).isEmpty();
-    }
-  }
-
-  @Test
   void aResolutionThatNamesItsStepResolvesNoOther() {
-    String saga = begin(node, step("pay", "'/200'", "'/400'"), step("ship", "'/422'", "'/400'"));
-    await(node, saga, "stuck");
+    String saga = begin(step("pay", "'/200'", "'/400'"), step("ship", "'/422'", "'/400'"));
+    await(saga, "stuck");
     String ofShip = "{\"as\":\"done\",\"note\":\"by hand\",\"step\":\"ship\"}";
     HttpResponse<String> first = Nodes.send(node, "POST", saga + "/resolve", ofShip);
     assertThat(first.statusCode()).isEqualTo(200);
     assertThat(Nodes.warning(first)).isEmpty();
 
-    assertThat(await(node, saga, "stuck").get("stepName").asText()).isEqualTo("pay");
+    assertThat(await(saga, "stuck").get("stepName").asText()).isEqualTo("pay");
     assertThat(failure(node.client().call("POST", saga + "/resolve", ofShip)))
         .returns(409, FolkmootException::status)
         .hasMessageContaining("stuck at another step, pay, and not at ship");
@@ -128,6 +119,6 @@ class SagaWarningsTest {
     String ofAny = "{\"as\":\"done\",\"note\":\"by hand\"}";
     assertThat(Nodes.warning(Nodes.send(node, "POST", saga + "/resolve", ofAny)))
         .contains("Name the step");
-    await(node, saga, "compensated");
+    await(saga, "compensated");
   }
 }

@@ -5,11 +5,9 @@ import folkmoot.node.raft.RaftReplica;
 import folkmoot.node.time.Clock;
 import folkmoot.protocol.call.Participants;
 import folkmoot.protocol.catalog.Keyspace;
-import folkmoot.protocol.client.CatalogRequest;
 import folkmoot.protocol.client.Role;
 import folkmoot.protocol.saga.SagaRules;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -37,7 +35,6 @@ public final class SagaCoordinator {
 
   public record Dependencies(
       ServiceClient client,
-      Consumer<CatalogRequest> catalog,
       Participants participants,
       SagaRules rules,
       Clock clock,

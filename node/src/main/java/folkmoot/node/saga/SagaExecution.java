@@ -1,12 +1,9 @@
 package folkmoot.node.saga;
 
 import folkmoot.gateway.services.ServiceClient;
-import folkmoot.protocol.Format;
 import folkmoot.protocol.call.Backoff;
 import folkmoot.protocol.call.CallResult;
 import folkmoot.protocol.catalog.Catalog;
-import folkmoot.protocol.client.CatalogReply;
-import folkmoot.protocol.client.CatalogRequest;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
@@ -39,8 +36,6 @@ final class SagaExecution {
 
   private record Attempted(CallResult result) implements Command {}
 
-  private record FormatAnswered(CatalogReply reply) implements Command {}
-
   /**
    * What earlier executions have left.
    *
@@ -52,8 +47,6 @@ final class SagaExecution {
 
   /** While a participant or a keyspace cannot be asked. */
   private static final Backoff WAITING = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(5));
-
-  private static final Duration CATALOG_TIMEOUT = Duration.ofSeconds(2);
 
   private final ActorContext<Command> context;
   private final String id;
@@ -132,30 +125,12 @@ final class SagaExecution {
       return write(
           dependencies.rules().states().abort(saga, attempts.explain("the deadline has passed")),
           this::attempt);
-    StepAttempt attempt = nextAttempt();
-    return attempt.lacksFormat()
-        ? raise(Format.SAGAS_ACROSS_PARTITIONS, this::onFormat)
-        : run(attempt);
+    return run(nextAttempt());
   }
 
   private StepAttempt nextAttempt() {
     Catalog catalog = dependencies.client().keyspaces().catalog().orElseThrow();
     return new StepAttempt(saga, steps, attempts, catalog, dependencies);
-  }
-
-  private Behavior<Command> raise(Format format, Function<CatalogReply, Behavior<Command>> then) {
-    ActorRef<CatalogReply> replyTo =
-        context.messageAdapter(CatalogReply.class, FormatAnswered::new);
-    Duration timeout = dependencies.client().store().timeout(CATALOG_TIMEOUT);
-    dependencies.catalog().accept(new CatalogRequest.RaiseLevel(format.level(), timeout, replyTo));
-    return Behaviors.receive(Command.class)
-        .onMessage(FormatAnswered.class, told -> then.apply(told.reply()))
-        .build();
-  }
-
-  private Behavior<Command> onFormat(CatalogReply reply) {
-    StepAttempt attempt = nextAttempt();
-    return attempt.lacksFormat() ? onResult(attempt.withoutFormat(reply)) : run(attempt);
   }
 
   private Behavior<Command> run(StepAttempt attempt) {
@@ -206,7 +181,6 @@ final class SagaExecution {
     };
   }
 
-  /** Only the log has the warning if the format cannot rise. */
   private Behavior<Command> warn(Saga next, String warning) {
     context
         .getLog()
@@ -214,13 +188,7 @@ final class SagaExecution {
             "saga {} is not wholly undone: {}",
             id,
             warning.replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]", " "));
-    Supplier<Behavior<Command>> goOn =
-        () -> write(storesWarnings() ? next.withWarning(warning) : next, this::attempt);
-    return storesWarnings() ? goOn.get() : raise(Format.SAGA_WARNINGS, reply -> goOn.get());
-  }
-
-  private boolean storesWarnings() {
-    return dependencies.client().keyspaces().level() >= Format.SAGA_WARNINGS.level();
+    return write(next.withWarning(warning), this::attempt);
   }
 
   private Behavior<Command> waitAfter(CallResult result) {

@@ -3,12 +3,10 @@ package folkmoot.node.saga;
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.client.RequestOptions;
 import folkmoot.gateway.client.StoreClient;
-import folkmoot.protocol.Format;
 import folkmoot.protocol.call.CallRequest;
 import folkmoot.protocol.call.CallResult;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
-import folkmoot.protocol.client.CatalogReply;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.NodeStatus;
 import folkmoot.protocol.client.Operation;
@@ -31,7 +29,7 @@ import java.util.stream.Stream;
 /**
  * Makes one attempt at the action or the compensation that a saga names.
  *
- * @param catalog is fixed, so that no split comes between the check of the format and the attempt
+ * @param catalog is fixed, so that no split or drop comes between the checks of one attempt
  */
 record StepAttempt(
     Saga saga,
@@ -65,32 +63,6 @@ record StepAttempt(
 
   boolean isCall() {
     return task().filter(SagaStep.Call.class::isInstance).isPresent();
-  }
-
-  /** Tells whether the step has keys in several partitions, and the format does not allow that. */
-  boolean lacksFormat() {
-    return catalog.level() < Format.SAGAS_ACROSS_PARTITIONS.level()
-        && task().orElse(null) instanceof SagaStep.Txn txn
-        && keyspaceOf(txn)
-            .filter(found -> step().keys().stream().map(found::groupOf).distinct().count() > 1)
-            .isPresent();
-  }
-
-  /** Returns the result of an attempt for which the catalog has not raised the format. */
-  CallResult withoutFormat(CatalogReply reply) {
-    String keyspace = Keyspace.nameOf(((SagaStep.Txn) step().action()).group());
-    String needs =
-        "the keys of this step are in several partitions of "
-            + keyspace
-            + ", which needs format "
-            + Format.SAGAS_ACROSS_PARTITIONS.level();
-    if (!(reply instanceof CatalogReply.NotAllUpdated behind))
-      return new CallResult.Waits(keyspace, needs, Duration.ZERO);
-    // An upgrade or an outage ends by itself, but a pin may stay.
-    return behind.hold().isPresent()
-        ? new CallResult.Rejected(needs + ". " + behind.hold().get())
-        : new CallResult.Waits(
-            keyspace, needs + " on " + String.join(", ", behind.nodes()), Duration.ZERO);
   }
 
   /**

@@ -1,6 +1,5 @@
 package folkmoot.protocol.saga;
 
-import folkmoot.protocol.Format;
 import folkmoot.protocol.once.Digest;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,8 +15,7 @@ import java.util.Optional;
  * @param lastError of an attempt at this step; else empty text
  * @param cause why it is compensated; else empty text
  * @param notes the latest ones of operators, the oldest first
- * @param warnings name what its compensation has left undone. They need {@code
- *     Format.SAGA_WARNINGS}
+ * @param warnings name what its compensation has left undone
  */
 public record Saga(
     Header header,
@@ -34,7 +32,7 @@ public record Saga(
    *
    * @param request the digest of the request that has created it
    * @param steps how many it has
-   * @param trace the context that its calls continue. It needs {@code Format.SAGA_TRACES}
+   * @param trace the context that its calls continue
    */
   public record Header(
       String id,
@@ -117,11 +115,5 @@ public record Saga(
     List<String> all = new ArrayList<>(warnings);
     all.add(sentence);
     return new Saga(header, state, step, failures, waitsFor, lastError, cause, notes, all);
-  }
-
-  /** Returns the format that its record needs, or 0. */
-  public int level() {
-    if (!warnings.isEmpty()) return Format.SAGA_WARNINGS.level();
-    return header.trace().isPresent() ? Format.SAGA_TRACES.level() : 0;
   }
 }

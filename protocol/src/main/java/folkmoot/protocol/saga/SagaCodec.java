@@ -42,7 +42,7 @@ public final class SagaCodec {
         saga.notes(),
         note ->
             into.number(note.step()).flag(note.isDone()).text(note.text()).number(note.atMillis()));
-    // An older release cannot read these, so a saga without any keeps its bytes.
+    // The record of a saga without warnings ends here.
     if (!saga.warnings().isEmpty()) into.list(saga.warnings(), into::text);
     return into.toBytes();
   }

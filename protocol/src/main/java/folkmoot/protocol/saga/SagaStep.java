@@ -62,16 +62,8 @@ public record SagaStep(
    * @param group tells its keyspace from others of that name; the keys decide where it runs
    */
   public record Txn(String group, Transaction transaction) implements Task {
+    /** Earlier releases have stored this behind the group of a step across partitions. */
     private static final String AND_OTHERS = "+";
-
-    /**
-     * Returns the {@code group} of a step that has keys in this group and in others. A release
-     * before format 19 takes that id for a dropped one. With the plain id, it would write all keys
-     * into that group, for example after a restore.
-     */
-    public static String andOthers(String group) {
-      return group + AND_OTHERS;
-    }
 
     /** Returns the id of a group that had a key of the step when that was stored. */
     public String plainGroup() {

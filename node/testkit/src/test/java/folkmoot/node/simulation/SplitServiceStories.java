@@ -11,7 +11,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.client.StoreClient;
 import folkmoot.gateway.services.ServiceClient;
-import folkmoot.protocol.Format;
 import folkmoot.protocol.call.CallResult;
 import folkmoot.protocol.catalog.Ancestry;
 import folkmoot.protocol.catalog.Keyspace;
@@ -106,45 +105,12 @@ final class SplitServiceStories {
         .isEqualTo(Map.of(from, "-2", to, "2", text, "\"no number\"", fee, "5", refund, "5"));
   }
 
-  /** A separated step changes nothing while the format is pinned. Later ones run. */
-  static void stepsWithoutTheFormat(SplitStoryCluster cluster) {
-    cluster.maxFormat = Optional.of(Format.SPLITS.level());
-    cluster.start(1);
-    cluster.ask(cluster.catalogLeader(), to -> new CatalogRequest.EnableSteps(true, TIMEOUT, to));
-    String from = keyIn(2, 4, "a-");
-    String to = keyIn(0, 4, "b-");
-    String alone = keyIn(3, 4, "c-");
-    SagaStep transfer = step(move(cluster, from, to, 1), move(cluster, to, from, 1));
-    SagaStep count = step(add(cluster, alone, 1), add(cluster, alone, -1));
-    begin(cluster, "separated", List.of(call("separated"), transfer));
-    begin(cluster, "together", List.of(call("together"), count));
-    begin(cluster, "later", List.of(call("later"), transfer));
-    cluster.until("all wait", () -> cluster.openCalls.size() == 3);
-    cluster.split(4);
-    cluster.openCalls.get("/separated").accept(new CallResult.Succeeded());
-    cluster.openCalls.get("/together").accept(new CallResult.Succeeded());
-    cluster.poll("one saga sticks", () -> states(cluster).get("separated") == Saga.State.STUCK);
-    cluster.poll("one saga ends", () -> states(cluster).get("together") == Saga.State.COMPLETED);
-    assertThat(cluster.content()).isEqualTo(Map.of(alone, "1"));
-    assertThat(cluster.catalog().level()).isEqualTo(Format.SPLITS.level());
-
-    cluster.maxFormat = Optional.empty();
-    cluster.openCalls.clear();
-    cluster.members().forEach(machine -> cluster.machines().crash(machine, 100));
-    cluster.until("the call is repeated", () -> cluster.openCalls.containsKey("/later"));
-    cluster.openCalls.get("/later").accept(new CallResult.Succeeded());
-    cluster.poll("the last saga ends", () -> states(cluster).get("later") == Saga.State.COMPLETED);
-    assertThat(cluster.content()).isEqualTo(Map.of(alone, "1", from, "-1", to, "1"));
-  }
-
   /**
    * An action has locked its marker and waits for another partition, when the next coordinator
    * compensates it. Then the action is repeated, and the compensation, too.
    */
   static void overtakenStep(SplitStoryCluster cluster) {
     cluster.start(2);
-    int level = Format.SAGAS_ACROSS_PARTITIONS.level();
-    cluster.ask(cluster.catalogLeader(), to -> new CatalogRequest.RaiseLevel(level, TIMEOUT, to));
     String from = keyIn(0, 2, "a-");
     String to = keyIn(1, 2, "b-");
     cluster.put(0, from, "0", MAJORITY);

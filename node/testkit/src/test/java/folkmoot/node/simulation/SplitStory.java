@@ -26,7 +26,6 @@ enum SplitStory {
   IDS_OF_AN_OPERATOR(3, SplitEntityStories::idsOfAnOperator),
   SAGAS(3, SplitServiceStories::sagas),
   SEPARATED_STEPS(3, SplitServiceStories::separatedSteps),
-  STEPS_WITHOUT_THE_FORMAT(3, SplitServiceStories::stepsWithoutTheFormat),
   OVERTAKEN_STEP(3, SplitServiceStories::overtakenStep),
   STREAMS(3, SplitServiceStories::streams),
   LIFETIMES_AND_VERSIONS(3, SplitKeyspaceStories::lifetimesAndVersions),
