@@ -200,7 +200,6 @@ final class BankWorkload implements Workload {
     nodes.createKeyspace();
     if (!log.none()) return;
     driver.late.ifPresent(late -> {
-      nodes.raiseFormat(Format.STAMPS);
       nodes.delaySomeCommits(late);
       calls.stampWith(late.newClient(), late::holdsBack);
     });
@@ -224,7 +223,6 @@ final class BankWorkload implements Workload {
   }
 
   private void startCuts() {
-    nodes.raiseFormat(Format.ACROSS_PARTITIONS);
     CrossWorld cross =
         new CrossWorld(
             driver.world,

@@ -9,7 +9,6 @@ import folkmoot.client.transport.Repeat;
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.client.BundlePart;
 import folkmoot.gateway.client.RequestOptions;
-import folkmoot.protocol.Format;
 import folkmoot.protocol.checker.check.CounterOrder;
 import folkmoot.protocol.checker.check.CounterOrder.Access;
 import folkmoot.protocol.client.ClientReply;
@@ -352,11 +351,11 @@ final class CounterUser {
   }
 
   /**
-   * A third of the keys are those of callers. A gateway may not know yet that the format has risen.
+   * A third of the keys are those of callers. An attempt may lack the mark, as at a node of 1.1.0
+   * that does not know yet that the format has risen.
    */
   private IdempotencyKey marked(IdempotencyKey key) {
-    boolean isKnown = world.catalogs().latest().level() >= Format.KEYS_OF_CALLERS.level();
-    if (key.name().low() % 3 != 0 || !isKnown || world.chance().nextInt(8) == 0) return key;
+    if (key.name().low() % 3 != 0 || world.chance().nextInt(8) == 0) return key;
     world.count("key_of_caller");
     return key.chosenByCaller();
   }

@@ -323,7 +323,7 @@ final class EntityCalls {
       Optional<NodeActors> node = nodes.cluster.node(machine).map(running -> running.actors);
       Optional<Keyspace> keyspace =
           node.flatMap(actors -> actors.keyspaces.find(EntityNodes.KEYSPACE));
-      if (keyspace.isEmpty() || (stamp.isPresent() && !LateCalls.knowsStamps(node.get().client))) {
+      if (keyspace.isEmpty()) {
         nodes.world.after(1, () -> onAnswer(attempt, new Answer.Stopped()));
         return;
       }

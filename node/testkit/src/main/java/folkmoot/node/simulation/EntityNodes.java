@@ -3,9 +3,7 @@ package folkmoot.node.simulation;
 import folkmoot.client.tracing.Tracing;
 import folkmoot.entity.ActivityWorker;
 import folkmoot.node.Engines;
-import folkmoot.node.NodeActors;
 import folkmoot.node.NodeRules;
-import folkmoot.node.catalog.Keyspaces;
 import folkmoot.node.engine.Engine;
 import folkmoot.node.entity.ActivityThreads;
 import folkmoot.node.entity.Entities;
@@ -16,7 +14,6 @@ import folkmoot.node.simulation.machine.SimulatedMachine;
 import folkmoot.node.simulation.machine.ViolationLog;
 import folkmoot.node.store.StateStore;
 import folkmoot.node.store.StoreFailedException;
-import folkmoot.protocol.Format;
 import folkmoot.protocol.backup.BackupRecord;
 import folkmoot.protocol.call.CallRequest;
 import folkmoot.protocol.call.CallResult;
@@ -163,32 +160,6 @@ final class EntityNodes {
   /** From now on, some commits come late. */
   void delaySomeCommits(LateCalls calls) {
     late = Optional.of(calls);
-  }
-
-  /** Raises the format, while all nodes run. */
-  void raiseFormat(Format format) {
-    for (int attempt = 0; attempt < 50 && !allKnow(format) && world.findings().none(); attempt++) {
-      tellCatalog(cluster.running(cluster.members().get(0)).actors, format);
-      world.time().runUntil(world.time().nowNanos() + 200_000_000L, world.findings()::none);
-    }
-  }
-
-  /** Asks for a format that a node does not know to be in use, and does not wait for it. */
-  void askForFormat(NodeActors node, Format format) {
-    if (node.keyspaces.level() < format.level()) tellCatalog(node, format);
-  }
-
-  private void tellCatalog(NodeActors node, Format format) {
-    node.tellCatalog(
-        new Keyspaces.Asked(
-            new CatalogRequest.RaiseLevel(
-                format.level(), Duration.ofSeconds(1), cluster.system().nobody())));
-  }
-
-  private boolean allKnow(Format format) {
-    return cluster.members().stream()
-        .filter(machine -> !cluster.isNew(machine.voter))
-        .allMatch(machine -> cluster.running(machine).actors.keyspaces.level() >= format.level());
   }
 
   /** Sets the rules of cuts and of gateways, before the nodes start. */

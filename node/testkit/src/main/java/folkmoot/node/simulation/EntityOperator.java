@@ -11,7 +11,6 @@ import folkmoot.gateway.client.StoreClient;
 import folkmoot.gateway.routes.entities.StateAnswer;
 import folkmoot.node.NodeActors;
 import folkmoot.node.simulation.machine.SimulatedMachine;
-import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.VersionPin;
 import folkmoot.protocol.client.CatalogReply;
@@ -52,7 +51,7 @@ final class EntityOperator {
     return nodes.cluster.members().get(chance.nextInt(nodes.cluster.members().size()));
   }
 
-  /** Tells the result once, or none. It raises the format instead if that is too low. */
+  /** Tells the result once, or none. */
   <T> void ask(Request<T> request, Consumer<Optional<T>> then) {
     AtomicBoolean isTold = new AtomicBoolean();
     Consumer<Optional<T>> once =
@@ -61,17 +60,13 @@ final class EntityOperator {
         };
     Optional<NodeActors> node = nodes.cluster.node(any()).map(running -> running.actors);
     Optional<Keyspace> keyspace = node.flatMap(actors -> actors.keyspaces.find(nodes.judged));
-    int level = Format.ENTITY_CONTROLS.level();
-    boolean isReady = keyspace.isPresent() && node.get().keyspaces.level() >= level;
-    nodes.world.after(isReady ? 5000 : 50, () -> once.accept(Optional.empty()));
-    if (isReady)
+    nodes.world.after(keyspace.isPresent() ? 5000 : 50, () -> once.accept(Optional.empty()));
+    if (keyspace.isPresent())
       request.send(
           node.get().client,
           keyspace.get(),
           told -> once.accept(Optional.of(told)),
           failure -> once.accept(Optional.empty()));
-    else if (keyspace.isPresent())
-      askCatalog(to -> new CatalogRequest.RaiseLevel(level, TIMEOUT, to), reply -> {});
   }
 
   <T> void feed(String type, BiConsumer<EntityFeed, Consumer<T>> call, Consumer<Optional<T>> then) {

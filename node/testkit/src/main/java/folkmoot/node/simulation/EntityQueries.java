@@ -7,7 +7,6 @@ import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.ServiceQuery;
 import folkmoot.gateway.routes.entities.EntityListing;
 import folkmoot.node.NodeActors;
-import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ReadLevel;
@@ -108,7 +107,6 @@ final class EntityQueries {
       }
     }
 
-    /** Raises the format as the route does. */
     private void ask(NodeActors node, Keyspace keyspace, Consumer<EntityQuery.Result> onResult)
         throws BadRequest {
       EntityQuery query =
@@ -123,7 +121,6 @@ final class EntityQueries {
       Collection<OfferedCode> offered =
           nodes.offeredCode().getOrDefault(listing.type(), new TreeMap<>()).values();
       hostCode = query.oldestHostCode(offered);
-      nodes.askForFormat(node, listing.format(query.offeredIndexes(offered)));
       listing.read(
           query,
           ReadLevel.STRONG,
@@ -135,8 +132,6 @@ final class EntityQueries {
                   .world
                   .time()
                   .discount((long) STEPS_OF_A_PAGE_IN_A_PARTITION * keyspace.groups().size());
-            if (result instanceof EntityQuery.Incomplete && EntityListing.isInRollout(offered))
-              nodes.askForFormat(node, Format.ENTITY_CONTROLS);
             onResult.accept(result);
           });
     }

@@ -3,7 +3,6 @@ package folkmoot.node.simulation;
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.client.RequestOptions;
 import folkmoot.gateway.services.ServiceClient;
-import folkmoot.protocol.Format;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.IdempotencyKey;
 import folkmoot.protocol.client.Operation;
@@ -134,7 +133,6 @@ final class EntityRepairs {
         .cluster
         .node(chance.nextInt(nodes.cluster.members().size()))
         .map(node -> node.actors)
-        .filter(actors -> actors.keyspaces.level() >= Format.ASK_AND_INDEX.level())
         .ifPresent(actors ->
             actors.client.submit(
                 nodes.groupOf(entity),

@@ -73,7 +73,6 @@ final class SubscriptionJudge implements EntityObserver {
             Optional.of(EntityNodes.KEYSPACE),
             run.options().isPlainMessage(),
             EntityCode.ClientCode.SAME,
-            false,
             StepList.NONE);
     var replay =
         new EntityCode.Invocation(

@@ -44,8 +44,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ControlMutantsTest {
   private static final MutationTarget<GroupsSimulation.Plan> RESTORED =
       seeds("entities,subscriptions,backups");
-  private static final MutationTarget<GroupsSimulation.Plan> PINNED =
-      seeds("entities,pinned_format");
 
   private static final MutationTarget<GroupsSimulation.Plan> SPLIT =
       seeds("entities,subscriptions,splits");
@@ -188,26 +186,6 @@ class ControlMutantsTest {
               @Override
               public byte[] timedWatermark(Due last) {
                 return watermark(last);
-              }
-            }),
-        new Mutant(
-            PINNED,
-            "format",
-            "a watermark has a time under a pinned format",
-            new RelayRule() {
-              @Override
-              public byte[] watermarkAt(int level, Due last) {
-                return timedWatermark(last);
-              }
-            }),
-        new Mutant(
-            PINNED,
-            "once",
-            "a relay takes an old watermark for none",
-            new RelayRule() {
-              @Override
-              public List<Due> copied(byte[] watermark, List<Due> page) {
-                return RelayRule.hasTime(watermark) ? STANDARD.copied(watermark, page) : List.of();
               }
             }),
         new Mutant(

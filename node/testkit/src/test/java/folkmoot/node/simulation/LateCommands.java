@@ -11,7 +11,6 @@ import folkmoot.node.entity.EntityCode;
 import folkmoot.node.simulation.machine.Machines;
 import folkmoot.node.simulation.machine.SimulatedConnections;
 import folkmoot.node.simulation.machine.SimulatedMachine;
-import folkmoot.protocol.Format;
 import folkmoot.protocol.client.IdempotencyKey;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.WriteConcern;
@@ -103,7 +102,6 @@ public final class LateCommands implements AutoCloseable {
     // Each jump must reach the log at once.
     nodes.use(rules.nodes().with(ClockMutants.CREDULOUS));
     nodes.startAll();
-    nodes.raiseFormat(Format.STAMPS);
     pass(3000);
     host = nodes.hostOf(ENTITY).orElseThrow();
     others = nodes.cluster.members().stream().filter(machine -> !machine.equals(host)).toList();

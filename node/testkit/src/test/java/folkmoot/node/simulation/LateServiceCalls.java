@@ -12,7 +12,6 @@ import folkmoot.gateway.client.StoreClient;
 import folkmoot.gateway.services.ServiceClient;
 import folkmoot.node.simulation.machine.Machines;
 import folkmoot.node.simulation.machine.SimulatedConnections;
-import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.IdempotencyKey;
@@ -101,7 +100,6 @@ public final class LateServiceCalls implements AutoCloseable {
             new EntityNodes.Parts(
                 "raft", 2, List.of(), new TreeMap<>(), 100, EntityRules.STANDARD, false));
     nodes.startAll();
-    nodes.raiseFormat(Format.STAMPS);
     pass(3000);
     store = nodes.cluster.running(nodes.cluster.members().get(0)).actors.client;
     keyspace = nodes.keyspace().orElseThrow();
