@@ -402,7 +402,6 @@ public final class NodeActors {
         new Entities.Dependencies(
             client,
             transport,
-            request -> tellCatalog(new Keyspaces.Asked(request)),
             participants,
             guardian,
             this::isSpare,
@@ -455,7 +454,6 @@ public final class NodeActors {
         SagaCoordinator.create(
             new SagaCoordinator.Dependencies(
                 services(),
-                request -> tellCatalog(new Keyspaces.Asked(request)),
                 participants,
                 environment.rules().sagas(),
                 clock,

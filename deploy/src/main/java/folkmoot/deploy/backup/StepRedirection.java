@@ -83,7 +83,7 @@ final class StepRedirection {
             .toList();
     if (owners.isEmpty() || !groups.containsKey(owners.get(0))) return groups;
     String first = groups.get(owners.get(0));
-    return Map.of(action.group(), owners.size() == 1 ? first : SagaStep.Txn.andOthers(first));
+    return Map.of(action.group(), first);
   }
 
   /** The number 0 says that an earlier restore has found the keyspace of the step dropped. */

@@ -1,6 +1,5 @@
 package folkmoot.node.store;
 
-import folkmoot.protocol.Release;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.entity.Due;
@@ -63,7 +62,7 @@ record EarlySeal(StateStore store, Ancestor parent) {
     List<Due> copied = relay.copied(watermark, page);
     if (!copied.isEmpty()) page = messages(source, after(first, copied));
     while (!page.isEmpty()) {
-      List<Transaction.Step> steps = relay.copy(partition, 0, page, Release.LEVEL).then();
+      List<Transaction.Step> steps = relay.copy(partition, 0, page).then();
       apply(
           Optional.of(new StoreCommand.Transact(new Transaction(List.of(), steps, List.of(), 0))));
       page = messages(source, after(first, page));

@@ -117,10 +117,9 @@ record SagaBody(GatewaySettings settings, KeyspaceCache keyspaces, Clearance cle
     SortedSet<String> keys = action.transaction().keys();
     compensation.ifPresent(txn -> keys.addAll(txn.transaction().keys()));
     List<Keyspace.Group> groups = keys.stream().map(keyspace::groupOf).distinct().toList();
-    if (groups.size() == 1) return groups.get(0).id();
-    if (!new Offers(keyspaces.types()).type(keyspace).hasHolds())
+    if (groups.size() > 1 && !new Offers(keyspaces.types()).type(keyspace).hasHolds())
       throw step.wrong("is not valid. " + GroupLookup.refusal(keyspace, groups).reason());
-    return SagaStep.Txn.andOthers(groups.get(0).id());
+    return groups.get(0).id();
   }
 
   private static Optional<String> group(SagaStep.Task task) {
