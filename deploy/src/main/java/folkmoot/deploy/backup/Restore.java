@@ -12,10 +12,8 @@ import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceContent;
 import folkmoot.protocol.catalog.Partitioning;
 import folkmoot.protocol.data.Counters;
-import folkmoot.protocol.entity.EntityFormat;
 import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.entity.KeyKind;
-import folkmoot.protocol.entity.Stored;
 import folkmoot.protocol.stream.SkippedRange;
 import folkmoot.protocol.stream.StreamKeys;
 import java.nio.file.Path;
@@ -155,7 +153,7 @@ public final class Restore implements AutoCloseable {
   }
 
   private static int levelOf(BackupRecord record) {
-    return Stored.read(() -> EntityFormat.levelOf(record.key(), record.value())).orElse(0);
+    return 0;
   }
 
   /** A pause is neither copied nor compared, since all partitions must get it or none. */

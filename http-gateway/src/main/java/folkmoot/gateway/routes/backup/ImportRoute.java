@@ -33,7 +33,6 @@ import folkmoot.protocol.data.Transaction.Step;
 import folkmoot.protocol.data.VersionRule;
 import folkmoot.protocol.entity.Attachment;
 import folkmoot.protocol.entity.Due;
-import folkmoot.protocol.entity.EntityFormat;
 import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.entity.Stored;
 import folkmoot.protocol.saga.SagaCodec;
@@ -99,9 +98,9 @@ public record ImportRoute(PartitionRequest request) {
   private int level(BackupRecord record) {
     if (isSkippedRange(record)) return Format.SKIPPED_POSITIONS.level();
     return switch (KeyspaceContent.of(request.keyspace().settings())) {
-      case ENTITIES -> EntityFormat.levelOf(record.key(), record.value());
+      case ENTITIES -> 0;
       case STREAMS -> StreamFormat.levelOf(record.key(), record.value());
-      case KEYS -> isSaga(record) ? SagaCodec.saga(record.value()).level() : 0;
+      case KEYS -> 0;
     };
   }
 

@@ -5,8 +5,6 @@ import folkmoot.protocol.Format;
 import folkmoot.protocol.Release;
 import folkmoot.protocol.client.CatalogReply;
 import folkmoot.protocol.client.CatalogRequest;
-import folkmoot.protocol.data.ScanRange;
-import folkmoot.protocol.entity.EntityFormat;
 import folkmoot.protocol.raft.Voter;
 import java.time.Duration;
 import java.util.List;
@@ -70,10 +68,6 @@ final class PinnedFormat implements Workload {
     Set<Voter> members = membersAtRise.orElseGet(cluster::memberDisks);
     if (pinned().stream().noneMatch(machine -> members.contains(machine.voter))) return;
     int level = cluster.latestCatalog().level();
-    for (ScanRange.Item item :
-        cluster.entities.map(nodes -> nodes.storedInAll("")).orElse(List.of()))
-      if (!item.key().startsWith(EntityJudge.WITNESSES) && !item.key().startsWith(CallJudge.RERUNS))
-        level = Math.max(level, EntityFormat.levelOf(item.key(), item.value()));
     world.log().check(level <= pin, "format: %s is in use, and %s pin %s", level, pinned(), pin);
     world
         .anyNode()
