@@ -75,7 +75,7 @@ final class EntityValues {
       if (stored > type.version() && isCompatible)
         return TypeJson.of(type).skippingReader(type.stateClass()).readValue(found.json("state"));
       return TypeJson.state(
-          found.flag("hadIndex") ? type.afterIndex() : type,
+          type,
           stored,
           found.json("state").getBytes(StandardCharsets.UTF_8),
           doubt -> Log.warnRarely("In " + type + ", " + doubt));
@@ -108,7 +108,7 @@ final class EntityValues {
   static Fields checkedPage(EntityType<?, ?, ?> type, Fields page) {
     if (page.has("typeVersion")
         && (page.number("migratedVersion") > type.version()
-            || type.afterIndex().lastMigratedVersion() > page.number("typeVersion")))
+            || type.lastMigratedVersion() > page.number("typeVersion")))
       throw invalid(
           String.format(
               Locale.ROOT,

@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -18,7 +17,6 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 
 /**
  * Describes a kind of entities. It is immutable. Commands, states and replies are stored as JSON.
@@ -75,9 +73,6 @@ public final class EntityType<C, S, R> {
   private final Migrations migrations;
   private final Policies policies;
   private final Care care;
-
-  /** It is kept, since each instance of a type with modules or aliases gets mappers of its own. */
-  private volatile EntityType<C, S, R> afterIndex;
 
   private EntityType(
       Definition<C, S, R> definition,
@@ -161,17 +156,13 @@ public final class EntityType<C, S, R> {
   /** Returns this type at another version. Raise it whenever state, commands or replies change. */
   public EntityType<C, S, R> version(int version) {
     if (version < 1) throw new IllegalArgumentException("a version is 1 or more, not " + version);
-    return with(changed(() -> migrations.at(version)), options);
-  }
-
-  /** Puts the name of the type before the reason of a refusal. */
-  private Migrations changed(Supplier<Migrations> change) {
-    try {
-      return change.get();
-    } catch (IllegalArgumentException refused) {
-      throw new IllegalArgumentException(
-          "the entity type " + name() + " " + refused.getMessage(), refused);
-    }
+    require(
+        version >= migrations.lastVersion(),
+        "has a migration to version "
+            + migrations.lastVersion()
+            + ", so it cannot be version "
+            + version);
+    return with(migrations.at(version), options);
   }
 
   public int version() {
@@ -187,54 +178,11 @@ public final class EntityType<C, S, R> {
    */
   public EntityType<C, S, R> migrateTo(int version, BiFunction<Integer, JsonNode, JsonNode> step) {
     Objects.requireNonNull(step, "step");
-    return with(changed(() -> migrations.to(version, step)), options);
-  }
-
-  /**
-   * Returns this type with a migration to the version that was last named, or else to the first one
-   * that will be.
-   *
-   * <p>A single step in a type that has never had an index runs on all states below the version of
-   * the type instead. So {@code version(2).migrate(step).version(3)} migrates the states of version
-   * 2 again. A node warns of such a type when it starts.
-   *
-   * @throws IllegalArgumentException if that version has a step already
-   * @deprecated Use {@link #migrateTo}, which has only one meaning.
-   */
-  @Deprecated
-  public EntityType<C, S, R> migrate(BiFunction<Integer, JsonNode, JsonNode> migration) {
-    Objects.requireNonNull(migration, "migration");
-    return with(changed(() -> migrations.with(migration)), options);
-  }
-
-  /** Returns this type as it reads the states of a keyspace in which it has had an index. */
-  public EntityType<C, S, R> afterIndex() {
-    if (migrations.doubtfulStep().orElse(0) < 2) return this;
-    if (afterIndex == null) afterIndex = with(migrations.exact(), options);
-    return afterIndex;
-  }
-
-  /**
-   * Returns a warning if the meaning of {@link #migrate} in this type depends on an index.
-   *
-   * @throws IllegalArgumentException if its step never runs, because the type names no version
-   */
-  public Optional<String> doubtAboutMigration() {
-    if (migrations.lacksVersion())
-      throw new IllegalArgumentException(
-          "the entity type "
-              + name()
-              + " has a migration, but no version, so it never runs: use migrateTo(version, step)");
-    int step = migrations.doubtfulStep().orElse(0);
-    if (step < 2) return Optional.empty();
-    return Optional.of(
-        String.format(
-            Locale.ROOT,
-            "The migration of %s runs on the states below version %s if the type has or had an index,"
-                + " and else below %s. Say which you mean: migrateTo(%2$s, step) or migrateTo(%3$s, step)",
-            this,
-            step,
-            version()));
+    require(version >= 2, "can migrate to version 2 or more, not " + version);
+    require(
+        !migrationVersions().contains(version),
+        "has two migrations to version " + version + ": give each its own version");
+    return with(migrations.to(version, step), options);
   }
 
   /** Returns all migrations as one function. */
@@ -365,7 +313,7 @@ public final class EntityType<C, S, R> {
   /** Tells whether it has neither the migration to a version, nor has left that out on purpose. */
   public boolean lacksMigrationTo(int version) {
     return version <= version()
-        && !migrations.covers(version)
+        && !migrationVersions().contains(version)
         && !care.leftOutSteps().contains(version);
   }
 
@@ -452,7 +400,7 @@ public final class EntityType<C, S, R> {
     if (indexes.size() > MAX_INDEXES)
       throw new IllegalArgumentException(this + " has more than " + MAX_INDEXES + " indexes");
     return with(
-        changed(() -> migrations.exact().checked()),
+        migrations,
         new Options<S>(
             Collections.unmodifiableSortedMap(indexes),
             sorted,

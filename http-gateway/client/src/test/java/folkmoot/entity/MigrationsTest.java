@@ -19,7 +19,6 @@ import java.util.function.BiFunction;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
-@SuppressWarnings("deprecation") // Released programs call migrate.
 class MigrationsTest {
   record Act() {}
 
@@ -43,42 +42,21 @@ class MigrationsTest {
 
   @Test
   void eachStepRunsOnStatesBelowItsVersion() {
-    var type = TYPE.version(2).migrate(step("a")).version(4).migrate(step("b")).version(5);
+    var type = TYPE.migrateTo(2, step("a")).migrateTo(4, step("b")).version(5);
     assertThat(from(1, type)).isEqualTo("a1b2");
     assertThat(from(2, type)).isEqualTo("b2");
     assertThat(from(3, type)).isEqualTo("b3");
     assertThat(from(4, type)).isEmpty();
     assertThat(type.lastMigratedVersion()).isEqualTo(4);
-  }
-
-  @Test
-  void aSingleStepRunsOnAllOlderStates() {
-    var type = TYPE.version(2).migrate(step("a")).version(3);
-    assertThat(from(1, type) + from(2, type)).isEqualTo("a1a2");
-    assertThat(type.lastMigratedVersion()).isEqualTo(3);
     assertThat(TYPE.version(3).lastMigratedVersion()).isEqualTo(1);
-  }
-
-  @Test
-  void aStepBeforeAnyVersionBelongsToTheFirst() {
-    var type = TYPE.migrate(step("a")).version(2).version(3).migrate(step("b"));
-    assertThat(from(1, type)).isEqualTo("a1b2");
   }
 
   @Test
   void aStepThatWouldBeDroppedIsRefusedByName() {
     List<ThrowingCallable> types =
         List.of(
-            () -> TYPE.migrate(step("a")).version(2).migrate(step("b")),
-            () -> TYPE.version(2).migrate(step("a")).migrate(step("b")),
-            () -> TYPE.migrate(step("a")).migrate(step("b")),
-            () -> TYPE.version(1).migrate(step("a")).version(2).migrate(step("b")),
-            () -> TYPE.version(1).migrate(step("a")).version(2).index("i", state -> state),
-            () -> TYPE.migrateTo(2, step("a")).migrate(step("b")),
             () -> TYPE.migrateTo(2, step("a")).migrateTo(2, step("b")),
             () -> TYPE.migrateTo(3, step("a")).version(2),
-            () -> TYPE.version(2).migrate(step("a")).version(4).migrate(step("b")).version(3),
-            () -> TYPE.version(3).migrate(step("a")).version(2).index("i", state -> state),
             () -> TYPE.migrateTo(1, step("a")));
     for (ThrowingCallable type : types)
       assertThatThrownBy(type)
@@ -87,23 +65,13 @@ class MigrationsTest {
   }
 
   @Test
-  void aStepThatNamesItsVersionHasOneMeaningInAnyOrder() {
+  void stepsAndTheVersionMayBeDeclaredInAnyOrder() {
     var single = TYPE.migrateTo(2, step("a")).version(3);
     var two = TYPE.version(5).migrateTo(4, step("b")).migrateTo(2, step("a"));
 
     assertThat(from(1, single) + from(2, single)).isEqualTo("a1");
-    assertThat(single.doubtAboutMigration()).isEmpty();
     assertThat(from(1, two) + from(4, two)).isEqualTo("a1b2");
     assertThat(TYPE.migrateTo(4, step("a")).version()).isEqualTo(4);
-  }
-
-  @Test
-  void aSingleStepBelowTheVersionIsInDoubt() {
-    var type = TYPE.version(2).migrate(step("a"));
-
-    assertThat(type.doubtAboutMigration()).isEmpty();
-    assertThat(type.version(3).doubtAboutMigration().orElseThrow()).contains("migrateTo(2, step)");
-    assertThat(from(2, type.version(3).afterIndex())).isEmpty();
   }
 
   @Test

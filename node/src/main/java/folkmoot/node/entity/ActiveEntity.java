@@ -249,7 +249,7 @@ final class ActiveEntity {
                   builder,
                   inputs,
                   take,
-                  list.namesIfStored(listed.version()),
+                  list.names(),
                   node.random().nextLong(),
                   spans,
                   inActor(this::onRan)));

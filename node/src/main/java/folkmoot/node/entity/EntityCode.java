@@ -82,7 +82,7 @@ public final class EntityCode<C, S, R> {
    * @param doubtMillis the delays that it begins are longer by this, since the time may be later
    * @param seed of its random numbers
    * @param participants those that it may call, and its activities as a {@link Call} names them
-   * @param listed the names of the indexes; empty if the type has never had one in this partition
+   * @param indexes the names of those that the partition lists
    */
   public record Invocation(
       StoredEntity stored,
@@ -91,12 +91,8 @@ public final class EntityCode<C, S, R> {
       long doubtMillis,
       long seed,
       Set<String> participants,
-      Optional<Set<String>> listed,
-      Options options) {
-    Set<String> indexes() {
-      return listed.orElse(Set.of());
-    }
-  }
+      Set<String> indexes,
+      Options options) {}
 
   /**
    * Says how the host runs a command.
@@ -139,16 +135,15 @@ public final class EntityCode<C, S, R> {
   /**
    * Tries the empty state of a type.
    *
-   * @throws IllegalArgumentException if it does not survive JSON, or a migration or a module would
-   *     be ignored, or its declarations contradict each other
+   * @throws IllegalArgumentException if it does not survive JSON, or a module would be ignored, or
+   *     its declarations contradict each other
    */
   public static EntityCode<?, ?, ?> checked(EntityType<?, ?, ?> type) {
     EntityCode<?, ?, ?> code = new EntityCode<>(type);
     type.requireConsistent();
-    type.doubtAboutMigration().ifPresent(LOG::warn);
     var _ = TypeJson.of(type); // It refuses the modules that would be skipped.
     try {
-      code.states.read(StoredEntity.NONE, false);
+      code.states.read(StoredEntity.NONE);
       return code;
     } catch (IOException | RuntimeException unfit) {
       throw new IllegalArgumentException(
@@ -225,7 +220,7 @@ public final class EntityCode<C, S, R> {
   SortedMap<String, String> indexValuesOf(StoredEntity stored, Set<String> names) {
     try {
       return stored.hasState() && !names.isEmpty()
-          ? states.indexValues(states.read(stored, true).state(), names)
+          ? states.indexValues(states.read(stored).state(), names)
           : new TreeMap<>();
     } catch (Throwable failed) {
       throw new LimitExceeded(brief(describe(failed)));
@@ -322,16 +317,14 @@ public final class EntityCode<C, S, R> {
       return context.deleted(done);
     }
     try {
-      boolean hasHadIndex = invocation.listed().isPresent();
       StateCodec.Read<S> given =
           states.given(
               Repairs.Change.decode(invocation.message().body()).state(),
               Repairs.stateVersionOf(command),
-              stored,
-              hasHadIndex);
+              stored);
       LimitExceeded.check(given.state() != null, "a state is never null");
       byte[] json = states.write(given.state(), given, invocation.options().rules().rollout());
-      if (type.eventRetention().isPresent() && !states.isSame(stored, hasHadIndex, json))
+      if (type.eventRetention().isPresent() && !states.isSame(stored, json))
         context.addEvent(StoredEvent.Kind.REPAIRED, "set");
       int version = Repairs.stateVersionOf(command).orElse(type.version());
       return context
@@ -387,7 +380,7 @@ public final class EntityCode<C, S, R> {
         stored.hasState()
             ? states.missingStep(stored.version(), invocation.options().steps())
             : List.of();
-    StateCodec.Read<S> before = states.read(stored, invocation.listed().isPresent());
+    StateCodec.Read<S> before = states.read(stored);
     Effect<S, R> effect = type.handler().handle(context, before.state(), command);
     return effectsOf(effect, invocation, context, before)
         .remarking(missing)

@@ -68,7 +68,7 @@ record HostParts(
       StoredEntity stored,
       Input input,
       long seed,
-      Optional<Set<String>> indexes,
+      Set<String> indexes,
       Optional<String> keyspaceOfNonces) {
     EntityCode.Options options =
         new EntityCode.Options(

@@ -49,7 +49,7 @@ final class JointRun {
   private final String group;
   private final JointTurnBuilder builder;
   private final List<AskedBundle> bundles;
-  private final Optional<Set<String>> indexes;
+  private final Set<String> indexes;
   private final SplittableRandom seeds;
   private final TurnSpans spans;
   private final Consumer<Overrun> overruns;
@@ -66,7 +66,7 @@ final class JointRun {
       String group,
       JointTurnBuilder builder,
       List<AskedBundle> bundles,
-      Optional<Set<String>> indexes,
+      Set<String> indexes,
       TurnSpans spans,
       Consumer<Overrun> overruns,
       Consumer<JointTurnBuilder.Built> then) {

@@ -239,7 +239,7 @@ final class JointTurn {
             take.group(),
             builder,
             bundles,
-            list.namesIfStored(listed.version()),
+            list.names(),
             spans,
             overruns,
             built -> self.tell(new Ran(built)));

@@ -53,8 +53,8 @@ final class StateCodec<S> {
     return Collections.unmodifiableSet(indexes.keySet());
   }
 
-  Read<S> read(StoredEntity stored, boolean hasHadIndex) throws IOException {
-    if (!isCompatibleNewer(stored)) return own(stored, hasHadIndex);
+  Read<S> read(StoredEntity stored) throws IOException {
+    if (!isCompatibleNewer(stored)) return own(stored);
     try {
       return newer(stored.code(), stored.state());
     } catch (JsonProcessingException unfit) {
@@ -63,8 +63,7 @@ final class StateCodec<S> {
   }
 
   /** Reads the state that an operator gives, and migrates it if that is of an older version. */
-  Read<S> given(byte[] json, Optional<Integer> named, StoredEntity stored, boolean hasHadIndex)
-      throws IOException {
+  Read<S> given(byte[] json, Optional<Integer> named, StoredEntity stored) throws IOException {
     LimitExceeded.check(
         named.isPresent() || !isCompatibleNewer(stored),
         "the stored state is of version "
@@ -73,7 +72,7 @@ final class StateCodec<S> {
     int version = named.orElse(type.version());
     if (version == type.version())
       return own(TypeJson.of(type).readerOfClients().readValue(json, type.stateClass()));
-    if (version < type.version()) return migrated(version, json, hasHadIndex);
+    if (version < type.version()) return migrated(version, json);
     LimitExceeded.check(
         version == stored.version() && isCompatibleNewer(stored),
         "it cannot read a state of version " + version);
@@ -90,14 +89,11 @@ final class StateCodec<S> {
     return new Read<>(state, Requests.versionOf(type), Optional.empty(), List.of());
   }
 
-  private Read<S> migrated(int version, byte[] json, boolean hasHadIndex) throws IOException {
+  private Read<S> migrated(int version, byte[] json) throws IOException {
     List<Remark> doubts = new ArrayList<>();
     S state =
         TypeJson.state(
-            hasHadIndex ? type.afterIndex() : type,
-            version,
-            json,
-            doubt -> doubts.add(new Remark(Remark.Kind.MIGRATION, doubt)));
+            type, version, json, doubt -> doubts.add(new Remark(Remark.Kind.MIGRATION, doubt)));
     return new Read<>(state, Requests.versionOf(type), Optional.empty(), doubts);
   }
 
@@ -147,9 +143,9 @@ final class StateCodec<S> {
   }
 
   /** Tells whether a stored state has this JSON once it is migrated. */
-  boolean isSame(StoredEntity stored, boolean hasHadIndex, byte[] json) {
+  boolean isSame(StoredEntity stored, byte[] json) {
     try {
-      Read<S> read = read(stored, hasHadIndex);
+      Read<S> read = read(stored);
       return stored.hasState()
           && Arrays.equals(json, write(read.state(), read, RolloutRule.STANDARD));
     } catch (IOException | RuntimeException unreadable) {
@@ -157,9 +153,9 @@ final class StateCodec<S> {
     }
   }
 
-  private Read<S> own(StoredEntity stored, boolean hasHadIndex) throws IOException {
+  private Read<S> own(StoredEntity stored) throws IOException {
     try {
-      if (stored.hasState()) return migrated(stored.version(), stored.state(), hasHadIndex);
+      if (stored.hasState()) return migrated(stored.version(), stored.state());
     } catch (JsonProcessingException unfit) {
       LimitExceeded refusal =
           new LimitExceeded(

@@ -33,7 +33,7 @@ import java.util.function.IntPredicate;
  * Runs the commands of one turn on a worker. It stops early when the turn is full.
  *
  * @param inputs those of the {@code take} that this code can read
- * @param indexes the names of those that are listed; empty if there is no list
+ * @param indexes the names of those that are listed
  * @param seed of the random numbers of all commands
  */
 record TurnRun(
@@ -42,7 +42,7 @@ record TurnRun(
     TurnBuilder builder,
     List<Input> inputs,
     ActiveEntity.Take take,
-    Optional<Set<String>> indexes,
+    Set<String> indexes,
     long seed,
     TurnSpans spans,
     Consumer<Result> then)

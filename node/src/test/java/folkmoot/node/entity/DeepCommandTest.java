@@ -48,7 +48,7 @@ class DeepCommandTest {
             0,
             0,
             Set.of(),
-            Optional.empty(),
+            Set.of(),
             new EntityCode.Options(
                 EntityRules.STANDARD,
                 Optional.empty(),

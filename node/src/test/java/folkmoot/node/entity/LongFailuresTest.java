@@ -103,7 +103,7 @@ class LongFailuresTest {
             0,
             0,
             Set.of(),
-            Optional.empty(),
+            Set.of(),
             new EntityCode.Options(
                 EntityRules.STANDARD,
                 Optional.empty(),

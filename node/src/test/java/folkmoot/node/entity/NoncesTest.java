@@ -75,7 +75,7 @@ class NoncesTest {
                     0,
                     nowMillis,
                     Set.of("@bill", "pay"),
-                    Optional.empty(),
+                    Set.of(),
                     options));
     assertThat(effects.error()).isEmpty();
     return effects;

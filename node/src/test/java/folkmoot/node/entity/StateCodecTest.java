@@ -41,11 +41,10 @@ class StateCodecTest {
             false,
             0);
 
-    assertThatThrownBy(() -> codec.given(older, Optional.empty(), stored, false))
+    assertThatThrownBy(() -> codec.given(older, Optional.empty(), stored))
         .hasMessageContaining("stateVersion");
-    assertThat(codec.given(older, Optional.of(1), stored, false).code())
-        .isEqualTo(CodeVersion.of(1));
-    var kept = codec.given(newer, Optional.of(2), stored, false);
+    assertThat(codec.given(older, Optional.of(1), stored).code()).isEqualTo(CodeVersion.of(1));
+    var kept = codec.given(newer, Optional.of(2), stored);
     assertThat(codec.write(kept.state(), kept, RolloutRule.STANDARD)).isEqualTo(newer);
   }
 }

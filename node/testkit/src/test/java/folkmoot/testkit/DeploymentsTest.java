@@ -59,23 +59,6 @@ class DeploymentsTest {
   }
 
   @Test
-  @SuppressWarnings("deprecation") // Released programs call migrate.
-  void removingTheLastIndexDoesNotRunASingleMigrationAgain() {
-    var second = plain(2).version(2).migrate(DeploymentsTest::cents);
-    var third = plain(3).version(2).migrate(DeploymentsTest::cents).version(3);
-    try (EntityCluster cluster = EntityCluster.of(1).types(plain(1)).start()) {
-      cluster.await(cluster.entity(plain(1), "ann").ask(new Add(5)));
-      deploy(cluster, second.index("sum", Object::toString));
-      assertThat(cluster.await(cluster.entity(second, "ann").ask(new Add(0))).sum()).isEqualTo(500);
-
-      deploy(cluster, third);
-
-      assertThat(cluster.await(cluster.entity(third, "ann").state())).contains(500L);
-      assertThat(cluster.await(cluster.entity(third, "ann").ask(new Add(0))).sum()).isEqualTo(500);
-    }
-  }
-
-  @Test
   void anIndexFollowsAMigrationAndItsRollback() {
     var first = plain(1).index("sum", Object::toString);
     var second = plain(2).index("sum", Object::toString).migrateTo(2, DeploymentsTest::cents);
@@ -149,13 +132,6 @@ class DeploymentsTest {
     }
   }
 
-  @Test
-  @SuppressWarnings("deprecation") // Released programs call migrate.
-  void aMigrationWithoutAVersionIsRefused() {
-    assertThatThrownBy(EntityCluster.of(1).types(plain(1).migrate(DeploymentsTest::cents))::start)
-        .hasMessageContaining("the entity type sum has a migration, but no version");
-  }
-
   static LongStream seeds() {
     return LongStream.rangeClosed(1, SEEDS);
   }
@@ -179,9 +155,6 @@ class DeploymentsTest {
 
     private final Random random;
 
-    /** Such a type has a single deprecated migration, whose meaning depends on a past index. */
-    private final boolean isReleased;
-
     private final Set<Integer> migrating = new TreeSet<>();
 
     /** An index has the rest of the sum by the number that is its name. */
@@ -194,12 +167,10 @@ class DeploymentsTest {
 
     Series(long seed) {
       random = new Random(seed * 7919);
-      isReleased = seed % 2 == 0;
       for (int version = 1; version <= VERSIONS; version++) {
-        if (isReleased ? version == 2 : version > 1 && random.nextBoolean()) migrating.add(version);
+        if (version > 1 && random.nextBoolean()) migrating.add(version);
         indexes.put(version, Stream.of("2", "3").filter(name -> random.nextBoolean()).toList());
       }
-      if (isReleased) indexes.putAll(Map.of(1, List.of("3"), 4, List.of(), 5, List.of()));
       start(1);
     }
 
@@ -217,14 +188,11 @@ class DeploymentsTest {
       return 2 * sum + 1;
     }
 
-    @SuppressWarnings("deprecation") // Released programs call migrate.
     private EntityType<Add, Long, Added> type(int version) {
       BiFunction<Integer, JsonNode, JsonNode> step =
           (stored, sum) -> new LongNode(migrated(sum.asLong()));
       var type = plain(version);
-      for (int target : migrating)
-        if (target <= version)
-          type = isReleased ? type.version(target).migrate(step) : type.migrateTo(target, step);
+      for (int target : migrating) if (target <= version) type = type.migrateTo(target, step);
       for (String name : indexes.get(version)) type = type.index(name, sum -> rest(name, sum));
       return type.version(version);
     }
@@ -276,7 +244,7 @@ class DeploymentsTest {
     /** The code of the new cluster may be older or newer than the backup, and may have no index. */
     private void restore(Backup backup) {
       cluster.close();
-      start(isReleased ? VERSIONS : 1 + random.nextInt(VERSIONS));
+      start(1 + random.nextInt(VERSIONS));
       if (random.nextBoolean()) cluster.run(SETTLE);
       backup.records().restoreInto(cluster.cluster);
       model = new TreeMap<>(backup.model());

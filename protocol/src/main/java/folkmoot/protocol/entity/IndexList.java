@@ -3,7 +3,6 @@ package folkmoot.protocol.entity;
 import folkmoot.protocol.ByteReader;
 import folkmoot.protocol.ByteWriter;
 import java.util.Collections;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -56,11 +55,6 @@ public record IndexList(
     SortedSet<String> common = new TreeSet<>(names);
     common.retainAll(code.indexes());
     return with(code, common);
-  }
-
-  /** Returns nothing for the version 0 of a key that is absent. */
-  public Optional<Set<String>> namesIfStored(long keyVersion) {
-    return keyVersion == 0 ? Optional.empty() : Optional.of(names);
   }
 
   public boolean needsWalk(long pausedVersion) {

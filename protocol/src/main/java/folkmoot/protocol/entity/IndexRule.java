@@ -26,7 +26,7 @@ import java.util.List;
  *       reads in them, if it can.
  *   <li><b>A rollback of an index:</b> Older code takes the name off the list once no node that
  *       answers has the code of the list. The list stays, even without names. The type serves
- *       again, and a single {@code migrate} keeps the meaning that it had beside the index.
+ *       again.
  *   <li><b>{@code find}:</b> It reads the lists, scans entries and records from one state of each
  *       partition, and reads the lists again. Each list must fit the newest code, and the client
  *       compares that code with its own. It returns no part of a result while an index is built,

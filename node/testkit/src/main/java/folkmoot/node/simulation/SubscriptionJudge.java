@@ -82,7 +82,7 @@ final class SubscriptionJudge implements EntityObserver {
             run.doubtMillis(),
             run.seed(),
             run.participants(),
-            run.listed(),
+            run.indexes(),
             options);
     if (judgeNonces(EntityNodes.KEYSPACE, replay, code.run(replay))) count("key_kept_in_restore");
   }
