@@ -4,7 +4,6 @@ import static folkmoot.embedded.Collector.all;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.LongNode;
 import com.typesafe.config.ConfigFactory;
 import folkmoot.client.KeyspaceClient;
@@ -28,7 +27,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Follows one entity and the settings of two keyspaces through a deployment and a real restore. */
 @Tag("slow")
 @Tag("long")
-@SuppressWarnings("deprecation") // Released programs call migrate.
 class RestoredDeploymentTest {
   record Add(long amount) {}
 
@@ -42,17 +40,16 @@ class RestoredDeploymentTest {
           (context, sum, add) -> Effect.persist(sum + add.amount(), sum + add.amount()));
 
   private static final EntityType<Add, Long, Long> CENTS =
-      EUROS.version(2).migrate((stored, euros) -> new LongNode(100 * euros.asLong()));
+      EUROS.migrateTo(2, (stored, euros) -> new LongNode(100 * euros.asLong()));
 
   private static final EntityType<Add, Long, Long> INDEXED = CENTS.index("sum", Object::toString);
 
-  /** It would migrate again, unless it learns that the type has had an index. */
   private static final EntityType<Add, Long, Long> LATER = CENTS.version(3);
 
   @TempDir private Path folder;
 
   @Test
-  void aRestoreKeepsThatThereWasAnIndexAndNamesTheSettingsThatDiffer() {
+  void aRestoreServesLaterCodeAndNamesTheSettingsThatDiffer() {
     String file = folder.resolve("backup.zip").toString();
     try (EmbeddedNode node = start("old", INDEXED)) {
       node.client().ensureKeyspace("bank", Map.of("content", "entities")).join();
@@ -72,8 +69,6 @@ class RestoredDeploymentTest {
               "moot: default exists, and keeps w=majority instead of all as in the backup",
               "moot: notes exists, and keeps w=1 instead of majority as in the backup",
               "moot: notes exists, and keeps partitionBy=tag instead of key as in the backup");
-      JsonNode read = node.client().call("GET", "/v1/keyspaces/bank/entities/sum/ann", "").join();
-      assertThat(read.path("hadIndex").asBoolean()).isTrue();
       KeyspaceClient bank = node.client().keyspace("bank");
       assertThat(bank.entity(LATER, "ann").state().join()).contains(500L);
       assertThat(all(bank.entities(LATER, ""))).extracting(Versioned::value).containsExactly(500L);
