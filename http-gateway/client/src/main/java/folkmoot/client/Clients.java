@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
@@ -79,15 +78,11 @@ public final class Clients {
     return ReceivedEvent.allOf(type, Fields.of(answer.body()));
   }
 
-  /** Waits for a state of an entity that has no watch, by reading it again and again. */
-  public static <S> CompletableFuture<S> poll(
-      EntityRef<?, S, ?> entity, Predicate<? super S> condition, Duration timeout) {
-    Executor later =
-        CompletableFuture.delayedExecutor(StateWait.PAUSE.toMillis(), TimeUnit.MILLISECONDS);
-    return poll(entity, condition, timeout, later, System::nanoTime);
-  }
-
-  /** Does the same by another clock. {@code later} runs each further read after a pause. */
+  /**
+   * Waits for a state of an entity that has no watch, by reading it again and again.
+   *
+   * @param later runs each further read after a pause
+   */
   public static <S> CompletableFuture<S> poll(
       EntityRef<?, S, ?> entity,
       Predicate<? super S> condition,

@@ -1,6 +1,5 @@
 package folkmoot.entity;
 
-import folkmoot.client.Clients;
 import folkmoot.client.Consistency;
 import java.time.Duration;
 import java.util.Optional;
@@ -45,9 +44,7 @@ public interface EntityRef<C, S, R> {
    * with {@code timeout} if none has come in time. Several commands may be committed together, so
    * choose a condition that stays true.
    */
-  default CompletableFuture<S> await(Predicate<? super S> condition, Duration timeout) {
-    return Clients.poll(this, condition, timeout);
-  }
+  CompletableFuture<S> await(Predicate<? super S> condition, Duration timeout);
 
   /**
    * Publishes the events that are still kept, also those of a deleted entity, and ends after the
