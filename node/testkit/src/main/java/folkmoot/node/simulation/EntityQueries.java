@@ -121,6 +121,7 @@ final class EntityQueries {
       Collection<OfferedCode> offered =
           nodes.offeredCode().getOrDefault(listing.type(), new TreeMap<>()).values();
       hostCode = query.oldestHostCode(offered);
+      listing.requireOrder(query.offeredIndexes(offered));
       listing.read(
           query,
           ReadLevel.STRONG,
