@@ -20,7 +20,6 @@ import folkmoot.protocol.entity.Effects;
 import folkmoot.protocol.entity.EntityLimits;
 import folkmoot.protocol.entity.EntityRefusals;
 import folkmoot.protocol.entity.EntityRules;
-import folkmoot.protocol.entity.IndexKeys;
 import folkmoot.protocol.entity.Lives;
 import folkmoot.protocol.entity.Message;
 import folkmoot.protocol.entity.OfferedCode;
@@ -83,7 +82,7 @@ public final class EntityCode<C, S, R> {
    * @param doubtMillis the delays that it begins are longer by this, since the time may be later
    * @param seed of its random numbers
    * @param participants those that it may call, and its activities as a {@link Call} names them
-   * @param listed the names of the indexes; empty if the type has never had one in this partition
+   * @param indexes the names of those that the partition lists
    */
   public record Invocation(
       StoredEntity stored,
@@ -92,12 +91,8 @@ public final class EntityCode<C, S, R> {
       long doubtMillis,
       long seed,
       Set<String> participants,
-      Optional<Set<String>> listed,
-      Options options) {
-    Set<String> indexes() {
-      return listed.orElse(Set.of());
-    }
-  }
+      Set<String> indexes,
+      Options options) {}
 
   /**
    * Says how the host runs a command.
@@ -105,7 +100,6 @@ public final class EntityCode<C, S, R> {
    * @param keyspaceOfNonces is present if the nonces follow from the command
    * @param isPlainMessage true if nobody would learn of a rejection
    * @param client says how the command of a client is read
-   * @param notesLife true if the format allows requests to name the life of their entity
    * @param steps the migrations that the partition has recorded
    */
   public record Options(
@@ -113,7 +107,6 @@ public final class EntityCode<C, S, R> {
       Optional<String> keyspaceOfNonces,
       boolean isPlainMessage,
       ClientCode client,
-      boolean notesLife,
       StepList steps) {}
 
   /** Tells how the code of a client relates to that of the host. */
@@ -142,16 +135,15 @@ public final class EntityCode<C, S, R> {
   /**
    * Tries the empty state of a type.
    *
-   * @throws IllegalArgumentException if it does not survive JSON, or a migration or a module would
-   *     be ignored, or its declarations contradict each other
+   * @throws IllegalArgumentException if it does not survive JSON, or a module would be ignored, or
+   *     its declarations contradict each other
    */
   public static EntityCode<?, ?, ?> checked(EntityType<?, ?, ?> type) {
     EntityCode<?, ?, ?> code = new EntityCode<>(type);
     type.requireConsistent();
-    type.doubtAboutMigration().ifPresent(LOG::warn);
     var _ = TypeJson.of(type); // It refuses the modules that would be skipped.
     try {
-      code.states.read(StoredEntity.NONE, false);
+      code.states.read(StoredEntity.NONE);
       return code;
     } catch (IOException | RuntimeException unfit) {
       throw new IllegalArgumentException(
@@ -191,11 +183,6 @@ public final class EntityCode<C, S, R> {
     return states.indexNames();
   }
 
-  /** Tells whether its partitions store something of format 20 beside the commands. */
-  boolean prefersNewestFormat() {
-    return !type.migrationVersions().isEmpty() || indexes().stream().anyMatch(IndexKeys::isSorted);
-  }
-
   boolean isInternal(String command) {
     return type.isInternal(command);
   }
@@ -210,6 +197,11 @@ public final class EntityCode<C, S, R> {
     return asked
         .caller()
         .flatMap(named -> digest(asked, TypeJson.of(type).sorted()::withoutDefaults));
+  }
+
+  /** Returns the second digest of a receipt. */
+  Optional<Digest> digestOfRetries(Asked asked) {
+    return sharedDigest(asked).or(() -> sortedDigest(asked));
   }
 
   private Optional<Digest> digest(
@@ -228,7 +220,7 @@ public final class EntityCode<C, S, R> {
   SortedMap<String, String> indexValuesOf(StoredEntity stored, Set<String> names) {
     try {
       return stored.hasState() && !names.isEmpty()
-          ? states.indexValues(states.read(stored, true).state(), names)
+          ? states.indexValues(states.read(stored).state(), names)
           : new TreeMap<>();
     } catch (Throwable failed) {
       throw new LimitExceeded(brief(describe(failed)));
@@ -292,8 +284,7 @@ public final class EntityCode<C, S, R> {
             ? Effects.none(invocation.stored(), INVALID, new byte[0], error)
             : failure(invocation.stored(), error);
       }
-      Effects effects = handle(invocation, context, command);
-      return invocation.options().notesLife() ? Lives.noted(invocation.stored(), effects) : effects;
+      return Lives.noted(invocation.stored(), handle(invocation, context, command));
     } catch (NeedsNewerCode needed) {
       return Effects.none(invocation.stored(), WAITS, new byte[0], brief(needed.getMessage()));
     } catch (Throwable failed) {
@@ -305,13 +296,11 @@ public final class EntityCode<C, S, R> {
             Repairs.plainName(message.command()),
             message.to(),
             ShortenedException.of(failed));
-      Effects failure =
-          failure(
-              invocation.stored(),
-              failed instanceof LimitExceeded
-                  ? failed.getMessage()
-                  : "The handler has failed: " + describe(failed));
-      return context.hasReadAnswer() ? failure.needingAnswer() : failure;
+      return failure(
+          invocation.stored(),
+          failed instanceof LimitExceeded
+              ? failed.getMessage()
+              : "The handler has failed: " + describe(failed));
     } finally {
       LogContext.leave();
     }
@@ -328,16 +317,14 @@ public final class EntityCode<C, S, R> {
       return context.deleted(done);
     }
     try {
-      boolean hasHadIndex = invocation.listed().isPresent();
       StateCodec.Read<S> given =
           states.given(
               Repairs.Change.decode(invocation.message().body()).state(),
               Repairs.stateVersionOf(command),
-              stored,
-              hasHadIndex);
+              stored);
       LimitExceeded.check(given.state() != null, "a state is never null");
       byte[] json = states.write(given.state(), given, invocation.options().rules().rollout());
-      if (type.eventRetention().isPresent() && !states.isSame(stored, hasHadIndex, json))
+      if (type.eventRetention().isPresent() && !states.isSame(stored, json))
         context.addEvent(StoredEvent.Kind.REPAIRED, "set");
       int version = Repairs.stateVersionOf(command).orElse(type.version());
       return context
@@ -393,7 +380,7 @@ public final class EntityCode<C, S, R> {
         stored.hasState()
             ? states.missingStep(stored.version(), invocation.options().steps())
             : List.of();
-    StateCodec.Read<S> before = states.read(stored, invocation.listed().isPresent());
+    StateCodec.Read<S> before = states.read(stored);
     Effect<S, R> effect = type.handler().handle(context, before.state(), command);
     return effectsOf(effect, invocation, context, before)
         .remarking(missing)

@@ -48,13 +48,12 @@ class DeepCommandTest {
             0,
             0,
             Set.of(),
-            Optional.empty(),
+            Set.of(),
             new EntityCode.Options(
                 EntityRules.STANDARD,
                 Optional.empty(),
                 false,
                 EntityCode.ClientCode.SAME,
-                false,
                 StepList.NONE)));
   }
 }

@@ -64,7 +64,6 @@ class NoncesTest {
             Optional.of(keyspace),
             false,
             EntityCode.ClientCode.SAME,
-            false,
             StepList.NONE);
     Effects effects =
         new EntityCode<>(type(requests))
@@ -76,7 +75,7 @@ class NoncesTest {
                     0,
                     nowMillis,
                     Set.of("@bill", "pay"),
-                    Optional.empty(),
+                    Set.of(),
                     options));
     assertThat(effects.error()).isEmpty();
     return effects;
