@@ -421,7 +421,6 @@ public final class NodeActors {
         new Archive.Dependencies(
             client,
             journal,
-            request -> tellCatalog(new Keyspaces.Asked(request)),
             this::memberIds,
             nodeId -> peers.votersHeard().stream().anyMatch(voter -> voter.nodeId().equals(nodeId)),
             environment.rules().archive(),

@@ -140,8 +140,6 @@ public record LoadSteps(
 
   private CompletableFuture<Result> submit(
       LoadStep step, Optional<IdempotencyKey> key, String refusal) {
-    if (!rule.isAllowedAt(store.keyspaces().level()))
-      return CompletableFuture.completedFuture(new Refused("A load needs a newer format"));
     CompletableFuture<Answer> answer = new CompletableFuture<>();
     Operation write = new Operation.Loading(step, new WriteConcern.Majority());
     store.submit(
