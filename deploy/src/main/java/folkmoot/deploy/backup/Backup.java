@@ -9,7 +9,6 @@ import folkmoot.deploy.client.HttpAnswer;
 import folkmoot.deploy.terminal.Failure;
 import folkmoot.deploy.terminal.Terminal;
 import folkmoot.gateway.json.ByteSearch;
-import folkmoot.protocol.Format;
 import folkmoot.protocol.backup.ExportKind;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceContent;
@@ -69,9 +68,6 @@ public final class Backup {
     private static final long serialVersionUID = 1;
   }
 
-  /** A node of an earlier release, or one that holds the format, has refused a cut. */
-  private boolean lacksFormat;
-
   private Backup(
       ClusterAccess cluster, BackupWriter writer, Optional<FileChannel> spool, Terminal terminal) {
     this.cluster = cluster;
@@ -117,12 +113,9 @@ public final class Backup {
       Terminal terminal)
       throws IOException {
     try (BackupWriter writer = new BackupWriter(file, options.compresses())) {
-      Backup backup = new Backup(cluster, writer, spool, terminal);
-      Manifest read = backup.all(options);
+      Manifest read = new Backup(cluster, writer, spool, terminal).all(options);
       Manifest manifest = options.isStrict() ? read.strict(options.cuts()) : read;
-      boolean mayGoBack =
-          backup.lacksFormat || cluster.isHeldBelow(Format.ACROSS_PARTITIONS.level());
-      writer.finish(mayGoBack ? manifest.forEarlierReleases() : manifest);
+      writer.finish(manifest);
       return manifest;
     } catch (UncheckedIOException failed) {
       throw failed.getCause();
@@ -203,21 +196,11 @@ public final class Backup {
       terminal.complain(Terminal.plain("there is no cut of " + noCut.getMessage()));
       return keyspace(name, Optional.empty());
     }
-    if (ClusterAccess.isError(answer, "not_all_updated")
-        || ClusterAccess.isError(answer, "not_found")) {
-      lacksFormat = true;
-      terminal.complain(
-          Terminal.plain(
-              name
-                  + " gets no cut: "
-                  + (answer.status() == 404 ? "the node has an earlier release" : answer.error())));
-    } else if (!ClusterAccess.isError(answer, "not_offered")) {
-      String id = ClusterAccess.requireOk(name, answer).json().path("cut").asText();
-      try (OpenCut cut = new OpenCut(cluster, name, id)) {
-        return keyspace(name, Optional.of(cut));
-      }
+    if (ClusterAccess.isError(answer, "not_offered")) return keyspace(name, Optional.empty());
+    String id = ClusterAccess.requireOk(name, answer).json().path("cut").asText();
+    try (OpenCut cut = new OpenCut(cluster, name, id)) {
+      return keyspace(name, Optional.of(cut));
     }
-    return keyspace(name, Optional.empty());
   }
 
   private Optional<Manifest.Entry> keyspace(String name, Optional<OpenCut> cut) throws IOException {
@@ -245,10 +228,6 @@ public final class Backup {
               && (isAllOfCut || parts.size() == 1)
               && !gaps.has(name);
       List<Integer> former = entry.formerPartitions();
-      if (!former.isEmpty() && cluster.lacks(Format.SKIPPED_POSITIONS)) {
-        terminal.complain(Terminal.plain(StreamsRestore.forgetsSplit(name)));
-        former = List.of();
-      }
       if (former.isEmpty())
         parts.replaceAll(
             it -> new Manifest.Part(it.group(), it.index(), it.records(), it.absent()));

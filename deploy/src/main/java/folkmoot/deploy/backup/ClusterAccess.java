@@ -12,7 +12,6 @@ import folkmoot.deploy.cluster.ClusterNode;
 import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Failure;
 import folkmoot.deploy.terminal.Terminal;
-import folkmoot.protocol.Format;
 import java.io.Closeable;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -175,13 +174,6 @@ public final class ClusterAccess implements Closeable {
     return settled(about, reads.deliver("POST", path, new byte[0]));
   }
 
-  /** Tells whether the cluster keeps the way back open to a release that lacks a format level. */
-  boolean isHeldBelow(int level) {
-    JsonNode format = get("the status", "/status").json().path("format");
-    return format.isMissingNode() || format.path("heldAt").asInt(level) < level;
-  }
-
-  /** An older release has no such route. */
   boolean hasArchive() {
     try (RetryingClient client = newClient()) {
       return client
@@ -192,27 +184,9 @@ public final class ClusterAccess implements Closeable {
     }
   }
 
-  boolean lacks(Format format) {
-    return isHeldBelow(format.level()) || hasReleaseBelow(format.level());
-  }
-
-  /** Tells whether one of the given nodes answers, and lacks a format level. */
-  boolean hasReleaseBelow(int level) {
-    if (get("the status", "/status").json().at("/format/inUse").asInt() >= level) return false;
-    for (int node = 0; node < nodes.size(); node++) {
-      try (RetryingClient client = newClient(node)) {
-        var reply = client.once("GET", "/status", new byte[0]).last();
-        if (reply.isPresent() && reply.get().answer().json().path("level").asInt(level) < level)
-          return true;
-      }
-    }
-    return false;
-  }
-
   /**
    * Tells whether the token has the role {@code write} in the services. It asks by a saga without a
-   * body: a node checks the right first, and then refuses that saga. The request has no stamp,
-   * which would raise the format.
+   * body: a node checks the right first, and then refuses that saga.
    */
   boolean mayStartSagas() {
     HttpAnswer answer =

@@ -3,8 +3,6 @@ package folkmoot.deploy.backup;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import folkmoot.deploy.client.RetryingClient;
-import folkmoot.deploy.terminal.ExitCode;
-import folkmoot.deploy.terminal.Failure;
 import folkmoot.protocol.backup.BackupRecord;
 import folkmoot.protocol.backup.ExportKind;
 import folkmoot.protocol.entity.EntityKeys;
@@ -56,15 +54,10 @@ record EntityPause(ClusterAccess cluster, String keyspace, int partitions, Strin
 
   /** Sets the pause of an operator, which outlasts the restore. */
   void suspend() {
-    try {
-      write(EntityKeys.SUSPENDED, "true".getBytes(UTF_8));
-    } catch (Failure failure) {
-      if (failure.exitCode() != ExitCode.PRECONDITION) throw failure;
-      throw failure.because(List.of("It cannot be paused. With --resume its entities would run."));
-    }
+    write(EntityKeys.SUSPENDED, "true".getBytes(UTF_8));
   }
 
-  /** Is false for an absent keyspace, and at an older release, which lacks the route. */
+  /** Is false for an absent keyspace. */
   boolean isSuspended() {
     return cluster.get(keyspace, route()).json().path("paused").asBoolean();
   }

@@ -48,9 +48,6 @@ final class Export {
             + cut.map(open -> "&cut=" + open.id()).orElse("");
     this.purpose = purpose;
     this.first = cluster.get(keyspace, path);
-    if (isRefused("not_found"))
-      throw Failure.of(
-          ExitCode.PRECONDITION, "this node has a release without backups: update it first");
   }
 
   /** The copy that was asked cannot read a part of the partition. */

@@ -28,10 +28,10 @@ public record Manifest(
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Pin> pins) {
   static final int FORMAT = 1;
 
-  /** Earlier releases refuse it, since they would not name the gaps. */
+  /** A backup needs this format if it has gaps, which its reader must name. */
   static final int FORMAT_WITH_GAPS = 2;
 
-  /** Earlier releases refuse it, since they know no splits of streams, skipped ranges or pins. */
+  /** A backup needs this format if it has splits of streams, skipped ranges or pins. */
   static final int FORMAT_WITH_POSITIONS = 3;
 
   static final String FILE = "manifest.json";
@@ -102,15 +102,6 @@ public record Manifest(
 
   static String fileOf(String keyspace, int partition) {
     return keyspace + "/" + partition + ".jsonl";
-  }
-
-  /** Returns this without the field that releases below format 17 refuse. */
-  Manifest forEarlierReleases() {
-    List<Entry> plain =
-        keyspaces.stream()
-            .map(each -> new Entry(each.name(), each.kind(), each.settings(), each.partitions()))
-            .toList();
-    return new Manifest(format, createdAt, plain, leftOut, gaps, pins);
   }
 
   /**

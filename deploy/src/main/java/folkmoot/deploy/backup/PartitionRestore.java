@@ -69,38 +69,22 @@ record PartitionRestore(
     return tooLarge;
   }
 
-  /** Says what a partition has renewed. The format of the cluster may not allow all. */
-  enum Renewed {
-    NOTHING,
-    ONLY_VERSIONS,
-    ALL
-  }
-
   /**
    * Gives the partition versions that the cluster of the backup cannot have given, and makes it
    * refuse earlier stamps.
    */
-  Renewed renewVersions() {
-    return kind == ExportKind.SNAPSHOT
-        ? renew(cluster, keyspace, partition, "versions=new")
-        : Renewed.ALL;
+  void renewVersions() {
+    if (kind == ExportKind.SNAPSHOT) renew(cluster, keyspace, partition, "versions=new");
   }
 
   /** Sends an import without records, such as {@code versions=new}. */
-  static Renewed renew(ClusterAccess cluster, String keyspace, int partition, String what) {
+  static void renew(ClusterAccess cluster, String keyspace, int partition, String what) {
     String path = ClusterAccess.path(keyspace) + "/import?" + what + "&partition=" + partition;
     try (RetryingClient client = cluster.newClient()) {
       HttpAnswer answer =
           ClusterAccess.repeating(
               () -> ClusterAccess.written(keyspace, client.deliver("POST", path, new byte[0])));
-      if (answer.status() == 400 || ClusterAccess.isError(answer, "not_all_updated"))
-        return Renewed.NOTHING;
-      return ClusterAccess.requireOk(keyspace, answer)
-              .json()
-              .path("refusesEarlierStamps")
-              .asBoolean()
-          ? Renewed.ALL
-          : Renewed.ONLY_VERSIONS;
+      ClusterAccess.requireOk(keyspace, answer);
     }
   }
 

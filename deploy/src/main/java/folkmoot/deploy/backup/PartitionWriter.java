@@ -24,7 +24,7 @@ final class PartitionWriter implements AutoCloseable {
 
   private static final int BULK_BATCH_BYTES = 1 << 20;
 
-  /** A bulk import ends watches and needs format 12, so a small partition does without it. */
+  /** A bulk import ends watches, so a small partition does without it. */
   private static final int BULK_AFTER_BYTES = 2 << 20;
 
   private static final int BATCH_RECORDS = 1000;
@@ -87,7 +87,7 @@ final class PartitionWriter implements AutoCloseable {
         + (inBulk ? "&mode=bulk" : "");
   }
 
-  /** Older releases refuse it, and so do most kinds of keyspaces. */
+  /** Most kinds of keyspaces refuse it. */
   private boolean offersBulk() {
     try (RetryingClient client = cluster.newClient()) {
       return ClusterAccess.settled(keyspace, client.deliver("POST", importPath(true), new byte[0]))

@@ -5,19 +5,14 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Failure;
 import folkmoot.deploy.terminal.Terminal;
-import folkmoot.protocol.Format;
 import folkmoot.protocol.backup.BackupRecord;
 import folkmoot.protocol.backup.ExportKind;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceContent;
 import folkmoot.protocol.catalog.Partitioning;
 import folkmoot.protocol.data.Counters;
-import folkmoot.protocol.entity.EntityFormat;
 import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.entity.KeyKind;
-import folkmoot.protocol.entity.Stored;
-import folkmoot.protocol.stream.SkippedRange;
-import folkmoot.protocol.stream.StreamKeys;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -31,6 +26,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Restores a backup into a running cluster. It never replaces or deletes a value. */
@@ -47,7 +43,6 @@ public final class Restore implements AutoCloseable {
   /** These have positions of events, and may include the services. */
   private final SortedMap<String, Manifest.Entry> streams;
 
-  private final boolean omitsRanges;
   private final Optional<ServicesRestore> services;
   private final SortedMap<String, ObjectNode> toCreate = new TreeMap<>();
   private final SortedMap<String, Repartitioned> repartitioned = new TreeMap<>();
@@ -83,11 +78,6 @@ public final class Restore implements AutoCloseable {
     terminal.progress("checking the cluster", "");
     this.streams = new TreeMap<>(chosen);
     streams.values().removeIf(entry -> !entry.hasPositions());
-    this.omitsRanges =
-        file.manifest().format() >= Manifest.FORMAT_WITH_POSITIONS
-            && !streams.isEmpty()
-            && cluster.lacks(Format.SKIPPED_POSITIONS);
-    if (omitsRanges) warnOnce(SkippedRange.NEEDS_FORMAT);
     this.services =
         Optional.ofNullable(keyspaces.remove(Keyspace.SERVICES))
             .map(entry -> new ServicesRestore(cluster, file, entry, choice(chosen)));
@@ -122,40 +112,13 @@ public final class Restore implements AutoCloseable {
 
   private void planPause(String name) {
     Manifest.Entry entry = keyspaces.get(name);
-    boolean isHeld = cluster.lacks(Format.ENTITY_CONTROLS);
-    String obstacle = obstacle(Format.ENTITY_CONTROLS);
-    for (Format format : List.of(Format.ENTITY_LIVES, Format.ENTITY_CONTROLS))
-      if (cluster.lacks(format)
-          && has(entry, record -> isOfEntities(record) && levelOf(record) >= format.level()))
-        throw Failure.of(
-            ExitCode.PRECONDITION, name + " has records that need " + obstacle(format));
     if (pauseChoice == PauseChoice.RESUMED) return;
-
     boolean mustPause =
         pauseChoice == PauseChoice.PAUSED
             || pauses.get(name).isSuspended()
             || has(entry, record -> record.key().equals(EntityKeys.SUSPENDED));
     boolean isCopy = !name.equals(entry.name()) && cluster.mayHave(entry.name());
-    if (isHeld && mustPause)
-      throw Failure.of(
-          ExitCode.PRECONDITION,
-          name + " must stay paused, which needs " + obstacle + "; --resume lets its entities run");
-    if (isHeld && isCopy)
-      warnings.add(
-          name
-              + " is not paused, and repeats the timers, calls and activities of "
-              + entry.name()
-              + ": a pause needs "
-              + obstacle);
-    else if (mustPause || isCopy) suspended.add(name);
-  }
-
-  private static String obstacle(Format format) {
-    return "format " + format.level() + ", but a node has an older release or holds the format";
-  }
-
-  private static int levelOf(BackupRecord record) {
-    return Stored.read(() -> EntityFormat.levelOf(record.key(), record.value())).orElse(0);
+    if (mustPause || isCopy) suspended.add(name);
   }
 
   /** A pause is neither copied nor compared, since all partitions must get it or none. */
@@ -201,7 +164,7 @@ public final class Restore implements AutoCloseable {
       if (pauses.containsKey(name) && !loaded.contains(name)) requireRightToCall(name, entry);
     });
     services.ifPresent(all -> {
-      all.idleRecords(groups(), this::fitsFormat).requireNothingElse();
+      all.idleRecords(groups()).requireNothingElse();
       if (all.unfinishedSagas() > 0)
         warnings.add(
             "unfinished sagas: "
@@ -280,8 +243,7 @@ public final class Restore implements AutoCloseable {
       for (String name : suspended)
         if (areOnlySagasLeft() || loaded.contains(name)) pauses.get(name).suspend();
       // The services keep their versions, which are parts of fencing tokens.
-      if (services.isPresent())
-        warnOfStamps(PartitionRestore.renew(cluster, Keyspace.SERVICES, 0, "stamps=new"));
+      if (services.isPresent()) PartitionRestore.renew(cluster, Keyspace.SERVICES, 0, "stamps=new");
       services.ifPresent(all -> all.raiseGeneration(aboveToken));
       if (!areOnlySagasLeft()) loadUnlessSplit(tooLarge, keepsPositions);
       if (pauseChoice == PauseChoice.RESUMED)
@@ -330,19 +292,16 @@ public final class Restore implements AutoCloseable {
     for (String name : keyspaces.keySet()) {
       if (loaded.contains(name)) continue;
       if (toCreate.containsKey(name)) cluster.create(name, toCreate.remove(name));
-      // It comes first: a refusal blocks no commands, and a repeated restore finds the pause.
+      // It comes first, so that a repeated restore finds the pause.
       if (suspended.contains(name)) pauses.get(name).suspend();
       if (pauses.containsKey(name)) pauses.get(name).pause();
       Manifest.Entry entry = keyspaces.get(name);
       // A state can be read as soon as it is loaded, and its meaning may depend on this.
       for (int number = 0; pauses.containsKey(name) && number < entry.partitions().size(); number++)
         pauses.get(name).keepThatThereWereIndexes(number, file.records(entry, number));
-      boolean hasNewVersions = true;
       boolean isStaged = false;
       for (PartitionRestore partition : partitions(name)) {
-        PartitionRestore.Renewed renewed = partition.renewVersions();
-        hasNewVersions &= renewed != PartitionRestore.Renewed.NOTHING;
-        warnOfStamps(renewed);
+        partition.renewVersions();
         if (staged.load(partition)) isStaged = true;
         else
           partition.load(terminal).forEach(key -> tooLarge.add(name + ": " + Terminal.plain(key)));
@@ -351,38 +310,30 @@ public final class Restore implements AutoCloseable {
         warnings.add(
             name
                 + " is not archived yet: keep this file until `moot archive` shows points of all Raft keyspaces");
-      if (!hasNewVersions)
-        warnings.add(
-            name
-                + ": some nodes have an older release or hold the format, so versions begin again; clients must forget their ETags");
     }
-    services.ifPresent(all -> all.idleRecords(groups(), this::fitsFormat).load(terminal));
-    streams.forEach(new StreamsRestore(cluster, keepsPositions, this::warnOnce)::finish);
+    services.ifPresent(all -> all.idleRecords(groups()).load(terminal));
+    streams.forEach((name, entry) -> finishStreams(name, entry, keepsPositions));
   }
 
-  private void warnOfStamps(PartitionRestore.Renewed renewed) {
-    String warning =
-        "a delayed write from before the restore may be applied again: refusing it needs format "
-            + Format.EARLIER_STAMPS.level()
-            + ", but a node is down, has an older release or holds the format";
-    if (renewed != PartitionRestore.Renewed.ALL) warnOnce(warning);
-  }
-
-  private void warnOnce(String warning) {
-    if (!warnings.contains(warning)) warnings.add(warning);
-  }
-
-  private boolean fitsFormat(BackupRecord ofStreams) {
-    return !omitsRanges || !ofStreams.key().startsWith(StreamKeys.SKIPPED);
+  /**
+   * Tells the cluster of the splits of streams, and lets it skip lost positions. It must follow the
+   * records, since a skip depends on the last position. It can be repeated.
+   */
+  private void finishStreams(String name, Manifest.Entry entry, boolean keepsPositions) {
+    String former =
+        entry.formerPartitions().stream().map(String::valueOf).collect(Collectors.joining(","));
+    for (int number = 0; number < entry.partitions().size(); number++) {
+      String split =
+          "formerPartitions=" + former + "&inherited=" + entry.partitions().get(number).inherited();
+      if (!former.isEmpty()) PartitionRestore.renew(cluster, name, number, split);
+      if (!keepsPositions) PartitionRestore.renew(cluster, name, number, "positions=new");
+    }
   }
 
   private List<PartitionRestore> partitions(String name) {
     Manifest.Entry entry = keyspaces.get(name);
     Repartitioned sorted = repartitioned.get(name);
-    Predicate<BackupRecord> isContent =
-        entry.hasPositions()
-            ? this::fitsFormat
-            : record -> !pauses.containsKey(name) || isOfEntities(record);
+    Predicate<BackupRecord> isContent = record -> !pauses.containsKey(name) || isOfEntities(record);
     return IntStream.range(0, sorted == null ? entry.partitions().size() : sorted.partitions())
         .mapToObj(partition ->
             new PartitionRestore(

@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
@@ -125,14 +124,13 @@ final class ServicesRestore {
   /**
    * @param groups see {@link RestoreRule#step}
    */
-  PartitionRestore idleRecords(Map<String, String> groups, Predicate<BackupRecord> fitsFormat) {
+  PartitionRestore idleRecords(Map<String, String> groups) {
     Supplier<Records> idle =
         () ->
             backup
                 .get()
                 .filter(record ->
                     isContent(record)
-                        && fitsFormat.test(record)
                         && !isUnfinished(record)
                         && !record.key().startsWith(SagaStore.UNFINISHED))
                 .map(record -> redirection.redirected(record, groups));

@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
  * entry adopts them. {@link PartitionRestore} writes all other records through the log.
  */
 final class StagedRestore {
-  /** A load ends watches and needs format 18, so a small partition does without it. */
+  /** A load ends watches, so a small partition does without it. */
   private static final int LEAST_BYTES = 2 << 20;
 
   private static final long RENEW_NANOS =
@@ -47,7 +47,7 @@ final class StagedRestore {
   boolean load(PartitionRestore partition) {
     if (hasGivenUp || partition.kind() != ExportKind.SNAPSHOT || !isLarge(partition)) return false;
     cluster.turnTo(partition.keyspace(), partition.partition());
-    // Older releases refuse it, and so do most kinds of keyspaces, and a partition with keys.
+    // Most kinds of keyspaces refuse it, and so does a partition with keys.
     HttpAnswer opened = cluster.post(partition.keyspace(), path(partition, "open&name=" + name));
     return opened.ok() && new Load(partition, opened.json()).run();
   }
