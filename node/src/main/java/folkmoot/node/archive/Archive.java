@@ -11,7 +11,6 @@ import folkmoot.protocol.archive.LogRequest;
 import folkmoot.protocol.backup.ArchiveStatus;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
-import folkmoot.protocol.client.CatalogRequest;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.Operation;
@@ -62,7 +61,6 @@ public final class Archive {
   public record Dependencies(
       StoreClient store,
       ActorRef<Journal.Command> journal,
-      Consumer<CatalogRequest> catalog,
       Supplier<Set<String>> members,
       Predicate<String> isHeard,
       ArchiveRule rule,
@@ -251,11 +249,8 @@ public final class Archive {
   private synchronized void onNotice(ArchiveNotice next) {
     if (!node.rule().takesBookmarks(next.term(), notice.term())) return;
     noticeNanos = node.clock().nanos();
-    Optional<PointName> point = PointName.parse(next.latest());
-    if (point.isPresent() && !next.latest().equals(notice.latest())) {
-      long byClocks = Math.max(0, node.clock().wallMillis() - point.get().timeMillis());
-      pointNanos = noticeNanos - next.latestAge().orElse(Duration.ofMillis(byClocks)).toNanos();
-    }
+    if (PointName.parse(next.latest()).isPresent() && !next.latest().equals(notice.latest()))
+      pointNanos = noticeNanos - next.latestAge().toNanos();
     notice = next;
     parentLogs.tell(new ParentLogs.Look());
   }

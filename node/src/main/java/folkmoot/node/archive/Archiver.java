@@ -1,11 +1,8 @@
 package folkmoot.node.archive;
 
 import folkmoot.gateway.Answer;
-import folkmoot.protocol.Format;
 import folkmoot.protocol.archive.ArchiveNotice;
 import folkmoot.protocol.catalog.Keyspace;
-import folkmoot.protocol.client.CatalogReply;
-import folkmoot.protocol.client.CatalogRequest;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.raft.LogPosition;
@@ -49,7 +46,6 @@ final class Archiver {
 
   sealed interface Command
       permits Announce,
-          FormatAnswered,
           RoundScheduler.Command,
           ForkWatch.Command,
           Takeover.Command,
@@ -62,8 +58,6 @@ final class Archiver {
           AsyncLoop.StepEnded {}
 
   private record Announce() implements Command {}
-
-  private record FormatAnswered(CatalogReply reply) implements Command {}
 
   final Archive archive;
   final Archive.Dependencies node;
@@ -94,9 +88,6 @@ final class Archiver {
   private final Takeover takeover;
   private final RetentionScheduler retention;
   private final Map<Task, String> problems = new EnumMap<>(Task.class);
-
-  /** Takes the answer to the one request for a format that may be open. */
-  private Consumer<CatalogReply> onFormatAnswered = reply -> {};
 
   private Archiver(
       Archive archive, long term, ActorContext<Command> context, TimerScheduler<Command> timers) {
@@ -143,7 +134,6 @@ final class Archiver {
   void handle(Command command) {
     switch (command) {
       case Announce _ -> announce();
-      case FormatAnswered answered -> onFormatAnswered.accept(answered.reply());
       case RoundScheduler.Command own -> rounds.handle(own);
       case ForkWatch.Command own -> forks.handle(own);
       case Takeover.Command own -> takeover.handle(own);
@@ -172,13 +162,6 @@ final class Archiver {
   boolean isOfOwnTerm(Answer answer) {
     return answer.clientReply().orElse(null) instanceof ClientReply.Found found
         && found.seen().term() == raftTerm;
-  }
-
-  void raise(Format format, Consumer<CatalogReply> then) {
-    onFormatAnswered = then;
-    ActorRef<CatalogReply> replyTo =
-        context.messageAdapter(CatalogReply.class, FormatAnswered::new);
-    node.catalog().accept(new CatalogRequest.RaiseLevel(format.level(), timeout(), replyTo));
   }
 
   Logger log() {
@@ -222,12 +205,11 @@ final class Archiver {
                 node.store().self(),
                 points.lastOfTerm().map(point -> point.name().file()).orElse(""),
                 points.latestFile(),
-                Optional.of(points.latestAge()),
+                points.latestAge(),
                 problem,
                 urgent.isPresent(),
                 points.bookmarks())
             .toCall();
-    // Older releases refuse the unknown verb, which does no harm.
     for (String nodeId : new TreeSet<>(node.members().get()))
       node.store().submitAt(Keyspace.SYSTEM, nodeId, notice, TIMEOUT, answer -> {});
   }

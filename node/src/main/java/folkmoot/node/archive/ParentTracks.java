@@ -22,43 +22,26 @@ final class ParentTracks {
     this.archiver = archiver;
   }
 
-  /** Tells whether a partition of the archive was split since the last round. */
-  boolean hasNewSplit(Keyspace keyspace) {
-    Ancestry ancestry = new Ancestry(keyspace);
-    return keyspace.groups().stream()
-        .filter(group -> !archiver.tracks.containsKey(group.id()))
-        .flatMap(group -> ancestry.of(group.id()).stream())
-        .anyMatch(ancestor -> archiver.tracks.containsKey(ancestor.group()));
-  }
-
   /**
    * Gives each partition a track, and restarts those whose parents are broken.
    *
    * @return the ancestors on which the partitions build
    */
-  Set<Ancestor> update(Keyspace keyspace, int format) {
+  Set<Ancestor> update(Keyspace keyspace) {
     Ancestry ancestry = new Ancestry(keyspace);
     Set<Ancestor> needed = new LinkedHashSet<>();
     for (Keyspace.Group group : keyspace.groups())
-      update(
-          group.id(),
-          ancestry.of(group.id()),
-          archiver.node.rule().buildsOnParents(format),
-          needed);
+      update(group.id(), ancestry.of(group.id()), needed);
     return needed;
   }
 
-  private Track update(
-      String group, List<Ancestor> ancestors, boolean mayBuildOnParent, Set<Ancestor> needed) {
+  private Track update(String group, List<Ancestor> ancestors, Set<Ancestor> needed) {
     Ancestor parent = ancestors.isEmpty() ? null : ancestors.getLast();
     ArchivedPartition start =
-        parent != null && mayBuildOnParent
-            ? ArchivedPartition.after(sealOf(parent))
-            : ArchivedPartition.EMPTY;
+        parent != null ? ArchivedPartition.after(sealOf(parent)) : ArchivedPartition.EMPTY;
     Track track = archiver.tracks.computeIfAbsent(group, id -> new Track(id, Optional.of(start)));
     if (parent == null || !track.buildsOnParent()) return track;
-    Track ofParent =
-        update(parent.group(), ancestors.subList(0, ancestors.size() - 1), true, needed);
+    Track ofParent = update(parent.group(), ancestors.subList(0, ancestors.size() - 1), needed);
     ofParent.isParent = true;
     ofParent.next = Optional.empty();
     if (ofParent.restorable.isPresent()) needed.add(parent);

@@ -5,13 +5,11 @@ import folkmoot.gateway.client.RequestOptions;
 import folkmoot.gateway.hold.Cut;
 import folkmoot.gateway.hold.CutId;
 import folkmoot.node.catalog.CatalogCodec;
-import folkmoot.protocol.Format;
 import folkmoot.protocol.archive.ArchivedPartition;
 import folkmoot.protocol.backup.ExportPage;
 import folkmoot.protocol.backup.ExportRequest;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
-import folkmoot.protocol.client.CatalogReply;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.Polls;
@@ -100,7 +98,6 @@ final class Round {
   private final SortedMap<String, String> failures = new TreeMap<>();
 
   private List<Keyspace> keyspaces = List.of();
-  private boolean hasAskedForFormat;
   private long servicesIndex;
 
   Round(Archiver archiver) {
@@ -109,7 +106,6 @@ final class Round {
   }
 
   void start() {
-    parts.clear();
     readCatalog(Archive.READ_CATALOG, CatalogRead::new);
   }
 
@@ -146,13 +142,6 @@ final class Round {
 
   private void begin(Catalog catalog) {
     keyspaces = catalog.keyspaces().values().stream().filter(ArchivePoint::covers).toList();
-    if (!hasAskedForFormat
-        && catalog.level() < Format.ARCHIVED_SPLITS.level()
-        && keyspaces.stream().anyMatch(archiver.parents::hasNewSplit)) {
-      hasAskedForFormat = true;
-      archiver.raise(Format.ARCHIVED_SPLITS, this::onFormatAnswered);
-      return;
-    }
     parents.clear();
     for (Ancestor parent : updateTracks(catalog)) parents.add(partOf(parent, catalog));
     List<Keyspace> unread = unread();
@@ -203,17 +192,10 @@ final class Round {
         .equals(keyspace.groups().stream().map(Keyspace.Group::id).toList());
   }
 
-  /** Only a refusal makes the split a break. Without an answer, the next round asks again. */
-  private void onFormatAnswered(CatalogReply reply) {
-    if (reply instanceof CatalogReply.Shown || reply instanceof CatalogReply.NotAllUpdated) start();
-    else end("the catalog takes no change");
-  }
-
   /** Leaves the tracks of the partitions, and of the ancestors that it returns. */
   private List<Ancestor> updateTracks(Catalog catalog) {
     List<Ancestor> needed = new ArrayList<>();
-    for (Keyspace keyspace : keyspaces)
-      needed.addAll(archiver.parents.update(keyspace, catalog.level()));
+    for (Keyspace keyspace : keyspaces) needed.addAll(archiver.parents.update(keyspace));
     Set<String> kept = new HashSet<>(groupsOf(catalog));
     needed.forEach(ancestor -> kept.add(ancestor.group()));
     archiver.tracks.keySet().retainAll(kept);

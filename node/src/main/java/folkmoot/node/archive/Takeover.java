@@ -2,8 +2,6 @@ package folkmoot.node.archive;
 
 import folkmoot.gateway.Answer;
 import folkmoot.node.archive.Archiver.Task;
-import folkmoot.protocol.Format;
-import folkmoot.protocol.client.CatalogReply;
 import folkmoot.protocol.raft.LogPosition;
 import java.io.IOException;
 import java.time.Duration;
@@ -13,8 +11,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A takeover lets a new archiver go on where the last one has stopped. It raises the format, asks
- * {@code system} which points were taken of these disks, and {@linkplain Claims claims} its term.
+ * A takeover lets a new archiver go on where the last one has stopped. It asks {@code system} which
+ * points were taken of these disks, and {@linkplain Claims claims} its term.
  */
 final class Takeover {
   sealed interface Command extends Archiver.Command {}
@@ -59,11 +57,10 @@ final class Takeover {
   }
 
   void start() {
-    if (hasFormat()) RecordedPoints.readNames(node.store(), archiver.replyAs(NamesRead::new));
-    // The first catalog must be the one that has the key of session tokens.
-    else if (node.store().keyspaces().all().isEmpty())
+    // A new cluster has no catalog yet, so a round would only warn that it cannot read one.
+    if (node.store().keyspaces().all().isEmpty())
       archiver.after(Task.LOG, Duration.ofMillis(100), new Begin());
-    else archiver.raise(Format.ARCHIVE, this::onFormatAnswered);
+    else RecordedPoints.readNames(node.store(), archiver.replyAs(NamesRead::new));
   }
 
   void handle(Command command) {
@@ -84,16 +81,6 @@ final class Takeover {
 
   private void beginAgain() {
     archiver.after(Task.LOG, archiver.archive.settings.shortGap(), new Begin());
-  }
-
-  private boolean hasFormat() {
-    return node.store().keyspaces().level() >= Format.ARCHIVE.level();
-  }
-
-  private void onFormatAnswered(CatalogReply reply) {
-    if (reply instanceof CatalogReply.NotAllUpdated older)
-      archiver.report(Task.LOG, older.explainWait("the archive", Format.ARCHIVE));
-    archiver.after(Task.LOG, hasFormat() ? Duration.ZERO : tick, new Begin());
   }
 
   private void readOffset(List<PointName> recorded) {

@@ -9,7 +9,7 @@
  * <table>
  *   <caption>Parts of the archiver</caption>
  *   <tr><th>part<th>runs<th>does
- *   <tr><td>{@code Takeover}<td>first<td>raises the format, claims its term, and finds the point to go on from
+ *   <tr><td>{@code Takeover}<td>first<td>claims its term, and finds the point to go on from
  *   <tr><td>{@code RoundScheduler}<td>after a round<td>decides when the next one begins
  *   <tr><td>{@code Round}<td>again and again<td>finds a consistent index in each partition
  *   <tr><td>{@code ParentTracks}<td>in a round<td>lets the children of a split build on their parents

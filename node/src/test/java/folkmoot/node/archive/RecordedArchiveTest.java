@@ -3,7 +3,6 @@ package folkmoot.node.archive;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import folkmoot.protocol.Format;
 import folkmoot.protocol.Release;
 import folkmoot.protocol.archive.ArchiveRule;
 import folkmoot.protocol.archive.ArchivedPartition;
@@ -27,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reads an archive of each format, whole and damaged. {@code LogArchiveTest} records one. */
 public class RecordedArchiveTest {
+  private static final int FIRST_FORMAT = 19;
   private static final Path RECORDINGS = Path.of("src/test/resources/archives");
   private static final Path FIRST = RECORDINGS.resolve("19/files");
 
@@ -67,7 +67,7 @@ public class RecordedArchiveTest {
 
   @Test
   void eachPointGivesTheRecordsThatItsReleaseGave() throws IOException {
-    for (int format = Format.ARCHIVE.level(); format <= Release.LEVEL; format++) {
+    for (int format = FIRST_FORMAT; format <= Release.LEVEL; format++) {
       Path recording = RECORDINGS.resolve(Integer.toString(format));
       assertThat(StoredArchive.in(recording.resolve("files")).summaries())
           .isNotEmpty()

@@ -4,7 +4,6 @@ import folkmoot.protocol.ByteReader;
 import folkmoot.protocol.ByteWriter;
 import folkmoot.protocol.client.Operation;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -13,7 +12,6 @@ import java.util.TreeMap;
  *
  * @param lastPoint the file of the last point that this archiver has stored
  * @param latest the file of the last point that has all archived keyspaces
- * @param latestAge is empty if the archiver has the release 1.0.0
  * @param isUrgent the problem fires the alert, however new the last point is
  * @param bookmarks the index up to which each group's log is no longer needed
  */
@@ -22,15 +20,15 @@ public record ArchiveNotice(
     String archiver,
     String lastPoint,
     String latest,
-    Optional<Duration> latestAge,
+    Duration latestAge,
     String problem,
     boolean isUrgent,
     SortedMap<String, Long> bookmarks) {
   public static final String VERB = "archive-notice";
   public static final ArchiveNotice NONE =
-      new ArchiveNotice(0, "", "", "", Optional.empty(), "", false, new TreeMap<>());
+      new ArchiveNotice(0, "", "", "", Duration.ZERO, "", false, new TreeMap<>());
 
-  /** It travels as a parameter of the call, which 1.0.0 ignores. */
+  /** It travels as a parameter of the call. */
   private static final String AGE = "ageMillis";
 
   public Operation.EngineCall toCall() {
@@ -38,19 +36,16 @@ public record ArchiveNotice(
     into.text(problem).flag(isUrgent);
     bookmarks.forEach((group, index) -> into.text(group).number(index));
     SortedMap<String, String> parameters = new TreeMap<>();
-    latestAge.ifPresent(age -> parameters.put(AGE, Long.toString(age.toMillis())));
+    parameters.put(AGE, Long.toString(latestAge.toMillis()));
     return new Operation.EngineCall(VERB, "", parameters, into.toBytes(), false);
   }
 
   public static ArchiveNotice of(Operation.EngineCall call) {
-    Optional<Duration> age =
-        Optional.ofNullable(call.parameters().get(AGE))
-            .map(Long::parseLong)
-            .map(Duration::ofMillis);
+    Duration age = Duration.ofMillis(Long.parseLong(call.parameters().get(AGE)));
     return ByteReader.readAll(call.body(), from -> read(from, age));
   }
 
-  private static ArchiveNotice read(ByteReader from, Optional<Duration> age) {
+  private static ArchiveNotice read(ByteReader from, Duration age) {
     ArchiveNotice notice =
         new ArchiveNotice(
             from.number(),

@@ -1,6 +1,5 @@
 package folkmoot.protocol.archive;
 
-import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceContent;
 import folkmoot.protocol.raft.LogEntry;
@@ -63,11 +62,6 @@ public interface ArchiveRule {
   default Duration nextCutLimit(Duration limit, Duration pause, boolean hasFailed) {
     if (hasFailed) return Collections.min(List.of(limit.multipliedBy(2), Duration.ofSeconds(4)));
     return pause.multipliedBy(4).compareTo(limit) < 0 ? limit.dividedBy(2) : limit;
-  }
-
-  /** Tells whether the children of a split may build on what the archive has of their parents. */
-  default boolean buildsOnParents(int format) {
-    return format >= Format.ARCHIVED_SPLITS.level();
   }
 
   /** Tells whether a node still keeps the log of a partition that was split. */

@@ -1,6 +1,5 @@
 package folkmoot.protocol.backup;
 
-import folkmoot.protocol.Format;
 import folkmoot.protocol.data.ScanRange;
 import java.util.HexFormat;
 import java.util.Locale;
@@ -14,24 +13,20 @@ import java.util.regex.Pattern;
  *
  * <p>It travels as a scan that begins outside its own prefix, which the gateway refuses from
  * clients. So it has the guarantees of a strong read: Raft opens the snapshot at a read index, and
- * PBFT opens it at all members after the same batch and compares their pages. A release without
- * exports answers with no keys.
+ * PBFT opens it at all members after the same batch and compares their pages.
  *
  * @param id is random, and names the snapshot
  * @param index of the last entry in the snapshot; 0 in the first request
  * @param from where the page begins, in hexadecimal; empty in the first request
  */
 public record ExportRequest(long id, long index, String from, Purpose purpose) {
-  /**
-   * Says what a replica does with its snapshot. {@code HASH} and {@code DISCARD} need {@link
-   * Format#VERIFY}.
-   */
+  /** Says what a replica does with its snapshot. */
   public enum Purpose {
     EXPORT,
     HASH,
     /** The snapshot differs from that of all other copies, so the node must rebuild its state. */
     DISCARD,
-    /** Exports what is intact, and names the gaps. Earlier releases answer with no keys. */
+    /** Exports what is intact, and names the gaps. */
     SALVAGE,
     /** Reads the next part of all that a transfer would send, and returns no records. */
     CHECK,
@@ -60,7 +55,7 @@ public record ExportRequest(long id, long index, String from, Purpose purpose) {
   public static final int PAGE_RECORDS = 4096;
   public static final int PAGE_BYTES = 256 << 10;
 
-  /** A scan may ask for so many bytes in a page. Earlier releases answer with the usual size. */
+  /** A scan may ask for so many bytes in a page. */
   public static final int LARGE_PAGE_BYTES = 1 << 20;
 
   /** A scan may ask for the hash of so many bytes. */

@@ -1,6 +1,5 @@
 package folkmoot.protocol.load;
 
-import folkmoot.protocol.Format;
 import java.util.Set;
 
 /**
@@ -28,11 +27,6 @@ import java.util.Set;
  */
 public interface LoadRule {
   LoadRule STANDARD = new LoadRule() {};
-
-  /** Tells whether all nodes of a cluster with this format can apply the steps of a load. */
-  default boolean isAllowedAt(int level) {
-    return level >= Format.STAGED_LOADS.level();
-  }
 
   /** Tells whether a load may be open after an entry. New voters would lack its records. */
   default boolean staysOpen(boolean hasKeysOrHolds, boolean changesVoters) {

@@ -12,7 +12,6 @@ import folkmoot.node.journal.JournalSettings;
 import folkmoot.node.simulation.SimulatedTarget.Health;
 import folkmoot.node.simulation.machine.SimulatedMachine;
 import folkmoot.node.time.Clock;
-import folkmoot.protocol.Format;
 import folkmoot.protocol.archive.ArchiveRule;
 import folkmoot.protocol.backup.ArchiveStatus;
 import folkmoot.protocol.catalog.Keyspace;
@@ -195,7 +194,7 @@ final class Archives implements Workload {
 
   private void write(String name, Transaction write, Runnable then) {
     StoreClient store = world.anyNode().map(node -> node.actors.client).orElse(null);
-    if (store == null || store.keyspaces().level() < Format.ARCHIVE.level()) return;
+    if (store == null) return;
     var options = new TreeMap<>(Map.of("content", name.equals(FEED) ? "streams" : "keys"));
     var wanted =
         new KeyspaceSettings(
@@ -258,16 +257,11 @@ final class Archives implements Workload {
   }
 
   /**
-   * Returns false in the cases that docs/backup-reference.md excepts. The archive cannot begin
-   * while a member that is down has not announced the format. A journal may be too short for one
-   * round. And a cut needs a majority that can commit twice in 4 s.
+   * Returns false in the cases that docs/backup-reference.md excepts. A journal may be too short
+   * for one round. And a cut needs a majority that can commit twice in 4 s.
    */
   private boolean hasPromise(BackgroundWork work) {
-    boolean mayBegin =
-        run.cluster.latestCatalog().level() >= Format.ARCHIVE.level()
-            || work.runAll(run.cluster.memberDisks());
-    return mayBegin
-        && !hasShortJournal
+    return !hasShortJournal
         && work.haveAllMajorities((group, copy) ->
             Optional.ofNullable(run.invariants.all().get(group))
                 .filter(of -> of.diskWaitOf(copy).compareTo(SLOWEST_COMMIT) > 0)

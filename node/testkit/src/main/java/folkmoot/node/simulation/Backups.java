@@ -74,17 +74,11 @@ final class Backups implements Workload {
     if (world.chance().nextInt(3) > 0) run.goUntil(() -> hasBackup, Duration.ofMillis(100), 20);
   }
 
-  private void raise(Format to) {
-    world.tellCatalog(new CatalogRequest.RaiseLevel(to.level(), TIMEOUT, world.system().nobody()));
-  }
-
-  /** Waits for a keyspace and for the format of cuts. Further calls go to that keyspace. */
+  /** Waits for a keyspace. Further calls go to that keyspace. */
   private void turnTo(String name, Runnable create, Runnable then) {
     Keyspace found = world.catalogs().latest().find(name).orElse(null);
-    Format format = Format.ACROSS_PARTITIONS;
-    if (found == null || world.catalogs().latest().level() < format.level()) {
-      if (found == null) create.run();
-      else raise(format);
+    if (found == null) {
+      create.run();
       world.within(200, () -> turnTo(name, create, then));
       return;
     }
@@ -96,7 +90,7 @@ final class Backups implements Workload {
             found,
             1,
             run.plan.nodes().holds(),
-            format);
+            Format.FOUNDING);
     then.run();
   }
 
@@ -133,7 +127,6 @@ final class Backups implements Workload {
             old.concern(),
             old.options());
     var create = new CatalogRequest.Create(COPY, settings, TIMEOUT, world.system().nobody());
-    List.of(Format.EARLIER_STAMPS, Format.STAGED_LOADS).forEach(this::raise);
     steps.add(() -> turnTo(COPY, () -> world.tellCatalog(create), this::next));
     List<Partition> all =
         IntStream.range(0, backup.size())
@@ -195,9 +188,7 @@ final class Backups implements Workload {
     }
 
     void renewVersions() {
-      long base = VersionRule.baseAt(nowMillis());
-      if (world.catalogs().latest().level() >= Format.EARLIER_STAMPS.level())
-        base = VersionRule.refusingStamps(base);
+      long base = VersionRule.refusingStamps(VersionRule.baseAt(nowMillis()));
       submit(new Operation.Rebase(base, CrossWorld.MAJORITY), Optional.empty(), any -> next());
     }
 

@@ -96,7 +96,7 @@ final class ArchiveFaultStories {
                 "former",
                 "",
                 "",
-                Optional.empty(),
+                Duration.ZERO,
                 "",
                 false,
                 new TreeMap<>(Map.of(cluster.group(0), 1000L)))

@@ -11,8 +11,6 @@ import folkmoot.node.archive.PointName;
 import folkmoot.node.simulation.SimulatedTarget.Health;
 import folkmoot.node.simulation.machine.NarrowLink;
 import folkmoot.node.simulation.machine.SimulatedMachine;
-import folkmoot.protocol.Format;
-import folkmoot.protocol.archive.ArchivedPartition;
 import folkmoot.protocol.archive.LogRequest;
 import folkmoot.protocol.backup.ExportRequest;
 import folkmoot.protocol.catalog.Keyspace;
@@ -93,7 +91,6 @@ final class ArchiveGapStories {
     }
     requireAll(archive);
     assertThat(archive.folder("images").keySet()).isEmpty();
-    assertThat(cluster.catalog().level()).isEqualTo(Format.ARCHIVED_SPLITS.level());
     assertThat(partitionsOfNextPoint(archive)).contains(parent);
 
     archive.holdNothing();
@@ -127,17 +124,6 @@ final class ArchiveGapStories {
     assertThat(archive.replay(last.name())).hasSize(8);
     cluster.losesRequest = operation -> false;
     requireAll(archive);
-  }
-
-  static void splitUnderAPinnedFormat(ArchivedCluster archive) throws IOException {
-    archive.cluster.maxFormat = Optional.of(Format.ARCHIVE.level());
-    start(archive);
-    archive.cluster.split(2);
-    putKeys(archive, "2");
-    requireAll(archive);
-    for (PointName name : archive.reader().points())
-      assertThat(archive.target.files.read(name).partitions().values())
-          .noneMatch(ArchivedPartition::buildsOnParent);
   }
 
   /** The journals may have six segments of 1 MiB, so they give the parent's log up. */

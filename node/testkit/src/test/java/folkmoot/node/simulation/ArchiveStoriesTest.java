@@ -62,7 +62,6 @@ class ArchiveStoriesTest {
     DEATH_AFTER_POINT(ArchiveFaultStories::deathAfterPoint),
     SPLITS_WITHOUT_IMAGES(ArchiveGapStories::splitsWithoutImages),
     LATE_PARENT(4, ArchiveGapStories::lateParent),
-    SPLIT_UNDER_A_PINNED_FORMAT(ArchiveGapStories::splitUnderAPinnedFormat),
     SPLIT_IN_A_LONG_OUTAGE(ArchiveGapStories::splitInALongOutage),
     NEW_KEYSPACE(ArchiveGapStories::newKeyspace),
     LONG_ROUND_TRIPS(4, archive -> ArchiveGapStories.longRoundTrips(archive, 1)),
@@ -333,14 +332,6 @@ class ArchiveStoriesTest {
             new ArchiveRule() {
               @Override
               public boolean hasParent(boolean isCopiedUpToSeal) {
-                return true;
-              }
-            }),
-        Story.SPLIT_UNDER_A_PINNED_FORMAT.hunt(
-            "children build on their parents in any format",
-            new ArchiveRule() {
-              @Override
-              public boolean buildsOnParents(int format) {
                 return true;
               }
             }),

@@ -8,7 +8,6 @@ import folkmoot.node.simulation.machine.Machines;
 import folkmoot.node.simulation.machine.SimulatedMachine;
 import folkmoot.node.store.SortedMapStateStore;
 import folkmoot.node.store.StateStore;
-import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceChange;
 import folkmoot.protocol.catalog.KeyspaceSettings;
@@ -63,7 +62,6 @@ final class StagedLoads {
     DAMAGED_FILE(3, StagedLoads::damagedFile),
     LOST_ANSWER(3, StagedLoads::lostAnswer),
     FULL_DISK(3, StagedLoads::fullDisk),
-    RELEASED_NODE(3, StagedLoads::releasedNode),
     ABANDONED_LOAD(3, StagedLoads::abandonedLoad);
 
     private final int replicas;
@@ -81,7 +79,6 @@ final class StagedLoads {
       StagedLoads loads = new StagedLoads(seed, rules);
       try {
         loads.create(replicas);
-        if (this != RELEASED_NODE) loads.raiseFormat();
         script.accept(loads);
         loads.judge();
         return loads.world.findings().violations();
@@ -228,17 +225,6 @@ final class StagedLoads {
     until("the adoption is committed", () -> adoptionIndex > 0);
     medium(full).full(true);
     pass(1000);
-  }
-
-  /** While a node has an earlier release, the catalog has an earlier format. */
-  private void releasedNode() {
-    await(open());
-    require(
-        raft().committed().stream()
-            .map(StagedLoads::command)
-            .noneMatch(StoreCommand.Loading.class::isInstance),
-        "a released node gets no entry that it cannot read");
-    raiseFormat();
   }
 
   /** Only the adoption that was made is confirmed, and the question cuts no log. */
@@ -402,13 +388,6 @@ final class StagedLoads {
     askCatalog(
         to -> new CatalogRequest.Create(KEYSPACE, settings, TIMEOUT, to),
         () -> invariants.find(GROUP).flatMap(RaftInvariants::lastLeader).isPresent());
-  }
-
-  private void raiseFormat() {
-    askCatalog(
-        to -> new CatalogRequest.RaiseLevel(Format.STAGED_LOADS.level(), TIMEOUT, to),
-        () ->
-            cluster.node(0).orElseThrow().actors.keyspaces.level() >= Format.STAGED_LOADS.level());
   }
 
   private void move() {

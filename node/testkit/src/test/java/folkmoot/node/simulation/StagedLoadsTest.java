@@ -104,15 +104,6 @@ class StagedLoadsTest {
               }
             }),
         hunt(
-            Story.RELEASED_NODE,
-            "a load does not wait for its format",
-            new LoadRule() {
-              @Override
-              public boolean isAllowedAt(int level) {
-                return true;
-              }
-            }),
-        hunt(
             Story.ABANDONED_LOAD,
             "staged files stay for ever",
             new LoadRule() {
