@@ -12,15 +12,15 @@ final class AsyncLoop<T> {
   /** The next step begins with a message, so that a long list cannot overflow the stack. */
   record StepEnded(AsyncLoop<?> loop) implements Archiver.Command {}
 
-  private final Archiver archiver;
+  private final ArchiverContext context;
   private final Iterator<T> remaining;
   private final BiConsumer<T, AsyncLoop<?>> step;
   private final Runnable then;
   private int underWay;
 
   private AsyncLoop(
-      Archiver archiver, List<T> items, BiConsumer<T, AsyncLoop<?>> step, Runnable then) {
-    this.archiver = archiver;
+      ArchiverContext context, List<T> items, BiConsumer<T, AsyncLoop<?>> step, Runnable then) {
+    this.context = context;
     this.remaining = items.iterator();
     this.step = step;
     this.then = then;
@@ -28,12 +28,12 @@ final class AsyncLoop<T> {
 
   /** Begins so many steps at once, and runs {@code then} when the last step has ended. */
   static <T> void forEach(
-      Archiver archiver,
+      ArchiverContext context,
       List<T> items,
       int atOnce,
       BiConsumer<T, AsyncLoop<?>> step,
       Runnable then) {
-    AsyncLoop<T> loop = new AsyncLoop<>(archiver, items, step, then);
+    AsyncLoop<T> loop = new AsyncLoop<>(context, items, step, then);
     loop.underWay = atOnce;
     for (int begun = 0; begun < atOnce; begun++) loop.beginStep();
   }
@@ -44,6 +44,6 @@ final class AsyncLoop<T> {
   }
 
   void endStep() {
-    archiver.tell(new StepEnded(this));
+    context.tell(new StepEnded(this));
   }
 }

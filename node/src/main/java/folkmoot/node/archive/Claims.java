@@ -22,6 +22,13 @@ import java.util.function.Predicate;
  * and a random number.
  */
 record Claims(NavigableSet<LogPosition> ids, List<String> forkMarkers) {
+  /** Is the claim of this archiver. */
+  record Own(LogPosition id, Content content) {
+    long store(ArchiveFiles files) throws IOException {
+      return files.write(fileOf(id), List.of(content.encode()));
+    }
+  }
+
   /**
    * Is what the file of a claim has.
    *
@@ -77,12 +84,8 @@ record Claims(NavigableSet<LogPosition> ids, List<String> forkMarkers) {
     return ArchiveFiles.name(ArchiveFiles.TERMS, claim);
   }
 
-  static void store(ArchiveFiles files, LogPosition claim, Content content) throws IOException {
-    files.write(fileOf(claim), List.of(content.encode()));
-  }
-
-  static void markFork(ArchiveFiles files, LogPosition claim) throws IOException {
-    files.write(fileOf(claim) + FORK, List.of());
+  static long markFork(ArchiveFiles files, LogPosition claim) throws IOException {
+    return files.write(fileOf(claim) + FORK, List.of());
   }
 
   boolean hasMarker() {

@@ -2,7 +2,7 @@ package folkmoot.node.archive;
 
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.client.RequestOptions;
-import folkmoot.node.archive.Archiver.Task;
+import folkmoot.gateway.client.StoreClient;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.Operation;
@@ -23,107 +23,92 @@ final class ForkWatch {
 
   private record LookLater() implements Command {}
 
-  private record ClaimedAgain() implements Command {}
-
-  private record Listed(Claims claims) implements Command {}
-
-  private record Confirmed(Answer answer, Archiver.Command then, Archiver.Command otherwise)
+  private record Confirmed(Answer answer, Runnable then, Archiver.Command otherwise)
       implements Command {}
-
-  private record Marked(Archiver.Command then) implements Command {}
 
   private static final Operation READ = new Operation.Read(Catalog.KEY, ReadLevel.STRONG, 0);
 
-  private final Archiver archiver;
+  private final ArchiverContext context;
+  private final TargetCalls target;
+  private Claims.Own claim;
   private boolean isForked;
 
-  ForkWatch(Archiver archiver) {
-    this.archiver = archiver;
+  ForkWatch(ArchiverContext context, TargetCalls target) {
+    this.context = context;
+    this.target = target;
+  }
+
+  /** Takes the claim for whose rivals it looks. It must come before all calls of the target. */
+  void onClaimed(Claims.Own own) {
+    claim = own;
   }
 
   void begin() {
-    archiver.target.call(Task.FORK, files -> new Listed(Claims.list(files)));
+    target.call(Task.FORK, Claims::list, this::onListed);
   }
 
-  /** Marks a fork if this node still leads. The archiver handles one of the messages afterwards. */
-  void prove(Archiver.Command then, Archiver.Command otherwise) {
-    archiver
-        .node
-        .store()
-        .submit(
-            Keyspace.SYSTEM,
-            READ,
-            RequestOptions.of(archiver.timeout()),
-            archiver.replyAs(answer -> new Confirmed(answer, then, otherwise)));
+  /** Marks a fork and runs {@code then} if this node still leads, or else sends the message. */
+  void prove(Runnable then, Archiver.Command otherwise) {
+    StoreClient store = context.node().store();
+    store.submit(
+        Keyspace.SYSTEM,
+        READ,
+        RequestOptions.of(context.timeout()),
+        context.replyAs(answer -> new Confirmed(answer, then, otherwise)));
   }
 
   void handle(Command command) {
     switch (command) {
       case Look _ -> begin();
       case LookLater _ -> lookLater();
-      case ClaimedAgain _ -> onClaimedAgain();
-      case Listed listed -> onListed(listed.claims());
       case Confirmed confirmed -> onConfirmed(confirmed);
-      case Marked marked -> onMarked(marked.then());
     }
   }
 
   private void onListed(Claims claims) {
-    if (!claims.ids().contains(archiver.claim)) {
+    if (!claims.ids().contains(claim.id())) {
       claimAgain();
       return;
     }
     setForked(claims.hasMarker());
-    if (!isForked && claims.hasRivalOf(archiver.claim)) prove(new Look(), new Look());
+    if (!isForked && claims.hasRivalOf(claim.id())) prove(this::begin, new Look());
     else lookLater();
   }
 
   private void lookLater() {
-    archiver.after(Task.FORK, archiver.archive.settings.forkCheck(), new Look());
+    context.after(Task.FORK, context.settings().forkCheck(), new Look());
   }
 
   /** The target has lost the claim, or a user has ended a fork by deleting this history. */
   private void claimAgain() {
-    LogPosition claim = archiver.claim;
-    Claims.Content content = archiver.claimed;
-    archiver.target.call(
-        Task.FORK,
-        files -> {
-          Claims.store(files, claim, content);
-          return new ClaimedAgain();
-        });
+    target.call(Task.FORK, claim::store, _ -> onClaimedAgain());
   }
 
   /**
    * If the other cluster has the lower term, it needs some time to notice that the fork goes on.
    */
   private void onClaimedAgain() {
-    if (isForked) prove(new LookLater(), new LookLater());
+    if (isForked) prove(this::lookLater, new LookLater());
     else lookLater();
   }
 
   private void onConfirmed(Confirmed confirmed) {
-    if (!archiver.node.rule().provesFork(archiver.isOfOwnTerm(confirmed.answer()))) {
-      archiver.after(Task.FORK, archiver.archive.settings.tick(), confirmed.otherwise());
+    if (!context.node().rule().provesFork(context.isOfOwnTerm(confirmed.answer()))) {
+      context.after(Task.FORK, context.settings().tick(), confirmed.otherwise());
       return;
     }
-    LogPosition claim = archiver.claim;
-    archiver.target.call(
-        Task.FORK,
-        files -> {
-          Claims.markFork(files, claim);
-          return new Marked(confirmed.then());
-        });
+    LogPosition id = claim.id();
+    target.call(Task.FORK, files -> Claims.markFork(files, id), _ -> onMarked(confirmed.then()));
   }
 
-  private void onMarked(Archiver.Command then) {
+  private void onMarked(Runnable then) {
     setForked(true);
-    archiver.handle(then);
+    then.run();
   }
 
   private void setForked(boolean next) {
     if (next && !isForked)
-      archiver.log().warn("the archive is forked: it has points that are not of these disks");
+      context.log().warn("the archive is forked: it has points that are not of these disks");
     isForked = next;
   }
 
@@ -133,6 +118,6 @@ final class ForkWatch {
         "the archive is forked, since a copy of this cluster has used the same target, or the disks have lost"
             + " archived writes. Nothing is deleted until"
             + " `moot archive --end-fork` has run. This cluster writes the history "
-            + archiver.term());
+            + claim.id().term());
   }
 }

@@ -29,7 +29,8 @@ final class ImageCopy {
 
   private record PageRead(String from, long askedNanos, Answer answer) implements Command {}
 
-  private record PartStored(ExportPage lastPage, long askedNanos) implements Command {}
+  record Dependencies(
+      Tracks tracks, TargetCalls target, ImageScheduler images, Runnable onImageAwaited) {}
 
   /** A page may cross a slow link. */
   static final Duration PAGE_TIMEOUT = Duration.ofSeconds(10);
@@ -37,7 +38,8 @@ final class ImageCopy {
   /** This gives 16 MiB/s. */
   private static final long NANOS_PER_BYTE = 60;
 
-  private final Archiver archiver;
+  private final ArchiverContext context;
+  private final Dependencies dependencies;
   private final Archive.Dependencies node;
   private final Track track;
   private final LogPosition id;
@@ -53,13 +55,14 @@ final class ImageCopy {
   private long bytes;
   private long storedBytes;
 
-  ImageCopy(Archiver archiver, Track track, LogPosition id) {
-    this.archiver = archiver;
-    this.node = archiver.node;
+  ImageCopy(ArchiverContext context, Dependencies dependencies, Track track, LogPosition id) {
+    this.context = context;
+    this.dependencies = dependencies;
+    this.node = context.node();
     this.track = track;
     this.id = id;
     this.snapshot = node.random().nextLong();
-    this.firstFile = archiver.logFiles.lastIndex() + 1;
+    this.firstFile = dependencies.tracks.nextLogFile();
   }
 
   void start() {
@@ -67,8 +70,8 @@ final class ImageCopy {
         .submit(
             track.group,
             read("", ReadLevel.STRONG),
-            RequestOptions.of(archiver.timeout()),
-            archiver.replyAs(SnapshotOpened::new));
+            RequestOptions.of(context.timeout()),
+            context.replyAs(SnapshotOpened::new));
   }
 
   void handle(Command command) {
@@ -76,13 +79,12 @@ final class ImageCopy {
       case SnapshotOpened opened -> onOpened(opened.answer());
       case ReadPage next -> ask(next.from());
       case PageRead read -> onPageRead(read);
-      case PartStored stored -> onPartStored(stored);
     }
   }
 
-  private void onPartStored(PartStored stored) {
-    archiver.images.onAdvanced();
-    goOnAfter(stored.lastPage(), stored.askedNanos());
+  private void onPartStored(ExportPage lastPage, long askedNanos) {
+    dependencies.images.onAdvanced();
+    goOnAfter(lastPage, askedNanos);
   }
 
   private Operation read(String from, ReadLevel level) {
@@ -118,15 +120,15 @@ final class ImageCopy {
             nodeId,
             read(from, ReadLevel.EVENTUAL),
             PAGE_TIMEOUT,
-            archiver.replyAs(answer -> new PageRead(from, askedNanos, answer)));
+            context.replyAs(answer -> new PageRead(from, askedNanos, answer)));
   }
 
   private void onPageRead(PageRead read) {
     Optional<ExportPage> page = CutId.page(read.answer());
-    if (!archiver.isCurrent(track) || track.isParent) close();
+    if (!dependencies.tracks.isCurrent(track) || track.isParent) close();
     else if (page.isPresent()) add(page.get(), read.askedNanos());
     else if (CutId.isBusy(read.answer()))
-      archiver.after(Archiver.Task.IMAGE, Duration.ofSeconds(1), new ReadPage(read.from()));
+      context.after(Task.IMAGE, Duration.ofSeconds(1), new ReadPage(read.from()));
     else fail();
   }
 
@@ -140,13 +142,13 @@ final class ImageCopy {
     pieces.add(content);
     bytes += content.length;
     boolean isLast = content.length == 0;
-    if (!isLast && bytes - storedBytes < archiver.archive.settings.fileBytes()) {
+    if (!isLast && bytes - storedBytes < context.settings().fileBytes()) {
       goOnAfter(page, askedNanos);
       return;
     }
     storedBytes = bytes;
     String file = ArchiveFiles.imagePart(id, parts++, isLast);
-    archiver.target.store(Archiver.Task.IMAGE, file, pieces, new PartStored(page, askedNanos));
+    dependencies.target.store(Task.IMAGE, file, pieces, () -> onPartStored(page, askedNanos));
   }
 
   private void goOnAfter(ExportPage page, long askedNanos) {
@@ -156,21 +158,22 @@ final class ImageCopy {
       return;
     }
     Duration pause =
-        Duration.ofNanos(NANOS_PER_BYTE * length).minus(archiver.archive.since(askedNanos));
-    archiver.after(Archiver.Task.IMAGE, pause, new ReadPage(page.next()));
+        Duration.ofNanos(NANOS_PER_BYTE * length).minus(context.archive().since(askedNanos));
+    context.after(Task.IMAGE, pause, new ReadPage(page.next()));
   }
 
   private void finish() {
     track.next =
         track.next.map(begun -> begun.with(new ArchivedPartition.Image(id, end, parts, bytes)));
-    if (track.restorable.isEmpty()) archiver.rounds.onImageAwaited();
+    if (track.restorable.isEmpty()) dependencies.onImageAwaited.run();
     close();
   }
 
   private void fail() {
-    archiver.report(Archiver.Task.IMAGE, "no copy of " + track.group + " has sent a whole image");
+    context.report(Task.IMAGE, "no copy of " + track.group + " has sent a whole image");
     if (track.restorable.isPresent()) track.next = Optional.empty();
-    else if (track.next.isPresent()) archiver.restart(track, "its image was interrupted");
+    else if (track.next.isPresent())
+      dependencies.tracks.restart(track, "its image was interrupted");
     close();
   }
 
@@ -181,8 +184,8 @@ final class ImageCopy {
               track.group,
               nodeId,
               read(ExportRequest.END, ReadLevel.EVENTUAL),
-              Archiver.TIMEOUT,
+              ArchiverContext.TIMEOUT,
               answer -> {});
-    archiver.images.onCopyEnded();
+    dependencies.images.onCopyEnded();
   }
 }

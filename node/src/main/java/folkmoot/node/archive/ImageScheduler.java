@@ -11,8 +11,9 @@ import java.util.Optional;
  * ImageCopy} at a time.
  */
 final class ImageScheduler {
-  private final Archiver archiver;
-  private final ArchiveSettings settings;
+  private final ArchiverContext context;
+  private final Tracks tracks;
+  private final ImageCopy.Dependencies ofCopies;
   private Optional<ImageCopy> running = Optional.empty();
   private long round;
   private long lastNumber;
@@ -20,15 +21,17 @@ final class ImageScheduler {
   /** Is when a file of an image was last stored, or when none was due. */
   private long advancedNanos;
 
-  ImageScheduler(Archiver archiver) {
-    this.archiver = archiver;
-    this.settings = archiver.archive.settings;
-    this.advancedNanos = archiver.node.clock().nanos();
+  ImageScheduler(
+      ArchiverContext context, Tracks tracks, TargetCalls target, Runnable onImageAwaited) {
+    this.context = context;
+    this.tracks = tracks;
+    this.ofCopies = new ImageCopy.Dependencies(tracks, target, this, onImageAwaited);
+    this.advancedNanos = context.node().clock().nanos();
   }
 
   /** Returns the id of the image that was begun last. */
   LogPosition lastId() {
-    return new LogPosition(archiver.term(), lastNumber);
+    return new LogPosition(tracks.claim().term(), lastNumber);
   }
 
   void onRoundBegun() {
@@ -40,13 +43,13 @@ final class ImageScheduler {
    */
   void beginIfDue() {
     if (running.isPresent()) return;
-    long nowMillis = archiver.node.clock().wallMillis();
+    long nowMillis = context.node().clock().wallMillis();
     List<Track> due =
-        archiver.tracks.values().stream()
-            .filter(track -> track.needsImage(settings, nowMillis))
+        tracks.all().stream()
+            .filter(track -> track.needsImage(context.settings(), nowMillis))
             .toList();
     if (due.isEmpty()) {
-      archiver.report(Archiver.Task.IMAGE, "");
+      context.report(Task.IMAGE, "");
       onAdvanced();
     }
     due.stream()
@@ -60,9 +63,8 @@ final class ImageScheduler {
   private void begin(Track track) {
     track.imageRound = round;
     lastNumber++;
-    ImageCopy copy = new ImageCopy(archiver, track, lastId());
-    running = Optional.of(copy);
-    copy.start();
+    running = Optional.of(new ImageCopy(context, ofCopies, track, lastId()));
+    running.get().start();
   }
 
   /** A copy ends only when it awaits no message, so each message is for the running one. */
@@ -71,12 +73,12 @@ final class ImageScheduler {
   }
 
   void onAdvanced() {
-    advancedNanos = archiver.node.clock().nanos();
+    advancedNanos = context.node().clock().nanos();
   }
 
   /** Returns false if images are due, and none has got any further for a while. */
   boolean advances() {
-    return archiver.archive.since(advancedNanos).compareTo(settings.patience()) < 0;
+    return context.archive().since(advancedNanos).compareTo(context.settings().patience()) < 0;
   }
 
   void onCopyEnded() {
@@ -86,9 +88,9 @@ final class ImageScheduler {
 
   /** Returns the problem to show if an image is long overdue. */
   Optional<String> overdue() {
-    Duration limit = archiver.node.rule().imageIsOverdueAfter(settings.day());
-    return archiver.tracks.values().stream()
-        .filter(track -> track.hasChangedBefore(limit, archiver.node.clock().wallMillis()))
+    Duration limit = context.node().rule().imageIsOverdueAfter(context.settings().day());
+    return tracks.all().stream()
+        .filter(track -> track.hasChangedBefore(limit, context.node().clock().wallMillis()))
         .map(track -> "the image of " + track.group + " is more than a day overdue")
         .findFirst();
   }

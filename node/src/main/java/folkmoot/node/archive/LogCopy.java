@@ -1,8 +1,10 @@
 package folkmoot.node.archive;
 
 import folkmoot.gateway.Answer;
+import folkmoot.gateway.client.StoreClient;
 import folkmoot.protocol.ByteWriter;
 import folkmoot.protocol.archive.LogRequest;
+import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.token.Point;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Copies the new entries of a round into log files. A file is a series of pages, each after the id
@@ -35,13 +38,10 @@ final class LogCopy {
 
   private record FetchAgain(LogCopy copy) implements Command {}
 
-  private record FullFileStored(LogCopy copy) implements Command {}
+  record Dependencies(Tracks tracks, TargetCalls target, Window window) {}
 
   /** So long a silent copy is awaited, if the others have compacted their logs. */
   private static final int MOST_MISSED_ROUNDS = 3;
-
-  /** So many pages are 4 MiB, unless single entries are larger than a page. */
-  private static final int LARGEST_WINDOW = 16;
 
   /** Followers learn of a commit, such as the end of a cut, within this time. */
   private static final Duration COMMIT_DELAY = Duration.ofMillis(500);
@@ -63,9 +63,11 @@ final class LogCopy {
     }
   }
 
-  private final Archiver archiver;
+  private final ArchiverContext context;
+  private final Tracks tracks;
+  private final Dependencies dependencies;
   private final Iterator<Round.Part> waiting;
-  private final Archiver.Command then;
+  private final Runnable then;
   private final List<Fetch> running = new ArrayList<>();
   private final List<byte[]> pieces = new ArrayList<>();
 
@@ -81,9 +83,12 @@ final class LogCopy {
 
   private boolean hasWaited;
 
-  /** The archiver handles {@code then} once all files are stored. */
-  LogCopy(Archiver archiver, List<Round.Part> parts, Archiver.Command then) {
-    this.archiver = archiver;
+  /** It runs {@code then} once all files are stored. */
+  LogCopy(
+      ArchiverContext context, Dependencies dependencies, List<Round.Part> parts, Runnable then) {
+    this.context = context;
+    this.tracks = dependencies.tracks();
+    this.dependencies = dependencies;
     this.waiting = parts.iterator();
     this.then = then;
   }
@@ -92,7 +97,6 @@ final class LogCopy {
     switch (command) {
       case PageFetched fetched -> fetched.fetch().onAnswer(fetched.range(), fetched.answer());
       case FetchAgain _ -> waitsForCommit = false;
-      case FullFileStored _ -> isStoring = false;
     }
     advance();
   }
@@ -109,27 +113,25 @@ final class LogCopy {
     running.forEach(Fetch::askAhead);
     if (!running.isEmpty() || isStoring) return;
     hasEnded = true;
-    if (pieces.isEmpty()) archiver.handle(then);
+    if (pieces.isEmpty()) then.run();
     else store(then);
   }
 
   private boolean hasRoom() {
-    return running.stream()
-            .flatMap(fetch -> fetch.ranges.stream())
-            .filter(range -> range.isAsked)
-            .count()
-        < archiver.window;
+    Stream<Range> ranges = running.stream().flatMap(fetch -> fetch.ranges.stream());
+    return dependencies.window.hasRoom(ranges.filter(range -> range.isAsked).count());
   }
 
   private void begin(Round.Part part) {
     if (part.seen.isEmpty() || (part.track.restorable.isEmpty() && part.newImage.isEmpty())) return;
     // A break or a failed image may have come since the reads.
-    if (!archiver.isCurrent(part.track) || part.track.last().isEmpty()) return;
+    if (!tracks.isCurrent(part.track) || part.track.last().isEmpty()) return;
     part.newImage.ifPresent(image -> part.seen.add(image.end()));
     part.isCopied = part.seen.stream().allMatch(part.track.last().get()::equals);
     Set<String> nodeIds = new LinkedHashSet<>();
     if (!part.track.isParent) nodeIds.add(part.nodeId);
-    if (part.track.isParent || archiver.node.rule().asksOtherCopies()) nodeIds.addAll(part.nodeIds);
+    if (part.track.isParent || context.node().rule().asksOtherCopies())
+      nodeIds.addAll(part.nodeIds);
     Fetch fetch = new Fetch(part, List.copyOf(nodeIds));
     if (fetch.hasEnded()) return;
     running.add(fetch);
@@ -168,15 +170,15 @@ final class LogCopy {
       if (failed < nodeIds.size())
         ranges.add(new Range(part.track.last().orElseThrow(), part.index));
       else if (compacted > 0 && ++part.track.missedRounds >= mostMissedRounds())
-        archiver.restart(part.track, "no copy has the next entries");
+        tracks.restart(part.track, "no copy has the next entries");
     }
 
     /** A node that is down would hold the round up for the timeout of a page. */
     private boolean isSilent(String nodeId) {
       boolean isUp =
           nodeId.equals(part.nodeId)
-              || nodeId.equals(archiver.node.store().self())
-              || archiver.node.isHeard().test(nodeId);
+              || nodeId.equals(context.node().store().self())
+              || context.node().isHeard().test(nodeId);
       return !isUp || silent.contains(nodeId);
     }
 
@@ -186,20 +188,15 @@ final class LogCopy {
     }
 
     boolean hasEnded() {
-      if (!archiver.isCurrent(part.track) || isDropped()) ranges.clear();
+      if (!tracks.isCurrent(part.track) || isDropped()) ranges.clear();
       return ranges.isEmpty();
     }
 
     /** After a drop or a split, each request for the group would wait in vain. */
     private boolean isDropped() {
+      Optional<Catalog> catalog = context.node().store().keyspaces().catalog();
       return !part.track.isParent
-          && archiver
-              .node
-              .store()
-              .keyspaces()
-              .catalog()
-              .filter(catalog -> catalog.isDropped(part.track.group))
-              .isPresent();
+          && catalog.filter(it -> it.isDropped(part.track.group)).isPresent();
     }
 
     void askFirst() {
@@ -223,29 +220,22 @@ final class LogCopy {
         range.through = end;
       }
       range.isAsked = true;
-      range.askedNanos = archiver.node.clock().nanos();
+      range.askedNanos = context.node().clock().nanos();
       LogRequest request = new LogRequest(range.after, range.through, part.seen);
       boolean isParent = part.track.isParent;
-      archiver
-          .node
-          .store()
-          .submitAt(
-              isParent ? Keyspace.SYSTEM : part.track.group,
-              nodeIds.get(failed),
-              isParent ? request.toCallForParent(part.track.group) : request.toCall(),
-              ImageCopy.PAGE_TIMEOUT,
-              archiver.replyAs(answer -> new PageFetched(LogCopy.this, this, range, answer)));
+      StoreClient store = context.node().store();
+      store.submitAt(
+          isParent ? Keyspace.SYSTEM : part.track.group,
+          nodeIds.get(failed),
+          isParent ? request.toCallForParent(part.track.group) : request.toCall(),
+          ImageCopy.PAGE_TIMEOUT,
+          context.replyAs(answer -> new PageFetched(LogCopy.this, this, range, answer)));
     }
 
     private void onAnswer(Range range, Answer answer) {
       if (hasEnded() || !ranges.contains(range)) return;
-      boolean isPrompt =
-          archiver.archive.since(range.askedNanos).compareTo(archiver.node.store().timeout(PROMPT))
-              < 0;
-      archiver.window =
-          isPrompt
-              ? Math.min(LARGEST_WINDOW, archiver.window + 1)
-              : Math.max(1, archiver.window / 2);
+      Duration took = context.archive().since(range.askedNanos);
+      dependencies.window.onAnswer(took.compareTo(context.node().store().timeout(PROMPT)) < 0);
       if (answer instanceof Answer.Timeout) silent.add(nodeIds.get(failed));
       LogRequest.Page page =
           answer.clientReply().orElse(null) instanceof ClientReply.EngineAnswer reply
@@ -253,7 +243,7 @@ final class LogCopy {
               : LogRequest.Page.of(LogRequest.Status.BEHIND);
       if (page.status() == LogRequest.Status.READ) onPage(range, page);
       else if (page.status() == LogRequest.Status.BROKEN)
-        archiver.restart(part.track, "it was recovered, or loaded beside its log");
+        tracks.restart(part.track, "it was recovered, or loaded beside its log");
       else onRefusal(page.status(), answer.clientReply().isPresent());
     }
 
@@ -278,7 +268,7 @@ final class LogCopy {
         // The next round would ask just as early.
         hasWaited = true;
         waitsForCommit = true;
-        archiver.after(Archiver.Task.ROUND, COMMIT_DELAY, new FetchAgain(LogCopy.this));
+        context.after(Task.ROUND, COMMIT_DELAY, new FetchAgain(LogCopy.this));
       }
       if (status == LogRequest.Status.COMPACTED) compacted++;
       if (!mayCatchUp || !waitsForCommit) failed++;
@@ -288,8 +278,8 @@ final class LogCopy {
     void takePages() {
       while (!isStoring && !hasEnded() && ranges.get(0).page.isPresent()) {
         LogRequest.Page page = ranges.get(0).page.get();
-        if (bytes > 0 && bytes + page.entries().length > archiver.archive.settings.fileBytes()) {
-          store(new FullFileStored(LogCopy.this));
+        if (bytes > 0 && bytes + page.entries().length > context.settings().fileBytes()) {
+          store(LogCopy.this::onFullFileStored);
           return;
         }
         ranges.remove(0);
@@ -303,21 +293,21 @@ final class LogCopy {
             new ByteWriter().text(part.track.group).number(page.entries().length).toBytes();
         Collections.addAll(pieces, head, page.entries());
         bytes += head.length + page.entries().length;
-        part.track.add(page, archiver.logFiles.lastIndex() + 1, archiver.node.clock().wallMillis());
+        part.track.add(page, tracks.nextLogFile(), context.node().clock().wallMillis());
       }
       part.track.missedRounds = 0;
       part.isCopied = page.last().index() >= part.index;
     }
   }
 
-  private void store(Archiver.Command next) {
+  private void store(Runnable next) {
     isStoring = true;
-    archiver.logFiles = archiver.logFiles.append(archiver.term());
     bytes = 0;
-    archiver.target.store(
-        Archiver.Task.LOG,
-        ArchiveFiles.name(ArchiveFiles.LOG, archiver.logFiles.end()),
-        pieces,
-        next);
+    dependencies.target.store(Task.LOG, tracks.addLogFile(), pieces, next);
+  }
+
+  private void onFullFileStored() {
+    isStoring = false;
+    advance();
   }
 }

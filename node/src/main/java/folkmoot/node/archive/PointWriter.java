@@ -1,19 +1,18 @@
 package folkmoot.node.archive;
 
 import folkmoot.gateway.Answer;
-import folkmoot.node.archive.Archiver.Task;
 import folkmoot.protocol.archive.ArchivedPartition;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.raft.LogPosition;
-import folkmoot.protocol.raft.LogTerms;
 import folkmoot.protocol.token.Point;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -21,13 +20,7 @@ import java.util.stream.Stream;
  * a point goes into {@code system} first, and then its file goes to the target.
  */
 final class PointWriter {
-  sealed interface Command extends Archiver.Command {}
-
-  private record NameRecorded(Pending pending, Answer answer) implements Command {}
-
-  private record PointStored(Pending pending, long bytes) implements Command {}
-
-  private record LastPointLost(Pending pending) implements Command {}
+  record NameRecorded(Pending pending, Answer answer) implements Archiver.Command {}
 
   /**
    * Holds what a round has read.
@@ -43,17 +36,17 @@ final class PointWriter {
    * @param bookmarks take effect once the point is stored
    */
   private record Pending(
-      ArchivePoint point,
-      long nanos,
-      SortedMap<String, Long> bookmarks,
-      Function<String, Archiver.Command> then) {}
+      ArchivePoint point, long nanos, SortedMap<String, Long> bookmarks, Consumer<String> then) {}
 
   /** Each archiver that dies before its first point adds a name. */
   private static final int MOST_KEPT_NAMES = 32;
 
-  private final Archiver archiver;
+  private final ArchiverContext context;
   private final Archive archive;
   private final Archive.Dependencies node;
+  private final Tracks tracks;
+  private final TargetCalls target;
+  private final ImageScheduler images;
   private Optional<ArchivePoint> last = Optional.empty();
   private long lastNumber;
   private long lastNanos;
@@ -72,24 +65,26 @@ final class PointWriter {
   private long latestNanos;
   private SortedMap<String, Long> bookmarks = new TreeMap<>();
 
-  PointWriter(Archiver archiver) {
-    this.archiver = archiver;
-    this.archive = archiver.archive;
-    this.node = archiver.node;
+  PointWriter(ArchiverContext context, Tracks tracks, TargetCalls target, ImageScheduler images) {
+    this.context = context;
+    this.tracks = tracks;
+    this.target = target;
+    this.images = images;
+    this.archive = context.archive();
+    this.node = context.node();
     this.latestFile = archive.latestFile();
     this.latestNanos = archive.latestNanos();
   }
 
   /** Goes on after the points of earlier archivers. */
-  void resume(long number, Optional<ArchivePoint> point, Optional<ArchivePoint> complete) {
-    kept = archiver.claimed.recorded();
-    lastNumber = number;
-    last = point;
-    lastComplete = complete;
+  void resume(Takeover.Head head) {
+    kept = head.claim().content().recorded();
+    lastNumber = head.number();
+    last = head.point();
+    lastComplete = head.complete();
     Optional<PointName> latest =
-        point
-            .filter(head -> head.hasAllArchived(complete))
-            .or(() -> complete)
+        last.filter(point -> point.hasAllArchived(lastComplete))
+            .or(() -> lastComplete)
             .map(ArchivePoint::name);
     if (latest.map(PointName::file).orElse("").equals(latestFile)) return;
     latestFile = latest.map(PointName::file).orElse("");
@@ -103,7 +98,7 @@ final class PointWriter {
   }
 
   Optional<ArchivePoint> lastOfTerm() {
-    return last.filter(point -> point.name().id().term() == archiver.term());
+    return last.filter(point -> point.name().id().term() == tracks.claim().term());
   }
 
   /** Returns the file of the last point that has all archived keyspaces, or an empty text. */
@@ -121,45 +116,34 @@ final class PointWriter {
   }
 
   /**
-   * Stores the tracks as a point. All their entries must be stored. The archiver then handles the
-   * message that {@code then} makes of the problem. That is empty if the point was stored, or was
-   * not needed.
+   * Stores the tracks as a point. All their entries must be stored. {@code then} gets the problem.
+   * That is empty if the point was stored, or was not needed.
    */
-  void store(Reads reads, Function<String, Archiver.Command> then) {
+  void store(Reads reads, Consumer<String> then) {
     SortedMap<String, ArchivedPartition> partitions = new TreeMap<>();
     SortedMap<String, Long> nextBookmarks = new TreeMap<>();
-    long nextImage = archiver.images.lastId().index();
-    for (Track track : archiver.tracks.values()) {
+    long term = tracks.claim().term();
+    long nextImage = images.lastId().index();
+    for (Track track : tracks.all()) {
       track.restorable.ifPresent(known -> partitions.put(track.group, known));
       nextBookmarks.put(track.group, track.last().map(Point::index).orElse(track.readIndex));
       if (track.next.isPresent())
         nextImage = Math.min(nextImage, track.next.get().image().id().index());
     }
-    forgetUnneededLogFiles();
     boolean isComplete =
         reads.whole().size()
             == reads.catalog().keyspaces().values().stream().filter(ArchivePoint::covers).count();
     ArchivePoint point =
         new ArchivePoint(
-            new PointName(
-                new LogPosition(archiver.term(), lastNumber + 1), reads.timeMillis(), isComplete),
+            new PointName(new LogPosition(term, lastNumber + 1), reads.timeMillis(), isComplete),
             reads.catalog(),
             reads.whole(),
             partitions,
             reads.servicesIndex(),
-            archiver.logFiles,
-            new LogPosition(archiver.term(), nextImage));
+            tracks.trimLogFiles(),
+            new LogPosition(term, nextImage));
     if (isDue(point)) recordName(new Pending(point, reads.nanos(), nextBookmarks, then));
-    else archiver.handle(then.apply(""));
-  }
-
-  private void forgetUnneededLogFiles() {
-    LogTerms files = archiver.logFiles;
-    long first = files.lastIndex() + 1;
-    for (Track track : archiver.tracks.values())
-      first = Math.min(first, track.firstLogFile().orElse(first));
-    if (first - 1 > files.base().index())
-      archiver.logFiles = files.beginAfter(new LogPosition(files.termAt(first - 1), first - 1));
+    else then.accept("");
   }
 
   /** While nothing changes, only one point in a minute is stored. */
@@ -178,31 +162,24 @@ final class PointWriter {
     RecordedPoints.add(
         node.store(),
         Stream.concat(kept.stream().limit(MOST_KEPT_NAMES), Stream.of(pending.point().name())),
-        archiver.replyAs(answer -> new NameRecorded(pending, answer)));
+        context.replyAs(answer -> new NameRecorded(pending, answer)));
   }
 
-  void handle(Command command) {
-    switch (command) {
-      case NameRecorded name -> onNameRecorded(name.pending(), name.answer());
-      case PointStored stored -> onStored(stored.pending(), stored.bytes());
-      case LastPointLost lost -> onLastPointLost(lost.pending());
-    }
-  }
-
-  private void onNameRecorded(Pending pending, Answer answer) {
-    if (RecordedPoints.isWritten(answer)) write(pending);
-    else archiver.handle(pending.then().apply("the group system takes no writes"));
+  void onNameRecorded(NameRecorded name) {
+    if (RecordedPoints.isWritten(name.answer())) write(name.pending());
+    else name.pending().then().accept("the group system takes no writes");
   }
 
   /** A target that has lost the last point may have lost all files, so nothing builds on them. */
   private void write(Pending pending) {
     Optional<PointName> before = last.map(ArchivePoint::name);
-    archiver.target.call(
+    target.call(
         Task.LOG,
         files ->
             before.isPresent() && node.rule().isBroken(files.readIfIntact(before.get()).isEmpty())
-                ? new LastPointLost(pending)
-                : new PointStored(pending, files.write(pending.point())));
+                ? OptionalLong.empty()
+                : OptionalLong.of(files.write(pending.point())),
+        size -> size.ifPresentOrElse(it -> onStored(pending, it), () -> onLastPointLost(pending)));
   }
 
   private void onStored(Pending pending, long bytes) {
@@ -213,22 +190,20 @@ final class PointWriter {
     if (name.isComplete()) lastComplete = last;
     kept = Stream.of(lastComplete, last).flatMap(Optional::stream).map(ArchivePoint::name).toList();
     // A keyspace whose first image gets no further must fire the alert.
-    if (name.isComplete()
-        || (pending.point().hasAllArchived(lastComplete) && archiver.images.advances())) {
+    if (name.isComplete() || (pending.point().hasAllArchived(lastComplete) && images.advances())) {
       latestFile = name.file();
       latestNanos = pending.nanos();
     }
     bookmarks = pending.bookmarks();
     archive.writtenBytes.add(bytes);
-    archiver.handle(pending.then().apply(""));
+    pending.then().accept("");
   }
 
   private void onLastPointLost(Pending pending) {
     last = Optional.empty();
     lastComplete = Optional.empty();
     latestFile = "";
-    List.copyOf(archiver.tracks.values())
-        .forEach(track -> archiver.restart(track, "the target has lost the last point"));
-    archiver.handle(pending.then().apply("the target has lost the last point"));
+    tracks.all().forEach(track -> tracks.restart(track, "the target has lost the last point"));
+    pending.then().accept("the target has lost the last point");
   }
 }

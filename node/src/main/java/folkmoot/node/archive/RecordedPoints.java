@@ -32,7 +32,7 @@ final class RecordedPoints {
 
   /** A former leader must not overwrite the names of the next one. */
   private static RequestOptions here(StoreClient store) {
-    return RequestOptions.of(store.timeout(Archiver.TIMEOUT), false, "");
+    return RequestOptions.of(store.timeout(ArchiverContext.TIMEOUT), false, "");
   }
 
   /** Writes the names before the next point is stored. {@link #isWritten} reads the answer. */

@@ -1,24 +1,26 @@
 package folkmoot.node.archive;
 
-import folkmoot.node.archive.Archiver.Task;
+import folkmoot.protocol.archive.ArchiveRule;
 import folkmoot.protocol.raft.LogPosition;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * This part of the archiver runs {@link Retention} once an hour. It first begins again each
  * partition that lacks a file, and then has the expired files deleted.
  */
-final class RetentionScheduler {
+record RetentionScheduler(
+    ArchiverContext context,
+    Tracks tracks,
+    TargetCalls target,
+    Supplier<Optional<ArchivePoint>> lastPoint,
+    Supplier<LogPosition> lastImage) {
   sealed interface Command extends Archiver.Command {}
 
   private record Begin() implements Command {}
-
-  /** The tracks and the image are those from before the check, to which its result applies. */
-  private record FilesChecked(
-      Set<String> damagedGroups, List<Track> tracks, LogPosition runningImage) implements Command {}
 
   private record Delete(LogPosition runningImage) implements Command {}
 
@@ -26,57 +28,48 @@ final class RetentionScheduler {
 
   private record DeletionFailed(String cause) implements Command {}
 
-  private final Archiver archiver;
-  private final Archive archive;
-  private boolean isFirst = true;
-
-  RetentionScheduler(Archiver archiver) {
-    this.archiver = archiver;
-    this.archive = archiver.archive;
-  }
-
-  void begin() {
-    Optional<ArchivePoint> last = archiver.points.last();
-    List<Track> tracks = List.copyOf(archiver.tracks.values());
-    LogPosition runningImage = archiver.images.lastId();
-    archiver.target.call(
+  /** The result of the check applies to the tracks and the image from before it. */
+  void begin(boolean isFirst) {
+    Optional<ArchivePoint> last = lastPoint.get();
+    List<Track> checked = tracks.all();
+    Delete delete = new Delete(lastImage.get());
+    target.call(
         Task.RETENTION,
-        files -> new FilesChecked(Retention.damagedGroups(files, last), tracks, runningImage));
+        files -> Retention.damagedGroups(files, last),
+        damaged -> onFilesChecked(checked, damaged, isFirst, delete));
   }
 
   void handle(Command command) {
     switch (command) {
-      case Begin _ -> begin();
-      case FilesChecked checked -> onFilesChecked(checked);
+      case Begin _ -> begin(/* isFirst= */ false);
       case Delete delete -> delete(delete.runningImage());
       case ExpiredDeleted _ -> end("");
       case DeletionFailed failed -> end("expired files are not deleted: " + failed.cause());
     }
   }
 
-  private void onFilesChecked(FilesChecked checked) {
-    for (Track track : checked.tracks())
-      if (archive.rule().isBroken(checked.damagedGroups().contains(track.group)))
-        archiver.restart(track, "one of its files is missing");
-    Duration wait =
-        isFirst
-            ? archive.rule().firstDeletionAfter(archive.settings.forkCheck().multipliedBy(3))
-            : Duration.ZERO;
-    isFirst = false;
-    archiver.after(Task.RETENTION, wait, new Delete(checked.runningImage()));
+  private void onFilesChecked(
+      List<Track> checked, Set<String> damaged, boolean isFirst, Delete next) {
+    ArchiveRule rule = context.node().rule();
+    for (Track track : checked)
+      if (rule.isBroken(damaged.contains(track.group)))
+        tracks.restart(track, "one of its files is missing");
+    Duration wait = rule.firstDeletionAfter(context.settings().forkCheck().multipliedBy(3));
+    context.after(Task.RETENTION, isFirst ? wait : Duration.ZERO, next);
   }
 
   private void delete(LogPosition runningImage) {
-    LogPosition claim = archiver.claim;
+    LogPosition claim = tracks.claim();
+    Archive archive = context.archive();
     // This call is not repeated, so a target that refuses deletions is asked only once an hour.
     archive.call(
         files -> new Retention(files, archive).deleteExpired(claim, runningImage),
-        archiver.replyAs(deleted -> new ExpiredDeleted()),
-        archiver.replyAs(DeletionFailed::new));
+        context.replyAs(deleted -> new ExpiredDeleted()),
+        context.replyAs(DeletionFailed::new));
   }
 
   private void end(String problem) {
-    archiver.report(Task.RETENTION, problem);
-    archiver.after(Task.RETENTION, archive.settings.hour(), new Begin());
+    context.report(Task.RETENTION, problem);
+    context.after(Task.RETENTION, context.settings().hour(), new Begin());
   }
 }

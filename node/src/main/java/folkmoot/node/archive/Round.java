@@ -18,7 +18,6 @@ import folkmoot.protocol.split.Ancestor;
 import folkmoot.protocol.token.Point;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -48,9 +47,8 @@ final class Round {
   private record CatalogReadAgain(Catalog first, long sentMillis, long sentNanos, Answer answer)
       implements Command {}
 
-  private record LogsCopied(Catalog catalog, long timeMillis, long nanos) implements Command {}
-
-  private record End(String problem) implements Command {}
+  record Dependencies(
+      Tracks tracks, PointWriter points, CutPaces cuts, LogCopy.Dependencies logs) {}
 
   private static final int KEYSPACES_AT_ONCE = 8;
   private static final int PARTITIONS_AT_ONCE = 32;
@@ -87,8 +85,11 @@ final class Round {
     }
   }
 
-  private final Archiver archiver;
+  private final ArchiverContext context;
   private final Archive.Dependencies node;
+  private final Tracks tracks;
+  private final Dependencies dependencies;
+  private final Consumer<String> then;
   private final Map<String, List<Part>> parts = new TreeMap<>();
 
   /** Has the partitions that were split, and on which their children still build. */
@@ -100,9 +101,13 @@ final class Round {
   private List<Keyspace> keyspaces = List.of();
   private long servicesIndex;
 
-  Round(Archiver archiver) {
-    this.archiver = archiver;
-    this.node = archiver.node;
+  /** {@code then} gets the problem, which is empty if there is a point of all keyspaces. */
+  Round(ArchiverContext context, Dependencies dependencies, Consumer<String> then) {
+    this.context = context;
+    this.node = context.node();
+    this.tracks = dependencies.tracks();
+    this.dependencies = dependencies;
+    this.then = then;
   }
 
   void start() {
@@ -115,25 +120,23 @@ final class Round {
       case PartitionRead read -> onPartitionRead(read);
       case CutEnded ended -> onCutEnded(ended);
       case CatalogReadAgain read -> withCatalog(read.answer(), later -> copy(read, later));
-      case LogsCopied copied -> store(copied);
-      case End end -> end(end.problem());
     }
   }
 
   private void readCatalog(Operation read, Function<Answer, Archiver.Command> reply) {
-    node.store().submit(Keyspace.SYSTEM, read, poll(), archiver.replyAs(reply));
+    node.store().submit(Keyspace.SYSTEM, read, poll(), context.replyAs(reply));
   }
 
   private RequestOptions poll() {
-    return RequestOptions.of(archiver.timeout(), true, Polls.TRACE);
+    return RequestOptions.of(context.timeout(), true, Polls.TRACE);
   }
 
   /** An archiver that sees a later term has been replaced, and so stores nothing more. */
-  private void withCatalog(Answer answer, Consumer<Catalog> then) {
-    if (archiver.isOfOwnTerm(answer))
-      then.accept(
+  private void withCatalog(Answer answer, Consumer<Catalog> next) {
+    if (context.isOfOwnTerm(answer))
+      next.accept(
           CatalogCodec.decode(((ClientReply.Found) answer.clientReply().orElseThrow()).value()));
-    else end("the catalog cannot be read");
+    else then.accept("the catalog cannot be read");
   }
 
   private static Set<String> groupsOf(Catalog catalog) {
@@ -143,7 +146,8 @@ final class Round {
   private void begin(Catalog catalog) {
     keyspaces = catalog.keyspaces().values().stream().filter(ArchivePoint::covers).toList();
     parents.clear();
-    for (Ancestor parent : updateTracks(catalog)) parents.add(partOf(parent, catalog));
+    for (Ancestor parent : tracks.update(keyspaces, groupsOf(catalog)))
+      parents.add(partOf(parent, catalog));
     List<Keyspace> unread = unread();
     parts
         .keySet()
@@ -153,7 +157,7 @@ final class Round {
     for (Keyspace keyspace : unread)
       parts.put(keyspace.name(), keyspace.groups().stream().map(this::partOf).toList());
     AsyncLoop.forEach(
-        archiver,
+        context,
         List.of(0, 1, 2),
         1,
         (stage, stages) -> readStage(unread, stage, stages),
@@ -192,18 +196,8 @@ final class Round {
         .equals(keyspace.groups().stream().map(Keyspace.Group::id).toList());
   }
 
-  /** Leaves the tracks of the partitions, and of the ancestors that it returns. */
-  private List<Ancestor> updateTracks(Catalog catalog) {
-    List<Ancestor> needed = new ArrayList<>();
-    for (Keyspace keyspace : keyspaces) needed.addAll(archiver.parents.update(keyspace));
-    Set<String> kept = new HashSet<>(groupsOf(catalog));
-    needed.forEach(ancestor -> kept.add(ancestor.group()));
-    archiver.tracks.keySet().retainAll(kept);
-    return needed;
-  }
-
   private Part partOf(Keyspace.Group group) {
-    return new Part(archiver.tracks.get(group.id()), group.nodes());
+    return new Part(tracks.of(group.id()), group.nodes());
   }
 
   /** The children of a parent were founded on its nodes, so those are asked first. */
@@ -213,20 +207,20 @@ final class Round {
     heir.founders().forEach(founder -> nodeIds.add(founder.nodeId()));
     nodeIds.addAll(new TreeSet<>(node.members().get()));
     nodeIds.retainAll(node.members().get());
-    Part part = new Part(archiver.tracks.get(parent.group()), nodeIds);
-    part.seen.add(ParentTracks.sealOf(parent));
+    Part part = new Part(tracks.of(parent.group()), nodeIds);
+    part.seen.add(Tracks.sealOf(parent));
     part.index = parent.seal().index();
     return part;
   }
 
   private void readStage(List<Keyspace> unread, int stage, AsyncLoop<?> stages) {
     AsyncLoop.forEach(
-        archiver,
+        context,
         unread.stream().filter(keyspace -> node.rule().stageOf(keyspace) == stage).toList(),
         KEYSPACES_AT_ONCE,
         (keyspace, loop) ->
             AsyncLoop.forEach(
-                archiver,
+                context,
                 parts.get(keyspace.name()),
                 PARTITIONS_AT_ONCE,
                 this::read,
@@ -234,11 +228,11 @@ final class Round {
         stages::endStep);
   }
 
-  private void readServicesAgain(List<Keyspace> unread, Runnable then) {
+  private void readServicesAgain(List<Keyspace> unread, Runnable next) {
     List<Part> services = parts.getOrDefault(Keyspace.SERVICES, List.of());
     if (unread.stream().anyMatch(keyspace -> keyspace.name().equals(Keyspace.SERVICES)))
       servicesIndex = services.get(0).index;
-    AsyncLoop.forEach(archiver, services, 1, this::read, then);
+    AsyncLoop.forEach(context, services, 1, this::read, next);
   }
 
   private void read(Part part, AsyncLoop<?> loop) {
@@ -246,8 +240,8 @@ final class Round {
         .submit(
             part.track.group,
             READ_CROSSING,
-            part.track.hasFailedRead ? RequestOptions.of(archiver.timeout()) : poll(),
-            archiver.replyAs(answer -> new PartitionRead(part, answer, loop)));
+            part.track.hasFailedRead ? RequestOptions.of(context.timeout()) : poll(),
+            context.replyAs(answer -> new PartitionRead(part, answer, loop)));
   }
 
   private void onPartitionRead(PartitionRead read) {
@@ -285,23 +279,23 @@ final class Round {
                 .anyMatch(part -> node.rule().needsCut(part.crossingIndex, part.cutIndex));
     if (isNeeded && keyspace.splits().isSwitching())
       failures.put(keyspace.name(), "it is being split");
-    if (isNeeded && archiver.rounds.cuts.rests(keyspace.name()))
+    if (isNeeded && dependencies.cuts.rests(keyspace.name()))
       failures.putIfAbsent(keyspace.name(), "its last cut has paused the writes for long");
     if (!isNeeded || failures.containsKey(keyspace.name())) loop.endStep();
     else
       Cut.withoutSnapshots(
           node.store(),
           keyspace,
-          archiver.timeout(),
-          archiver.rounds.cuts.limitOf(keyspace.name()),
-          archiver.replyAs(thaws -> new CutEnded(keyspace.name(), thaws, loop)));
+          context.timeout(),
+          dependencies.cuts.limitOf(keyspace.name()),
+          context.replyAs(thaws -> new CutEnded(keyspace.name(), thaws, loop)));
   }
 
   private void onCutEnded(CutEnded ended) {
     String keyspace = ended.keyspace();
     Cut.Thaws thaws = ended.thaws();
-    archiver.archive.pausedNanos.add(thaws.pause().toNanos());
-    archiver.rounds.cuts.onCut(keyspace, thaws);
+    context.archive().pausedNanos.add(thaws.pause().toNanos());
+    dependencies.cuts.onCut(keyspace, thaws);
     if (thaws.replies().isEmpty())
       failures.put(keyspace, "its cut has failed, since a partition is slow or its disk is full");
     for (int partition = 0; partition < thaws.replies().size(); partition++) {
@@ -321,22 +315,19 @@ final class Round {
         Math.max(
             node.clock().wallMillis(),
             read.sentMillis() + Math.ceilDiv(nanos - read.sentNanos(), 1_000_000));
+    List<Part> all = Stream.concat(parents.stream(), allParts().stream()).toList();
     if (!groupsOf(read.first()).equals(groupsOf(catalog))) begin(catalog);
     else
-      new LogCopy(
-              archiver,
-              Stream.concat(parents.stream(), allParts().stream()).toList(),
-              new LogsCopied(catalog, millis, nanos))
-          .advance();
+      new LogCopy(context, dependencies.logs, all, () -> store(catalog, millis, nanos)).advance();
   }
 
   private List<Part> allParts() {
     return parts.values().stream().flatMap(List::stream).toList();
   }
 
-  private void store(LogsCopied copied) {
+  private void store(Catalog catalog, long timeMillis, long nanos) {
     for (Part part : allParts())
-      if (!archiver.isCurrent(part.track)) fail(part, "waits for an image");
+      if (!tracks.isCurrent(part.track)) fail(part, "waits for an image");
       else if (!part.isCopied) fail(part, "has no copy that sends its entries");
       else if (part.hasStoredNewImage()) {
         part.track.restorable = part.track.next;
@@ -344,9 +335,11 @@ final class Round {
       }
     // A parent may have broken meanwhile, and a child may have taken over its image.
     Set<String> needed =
-        updateTracks(copied.catalog()).stream().map(Ancestor::group).collect(Collectors.toSet());
+        tracks.update(keyspaces, groupsOf(catalog)).stream()
+            .map(Ancestor::group)
+            .collect(Collectors.toSet());
     for (Part part : allParts())
-      if (!archiver.isCurrent(part.track)) fail(part, "waits for an image");
+      if (!tracks.isCurrent(part.track)) fail(part, "waits for an image");
     for (Part parent : parents)
       if (needed.contains(parent.track.group) && !node.rule().hasParent(parent.isCopied))
         fail(parent, "was split, and no node sends its last entries");
@@ -357,14 +350,8 @@ final class Round {
         failures.isEmpty()
             ? ""
             : failures.firstKey() + " has no point, because " + failures.get(failures.firstKey());
-    archiver.points.store(
-        new PointWriter.Reads(
-            copied.catalog(), whole, servicesIndex, copied.timeMillis(), copied.nanos()),
-        ofWriter -> new End(problem.isEmpty() ? ofWriter : problem));
-  }
-
-  private void end(String problem) {
-    archiver.report(Archiver.Task.ROUND, problem);
-    archiver.rounds.end(problem);
+    dependencies.points.store(
+        new PointWriter.Reads(catalog, whole, servicesIndex, timeMillis, nanos),
+        ofWriter -> then.accept(problem.isEmpty() ? ofWriter : problem));
   }
 }

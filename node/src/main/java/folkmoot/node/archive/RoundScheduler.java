@@ -24,9 +24,10 @@ final class RoundScheduler {
 
   private static final int MOST_DOUBLINGS = 16;
 
-  final CutPaces cuts;
-  private final Archiver archiver;
-  private final ArchiveSettings settings;
+  private final ArchiverContext context;
+  private final Round.Dependencies ofRounds;
+  private final ImageScheduler images;
+  private final Runnable announce;
   private final List<Consumer<String>> forNextRound = new ArrayList<>();
   private final List<Consumer<String>> forThisRound = new ArrayList<>();
 
@@ -39,10 +40,15 @@ final class RoundScheduler {
   private int incompleteRounds;
   private boolean hasImage;
 
-  RoundScheduler(Archiver archiver) {
-    this.archiver = archiver;
-    this.settings = archiver.archive.settings;
-    this.cuts = new CutPaces(archiver.node);
+  RoundScheduler(
+      ArchiverContext context,
+      Round.Dependencies ofRounds,
+      ImageScheduler images,
+      Runnable announce) {
+    this.context = context;
+    this.ofRounds = ofRounds;
+    this.images = images;
+    this.announce = announce;
   }
 
   Round running() {
@@ -59,45 +65,48 @@ final class RoundScheduler {
   void begin() {
     hasBegun = true;
     hasImage = false;
-    beganNanos = archiver.node.clock().nanos();
+    beganNanos = context.node().clock().nanos();
     forThisRound.addAll(forNextRound);
     forNextRound.clear();
-    archiver.images.onRoundBegun();
-    cuts.onRoundBegun(/* endsRests= */ !forThisRound.isEmpty());
-    running = Optional.of(new Round(archiver));
+    images.onRoundBegun();
+    ofRounds.cuts().onRoundBegun(/* endsRests= */ !forThisRound.isEmpty());
+    running = Optional.of(new Round(context, ofRounds, this::end));
     running.get().start();
   }
 
   /** A finished image counts only once a point names it, and this archiver may be replaced. */
   void onImageAwaited() {
     hasImage = true;
-    beginWithin(settings.shortGap());
+    beginWithin(context.settings().shortGap());
   }
 
   private void beginWithin(Duration delay) {
     if (hasBegun
         && running.isEmpty()
-        && archiver.node.clock().nanos() + delay.toNanos() - dueNanos < 0) beginAfter(delay);
+        && context.node().clock().nanos() + delay.toNanos() - dueNanos < 0) beginAfter(delay);
   }
 
   private void beginAfter(Duration delay) {
-    dueNanos = archiver.node.clock().nanos() + delay.toNanos();
-    archiver.after(Archiver.Task.ROUND, delay, new Begin());
+    dueNanos = context.node().clock().nanos() + delay.toNanos();
+    context.after(Task.ROUND, delay, new Begin());
   }
 
   /** Ends a round. Its problem is empty if the target now has a point of all keyspaces. */
-  void end(String problem) {
+  private void end(String problem) {
     running = Optional.empty();
-    archiver.announce();
-    archiver.images.beginIfDue();
+    context.report(Task.ROUND, problem);
+    announce.run();
+    images.beginIfDue();
     forThisRound.forEach(then -> then.accept(problem));
     forThisRound.clear();
-    Duration usual = settings.every().minus(archiver.archive.since(beganNanos));
+    ArchiveSettings settings = context.settings();
+    Duration usual = settings.every().minus(context.archive().since(beganNanos));
     Duration retry =
         settings.shortGap().multipliedBy(1L << Math.min(incompleteRounds, MOST_DOUBLINGS));
     incompleteRounds = problem.isEmpty() ? 0 : incompleteRounds + 1;
     beginAfter(usual);
-    if (!problem.isEmpty()) beginWithin(Collections.max(List.of(retry, cuts.longestRest())));
+    if (!problem.isEmpty())
+      beginWithin(Collections.max(List.of(retry, ofRounds.cuts().longestRest())));
     if (hasImage) beginWithin(settings.shortGap());
     if (!forNextRound.isEmpty()) beginWithin(Duration.ZERO);
   }

@@ -1,7 +1,6 @@
 package folkmoot.node.archive;
 
 import folkmoot.gateway.Answer;
-import folkmoot.node.archive.Archiver.Task;
 import folkmoot.protocol.raft.LogPosition;
 import java.io.IOException;
 import java.time.Duration;
@@ -9,12 +8,13 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * A takeover lets a new archiver go on where the last one has stopped. It asks {@code system} which
  * points were taken of these disks, and {@linkplain Claims claims} its term.
  */
-final class Takeover {
+record Takeover(ArchiverContext context, TargetCalls target, ForkWatch forks, Consumer<Head> then) {
   sealed interface Command extends Archiver.Command {}
 
   private record Begin() implements Command {}
@@ -25,8 +25,6 @@ final class Takeover {
 
   private record TermTaken(long highestTerm) implements Command {}
 
-  private record ForkMarked(long highestTerm) implements Command {}
-
   private record OffsetWritten(Answer answer) implements Command {}
 
   /**
@@ -36,8 +34,8 @@ final class Takeover {
    * @param point is empty if nothing can build on it
    * @param complete the last point that has all keyspaces
    */
-  private record HeadFound(
-      long number, Optional<ArchivePoint> point, Optional<ArchivePoint> complete)
+  record Head(
+      Claims.Own claim, long number, Optional<ArchivePoint> point, Optional<ArchivePoint> complete)
       implements Command {}
 
   private static final LogPosition NO_POINT = new LogPosition(0, 0);
@@ -46,21 +44,11 @@ final class Takeover {
   /** Two sides of a fork that both leave a term should not meet again in the next one. */
   private static final int TERMS_TO_CHOOSE_FROM = 1000;
 
-  private final Archiver archiver;
-  private final Archive.Dependencies node;
-  private final Duration tick;
-
-  Takeover(Archiver archiver) {
-    this.archiver = archiver;
-    this.node = archiver.node;
-    this.tick = archiver.archive.settings.tick();
-  }
-
   void start() {
     // A new cluster has no catalog yet, so a round would only warn that it cannot read one.
-    if (node.store().keyspaces().all().isEmpty())
-      archiver.after(Task.LOG, Duration.ofMillis(100), new Begin());
-    else RecordedPoints.readNames(node.store(), archiver.replyAs(NamesRead::new));
+    if (context.node().store().keyspaces().all().isEmpty())
+      context.after(Task.LOG, Duration.ofMillis(100), new Begin());
+    else RecordedPoints.readNames(context.node().store(), context.replyAs(NamesRead::new));
   }
 
   void handle(Command command) {
@@ -71,52 +59,47 @@ final class Takeover {
       case OffsetRead read ->
           RecordedPoints.offset(read.answer())
               .ifPresentOrElse(offset -> claim(read.recorded(), offset), this::beginAgain);
-      case TermTaken taken ->
-          archiver.forks.prove(new ForkMarked(taken.highestTerm()), new Begin());
-      case ForkMarked marked -> leaveTerm(marked.highestTerm());
+      case TermTaken taken -> forks.prove(() -> leaveTerm(taken.highestTerm()), new Begin());
       case OffsetWritten written -> onOffsetWritten(written.answer());
-      case HeadFound head -> resume(head);
+      case Head head -> then.accept(head);
     }
   }
 
   private void beginAgain() {
-    archiver.after(Task.LOG, archiver.archive.settings.shortGap(), new Begin());
+    context.after(Task.LOG, context.settings().shortGap(), new Begin());
   }
 
   private void readOffset(List<PointName> recorded) {
     RecordedPoints.readOffset(
-        node.store(), archiver.replyAs(answer -> new OffsetRead(recorded, answer)));
+        context.node().store(), context.replyAs(answer -> new OffsetRead(recorded, answer)));
   }
 
   private void claim(List<PointName> recorded, long offset) {
-    LogPosition claim =
-        new LogPosition(archiver.raftTerm + offset, node.random().nextLong(CLAIM_NUMBERS));
+    long number = context.node().random().nextLong(CLAIM_NUMBERS);
     Claims.Content content =
-        new Claims.Content(
-            recorded, archiver.archive.settings.patience(), archiver.archive.setup.host());
-    archiver.claim = claim;
-    archiver.claimed = content;
-    archiver.target.call(Task.LOG, files -> claim(files, claim, content, recorded));
+        new Claims.Content(recorded, context.settings().patience(), context.archive().setup.host());
+    Claims.Own claim =
+        new Claims.Own(new LogPosition(context.raftTerm() + offset, number), content);
+    forks.onClaimed(claim);
+    target.call(Task.LOG, files -> claim(files, claim), this::handle);
   }
 
   /** Runs on a thread of the target. */
-  private Command claim(
-      ArchiveFiles files, LogPosition claim, Claims.Content content, List<PointName> recorded)
-      throws IOException {
-    NavigableSet<PointName> points = recentPoints(files, recorded);
+  private Command claim(ArchiveFiles files, Claims.Own claim) throws IOException {
+    NavigableSet<PointName> points = recentPoints(files, claim.content().recorded());
     long lastTerm = points.isEmpty() ? 0 : points.last().id().term();
     Claims claims = Claims.list(files);
-    if (!isTaken(claim, claims, lastTerm)) {
-      Claims.store(files, claim, content);
+    if (!isTaken(claim.id(), claims, lastTerm)) {
+      claim.store(files);
       claims = Claims.list(files);
-      if (!isTaken(claim, claims, lastTerm)) return findHead(files, claims, points, recorded);
+      if (!isTaken(claim.id(), claims, lastTerm)) return findHead(files, claim, claims, points);
     }
-    if (claims.ids().contains(claim)) withdraw(files, claim);
+    if (claims.ids().contains(claim.id())) withdraw(files, claim.id());
     return new TermTaken(Math.max(lastTerm, claims.highestTerm()));
   }
 
   private boolean isTaken(LogPosition claim, Claims claims, long lastTerm) {
-    return node.rule().yieldsTerm(lastTerm >= claim.term() || claims.hasRivalOf(claim));
+    return context.node().rule().yieldsTerm(lastTerm >= claim.term() || claims.hasRivalOf(claim));
   }
 
   private static void withdraw(ArchiveFiles files, LogPosition claim) throws IOException {
@@ -142,10 +125,11 @@ final class Takeover {
         : files.pointsFrom(NO_POINT);
   }
 
-  private HeadFound findHead(
-      ArchiveFiles files, Claims claims, NavigableSet<PointName> points, List<PointName> recorded)
+  private Head findHead(
+      ArchiveFiles files, Claims.Own claim, Claims claims, NavigableSet<PointName> points)
       throws IOException {
-    if (points.isEmpty()) return new HeadFound(0, Optional.empty(), Optional.empty());
+    if (points.isEmpty()) return new Head(claim, 0, Optional.empty(), Optional.empty());
+    List<PointName> recorded = claim.content().recorded();
     PointName head =
         points.descendingSet().stream()
             .filter(recorded::contains)
@@ -158,9 +142,10 @@ final class Takeover {
         points.headSet(head, true).descendingSet().stream()
             .filter(PointName::isComplete)
             .findFirst();
-    return new HeadFound(
+    return new Head(
+        claim,
         head.id().index(),
-        node.rule().continues(isOwn) ? files.readIfIntact(head) : Optional.empty(),
+        context.node().rule().continues(isOwn) ? files.readIfIntact(head) : Optional.empty(),
         complete.isPresent() ? files.readIfIntact(complete.get()) : Optional.empty());
   }
 
@@ -181,26 +166,13 @@ final class Takeover {
   }
 
   private void leaveTerm(long highestTerm) {
-    long term = highestTerm + 1 + node.random().nextInt(TERMS_TO_CHOOSE_FROM);
+    long term = highestTerm + 1 + context.node().random().nextInt(TERMS_TO_CHOOSE_FROM);
     RecordedPoints.setOffset(
-        node.store(), term - archiver.raftTerm, archiver.replyAs(OffsetWritten::new));
+        context.node().store(), term - context.raftTerm(), context.replyAs(OffsetWritten::new));
   }
 
   private void onOffsetWritten(Answer answer) {
     if (RecordedPoints.isWritten(answer)) start();
-    else archiver.after(Task.LOG, tick, new Begin());
-  }
-
-  private void resume(HeadFound head) {
-    archiver.points.resume(head.number(), head.point(), head.complete());
-    if (head.point().isPresent()) {
-      archiver.logFiles = head.point().get().logFiles();
-      head.point()
-          .get()
-          .partitions()
-          .forEach(
-              (group, stored) -> archiver.tracks.put(group, new Track(group, Optional.of(stored))));
-    }
-    archiver.onTakenOver();
+    else context.after(Task.LOG, context.settings().tick(), new Begin());
   }
 }

@@ -1,9 +1,9 @@
 package folkmoot.node.archive;
 
-import folkmoot.node.archive.Archiver.Task;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /**
  * This part of the archiver repeats each call of the target until it succeeds, and reports a target
@@ -12,77 +12,70 @@ import java.util.Map;
 final class TargetCalls {
   sealed interface Command extends Archiver.Command {}
 
-  private record Succeeded(Task task, Archiver.Command result) implements Command {}
+  private record Succeeded(Task task, Runnable then) implements Command {}
 
-  private record Failed(Task task, Archive.Call<Archiver.Command> call, String cause)
-      implements Command {}
+  private record Failed(Task task, String cause, Runnable call) implements Command {}
 
-  private record Repeat(Task task, Archive.Call<Archiver.Command> call) implements Command {}
+  private record Repeat(Runnable call) implements Command {}
 
-  private record FileStored(List<byte[]> pieces, long bytes, Archiver.Command then)
-      implements Command {}
-
-  private final Archiver archiver;
-  private final Archive archive;
+  private final ArchiverContext context;
 
   /** Holds when each open call began. */
   private final Map<Task, Long> beganNanos = new EnumMap<>(Task.class);
 
-  TargetCalls(Archiver archiver) {
-    this.archiver = archiver;
-    this.archive = archiver.archive;
+  TargetCalls(ArchiverContext context) {
+    this.context = context;
   }
 
   /**
-   * Runs a call on a thread of the target until it succeeds. The archiver then handles the message
-   * that the call has returned. A lost answer only writes the same bytes again.
+   * Runs a call on a thread of the target until it succeeds, and passes its result on in the actor.
+   * A lost answer only writes the same bytes again.
    */
-  void call(Task task, Archive.Call<Archiver.Command> call) {
-    beganNanos.put(task, archiver.node.clock().nanos());
+  <T> void call(Task task, Archive.Call<T> call, Consumer<T> then) {
+    Archive archive = context.archive();
+    beganNanos.put(task, context.node().clock().nanos());
     archive.call(
         call,
-        archiver.replyAs(result -> new Succeeded(task, result)),
-        archiver.replyAs(cause -> new Failed(task, call, cause)));
+        context.replyAs(result -> new Succeeded(task, () -> then.accept(result))),
+        context.replyAs(cause -> new Failed(task, cause, () -> call(task, call, then))));
   }
 
-  /** Stores the pieces as a file and empties the list. The archiver then handles {@code then}. */
-  void store(Task task, String file, List<byte[]> pieces, Archiver.Command then) {
-    call(task, files -> new FileStored(pieces, files.write(file, pieces), then));
+  /** Stores the pieces as a file, empties the list, and runs {@code then} in the actor. */
+  void store(Task task, String file, List<byte[]> pieces, Runnable then) {
+    call(task, files -> files.write(file, pieces), bytes -> onStored(pieces, bytes, then));
   }
 
   void handle(Command command) {
     switch (command) {
       case Succeeded succeeded -> onSucceeded(succeeded);
       case Failed failed -> onFailed(failed);
-      case Repeat repeat -> call(repeat.task(), repeat.call());
-      case FileStored stored -> onFileStored(stored);
+      case Repeat repeat -> repeat.call().run();
     }
   }
 
   private void onSucceeded(Succeeded succeeded) {
     beganNanos.remove(succeeded.task());
-    archiver.report(succeeded.task(), "");
-    archiver.handle(succeeded.result());
+    context.report(succeeded.task(), "");
+    succeeded.then().run();
   }
 
   private void onFailed(Failed failed) {
-    Task task = failed.task();
-    beganNanos.remove(task);
-    archiver.report(task, "the target fails: " + failed.cause());
-    archiver.after(task, archive.settings.tick(), new Repeat(task, failed.call()));
+    beganNanos.remove(failed.task());
+    context.report(failed.task(), "the target fails: " + failed.cause());
+    context.after(failed.task(), context.settings().tick(), new Repeat(failed.call()));
   }
 
-  private void onFileStored(FileStored stored) {
-    archive.writtenBytes.add(stored.bytes());
-    stored.pieces().clear();
-    archiver.handle(stored.then());
+  private void onStored(List<byte[]> pieces, long bytes, Runnable then) {
+    context.archive().writtenBytes.add(bytes);
+    pieces.clear();
+    then.run();
   }
 
   /** Reports the calls that have been open for more than a minute. */
   void reportUnanswered() {
     beganNanos.forEach((task, nanos) -> {
-      if (archive.since(nanos).compareTo(archive.settings.minute()) > 0)
-        archiver.report(task, "the target does not answer");
+      if (context.archive().since(nanos).compareTo(context.settings().minute()) > 0)
+        context.report(task, "the target does not answer");
     });
   }
 }

@@ -4,7 +4,8 @@
  * partitions that were split. {@code ArchiveReader} and {@code ArchiveReplay} need no cluster. The
  * messages between nodes are in {@code folkmoot.protocol.archive}.
  *
- * <p>The {@code Archiver} is one actor. Its parts share a {@code Track} for each partition.
+ * <p>The {@code Archiver} is one actor. It connects its parts, and passes them their messages. Each
+ * part owns its state, and gets an {@code ArchiverContext} and the parts that it calls.
  *
  * <table>
  *   <caption>Parts of the archiver</caption>
@@ -12,7 +13,7 @@
  *   <tr><td>{@code Takeover}<td>first<td>claims its term, and finds the point to go on from
  *   <tr><td>{@code RoundScheduler}<td>after a round<td>decides when the next one begins
  *   <tr><td>{@code Round}<td>again and again<td>finds a consistent index in each partition
- *   <tr><td>{@code ParentTracks}<td>in a round<td>lets the children of a split build on their parents
+ *   <tr><td>{@code Tracks}<td>for the other parts<td>knows what is archived of each partition, and of the parents of splits
  *   <tr><td>{@code LogCopy}<td>in a round<td>copies the entries up to these indexes
  *   <tr><td>{@code PointWriter}<td>at the end of a round<td>stores the point
  *   <tr><td>{@code ImageScheduler}<td>after a round or an image<td>chooses the next image
