@@ -296,7 +296,8 @@ final class ArchiveFaultStories {
     start(archive);
     List<String> deleted = new ArrayList<>();
     archive.target.onDeleted = deleted::add;
-    archive.cluster.pass(6000);
+    // Retention runs every 3 s, and its first run finds no expired point.
+    archive.cluster.pass(9000);
     assertThat(deleted).hasSizeGreaterThan(10).isSorted();
   }
 
