@@ -8,7 +8,6 @@ import folkmoot.gateway.client.LoadSteps.Result;
 import folkmoot.gateway.client.RequestOptions;
 import folkmoot.gateway.client.StoreClient;
 import folkmoot.gateway.routes.backup.ImportRoute;
-import folkmoot.protocol.Format;
 import folkmoot.protocol.backup.BackupRecord;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceSettings;
@@ -84,13 +83,7 @@ final class Backups implements Workload {
     }
     cross =
         new CrossWorld(
-            world.around(),
-            world.cluster(),
-            world.chance(),
-            found,
-            1,
-            run.plan.nodes().holds(),
-            Format.FOUNDING);
+            world.around(), world.cluster(), world.chance(), found, 1, run.plan.nodes().holds());
     then.run();
   }
 
