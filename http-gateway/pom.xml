@@ -73,7 +73,6 @@
     <dependency>
       <groupId>org.yaml</groupId>
       <artifactId>snakeyaml</artifactId>
-      <scope>test</scope>
     </dependency>
   </dependencies>
 </project>

@@ -1,26 +1,6 @@
 # shellcheck shell=sh
 # Reads a file such as etc/folkmoot.env. Its text is never run as code of the shell.
 
-# decode FILE: prints a text in UTF-8 with line feeds, by the rules of TextEncoding.decode in the client's jar.
-decode() (
-  LC_ALL=C
-  export LC_ALL
-  case $(od -An -tx1 -N2 <"$1") in
-    *'ff fe' | *00) encoding=UTF-16LE ;;
-    *'fe ff' | *'00 '*) encoding=UTF-16BE ;;
-    *) encoding= ;;
-  esac
-  # A shell has appended a line in ASCII.
-  case $(tail -c 2 <"$1" | od -An -tx1) in *'00 0a') ;; *0a) encoding= ;; esac
-  if [ -n "$encoding" ]; then
-    text=$(iconv -f "$encoding" -t UTF-8 <"$1" 2>/dev/null) || exit 1
-  else
-    text=$(tr -d '\000' <"$1")
-  fi
-  printf '%s\n' "$text" |
-    sed "$(printf 's/\357\273\277//g; s/^\377\376//; s/^\376\377//; s/\r$//')" | tr '\r' '\n'
-)
-
 # trim TEXT: sets `trimmed` to the text without white space around it.
 trim() {
   trimmed=${1#"${1%%[![:space:]]*}"}
@@ -35,7 +15,11 @@ read_environment() {
     [ "$file" = "$1" ] || return 0
     fail 2 "FOLKMOOT_ENV_FILE $file is no file that this user can read"
   fi
-  lines=$(decode "$file") || fail 2 "$file cannot be read as UTF-16: save it as UTF-8"
+  # A zero, which no variable can hold, is refused like a carriage return within a line.
+  lines=$(LC_ALL=C tr '\000' '\r' <"$file" | LC_ALL=C sed "$(printf 's/^\357\273\277//; s/\r$//')")
+  case $lines in *"$(printf '\r')"*)
+    fail 2 "$file has another encoding or other line ends: save it as UTF-8, with LF or CRLF" ;;
+  esac
   number=0 begun='' exported=' '
   while IFS= read -r line; do
     place="$file, line $((number += 1))"

@@ -6,7 +6,6 @@ module folkmoot.client {
   requires com.fasterxml.jackson.datatype.jsr310;
 
   exports folkmoot.client;
-  exports folkmoot.client.text;
   exports folkmoot.client.tracing;
   exports folkmoot.client.transport;
   exports folkmoot.entity;

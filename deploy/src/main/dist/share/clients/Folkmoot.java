@@ -118,10 +118,10 @@ public final class Folkmoot {
   public Folkmoot ca(Path file) throws IOException, GeneralSecurityException {
     KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
     trusted.load(null, null);
-    byte[] bytes = Files.readAllBytes(file);
-    // Only ASCII counts in PEM, so this also reads UTF-16. A file in DER stays as it is.
-    String text = new String(bytes, UTF_8).replaceAll("[^\r\n -~]", "").replaceAll("\r\n?", "\n");
-    var pem = new ByteArrayInputStream(text.contains("-----BEGIN") ? text.getBytes(UTF_8) : bytes);
+    String text = new String(Files.readAllBytes(file), UTF_8).replace("\uFEFF", "");
+    if (!text.contains("CERTIFICATE-----"))
+      throw new IOException(file + " has no certificate in PEM: save it as UTF-8");
+    var pem = new ByteArrayInputStream(text.getBytes(UTF_8));
     for (var certificate : CertificateFactory.getInstance("X.509").generateCertificates(pem))
       trusted.setCertificateEntry("ca" + trusted.size(), certificate);
     var trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
@@ -479,13 +479,12 @@ public final class Folkmoot {
     if (!path.startsWith("/")) throw new IllegalArgumentException("A path must begin with /");
     var target =
         new StringBuilder(NOT_IN_URLS.matcher(path).replaceAll(text -> encode(text.group())));
-    query.forEach(
-        (name, value) -> {
-          if (value != null)
-            target
-                .append(target.indexOf("?") < 0 ? '?' : '&')
-                .append(encode(name) + "=" + encode(value));
-        });
+    query.forEach((name, value) -> {
+      if (value != null)
+        target
+            .append(target.indexOf("?") < 0 ? '?' : '&')
+            .append(encode(name) + "=" + encode(value));
+    });
     return target.toString();
   }
 

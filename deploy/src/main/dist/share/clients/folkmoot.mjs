@@ -329,11 +329,10 @@ class Node {
   }
 }
 
-/** Only ASCII counts in PEM, so dropping zeros and byte order marks also reads UTF-16. */
 function readPem(file) {
-  const bytes = readFileSync(file).filter((byte) => byte > 0 && byte < 128);
-  const text = Buffer.from(bytes).toString().replace(/\r\n?/g, '\n');
-  if (!text.includes('CERTIFICATE-----')) throw new TypeError(`${file} has no certificate in PEM`);
+  const text = new TextDecoder().decode(readFileSync(file));
+  if (!/CERTIFICATE-----\s*\n/.test(text))
+    throw new TypeError(`${file} has no certificate in PEM: save it as UTF-8, with LF or CRLF`);
   return text;
 }
 

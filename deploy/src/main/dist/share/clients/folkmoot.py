@@ -368,14 +368,10 @@ class _FinalResponse(http.client.HTTPResponse):
 
 
 def _trusting(ca):
-    """OpenSSL reads neither UTF-16 nor lines that end with a carriage return. Only ASCII counts in PEM."""
-    if ca and os.path.isfile(ca):
-        with open(ca, "rb") as file:
-            pem = file.read()
-        if re.search(rb"\x00|\r(?!\n)", pem):
-            text = pem.decode("ascii", "ignore").replace("\0", "")
-            return ssl.create_default_context(cadata=re.sub(r"\r\n?|\Z", "\n", text))
-    return ssl.create_default_context(cafile=ca)
+    try:
+        return ssl.create_default_context(cafile=ca)
+    except ssl.SSLError as error:
+        raise ValueError(f"{ca} has no certificate in PEM: save it as UTF-8, with LF or CRLF") from error
 
 
 def _is_open(connection):

@@ -546,7 +546,8 @@ final class ArchitectureRules {
   private static ArchRule oneDecoderOfText() {
     String readersOfOwnFiles =
         "folkmoot\\.deploy\\.(cluster|distribution)\\..*"
-            + "|.*\\.(ProcessMeters|JoinFile|RocksLogFiles|StateDirectory|ConfigFiles|ArchiveThreads)";
+            + "|.*\\.(ProcessMeters|JoinFile|RocksLogFiles|StateDirectory|CheckedSettings|ArchiveThreads)"
+            + "|folkmoot\\.client\\.Credentials";
     return noClasses()
         .that()
         .haveNameNotMatching(readersOfOwnFiles)
@@ -561,7 +562,7 @@ final class ArchitectureRules {
                 "ConfigFactory.defaultApplication",
                 "ConfigFactory.parseFile",
                 "ConfigFactory.parseFileAnySyntax"))
-        .as("TextEncoding decodes the text files that users write");
+        .as("UnicodeText decodes the text files that users write");
   }
 
   /** Only a channel can sync a folder. The other classes here sync files that they have written. */

@@ -2,6 +2,8 @@ package folkmoot.deploy;
 
 import static java.nio.charset.StandardCharsets.UTF_16BE;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
+import static java.nio.charset.StandardCharsets.UTF_32BE;
+import static java.nio.charset.StandardCharsets.UTF_32LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
@@ -17,7 +19,19 @@ public enum SavedForm {
   BYTE_ORDER_MARK,
   POWERSHELL,
   UTF_16_BIG_ENDIAN,
-  UTF_16_WITHOUT_MARK;
+  UTF_16_WITHOUT_MARK,
+  UTF_32,
+  UTF_32_WITHOUT_MARK;
+
+  /** Tells whether each reader must take this form. */
+  public boolean isUsual() {
+    return this == PLAIN || this == NO_LAST_LINE_END || this == CRLF || this == BYTE_ORDER_MARK;
+  }
+
+  /** Tells whether {@code UnicodeText} takes this form. */
+  public boolean isUnicodeText() {
+    return isUsual() || this == CR || this == POWERSHELL || this == UTF_16_BIG_ENDIAN;
+  }
 
   /** Writes a text whose lines all end with a line feed. */
   public Path write(Path file, String text) throws IOException {
@@ -32,6 +46,8 @@ public enum SavedForm {
           case POWERSHELL -> ("\ufeff" + text.replace("\n", "\r\n")).getBytes(UTF_16LE);
           case UTF_16_BIG_ENDIAN -> ("\ufeff" + text).getBytes(UTF_16BE);
           case UTF_16_WITHOUT_MARK -> text.getBytes(UTF_16LE);
+          case UTF_32 -> ("\ufeff" + text).getBytes(UTF_32LE);
+          case UTF_32_WITHOUT_MARK -> text.getBytes(UTF_32BE);
         });
   }
 }

@@ -4,7 +4,7 @@ import ch.qos.logback.classic.LoggerContext;
 import com.typesafe.config.Config;
 import folkmoot.node.logs.LogSetup;
 import folkmoot.node.logs.StandardStreams;
-import folkmoot.node.settings.ConfigFiles;
+import folkmoot.node.settings.CheckedSettings;
 import folkmoot.node.settings.NodeSettings;
 import folkmoot.node.settings.TlsSettings;
 import folkmoot.protocol.ShortenedException;
@@ -54,7 +54,7 @@ public final class Main {
 
   private static int run(Signal signal) {
     try {
-      Config config = ConfigFiles.load();
+      Config config = CheckedSettings.load();
       NodeSettings settings = NodeSettings.read(config);
       LogSetup.apply(
           (LoggerContext) LoggerFactory.getILoggerFactory(),

@@ -1,12 +1,13 @@
 package folkmoot.deploy.certs;
 
-import folkmoot.client.text.TextEncoding;
 import folkmoot.deploy.cluster.Endpoint;
 import folkmoot.deploy.cluster.SecureFolder;
 import folkmoot.deploy.terminal.Failure;
 import folkmoot.deploy.terminal.FileProblem;
+import folkmoot.gateway.json.UnicodeText;
 import folkmoot.protocol.access.AccessGrant;
 import folkmoot.protocol.access.AccessTokens;
+import java.io.CharConversionException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -52,7 +53,7 @@ public final class ClusterSecrets {
       String token = AccessTokens.create(new SecureRandom());
       byte[] before = hasAccessFile ? Files.readAllBytes(secure.accessFile()) : new byte[0];
       Stream<String> others =
-          TextEncoding.decode(before).lines().filter(line -> !line.matches("moot\\s.*"));
+          UnicodeText.of(before).lines().filter(line -> !line.matches("moot\\s.*"));
       String own =
           AccessGrant.of("moot", "admin", "*", AccessTokens.hash(token), Optional.empty()).line();
       Files.deleteIfExists(secure.adminToken());
@@ -60,6 +61,8 @@ public final class ClusterSecrets {
           secure.accessFile(),
           Stream.concat(Stream.of(own), others).collect(Collectors.joining("\n", "", "\n")));
       SecretFiles.writePrivate(secure.adminToken(), token + "\n");
+    } catch (CharConversionException notText) {
+      throw Failure.usage(secure.accessFile() + ": " + notText.getMessage());
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }

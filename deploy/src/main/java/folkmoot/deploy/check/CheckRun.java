@@ -2,7 +2,6 @@ package folkmoot.deploy.check;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import folkmoot.client.text.TextEncoding;
 import folkmoot.deploy.client.ClusterSnapshot;
 import folkmoot.deploy.cluster.Cluster;
 import folkmoot.deploy.cluster.ClusterNode;
@@ -11,14 +10,15 @@ import folkmoot.deploy.cluster.Installation;
 import folkmoot.deploy.terminal.Failure;
 import folkmoot.deploy.terminal.FileProblem;
 import folkmoot.deploy.terminal.Terminal;
+import folkmoot.gateway.json.UnicodeText;
 import folkmoot.protocol.checker.History;
 import folkmoot.protocol.checker.Operation;
 import folkmoot.protocol.checker.Outcome;
 import folkmoot.protocol.checker.text.Edn;
 import folkmoot.protocol.checker.text.JsonLines;
+import java.io.CharConversionException;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -197,18 +197,14 @@ public final class CheckRun {
       throw Failure.usage(file + ": the name of a history ends in .jsonl or .edn");
     }
     try {
-      byte[] bytes = Files.readAllBytes(file);
-      Iterator<String> lines =
-          new String(TextEncoding.of(bytes).toUtf8(bytes), UTF_8).lines().iterator();
+      Iterator<String> lines = UnicodeText.of(Files.readAllBytes(file)).lines().iterator();
       History history = name.endsWith(".edn") ? Edn.read(lines) : JsonLines.read(lines);
       if (history.operations().stream().noneMatch(Operation::isOk)) {
         throw Failure.usage(file + ": nothing in it was answered, so there is nothing to judge");
       }
       Files.createDirectories(folder);
       return judge(history, "the history " + file);
-    } catch (CharacterCodingException binary) {
-      throw Failure.usage(file + ": a history is text in UTF-8 or UTF-16");
-    } catch (IllegalArgumentException malformed) {
+    } catch (IllegalArgumentException | CharConversionException malformed) {
       throw Failure.usage(file + ": " + malformed.getMessage());
     }
   }

@@ -2,11 +2,11 @@ package folkmoot.deploy.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import folkmoot.client.text.TextEncoding;
 import folkmoot.deploy.cluster.Credentials;
 import folkmoot.deploy.cluster.Endpoint;
 import folkmoot.deploy.terminal.Failure;
 import folkmoot.deploy.terminal.FileProblem;
+import folkmoot.gateway.json.UnicodeText;
 import folkmoot.protocol.TextRule;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -100,7 +100,7 @@ public final class CredentialFiles {
   private static String text(String kind, Path file) throws IOException {
     if (PIPES.containsKey(file)) return PIPES.get(file);
     try (InputStream in = Files.newInputStream(file)) {
-      String text = TextEncoding.decode(in.readNBytes(MOST_BYTES));
+      String text = UnicodeText.of(in.readNBytes(MOST_BYTES));
       if (!Files.isRegularFile(file)) PIPES.put(file, text);
       return text;
     } catch (IOException failed) {

@@ -4,8 +4,6 @@ import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Failure;
 import folkmoot.deploy.terminal.FileProblem;
 import folkmoot.deploy.terminal.Terminal;
-import folkmoot.deploy.text.TypedWords;
-import java.io.IOException;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -89,8 +87,12 @@ public final class Commands {
   /** Runs the command line of this process, with the surroundings that the launcher sets. */
   public static int runProcess(PrintStream out, PrintStream err, String... arguments) {
     try {
-      return run(Dependencies.ofProcess(out, err), TypedWords.of(arguments));
-    } catch (IOException | RuntimeException failure) {
+      // Java puts U+FFFD for each byte that it cannot decode, so two keys might become one.
+      for (String word : arguments)
+        if (word.contains("\uFFFD"))
+          throw Failure.usage("'" + word + "' is not text in UTF-8: use a UTF-8 terminal");
+      return run(Dependencies.ofProcess(out, err), arguments);
+    } catch (RuntimeException failure) {
       boolean json = Arrays.asList(arguments).contains("--json");
       return report(failure, err, new Terminal(out, err, false, json));
     }

@@ -1,6 +1,5 @@
 package folkmoot.deploy.command;
 
-import folkmoot.client.text.TextEncoding;
 import folkmoot.deploy.client.HttpAnswer;
 import folkmoot.deploy.client.KeyPath;
 import folkmoot.deploy.terminal.ExitCode;
@@ -8,8 +7,9 @@ import folkmoot.deploy.terminal.Failure;
 import folkmoot.deploy.terminal.Terminal;
 import folkmoot.gateway.json.InvalidJson;
 import folkmoot.gateway.json.JsonReader;
+import folkmoot.gateway.json.UnicodeText;
+import java.io.CharConversionException;
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -66,11 +66,10 @@ final class PutCommand extends WriteCommand {
   }
 
   static byte[] utf8(byte[] text) {
-    TextEncoding encoding = TextEncoding.of(text);
     try {
-      return encoding.toUtf8(text);
-    } catch (CharacterCodingException notText) {
-      throw Failure.usage("the value is not text in " + encoding.label() + ": save it as UTF-8");
+      return UnicodeText.of(text).getBytes(StandardCharsets.UTF_8);
+    } catch (CharConversionException notText) {
+      throw Failure.usage("the value cannot be read: " + notText.getMessage());
     }
   }
 

@@ -1,11 +1,11 @@
 package folkmoot.deploy.command;
 
-import folkmoot.client.text.TextEncoding;
 import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Failure;
 import folkmoot.deploy.terminal.FileProblem;
 import folkmoot.deploy.terminal.Terminal;
 import folkmoot.gateway.access.AccessFile;
+import folkmoot.gateway.json.UnicodeText;
 import folkmoot.protocol.access.AccessGrant;
 import folkmoot.protocol.access.AccessRole;
 import folkmoot.protocol.access.AccessTokens;
@@ -108,7 +108,7 @@ final class TokenCommand extends MootCommand {
         AccessFile.requireUsable(file);
         before = Files.readAllBytes(file);
       }
-      Charset charset = Charset.forName(TextEncoding.ofFile(before).label());
+      Charset charset = UnicodeText.charset(before);
       String gap = before.length == 0 || new String(before, charset).endsWith("\n") ? "" : "\n";
       appendWhole((gap + line + "\n").getBytes(charset));
     } catch (IllegalArgumentException wrong) {

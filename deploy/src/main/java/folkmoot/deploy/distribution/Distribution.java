@@ -34,6 +34,7 @@ public final class Distribution {
           // Only for DurableFiles: most other classes of this jar need further libraries.
           "folkmoot-runtime",
           "picocli",
+          "snakeyaml",
           "jackson-databind",
           "jackson-core",
           "jackson-annotations");

@@ -1,12 +1,15 @@
 package folkmoot.deploy.load;
 
-import folkmoot.client.text.TextEncoding;
 import folkmoot.gateway.json.ByteSearch;
+import folkmoot.gateway.json.UnicodeText;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.CharConversionException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 
 /** Lines of text, with what is needed to come back to the same place in the same file. */
 final class LineReader {
@@ -16,18 +19,24 @@ final class LineReader {
   private static final int END = -1;
 
   private final Blocks in;
-  private final TextEncoding encoding;
+  private final Charset charset;
+  private final byte[] lineFeed;
+  private final byte[] carriageReturn;
+  private final int unitBytes;
   private Position position = Position.START;
 
   /**
    * A reader at the start of a text.
    *
-   * @param text its first bytes tell the encoding
+   * @param text it may begin with a byte order mark
    */
   LineReader(InputStream text) throws IOException {
     in = new Blocks(text);
-    in.mark(TextEncoding.TELLING_BYTES);
-    encoding = TextEncoding.of(in.readNBytes(TextEncoding.TELLING_BYTES));
+    in.mark(UnicodeText.MARK_BYTES);
+    charset = UnicodeText.charset(in.readNBytes(UnicodeText.MARK_BYTES));
+    lineFeed = "\n".getBytes(charset);
+    carriageReturn = "\r".getBytes(charset);
+    unitBytes = lineFeed.length;
     in.reset();
   }
 
@@ -84,33 +93,34 @@ final class LineReader {
    */
   byte[] next() throws BadLine, IOException {
     ByteArrayOutputStream line = new ByteArrayOutputStream(256);
-    long length = encoding == TextEncoding.UTF_8 ? in.readLine(line) : 0;
-    int unit = nextUnit();
-    while (unit != END && unit != '\n' && unit != '\r') {
-      if (length <= LONGEST_LINE) encoding.write(unit, line);
-      length += encoding.unitBytes();
-      unit = nextUnit();
+    // Each line is decoded alone, so that a bad one spoils no other. In UTF-16 it needs the mark.
+    if (unitBytes > 1 && position.offset() > 0) line.writeBytes("\uFEFF".getBytes(charset));
+    long length = unitBytes == 1 ? in.readLine(line) : 0;
+    byte[] unit = in.readNBytes(unitBytes);
+    for (; unit.length > 0 && !isLineEnd(unit); unit = in.readNBytes(unitBytes)) {
+      if (length <= LONGEST_LINE) line.writeBytes(unit);
+      length += unit.length;
     }
-    if (unit == END && length == 0) return null;
-    long end = unit == END ? 0 : encoding.unitBytes();
-    if (unit == '\r' && isLineFeedNext()) end += in.skip(encoding.unitBytes());
+    if (unit.length == 0 && length == 0) return null;
+    long end = unit.length;
+    if (Arrays.equals(unit, carriageReturn) && isLineFeedNext()) end += in.skip(unitBytes);
     position = new Position(position.line() + 1, position.offset() + length + end);
     if (length > LONGEST_LINE) throw new BadLine("it is longer than 8 MiB");
     try {
-      return encoding.toUtf8(line.toByteArray());
-    } catch (CharacterCodingException notText) {
-      throw new BadLine("it is not text in " + encoding.label() + ": save the file as UTF-8");
+      return UnicodeText.of(line.toByteArray()).getBytes(StandardCharsets.UTF_8);
+    } catch (CharConversionException notText) {
+      throw new BadLine(notText.getMessage());
     }
   }
 
-  private int nextUnit() throws IOException {
-    return encoding.read(in);
+  private boolean isLineEnd(byte[] unit) {
+    return Arrays.equals(unit, lineFeed) || Arrays.equals(unit, carriageReturn);
   }
 
   private boolean isLineFeedNext() throws IOException {
-    in.mark(encoding.unitBytes());
-    boolean lineFeed = nextUnit() == '\n';
+    in.mark(unitBytes);
+    boolean isNext = Arrays.equals(in.readNBytes(unitBytes), lineFeed);
     in.reset();
-    return lineFeed;
+    return isNext;
   }
 }

@@ -8,7 +8,7 @@ import folkmoot.deploy.terminal.Interruption;
 import folkmoot.deploy.terminal.Terminal;
 import folkmoot.node.plugin.Plugin;
 import folkmoot.node.plugin.Plugins;
-import folkmoot.node.settings.ConfigFiles;
+import folkmoot.node.settings.CheckedSettings;
 import folkmoot.node.simulation.EngineSimulation;
 import folkmoot.node.simulation.EntitySimulation;
 import folkmoot.node.simulation.GroupsSimulation;
@@ -112,7 +112,7 @@ public final class SeedRun {
     SeedRange range = range();
     List<String> names =
         isAll()
-            ? strategies(Plugins.find(ConfigFiles.load(), terminal::complain).all())
+            ? strategies(Plugins.find(CheckedSettings.load(), terminal::complain).all())
             : List.of(asked.strategy());
     List<StrategyRun> runs = runs(names, range);
     return Quiet.during(() -> new Campaign(runs, time, terminal, clock).run(atOnce));
@@ -252,7 +252,7 @@ public final class SeedRun {
     String last = names.removeLast();
     List<String> hints = new ArrayList<>(List.of(String.join(", ", names) + " or " + last));
     hints.add("all runs each of them");
-    List<Plugin> plugins = Plugins.find(ConfigFiles.load(), hints::add).all();
+    List<Plugin> plugins = Plugins.find(CheckedSettings.load(), hints::add).all();
     for (Plugin plugin : plugins) {
       for (EngineType type : plugin.types())
         if (type.strategy().equals(asked.strategy())) return EngineSimulation.Plan.of(plugin, type);

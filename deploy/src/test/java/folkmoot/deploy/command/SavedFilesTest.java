@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import folkmoot.client.FolkmootClient;
 import folkmoot.deploy.SavedForm;
 import folkmoot.deploy.certs.ClusterSecrets;
@@ -16,9 +17,11 @@ import folkmoot.deploy.cluster.Credentials;
 import folkmoot.deploy.cluster.Endpoint;
 import folkmoot.gateway.access.AccessFile;
 import folkmoot.gateway.metrics.PrometheusMeters;
-import folkmoot.node.settings.ConfigFiles;
+import folkmoot.node.settings.CheckedSettings;
 import folkmoot.node.tls.PemFile;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -70,7 +73,18 @@ class SavedFilesTest {
 
   @ParameterizedTest
   @MethodSource("readersAndForms")
-  void eachReaderTakesEachForm(Reader reader, SavedForm form) throws IOException {
+  void eachFormIsReadRightlyOrItsCauseIsNamed(Reader reader, SavedForm form) throws IOException {
+    boolean isTaken =
+        switch (reader) {
+          case CONFIG_FILE, INCLUDED_FILE, PROPERTIES_FILE -> form.isUsual();
+          case CREDENTIALS_OF_THE_CLIENT -> form.isUsual() || form == SavedForm.CR;
+          default -> form.isUnicodeText();
+        };
+    if (isTaken) read(reader, form);
+    else assertThatThrownBy(() -> read(reader, form)).hasMessageContaining("UTF-8");
+  }
+
+  private void read(Reader reader, SavedForm form) throws IOException {
     Path main = folder.resolve("main.conf");
     Path token = form.write(folder.resolve("token"), "fmt_secret\n");
     String authority = Files.readString(certificates.resolve("ca.crt"));
@@ -79,11 +93,12 @@ class SavedFilesTest {
       case CONFIG_FILE -> assertSettings(form.write(main, SETTINGS));
       case INCLUDED_FILE -> {
         form.write(Files.createDirectory(folder.resolve("sub")).resolve("two.conf"), SETTINGS);
-        form.write(folder.resolve("sub/one.conf"), "# a comment\ninclude \"two\"\n");
-        assertSettings(form.write(main, "include required(\"sub/one.conf\")\n"));
+        Files.writeString(folder.resolve("sub/one.conf"), "# a comment\ninclude \"two\"\n");
+        assertSettings(Files.writeString(main, "include required(\"sub/one.conf\")\n"));
       }
       case PROPERTIES_FILE ->
-          assertSettings(form.write(folder.resolve("a.properties"), SETTINGS.replace("\"", "")));
+          assertSettings(
+              form.write(folder.resolve("a.properties"), "folkmoot.a=Jörg 中\nfolkmoot.b=2\n"));
       case ACCESS_FILE -> {
         String lines = "# 上海 Jörg\n\n ann\tread  * " + HASH + " # old\n";
         assertAccess(form.write(folder.resolve("access"), lines));
@@ -95,7 +110,7 @@ class SavedFilesTest {
         assertThat(PemFile.read(ca).certificates()).hasSize(1);
       }
       case CREDENTIALS_OF_THE_CLIENT ->
-          FolkmootClient.builder("https://127.0.0.1:1").tokenFile(token).ca(ca).build().close();
+          FolkmootClient.builder("https://127.0.0.1:1").ca(ca).tokenFile(token).build().close();
       case CREDENTIALS_OF_MOOT ->
           CredentialFiles.check(
               new Endpoint(
@@ -114,8 +129,12 @@ class SavedFilesTest {
     }
   }
 
+  private static Config settings(Path file) {
+    return CheckedSettings.load(options -> ConfigFactory.parseFile(file.toFile(), options));
+  }
+
   private static void assertSettings(Path file) {
-    Config settings = ConfigFiles.parse(file.toFile()).resolve();
+    Config settings = settings(file);
     assertThat(settings.getString("folkmoot.a")).isEqualTo("Jörg 中");
     assertThat(settings.getInt("folkmoot.b")).isEqualTo(2);
   }
@@ -127,49 +146,41 @@ class SavedFilesTest {
   }
 
   @Test
-  void aLineThatAnotherShellHasAppendedIsRead() throws IOException {
+  void anAccessFileInLatin1OrInTwoEncodingsIsRefused() throws IOException {
     String line = "ann read * " + HASH + "\n";
-    Path file = folder.resolve("access");
-    Files.write(SavedForm.POWERSHELL.write(file, "# tokens\n"), line.getBytes(UTF_8), APPEND);
-    assertAccess(file);
+    Path file = Files.writeString(folder.resolve("access"), "# Jörg\n" + line, ISO_8859_1);
+    assertThatThrownBy(() -> assertAccess(file)).hasMessageContaining("save it as UTF-8");
     Files.write(SavedForm.PLAIN.write(file, "# tokens\n"), line.getBytes(UTF_16LE), APPEND);
-    assertAccess(file);
+    assertThatThrownBy(() -> assertAccess(file)).hasMessageContaining("save it as UTF-8");
+    Files.write(SavedForm.POWERSHELL.write(file, "# tokens\n"), line.getBytes(UTF_8), APPEND);
+    assertThatThrownBy(() -> assertAccess(file)).hasMessageContaining("is refused: line 2");
   }
 
   @Test
-  void onlyACommentMayHaveAnotherEncoding() throws IOException {
-    assertAccess(Files.writeString(folder.resolve("a"), "# Jörg\nann read * " + HASH, ISO_8859_1));
+  void onlyACommentOfTheSettingsMayBeInLatin1() throws IOException {
     Path file = Files.writeString(folder.resolve("a.conf"), "a = 1 # Jörg\n", ISO_8859_1);
-    assertThat(ConfigFiles.parse(file.toFile()).getInt("a")).isEqualTo(1);
-    Files.writeString(file, "a = 1\nb = ${a}\"/Jörg\"\n", ISO_8859_1);
-    assertThatThrownBy(() -> ConfigFiles.parse(file.toFile()))
-        .hasMessageContainingAll(file.toString(), "save it as UTF-8");
+    assertThat(settings(file).getInt("a")).isEqualTo(1);
+    Files.writeString(file, "a = 1\nfolkmoot.data-dir = ${a}\"/Jörg\"\n", ISO_8859_1);
+    assertThatThrownBy(() -> settings(file)).hasMessageContainingAll("folkmoot.data-dir", "UTF-8");
   }
 
+  /** The library would take the whole file for one comment. */
   @ParameterizedTest
   @ValueSource(strings = {"\"PATH\"", "file(\"PATH\")", "url(\"file:PATH\")", "\"file:PATH\""})
-  void eachKindOfIncludeIsDecoded(String include) throws IOException {
-    Path part = SavedForm.CR.write(folder.resolve("part.conf"), SETTINGS);
+  void eachKindOfIncludeIsChecked(String include) throws IOException {
+    Path part = SavedForm.CRLF.write(folder.resolve("part.conf"), SETTINGS);
     String line = "include " + include.replace("PATH", part.toString());
-    assertSettings(Files.writeString(folder.resolve("main.conf"), line));
+    Path main = Files.writeString(folder.resolve("main.conf"), line);
+    assertSettings(main);
+    SavedForm.CR.write(part, SETTINGS);
+    assertThatThrownBy(() -> settings(main)).hasMessageContainingAll(part.toString(), "with LF");
   }
 
   @Test
-  void includesKeepTheRulesOfHocon() throws IOException {
-    Files.writeString(folder.resolve("part.conf"), "a = 1, c = ${a}");
-    Files.writeString(folder.resolve("part.json"), "{\"a\": 2, \"b\": 3}");
-    Path main = folder.resolve("main.conf");
-    Files.writeString(main, "x { include \"part\" }\ninclude \"none\"\ninclude \"reference.conf\"");
-    Config settings = ConfigFiles.parse(main.toFile()).resolve();
-    assertThat(Stream.of("x.a", "x.b", "x.c").map(settings::getInt)).containsExactly(1, 3, 1);
-    assertThat(settings.hasPath("folkmoot.raft")).isTrue();
-    Files.writeString(main, "include required(\"none.conf\")");
-    assertThatThrownBy(() -> ConfigFiles.parse(main.toFile())).hasMessageContaining("none.conf");
-    Files.writeString(main, "a = hidden\ninclude \"main.conf\"");
-    assertThatThrownBy(() -> ConfigFiles.parse(main.toFile()))
-        .hasMessageContaining("cycle")
-        .hasMessageNotContaining("hidden");
-    Files.writeString(main, "a = 1\rb = ]\r");
-    assertThatThrownBy(() -> ConfigFiles.parse(main.toFile())).hasMessageContaining(main + ": 2");
+  void aCommandLineThatIsNotInUtf8IsRefused() {
+    ByteArrayOutputStream said = new ByteArrayOutputStream();
+    PrintStream stream = new PrintStream(said, true, UTF_8);
+    assertThat(Commands.runProcess(stream, stream, "get", "caf\uFFFD")).isEqualTo(2);
+    assertThat(said.toString(UTF_8)).contains("is not text in UTF-8");
   }
 }

@@ -334,11 +334,13 @@ class LaunchersTest {
 
   @ParameterizedTest
   @EnumSource(SavedForm.class)
-  void theEnvironmentFileIsReadInEachForm(SavedForm form) throws IOException {
+  void theEnvironmentFileIsReadRightlyOrRefused(SavedForm form) throws IOException {
     Path file = folder.resolve("my settings");
     form.write(file, "NODE_ID=a\n# 上海\nDATA_DIR=/Jörg 中\n\nACCESS_FILE=/etc/access\n");
-    assertThat(environmentFrom(file, Map.of()))
-        .contains("NODE_ID=a", "DATA_DIR=/Jörg 中", "ACCESS_FILE=/etc/access");
+    List<String> lines = environmentFrom(file, Map.of());
+    if (form.isUsual())
+      assertThat(lines).contains("NODE_ID=a", "DATA_DIR=/Jörg 中", "ACCESS_FILE=/etc/access");
+    else assertThat(lines).singleElement().asString().endsWith("as UTF-8, with LF or CRLF");
   }
 
   @Test
@@ -388,13 +390,6 @@ class LaunchersTest {
         .anyMatch(line -> line.contains("line 2: JAVA_OPTS has the character U+00A0"));
     Files.writeString(file, "JAVA_OPTS=-Da=1\u00a0km -Db=2\n");
     assertThat(environmentFrom(file, Map.of())).noneMatch(line -> line.contains("U+"));
-  }
-
-  @Test
-  void aShellMayAppendToAnEnvironmentFileOfWindows() throws IOException {
-    Path file = SavedForm.POWERSHELL.write(folder.resolve("env"), "NODE_ID=a\n");
-    Files.writeString(file, "ACCESS_FILE=/a\n", StandardOpenOption.APPEND);
-    assertThat(environmentFrom(file, Map.of())).contains("NODE_ID=a", "ACCESS_FILE=/a");
   }
 
   @ParameterizedTest

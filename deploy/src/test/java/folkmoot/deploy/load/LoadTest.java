@@ -134,7 +134,7 @@ class LoadTest {
   @ParameterizedTest
   @CsvSource({"UTF-8", "UTF-16LE", "UTF-16BE"})
   void aFileOfAnyUnicodeEncodingIsLoadedAndGoneOnWith(String encoding) throws IOException {
-    for (String mark : List.of("", "\ufeff")) {
+    for (String mark : encoding.equals("UTF-8") ? List.of("", "\ufeff") : List.of("\ufeff")) {
       for (String end : List.of("\n", "\r\n", "\r")) {
         store.clear();
         batchLines = 1;

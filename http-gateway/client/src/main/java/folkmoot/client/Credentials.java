@@ -2,7 +2,6 @@ package folkmoot.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import folkmoot.client.text.TextEncoding;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -46,10 +45,10 @@ final class Credentials {
 
   private static String readToken(Path file) {
     try {
-      return checkedToken(TextEncoding.decode(Files.readAllBytes(file)));
-    } catch (IOException unreadable) {
+      return checkedToken(Files.readString(file));
+    } catch (IOException | IllegalArgumentException unusable) {
       throw new IllegalArgumentException(
-          "The file of the token cannot be read: " + unreadable, unreadable);
+          file + " is no file with a token in UTF-8: " + unusable, unusable);
     }
   }
 
@@ -86,11 +85,9 @@ final class Credentials {
 
   private static X509TrustManager readCa(Path pemFile) {
     try {
-      byte[] bytes = Files.readAllBytes(pemFile);
-      String text = TextEncoding.decode(bytes);
-      // The JDK also reads certificates in DER, which is no text.
-      InputStream pem =
-          new ByteArrayInputStream(text.contains("-----BEGIN") ? text.getBytes(UTF_8) : bytes);
+      // The JDK would skip a certificate behind a byte order mark.
+      String text = Files.readString(pemFile).replace("\uFEFF", "");
+      InputStream pem = new ByteArrayInputStream(text.getBytes(UTF_8));
       KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
       trusted.load(null, null);
       for (Certificate ca : CertificateFactory.getInstance("X.509").generateCertificates(pem))
@@ -102,7 +99,7 @@ final class Credentials {
       return (X509TrustManager) managers.getTrustManagers()[0];
     } catch (IOException | GeneralSecurityException unusable) {
       throw new IllegalArgumentException(
-          pemFile + " is no PEM file with a CA: " + unusable, unusable);
+          pemFile + " is no PEM file with a CA in UTF-8: " + unusable, unusable);
     }
   }
 

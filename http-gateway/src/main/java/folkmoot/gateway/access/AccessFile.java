@@ -1,10 +1,11 @@
 package folkmoot.gateway.access;
 
-import folkmoot.client.text.TextEncoding;
+import folkmoot.gateway.json.UnicodeText;
 import folkmoot.protocol.access.AccessList;
 import folkmoot.protocol.metrics.Gauge;
 import folkmoot.protocol.metrics.Meters;
 import folkmoot.protocol.metrics.Metric;
+import java.io.CharConversionException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -58,8 +59,8 @@ public final class AccessFile {
       String refusal = "ACCESS_FILE " + file + " is refused: ";
       if (problem.isPresent()) throw new IllegalArgumentException(refusal + problem.get());
       try {
-        return AccessList.parse(TextEncoding.decode(content.array()));
-      } catch (IllegalArgumentException wrong) {
+        return AccessList.parse(UnicodeText.of(content.array()));
+      } catch (IllegalArgumentException | CharConversionException wrong) {
         throw new IllegalArgumentException(refusal + wrong.getMessage(), wrong);
       }
     }

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -33,10 +34,10 @@ class BodyEncodingTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
-  void everyUnicodeEncodingIsTakenOnEveryRoute(String name) {
+  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+  void utf8AndMarkedUtf16AreTakenOnEveryRoute(String name) {
     Charset charset = Charset.forName(name);
-    for (String mark : new String[] {"", "\uFEFF"}) {
+    for (String mark : name.equals("UTF-8") ? List.of("", "\uFEFF") : List.of("\uFEFF")) {
       byte[] value = (mark + "{\"ä\": \"€😀\"}").getBytes(charset);
       HttpResponse<String> put = door.send("PUT", "/key/encoded", value);
       assertThat(put.statusCode()).as(put.body()).isEqualTo(200);
@@ -63,9 +64,9 @@ class BodyEncodingTest {
     "text/plain;charset=UTF-8, UTF-8",
     "application/x-www-form-urlencoded, UTF-8",
     "nonsense, UTF-8",
-    "application/json; charset=utf-16, UTF-16LE",
+    "application/json; charset=utf-16, UTF-16",
     "application/json; charset=utf-16, UTF-8",
-    "application/json; charset=\"UTF-16LE\", UTF-16LE"
+    "application/json; charset=\"UTF-16LE\", x-UTF-16LE-BOM"
   })
   void aContentTypeThatNamesUnicodeOrNoneChangesNothing(String type, String encoding) {
     byte[] body = "\"ä\"".getBytes(Charset.forName(encoding));
@@ -115,22 +116,27 @@ class BodyEncodingTest {
     assertThat(response.statusCode()).as(response.body()).isEqualTo(status);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"ISO-8859-1", "UTF-16LE", "UTF-16BE", "UTF-32", "X-UTF-32LE-BOM"})
+  void anotherEncodingIsRefusedWithItsCause(Charset charset) {
+    HttpResponse<String> refused = door.send("PUT", "/key/other", "\"ä\"".getBytes(charset));
+    assertThat(refused.statusCode()).isEqualTo(400);
+    assertThat(json(refused).get("detail").asText()).contains("UTF-8");
+  }
+
   @Test
-  void wideTextThatIsBrokenIsRefused() {
-    byte[] half = {'[', 0, '"', 0, 0, (byte) 0xd8, '"', 0, ']', 0};
-    byte[] odd = {'"', 0, 'a', 0, '"', 0, ' '};
-    for (byte[] body : new byte[][] {half, odd}) {
-      HttpResponse<String> refused = door.send("PUT", "/key/other", body);
-      assertThat(refused.statusCode()).isEqualTo(400);
-      assertThat(json(refused).get("detail").asText()).startsWith("malformed UTF-16LE at byte ");
-    }
+  void halfACharacterOfUtf16IsRefused() {
+    byte[] half = {-1, -2, '"', 0, 0, (byte) 0xd8, '"', 0};
+    byte[] odd = {-1, -2, '"', 0, 'a', 0, '"', 0, ' '};
+    for (byte[] body : new byte[][] {half, odd})
+      assertThat(door.send("PUT", "/key/other", body).statusCode()).isEqualTo(400);
   }
 
   @Test
   void theLimitHoldsForTheValueAsItIsStored() {
-    byte[] fits = ("\"" + "x".repeat(900) + "\"").getBytes(StandardCharsets.UTF_16LE);
+    byte[] fits = ("\"" + "x".repeat(900) + "\"").getBytes(StandardCharsets.UTF_16);
     assertThat(door.send("PUT", "/key/wide", fits).statusCode()).isEqualTo(200);
-    byte[] grows = ("\"" + "€".repeat(400) + "\"").getBytes(StandardCharsets.UTF_16LE);
+    byte[] grows = ("\"" + "€".repeat(400) + "\"").getBytes(StandardCharsets.UTF_16);
     assertThat(door.send("PUT", "/key/wide", grows).statusCode()).isEqualTo(413);
   }
 
@@ -152,7 +158,7 @@ class BodyEncodingTest {
     assertThat(door.get("/key/plain", "Content-Encoding", "gzip").statusCode()).isEqualTo(200);
     HttpResponse<String> unnamed = door.send("PUT", "/key/packed", gzip("[1]"));
     assertThat(unnamed.statusCode()).isEqualTo(400);
-    assertThat(json(unnamed).get("detail").asText()).startsWith("gzip data");
+    assertThat(json(unnamed).get("detail").asText()).startsWith("text in UTF-8");
   }
 
   private static byte[] gzip(String text) throws IOException {

@@ -6,13 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import folkmoot.gateway.GatewaySettings;
 import folkmoot.gateway.TestSettings;
 import folkmoot.gateway.json.InvalidJson;
-import folkmoot.gateway.json.JsonEncoding;
 import folkmoot.gateway.json.JsonReader;
 import folkmoot.gateway.routes.admin.DiskBody;
 import folkmoot.gateway.routes.admin.FaultBody;
 import folkmoot.gateway.routes.admin.KeyspaceBody;
 import folkmoot.gateway.routes.admin.NodeBody;
 import folkmoot.gateway.routes.common.BadRequest;
+import folkmoot.gateway.routes.common.Body;
+import folkmoot.gateway.routes.common.ContentForm;
 import folkmoot.gateway.routes.crdt.OpsBody;
 import folkmoot.gateway.routes.data.BatchBody;
 import folkmoot.gateway.routes.data.TransactionBody;
@@ -61,8 +62,9 @@ class JsonFuzzTest {
   static boolean read(byte[] input) {
     byte[] text;
     try {
-      text = JsonEncoding.toUtf8(input);
-    } catch (InvalidJson refused) {
+      ContentForm form = new ContentForm(Optional.empty(), Optional.empty(), false);
+      text = ((Body.Whole) form.plain(new Body.Whole(input))).bytes();
+    } catch (BadRequest refused) {
       return false;
     }
     for (BodyParser body : BODIES) {

@@ -1,6 +1,6 @@
 package folkmoot.node.tls;
 
-import folkmoot.client.text.TextEncoding;
+import folkmoot.gateway.json.UnicodeText;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -43,7 +43,7 @@ public record PemFile(Path path, String text) {
 
   public static PemFile read(Path path) throws IOException {
     try (InputStream in = Files.newInputStream(path)) {
-      return new PemFile(path, TextEncoding.decode(in.readNBytes(MOST_BYTES)));
+      return new PemFile(path, UnicodeText.of(in.readNBytes(MOST_BYTES)));
     } catch (NoSuchFileException missing) {
       throw new IOException(path + " does not exist", missing);
     } catch (IOException failed) {

@@ -1,7 +1,9 @@
 package folkmoot.gateway.routes.common;
 
 import folkmoot.gateway.json.InvalidJson;
-import folkmoot.gateway.json.JsonEncoding;
+import folkmoot.gateway.json.UnicodeText;
+import java.io.CharConversionException;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import org.apache.pekko.http.javadsl.model.ContentType;
 import org.apache.pekko.http.javadsl.model.HttpCharset;
@@ -46,11 +48,13 @@ public record ContentForm(
       String error = "JSON in the charset \"" + name + "\" is not offered: send it in UTF-8";
       throw new BadRequest(415, error, "unsupported_charset");
     }
+    // JSON in UTF-8 begins and ends with ASCII. Its parser checks the rest, and needs no copy.
+    if (text[0] > 0 && text[text.length - 1] > 0) return body;
     try {
-      byte[] utf8 = JsonEncoding.toUtf8(text);
-      return utf8 == text ? body : new Body.Whole(utf8);
-    } catch (InvalidJson invalid) {
-      throw BadRequest.invalidJson(invalid);
+      return new Body.Whole(UnicodeText.of(text).getBytes(StandardCharsets.UTF_8));
+    } catch (CharConversionException notText) {
+      String reason = "text in UTF-8, or in UTF-16 with a byte order mark, expected";
+      throw BadRequest.invalidJson(new InvalidJson(reason, 0));
     }
   }
 
@@ -60,7 +64,7 @@ public record ContentForm(
     return body;
   }
 
-  /** Which one it is the bytes tell. */
+  /** A byte order mark tells which one it is. */
   private static boolean isUnicode(String charset) {
     return charset.regionMatches(true, 0, "utf", 0, 3);
   }

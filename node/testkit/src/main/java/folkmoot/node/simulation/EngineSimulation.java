@@ -8,7 +8,7 @@ import folkmoot.node.plugin.EnginePlugin;
 import folkmoot.node.plugin.PlainRequests;
 import folkmoot.node.plugin.Plugin;
 import folkmoot.node.plugin.Scenario;
-import folkmoot.node.settings.ConfigFiles;
+import folkmoot.node.settings.CheckedSettings;
 import folkmoot.node.simulation.machine.Machines;
 import folkmoot.node.simulation.machine.SimulatedMachine;
 import folkmoot.node.simulation.machine.ViolationLog;
@@ -58,7 +58,7 @@ public final class EngineSimulation extends SimulationDriver {
       Plugin plugin, EngineType type, OptionalInt nodes, Duration faulty, Selection selection) {
     /** Returns a minute of the first strategy of a plug-in, with its default settings. */
     public static Plan of(EnginePlugin provider) {
-      Plugin plugin = Plugin.of(provider.getClass().getName(), provider, ConfigFiles.load());
+      Plugin plugin = Plugin.of(provider.getClass().getName(), provider, CheckedSettings.load());
       return of(plugin, plugin.types().get(0));
     }
 

@@ -1,0 +1,102 @@
+package folkmoot.node.settings;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigIncludeContext;
+import com.typesafe.config.ConfigIncluder;
+import com.typesafe.config.ConfigIncluderFile;
+import com.typesafe.config.ConfigIncluderURL;
+import com.typesafe.config.ConfigObject;
+import com.typesafe.config.ConfigOrigin;
+import com.typesafe.config.ConfigParseOptions;
+import com.typesafe.config.ConfigSyntax;
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URL;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/**
+ * Lets the library of HOCON read the settings, and refuses what it would misread. It takes all
+ * bytes for UTF-8, and ends a comment only at a line feed.
+ */
+public final class CheckedSettings {
+  private static final Pattern MISREAD = Pattern.compile("\\x00|\r[^\r\n]");
+
+  private CheckedSettings() {}
+
+  /** Returns what {@link ConfigFactory#load()} does. */
+  public static Config load() {
+    return load(ConfigFactory::defaultApplication);
+  }
+
+  /** Returns the settings that {@code parser} reads, with their defaults. */
+  public static Config load(Function<ConfigParseOptions, Config> parser) {
+    Config config;
+    try {
+      ConfigParseOptions options = ConfigParseOptions.defaults().setIncluder(new Includes(null));
+      config = ConfigFactory.load(checked(parser.apply(options).root()).toConfig());
+    } catch (ConfigException.Parse wrong) {
+      if (wrong.origin() != null) checkedText(wrong.origin());
+      throw wrong;
+    }
+    for (var setting : config.entrySet())
+      if (setting.getValue().render().contains("\uFFFD")
+          && setting.getKey().matches("(folkmoot|pekko)\\..*"))
+        throw new IllegalArgumentException(
+            setting.getKey() + " is not text in UTF-8: save its file as UTF-8");
+    return config;
+  }
+
+  private static ConfigObject checked(ConfigObject parsed) {
+    String text = checkedText(parsed.origin());
+    // In HOCON a byte order mark is white space, but in properties it would begin the first key.
+    if (!text.startsWith("\uFEFF") || !parsed.origin().filename().endsWith(".properties"))
+      return parsed;
+    ConfigParseOptions options = ConfigParseOptions.defaults().setSyntax(ConfigSyntax.PROPERTIES);
+    return ConfigFactory.parseString(text.substring(1), options).root();
+  }
+
+  /** Returns an empty text for a source that is no file, or cannot be read twice. */
+  private static String checkedText(ConfigOrigin origin) {
+    String file = origin.filename();
+    if (file == null || !Files.isRegularFile(Path.of(file))) return "";
+    try {
+      String text = new String(Files.readAllBytes(Path.of(file)), UTF_8);
+      if (!MISREAD.matcher(text).find()) return text;
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
+    }
+    throw new IllegalArgumentException(
+        file + " has another encoding or other line ends: save it as UTF-8, with LF or CRLF");
+  }
+
+  private record Includes(ConfigIncluder library)
+      implements ConfigIncluder, ConfigIncluderFile, ConfigIncluderURL {
+    @Override
+    public ConfigIncluder withFallback(ConfigIncluder fallback) {
+      return library == null ? new Includes(fallback) : this;
+    }
+
+    @Override
+    public ConfigObject include(ConfigIncludeContext context, String name) {
+      return checked(library.include(context, name));
+    }
+
+    @Override
+    public ConfigObject includeFile(ConfigIncludeContext context, File file) {
+      return checked(((ConfigIncluderFile) library).includeFile(context, file));
+    }
+
+    @Override
+    public ConfigObject includeURL(ConfigIncludeContext context, URL url) {
+      return checked(((ConfigIncluderURL) library).includeURL(context, url));
+    }
+  }
+}
