@@ -217,12 +217,10 @@ public final class Folkmoot {
             .method(method.toUpperCase(Locale.ROOT), BodyPublishers.ofString(whole(body)));
     all.forEach(request::header);
     boolean uncertain = false;
-    boolean takesAge = true;
     for (int failures = 0; ; failures++) {
       Node node = current;
-      boolean hasAge = uncertain && takesAge;
       Optional<Long> first =
-          hasAge
+          uncertain
               ? Optional.of(began - number(all.getOrDefault("X-Attempt-Age", "")))
               : Optional.empty();
       long end = Math.min(waits.deadline, now() + attemptMillis());
@@ -237,10 +235,6 @@ public final class Folkmoot {
         return answer;
       }
       String code = answer.json().string("code");
-      if (hasAge && code.equals("not_all_updated")) {
-        takesAge = false; // Below format 9, the key alone must do.
-        continue;
-      }
       if (code.equals("idempotency_key_forgotten")) throw new Failure(answer, true);
       if (stamps && code.matches("stamp_too_(new|old)")) {
         boolean isTooNew = code.equals("stamp_too_new");

@@ -96,17 +96,11 @@ export class Folkmoot {
     if (stamps) headers['x-call-stamp'] = this.#stamp();
     if (this.session) headers['x-session-token'] ??= this.session;
     let uncertain = false;
-    let takesAge = true;
     let answer;
     for (let failures = 0; ; failures++) {
       const node = this.#node;
       const end = Math.min(waits.deadline, performance.now() + this.#timeoutMs * ATTEMPT_SHARE);
-      const hasAge = uncertain && takesAge;
-      answer = await node.attempt(method, target, body, headers, end, hasAge ? began : undefined);
-      if (hasAge && answer.json.code === 'not_all_updated') {
-        takesAge = false; // Below format 9, the key alone must do.
-        continue;
-      }
+      answer = await node.attempt(method, target, body, headers, end, uncertain ? began : undefined);
       if (answer.json.code === 'idempotency_key_forgotten') throw new FolkmootError(answer, 'unknown');
       if (stamps && ['stamp_too_new', 'stamp_too_old'].includes(answer.json.code)) {
         const isTooNew = answer.json.code === 'stamp_too_new';

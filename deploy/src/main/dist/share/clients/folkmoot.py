@@ -115,16 +115,12 @@ class Folkmoot:
             headers["X-Call-Stamp"] = self._stamp()
         if self.session:
             headers.setdefault("X-Session-Token", self.session)
-        uncertain, takes_age = False, True
+        uncertain = False
         for failures in itertools.count():
             node = self._node
             end = min(waits.deadline, time.monotonic() + self._timeout * _ATTEMPT_SHARE)
-            has_age = uncertain and takes_age
-            answer = node.attempt(method, target, body, headers, end, began if has_age else None)
+            answer = node.attempt(method, target, body, headers, end, began if uncertain else None)
             code = answer.json.get("code")
-            if has_age and code == "not_all_updated":  # Below format 9, the key alone must do.
-                takes_age = False
-                continue
             if code == "idempotency_key_forgotten":
                 raise FolkmootError(answer, "unknown")
             if stamps and code in _STAMP_ERRORS:

@@ -72,17 +72,6 @@ final class KsAlterCommand extends MovingCommand {
       throw Failure.usage("keyspace alter needs --replicas, --partitions, --members, --w or --r");
     String path = KeyspaceCommand.path(name);
     Reply reply = client().write("PATCH", path, change.toString().getBytes(StandardCharsets.UTF_8));
-    if (reply.answer().status() == 405)
-      throw Failure.of(
-          ExitCode.PRECONDITION,
-          reply.node().id()
-              + " runs a release that cannot alter keyspaces: upgrade all nodes first");
-    // Earlier releases have no code of their own for this refusal.
-    if (!reply.answer().ok() && reply.answer().error().startsWith("partitions: cannot change:"))
-      throw Failure.of(
-          ExitCode.PRECONDITION,
-          reply.node().id()
-              + " runs a release that cannot split keyspaces: upgrade all nodes first");
     if (!reply.answer().ok() || noWait)
       return tell(reply, true, accepted -> terminal.say(whatFollows(accepted)), terminal);
     if (partitions != null) awaitSplit(name, partitions, terminal);

@@ -1,11 +1,8 @@
 package folkmoot.deploy.command;
 
-import folkmoot.deploy.client.ClusterClient.Reply;
 import folkmoot.deploy.client.HttpAnswer;
 import folkmoot.deploy.cluster.Cluster;
-import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Failure;
-import folkmoot.deploy.terminal.Terminal;
 import java.util.Optional;
 
 /** A command about the members of the local cluster, or of the one that {@code --url} names. */
@@ -26,22 +23,7 @@ abstract class MembershipCommand extends AskingCommand {
     return new LocalMembers(isLocal() ? Optional.of(surroundings.home()) : Optional.empty());
   }
 
-  /** Tells whether the node that answered has no such route. */
-  static boolean isTooOld(HttpAnswer answer) {
-    return answer.status() == 405 || answer.status() == 404 && !codeOf(answer).startsWith("node_");
-  }
-
   static String codeOf(HttpAnswer answer) {
     return answer.json().path("code").asText();
-  }
-
-  /** Tells why a request has failed. */
-  static ExitCode refused(Reply reply, boolean write, Terminal terminal) {
-    if (isTooOld(reply.answer()))
-      throw Failure.of(
-          ExitCode.PRECONDITION,
-          reply.node().id()
-              + " runs a release without membership changes: upgrade all nodes first");
-    return tell(reply, write, body -> {}, terminal);
   }
 }

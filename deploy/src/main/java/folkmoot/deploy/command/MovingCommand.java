@@ -66,7 +66,6 @@ abstract class MovingCommand extends MembershipCommand {
     long heard = beginToWait();
     for (int failures = 0; ; NodeProcess.rest(POLL)) {
       Optional<Reply> reply = poll(NODES, failures);
-      if (reply.isPresent() && isTooOld(reply.get().answer())) return Optional.empty();
       String stage = NO_ANSWER;
       String detail = "";
       if (reply.isPresent() && reply.get().answer().ok()) {

@@ -50,7 +50,7 @@ final class NodeAddCommand extends MovingCommand {
     if (name != null && !local().stageOf(idOf(name)).equals(Optional.of(Stage.ADDING)))
       return finish(idOf(name), request(idOf(name)), terminal);
     Reply members = client().read(NODES);
-    if (!members.answer().ok()) return refused(members, false, terminal);
+    if (!members.answer().ok()) return tell(members, false, body -> {}, terminal);
     ClusterNode added = start(terminal);
     Reply reply = admit(added.id(), terminal);
     if (List.of("not_all_updated", "plugin_missing").contains(codeOf(reply.answer()))) undo(added);
@@ -125,7 +125,7 @@ final class NodeAddCommand extends MovingCommand {
   }
 
   private ExitCode finish(String id, Reply accepted, Terminal terminal) {
-    if (!accepted.answer().ok()) return refused(accepted, true, terminal);
+    if (!accepted.answer().ok()) return tell(accepted, true, body -> {}, terminal);
     local().update(Cluster::joining);
     Reply last;
     try {

@@ -16,7 +16,7 @@ final class NodeListCommand extends MembershipCommand {
   @Override
   ExitCode run(Terminal terminal) {
     Reply reply = client().read(NODES);
-    if (!reply.answer().ok()) return refused(reply, false, terminal);
+    if (!reply.answer().ok()) return tell(reply, false, body -> {}, terminal);
     MemberList members = new MemberList(reply.answer().json());
     local().forgetRemoved(members, terminal);
     return tell(reply, false, body -> members.lines().forEach(terminal::say), terminal);

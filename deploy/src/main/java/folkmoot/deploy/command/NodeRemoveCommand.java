@@ -38,7 +38,7 @@ final class NodeRemoveCommand extends MovingCommand {
       terminal.result(object().put("nodeId", id));
       return ExitCode.OK;
     }
-    if (!reply.answer().ok()) return refused(reply, true, terminal);
+    if (!reply.answer().ok()) return tell(reply, true, body -> {}, terminal);
     if (new MemberList(reply.answer().json()).stateOf(id).equals(Optional.of("lost")))
       terminal.say(id + " does not answer: its copies are rebuilt from the other nodes");
     Reply last = awaitMoves(List.of(id), terminal).orElse(reply);

@@ -11,8 +11,6 @@ import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Failure;
 import folkmoot.deploy.terminal.Table;
 import folkmoot.deploy.terminal.Terminal;
-import folkmoot.protocol.Format;
-import folkmoot.protocol.stream.SkippedRange;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -59,10 +57,10 @@ final class RecoverCommand extends MovingCommand {
     List<String> lost = names.stream().map(this::idOf).distinct().toList();
     // The answer to a repeated request lacks the groups that an earlier one has recovered.
     Reply planned = request(lost, true, terminal);
-    if (!planned.answer().ok()) return refused(planned, false, terminal);
+    if (!planned.answer().ok()) return tell(planned, false, body -> {}, terminal);
     Reply reply =
         preview ? planned : local().attempt(lost, Stage.LOST, () -> request(lost, false, terminal));
-    if (!reply.answer().ok()) return refused(reply, true, terminal);
+    if (!reply.answer().ok()) return tell(reply, true, body -> {}, terminal);
     Map<String, JsonNode> groups = new LinkedHashMap<>();
     // Each answer has all copies that are still damaged.
     for (JsonNode group : planned.answer().json().path("groups"))
@@ -70,8 +68,6 @@ final class RecoverCommand extends MovingCommand {
     for (JsonNode group : reply.answer().json().path("groups"))
       groups.put(group.path("group").asText(), group);
     show(groups.values(), terminal);
-    if (!preview && !keepsPositions && !groups.isEmpty() && lacksFormat())
-      terminal.complain(SkippedRange.NEEDS_FORMAT);
     if (preview) terminal.say("this is a preview: nothing was changed");
     else awaitCopies(lost, groups, terminal);
     return tell(
@@ -96,17 +92,6 @@ final class RecoverCommand extends MovingCommand {
 
   private static boolean isDamaged(JsonNode group) {
     return group.has("damagedCopy");
-  }
-
-  /** A recovery raises the format if it can. */
-  private boolean lacksFormat() {
-    int level = Format.SKIPPED_POSITIONS.level();
-    try {
-      JsonNode status = client().query("GET", "/status", new byte[0], ANSWER).answer().json();
-      return status.at("/format/inUse").asInt(level) < level;
-    } catch (Failure silent) {
-      return false; // The log of the node has the warning, too.
-    }
   }
 
   /** Repeats the request while the groups elect leaders. An unknown outcome stays unknown. */

@@ -60,7 +60,6 @@ final class StatusCommand extends MootCommand {
         isLocal
             ? ClusterSnapshot.of(Target.local(surroundings))
             : ClusterSnapshot.ofRemote(target.nodes(surroundings));
-    OlderCommits.addTo(clusterSnapshot);
     Warnings warnings = Warnings.of(clusterSnapshot);
     StatusReport.stateTable(clusterSnapshot).lines().forEach(terminal::say);
     StatusReport.format(clusterSnapshot)

@@ -79,9 +79,9 @@ final class StatusReport {
   }
 
   /**
-   * Returns the format of the cluster, unless no node tells it. A node may lag behind, and any node
-   * can raise the format: so the highest format and the weakest hold count. Only a hold of nodes
-   * that are down counts whoever tells it: a node that has not heard them raises nothing.
+   * Returns the format of the cluster, unless no node tells it. A node may lag behind, so the
+   * highest format and the weakest hold count. Only a hold of nodes that are down counts whoever
+   * tells it: a node that has not heard them raises nothing.
    */
   static Optional<ObjectNode> format(ClusterSnapshot clusterSnapshot) {
     List<JsonNode> told =
@@ -119,7 +119,7 @@ final class StatusReport {
   static String formatLine(JsonNode format) {
     String inUse = "format " + format.path("inUse").asInt() + " is in use";
     if (!format.path("heldAt").isInt())
-      return inUse + " and not held: requests may use every format that all nodes know";
+      return inUse + " and not held: it rises when all nodes know a newer one";
     return String.format(
         Locale.ROOT,
         "%1$s, held at %2$d by %3$s: the way back to a release of format %2$d is %4$s",

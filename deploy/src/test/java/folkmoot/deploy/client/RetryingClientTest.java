@@ -44,8 +44,7 @@ class RetryingClientTest {
           lost 400:invalid_json:not_applied                   | USAGE settled           | ka
           lost 413:results_too_large:not_applied              | USAGE settled           | ka
           lost 504:idempotency_key_forgotten:unknown          | UNKNOWN_OUTCOME open    | ka
-          lost 409:not_all_updated:not_applied lost ok        | OK settled              | kakk
-          lost 409:not_all_updated: 409:not_all_updated:      | UNKNOWN_OUTCOME open    | kak
+          lost 409:not_all_updated:                           | UNKNOWN_OUTCOME open    | ka
           409:not_all_updated:not_applied                     | PRECONDITION settled    | k
           409:stamp_too_old:not_applied ok                    | OK settled              | kk
           lost 409:stamp_too_old:not_applied                  | UNKNOWN_OUTCOME open    | ka

@@ -101,12 +101,6 @@ class MembershipCommandsTest extends TwoStubs {
   }
 
   @Test
-  void replaceDoesNotWaitAtAnOlderRelease() {
-    play(answer(200, "{'nodeId':'node-3','diskId':'3f2a'}"), answer(404, "{'error':'Not found'}"));
-    assertThat(shell.run("node", "replace", "n3")).as(shell.err()).isZero();
-  }
-
-  @Test
   void aUrlLeavesTheLocalClusterAloneAndNamesAsTheyAre() {
     Cluster before = cluster();
     String url = "http://127.0.0.1:" + second.port();

@@ -80,15 +80,4 @@ class SplitCommandsTest extends TwoStubs {
     assertThat(shell.out()).contains("moot keyspace describe orders");
     assertThat(first.asked()).hasSize(1);
   }
-
-  @Test
-  void anOlderNodeIsNamed() {
-    play(
-        first,
-        answer(
-            400,
-            "'error':'partitions: cannot change: create another keyspace','code':'invalid_keyspace'"));
-    assertThat(alter("4")).isEqualTo(4);
-    assertThat(shell.err()).contains("node-1 runs a release that cannot split keyspaces");
-  }
 }

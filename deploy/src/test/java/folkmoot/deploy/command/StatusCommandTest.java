@@ -132,18 +132,14 @@ class StatusCommandTest {
 
   @Test
   void releasesOfOneVersionDifferByTheirCommits() {
-    String metrics =
-        "folkmoot_build_info{commit=\"16ad9c83ffff\",level=\"12\",version=\"0.1\"} 1.0\n";
     first.play(asked -> new Answer(200, "{\"release\":\"0.1\",\"commit\":\"0123456789ab\"}"));
-    second.play(asked ->
-        new Answer(200, asked.path().equals("/metrics") ? metrics : "{\"release\":\"0.1\"}"));
+    second.play(asked -> new Answer(200, "{\"release\":\"0.1\",\"commit\":\"16ad9c83ffff\"}"));
     assertThat(shell.run("status")).isZero();
     assertThat(shell.out()).contains(" 0.1+01234567 ", " 0.1+16ad9c83 ");
     assertThat(shell.run("status", "--json")).isZero();
     assertThat(shell.json().findValuesAsText("commit"))
         .containsExactly("0123456789ab", "16ad9c83ffff");
     assertThat(shell.json().findValuesAsText("release")).containsOnly("0.1");
-    assertThat(first.asked()).extracting(Asked::path).doesNotContain("/metrics");
   }
 
   private void playArchive(StubNode node, int status, String body) {

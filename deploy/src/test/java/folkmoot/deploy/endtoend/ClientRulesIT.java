@@ -205,16 +205,6 @@ class ClientRulesIT {
 
   @ParameterizedTest
   @EnumSource
-  void belowFormat9OnlyTheTypedClientGivesUp(Kind kind) throws IOException {
-    FiveClients.Caller client = caller(kind, "direct", true);
-    nodes.play(HANG_UP, refusal(409, "not_all_updated"), step("no_leader"), DONE);
-    assertThat(client.call("increment", "a") + " " + attempts())
-        .isEqualTo(kind == Kind.TYPED ? "not_all_updated unknown ka" : "ok kakk");
-    assertThat(nodes.headers("Idempotency-Key").stream().distinct()).hasSize(1);
-  }
-
-  @ParameterizedTest
-  @EnumSource
   void allAttemptsThatMayBeAppliedHaveOneStampAndAKeyOfTheClient(Kind kind) throws IOException {
     FiveClients.Caller client = caller(kind, "direct", true);
     nodes.play(HANG_UP, step("no_leader"), DONE);
@@ -280,16 +270,11 @@ class ClientRulesIT {
 
   @ParameterizedTest
   @EnumSource(names = {"TYPED", "MOOT"})
-  void aRefusedIdempotencyKeyIsKnownByAFieldOrByTheSentenceOfOlderNodes(Kind kind)
-      throws IOException {
-    for (String field :
-        List.of(
-            "\"header\":\"Idempotency-Key\"",
-            "\"error\":\"Header Idempotency-Key is not offered\"")) {
-      FiveClients.Caller client = caller(kind, "direct", true);
-      nodes.play(answer(400, "{\"code\":\"not_offered\"," + field + "}"), step("done"));
-      assertThat(client.call("put", "a") + " " + attempts()).isEqualTo("ok k-");
-    }
+  void aRefusedIdempotencyKeyIsKnownByAField(Kind kind) throws IOException {
+    FiveClients.Caller client = caller(kind, "direct", true);
+    nodes.play(
+        answer(400, "{\"code\":\"not_offered\",\"header\":\"Idempotency-Key\"}"), step("done"));
+    assertThat(client.call("put", "a") + " " + attempts()).isEqualTo("ok k-");
   }
 
   @ParameterizedTest

@@ -135,7 +135,7 @@ final class Batcher {
     if (hasWaiting) flusher.afterCallbacks();
   }
 
-  /** The node is of an older release or takes only small requests, and has run none of these. */
+  /** The node takes only small requests, and has run none of these. */
   private synchronized void onNoMulti(List<MultiRequest.Line> lines) {
     multiFromNanos = System.nanoTime() + WITHOUT_MULTI_NANOS;
     waiting.addAll(lines);

@@ -128,16 +128,9 @@ record Call(
     return bytes;
   }
 
-  /**
-   * A lock may wait. A very long path would spoil the other lines, and so would the headers that
-   * older nodes refuse in a line.
-   */
+  /** A lock may wait. A very long path would spoil the other lines. */
   boolean fitsInLine() {
-    return place.isPresent()
-        && !path.startsWith("/v1/locks/")
-        && path.length() < 8192
-        && !headers.containsKey(TraceContext.STATE_HEADER)
-        && !headers.containsKey(TraceContext.BAGGAGE_HEADER);
+    return place.isPresent() && !path.startsWith("/v1/locks/") && path.length() < 8192;
   }
 
   private static void requirePath(String path) {

@@ -143,7 +143,7 @@ final class MultiRequest {
   }
 
   private void onRefusal(Response refusal, Throwable failure) {
-    if (failure == null && List.of(404, 413, 431).contains(refusal.status())) {
+    if (failure == null && List.of(413, 431).contains(refusal.status())) {
       isRead.complete(null);
       onNoMulti.accept(openLines());
       end();
@@ -187,7 +187,7 @@ final class MultiRequest {
     if (hasEnded.compareAndSet(false, true)) onEnd.run();
   }
 
-  /** Released nodes refuse an unknown header in a line, so the request has the newer ones. */
+  /** The request has the stamps and the versions of types for all its lines. */
   private Map<String, String> outerHeaders() {
     StringJoiner listed = new StringJoiner(",");
     for (int id = 0; id < lines.length(); id++)

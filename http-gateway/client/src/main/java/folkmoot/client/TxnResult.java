@@ -35,10 +35,7 @@ public final class TxnResult {
     return answer.number("version");
   }
 
-  /**
-   * Returns the version that the key of a step has after it, or 0 if the key does not exist. An
-   * older node answers an extend with 0, too.
-   */
+  /** Returns the version that the key of a step has after it, or 0 if the key does not exist. */
   public long version(int step) {
     return steps.get(step).has("version") ? steps.get(step).number("version") : 0;
   }

@@ -53,7 +53,7 @@ class AttemptsTest {
             new Feed() {
               @Override
               public int status() {
-                return 404;
+                return 413;
               }
 
               @Override
@@ -205,7 +205,7 @@ class AttemptsTest {
   }
 
   @Test
-  void aNodeWithoutBundlesAndMultiGetsPlainRequests() {
+  void aNodeThatTakesOnlySmallRequestsGetsPlainOnes() {
     Threads threads = new Threads(Optional.empty());
     CompletableFuture<Response> later = new CompletableFuture<>();
     Transport nodes = transport(request -> later.copy());

@@ -182,7 +182,6 @@ class BundleAttemptsTest {
           ok,503:no_leader ,ok                      | 7 7 | first{} first{0}
           ok, ,ok                                   | 7 7 | first{} aged{0}
           404:not_found                             | 7 7 | first{} alone alone
-          409:not_all_updated                       | 7 7 | first{} alone alone
           reset 404:not_found ok,ok                 | 7 7 | first{} aged{} aged{}
           503:no_leader,504:timeout 404:not_found ,ok | 7 7 | first{} aged{} alone aged{0}
           400:invalid_json,ok                       | invalid_json:NOT_APPLIED 7 | first{}
@@ -202,7 +201,7 @@ class BundleAttemptsTest {
 
   /** Their first attempt may be lost, and then they could never go alone. */
   @ParameterizedTest
-  @CsvSource({"reset, alone alone", "409:not_all_updated, alone alone", "offered, first{}"})
+  @CsvSource({"reset, alone alone", "404:not_found, alone alone", "offered, first{}"})
   void writesGoAloneUntilAnEmptyBundleHasSucceeded(String answer, String later) {
     steps.addAll(List.of(answer, "ok,ok"));
     BundleLane.Address to = new BundleLane.Address("default", Bundle.Kind.WRITES, 0);

@@ -67,9 +67,8 @@ public record AttemptResult(Kind kind, int status, String code, String outcome, 
   public static AttemptResult read(
       int status, UnaryOperator<String> texts, ToLongFunction<String> numbers) {
     String code = texts.apply("code");
-    // Older nodes name the header only in their sentence.
-    String header = texts.apply(texts.apply("header").isEmpty() ? "error" : "header");
-    boolean refusesKey = code.equals("not_offered") && header.contains(RetryRule.KEY_HEADER);
+    boolean refusesKey =
+        code.equals("not_offered") && texts.apply("header").equals(RetryRule.KEY_HEADER);
     return new AttemptResult(
         refusesKey ? Kind.KEY_NOT_OFFERED : Kind.ERROR,
         status,

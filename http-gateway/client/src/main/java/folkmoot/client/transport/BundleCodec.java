@@ -104,8 +104,7 @@ import java.util.Optional;
  * or {@code internal_keyspace}. Nothing of a refused bundle is applied. Error texts count the calls
  * from 1.
  *
- * <p>A bundle without calls is a safe way to ask whether a keyspace takes bundles. Like every
- * bundle, it can raise the format of the cluster (docs/upgrade.md).
+ * <p>A bundle without calls is a safe way to ask whether a keyspace takes bundles.
  */
 public final class BundleCodec {
   public static final String MEDIA_TYPE = "application/octet-stream";

@@ -7,17 +7,10 @@ package folkmoot.client.transport;
  * @param key the idempotency key of its attempts, or an empty text
  * @param stamp the {@linkplain CallStamps stamp} of its attempts, or {@link CallStamps#NONE}
  * @param mayBeApplied true if one of its attempts may be applied, now or later
- * @param sendsAge false once a node has refused the age of a retry
  * @param renewedStamps how often it has taken a new stamp
  */
 public record CallState(
-    Next next,
-    Repeat repeat,
-    String key,
-    long stamp,
-    boolean mayBeApplied,
-    boolean sendsAge,
-    int renewedStamps) {
+    Next next, Repeat repeat, String key, long stamp, boolean mayBeApplied, int renewedStamps) {
   /** Says what the client does next. */
   public enum Next {
     /** The last answer is the result of the call. */
@@ -46,23 +39,19 @@ public record CallState(
 
   /** Returns the state of a new call. */
   public static CallState first(Repeat repeat, String key, long stamp) {
-    return new CallState(Next.AT_ONCE, repeat, key, stamp, false, true, 0);
+    return new CallState(Next.AT_ONCE, repeat, key, stamp, false, 0);
   }
 
   public CallState then(Next step) {
-    return new CallState(step, repeat, key, stamp, mayBeApplied, sendsAge, renewedStamps);
+    return new CallState(step, repeat, key, stamp, mayBeApplied, renewedStamps);
   }
 
   public CallState withMayBeApplied(boolean may) {
-    return new CallState(next, repeat, key, stamp, may, sendsAge, renewedStamps);
+    return new CallState(next, repeat, key, stamp, may, renewedStamps);
   }
 
   public CallState withStamp(long renewed) {
-    return new CallState(next, repeat, key, renewed, mayBeApplied, sendsAge, renewedStamps + 1);
-  }
-
-  CallState withoutAge() {
-    return new CallState(next, repeat, key, stamp, mayBeApplied, false, renewedStamps);
+    return new CallState(next, repeat, key, renewed, mayBeApplied, renewedStamps + 1);
   }
 
   /** Returns the end of a call that is not sent again. */

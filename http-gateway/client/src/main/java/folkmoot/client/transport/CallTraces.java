@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 
 /**
  * Writes and reads the header that has the {@code traceparent} of each command of a bundle. It is
- * no part of the bundle's digest, and older nodes ignore it.
+ * no part of the bundle's digest.
  */
 public final class CallTraces {
   public static final String HEADER = "X-Call-Traces";

@@ -58,19 +58,14 @@ public interface RetryRule {
 
   RetryRule STANDARD = new RetryRule() {};
 
-  /** The rule of {@code moot} differs in two points. */
+  /** The rule of {@code moot} differs in one point. */
   RetryRule OF_MOOT =
       new RetryRule() {
-        // Its commands must work during an upgrade from any release.
-        @Override
-        public boolean retriesWithoutAge() {
-          return true;
-        }
-
         // Its commands go on after errors that the log does not store, such as a lock that is held
         // or an invalid line of a file. But tokens and keyspaces may have changed since an earlier
-        // attempt got through, an older node may lack the route, and the error of a proxy has no
-        // code.
+        // attempt got through, a node may lack the route during an upgrade, and the error of a
+        // proxy
+        // has no code.
         @Override
         public boolean holdsForAllAttempts(AttemptResult error) {
           return error.status() != 401
@@ -99,8 +94,8 @@ public interface RetryRule {
           call.repeat() == Repeat.WITH_OPTIONAL_KEY
               ? CallState.first(Repeat.NEVER)
               : afterError(call, result, newStamp);
-      // An older node, a pinned format, another engine or a proxy takes no bundles. Single calls
-      // would only add to the load of a busy node.
+      // Another engine or a proxy takes no bundles. Single calls would only add to the load of a
+      // busy node.
       case BUNDLE_REFUSED ->
           call.then(call.mayBeApplied() || result.status() == 429 ? Next.AGAIN : Next.ALONE);
       case LEFT_OUT -> call.withMayBeApplied(false).then(Next.ALONE);
@@ -112,8 +107,6 @@ public interface RetryRule {
     if (error.code().equals("idempotency_key_forgotten")) return call.givenUp();
     if (error.refusesStamp() && call.stamp() != CallStamps.NONE)
       return afterRefusedStamp(call, error, newStamp);
-    if (error.code().equals("not_all_updated") && hasAge(call) && retriesWithoutAge())
-      return call.withoutAge().then(Next.AT_ONCE);
     if (AttemptResult.isTemporary(error.status())) return again(call, error);
     boolean isSettled = isAppliedOnce(call) && !error.mayBeApplied() && holdsForAllAttempts(error);
     return (isSettled ? call.withMayBeApplied(false) : call).givenUp();
@@ -144,14 +137,6 @@ public interface RetryRule {
   /** Tells whether a final error proves that no attempt with the same key is applied. */
   default boolean holdsForAllAttempts(AttemptResult error) {
     return STORED_ERRORS.contains(error.code());
-  }
-
-  /**
-   * Tells whether a retry goes without its age below format 9, where the age is refused. The write
-   * may then be applied twice if its key is forgotten.
-   */
-  default boolean retriesWithoutAge() {
-    return false;
   }
 
   /**
@@ -187,11 +172,8 @@ public interface RetryRule {
    * it may have forgotten the key of an earlier attempt.
    */
   default long ageMillis(CallState call, long nanosSinceFirstAttempt) {
-    return hasAge(call) ? 1 + nanosSinceFirstAttempt / 1_000_000 : 0;
-  }
-
-  private static boolean hasAge(CallState call) {
-    return call.mayBeApplied() && call.sendsAge() && !call.key().isEmpty();
+    boolean hasAge = call.mayBeApplied() && !call.key().isEmpty();
+    return hasAge ? 1 + nanosSinceFirstAttempt / 1_000_000 : 0;
   }
 
   /**

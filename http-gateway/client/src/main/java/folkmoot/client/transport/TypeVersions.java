@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /**
  * Writes and reads the header in which a client names its versions of entity types, as in {@code
  * seat=3:2,show=1}. The number after a colon is the lowest compatible version. The header is no
- * part of a digest, and older nodes ignore it.
+ * part of a digest.
  */
 public final class TypeVersions {
   public static final String HEADER = "X-Type-Versions";
