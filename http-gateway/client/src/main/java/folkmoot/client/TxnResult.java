@@ -24,17 +24,6 @@ public final class TxnResult {
     return answer.flag("succeeded");
   }
 
-  /**
-   * Returns the version of all keys that it has written. That is 0 if its keys are in several
-   * partitions.
-   *
-   * @deprecated Use {@link #version(int)}. A condition takes the version 0 for a missing key.
-   */
-  @Deprecated
-  public long version() {
-    return answer.number("version");
-  }
-
   /** Returns the version that the key of a step has after it, or 0 if the key does not exist. */
   public long version(int step) {
     return steps.get(step).has("version") ? steps.get(step).number("version") : 0;

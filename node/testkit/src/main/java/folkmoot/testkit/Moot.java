@@ -100,14 +100,4 @@ public record Moot(StageSettings settings) {
   public TestCluster start() {
     return new TestCluster(settings.seed(), ScriptedCluster.open(settings));
   }
-
-  /**
-   * The old name of {@link #withoutFrameOrdering}.
-   *
-   * @deprecated use {@link #withoutFrameOrdering}
-   */
-  @Deprecated
-  public Moot withoutFrames() {
-    return withoutFrameOrdering();
-  }
 }

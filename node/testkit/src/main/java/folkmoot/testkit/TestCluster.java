@@ -301,46 +301,4 @@ public final class TestCluster implements AutoCloseable {
     List<String> wrong = cluster.violations();
     if (!wrong.isEmpty()) throw new PromiseBroken(seed, wrong, trace());
   }
-
-  // ---- old names, which programs still use
-
-  /**
-   * The old name of {@link #awaitLeaderAmong}.
-   *
-   * @deprecated use {@link #awaitLeaderAmong}
-   */
-  @Deprecated
-  public TestNode awaitLeaderOf(List<TestNode> candidates) {
-    return awaitLeaderAmong(candidates);
-  }
-
-  /**
-   * The old name of {@link #corruptLog}.
-   *
-   * @deprecated use {@link #corruptLog}
-   */
-  @Deprecated
-  public boolean rot(TestNode node) {
-    return corruptLog(node);
-  }
-
-  /**
-   * The old name of {@link #corruptState}.
-   *
-   * @deprecated use {@link #corruptState}
-   */
-  @Deprecated
-  public boolean rotState(TestNode node) {
-    return corruptState(node);
-  }
-
-  /**
-   * The old name of {@link #isolate}.
-   *
-   * @deprecated use {@link #isolate}
-   */
-  @Deprecated
-  public void cut(TestNode node) {
-    isolate(node);
-  }
 }

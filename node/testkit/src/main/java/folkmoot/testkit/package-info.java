@@ -6,7 +6,7 @@
  * <pre>{@code
  * try (var cluster = Moot.of(5).seed(42).start()) {
  *   var leader = cluster.awaitLeader();
- *   cluster.cut(leader);
+ *   cluster.isolate(leader);
  *   cluster.client("a").put("key", "1").at(cluster.others(leader).get(0));
  *   cluster.run(Duration.ofSeconds(5));
  *   cluster.verify();
