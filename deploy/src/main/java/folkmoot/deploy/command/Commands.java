@@ -14,25 +14,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import picocli.CommandLine;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /** Lists the commands of {@code moot}, and runs a command line to its exit code. */
 public final class Commands {
-
-  /** Commands that got a clearer name, with the old one, which still works. */
-  private static final Map<String, String> OLD_COMMANDS =
-      Map.of("increment", "incr", "keyspace", "ks");
-
-  /** Options that got a clearer name, with the old one, which still works. */
-  static final Map<String, String> OLD_OPTIONS =
-      Map.of(
-          "--fault-interval", "--calm",
-          "--fault-duration", "--trouble",
-          "--history", "--judge",
-          "--retry-for", "--patience");
 
   private static final Map<String, Function<Dependencies, MootCommand>> COMMANDS = commands();
 
@@ -113,16 +100,11 @@ public final class Commands {
       Dependencies dependencies, Terminal terminal, String... arguments) {
     CommandLine line = new CommandLine(new RootCommand());
     // Reading the annotations of one command takes a tenth of the time of reading them all.
-    boolean alone =
-        arguments.length > 0
-            && COMMANDS.keySet().stream().anyMatch(name -> isNameOf(name, arguments[0]));
+    boolean alone = arguments.length > 0 && COMMANDS.containsKey(arguments[0]);
     for (Map.Entry<String, Function<Dependencies, MootCommand>> each : COMMANDS.entrySet()) {
       String name = each.getKey();
-      if (alone && !isNameOf(name, arguments[0])) continue;
-      CommandLine command = new CommandLine(each.getValue().apply(dependencies));
-      addOldOptions(command.getCommandSpec());
-      if (OLD_COMMANDS.containsKey(name)) line.addSubcommand(name, command, OLD_COMMANDS.get(name));
-      else line.addSubcommand(name, command);
+      if (!alone || name.equals(arguments[0]))
+        line.addSubcommand(name, new CommandLine(each.getValue().apply(dependencies)));
     }
     if (!alone) line.addSubcommand(new CommandLine.HelpCommand());
     for (String name : List.of("put", "crdt")) {
@@ -161,19 +143,6 @@ public final class Commands {
             parsed.commandSpec().commandLine(),
             option.longestName() + " has only commas: give it at least one name");
     parsed.subcommands().forEach(Commands::requireNamesInLists);
-  }
-
-  private static boolean isNameOf(String command, String word) {
-    return word.equals(command) || word.equals(OLD_COMMANDS.get(command));
-  }
-
-  /** Hides the old names: picocli would show the shortest name first, and that is the old one. */
-  private static void addOldOptions(CommandSpec command) {
-    OLD_OPTIONS.forEach((name, old) -> {
-      OptionSpec option = command.findOption(name);
-      if (option != null)
-        command.addOption(OptionSpec.builder(option).names(old).hidden(true).build());
-    });
   }
 
   /** What a person can put right is one line; only a bug has a stack trace. */

@@ -5,8 +5,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
-import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
 /**
@@ -60,20 +58,15 @@ final class UnusedOptions {
   private void findInCheck() {
     with("--history", "--keyspace", "--workload", "--seconds", "--clients", "--keys");
     with("--history", "--pause", "--timeout", "--levels", "--seed");
-    if (given("--nemesis").isEmpty())
+    if (!parsed.hasMatchedOption("--nemesis"))
       warn("without --nemesis", "--fault-interval", "--fault-duration");
-    if (given("--history").isEmpty()
+    if (!parsed.hasMatchedOption("--history")
         && !parsed.matchedOptionValue("--workload", "keys").equals("keys"))
       warn("with this --workload", "--max-staleness", "--patience");
   }
 
   /** Picocli refuses every other option that is given twice. */
   private void findRepeated() {
-    for (OptionSpec option : parsed.matchedOptionsSet()) {
-      List<String> names = given(option.longestName());
-      if (names.size() > 1)
-        warnings.add(String.join(" and ", names) + " are one option: only the last value is used");
-    }
     if (!parsed.hasMatchedOption("--set")) return;
     Set<String> settings = new HashSet<>();
     for (String pair : parsed.matchedOption("--set").originalStringValues()) {
@@ -84,19 +77,11 @@ final class UnusedOptions {
   }
 
   private void with(String cause, String... options) {
-    if (!given(cause).isEmpty()) warn("with " + cause, options);
+    if (parsed.hasMatchedOption(cause)) warn("with " + cause, options);
   }
 
   private void warn(String when, String... options) {
     for (String option : options)
-      if (!given(option).isEmpty()) warnings.add(option + " has no effect " + when);
-  }
-
-  /** Returns the names under which an option is given: its old one, and its own. */
-  private List<String> given(String option) {
-    return Stream.of(Commands.OLD_OPTIONS.getOrDefault(option, option), option)
-        .distinct()
-        .filter(parsed::hasMatchedOption)
-        .toList();
+      if (parsed.hasMatchedOption(option)) warnings.add(option + " has no effect " + when);
   }
 }

@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What is said to command lines that cannot be meant as written. */
@@ -93,38 +92,6 @@ class CommandLineTest {
     assertThat(shell.run(line.split(" "))).as(line).isEqualTo(2);
     assertThat(shell.err().lines()).as(shell.err()).hasSize(1);
     assertThat(shell.err()).startsWith("moot: ");
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "ks list,                     keyspace list",
-    "ks --help,                   keyspace --help",
-    "help ks,                     help keyspace",
-    "incr a --by x,               increment a --by x",
-    "put a 1 --patience -1,       put a 1 --retry-for -1",
-    "delete a --patience -1,      delete a --retry-for -1",
-    "incr a --patience -1,        increment a --retry-for -1",
-    "load x --patience 0,         load x --retry-for 0",
-    "check --calm -1,             check --fault-interval -1",
-    "check --trouble 1,           check --fault-duration 1",
-    "check --judge /nowhere.edn,  check --history /nowhere.edn"
-  })
-  void theOldNamesWork(String old, String clear) {
-    Shell shell = new Shell(home);
-    int code = shell.run(clear.split(" "));
-    String said = shell.out() + shell.err();
-    assertThat(said).isNotBlank().doesNotContain("Unknown option");
-    assertThat(shell.run(old.split(" "))).isEqualTo(code);
-    assertThat(shell.out() + shell.err()).isEqualTo(said);
-  }
-
-  @Test
-  void theHelpShowsTheClearNames() {
-    Shell shell = new Shell(home);
-    shell.run("help");
-    assertThat(shell.out()).contains("increment, incr ", "keyspace, ks ");
-    shell.run("help", "check");
-    assertThat(shell.out()).contains("--fault-interval=MS").doesNotContain("--calm");
   }
 
   @Test

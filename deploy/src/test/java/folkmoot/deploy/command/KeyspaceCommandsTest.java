@@ -23,11 +23,11 @@ class KeyspaceCommandsTest extends TwoStubs {
       delimiter = '|',
       quoteCharacter = '~',
       value = {
-        "ks create orders | {'name':'orders'}",
-        "ks create orders --partitions 2 --replicas 3 | {'name':'orders','replicas':3,'partitions':2}",
-        "ks create orders --strategy primary_replica --w 1 | {'name':'orders','strategy':'primary_replica','w':'1'}",
-        "ks create orders --strategy crdt | {'name':'orders','strategy':'crdt'}",
-        "ks create orders --strategy single --members n2,node-1 | {'name':'orders','strategy':'single','members':['node-2','node-1']}",
+        "keyspace create orders | {'name':'orders'}",
+        "keyspace create orders --partitions 2 --replicas 3 | {'name':'orders','replicas':3,'partitions':2}",
+        "keyspace create orders --strategy primary_replica --w 1 | {'name':'orders','strategy':'primary_replica','w':'1'}",
+        "keyspace create orders --strategy crdt | {'name':'orders','strategy':'crdt'}",
+        "keyspace create orders --strategy single --members n2,node-1 | {'name':'orders','strategy':'single','members':['node-2','node-1']}",
       })
   void createSendsWhatIsSaidAndNothingElse(String line, String body) {
     assertThat(shell.run(line.split(" "))).as(shell.err()).isZero();
@@ -46,7 +46,9 @@ class KeyspaceCommandsTest extends TwoStubs {
         asked.path().contains("timeout")
             ? new Answer(400, "{\"error\":\"too long\",\"code\":\"invalid_timeout\"}")
             : new Answer(201, "{" + ORDERS + "}"));
-    assertThat(shell.run("ks", "create", "orders", "--partitions", "256")).as(shell.err()).isZero();
+    assertThat(shell.run("keyspace", "create", "orders", "--partitions", "256"))
+        .as(shell.err())
+        .isZero();
     assertThat(first.asked())
         .extracting(Asked::path)
         .containsExactly("/v1/keyspaces?timeout=30000", "/v1/keyspaces");

@@ -48,8 +48,8 @@ class WrongArgumentsTest extends TwoStubs {
       textBlock =
           """
           backup ~/file --data-dir ~/none --no-cut         | --no-cut has no effect with --data-dir
-          restore ~/none --check --patience 5              | --retry-for has no effect with --check
-          check --judge ~/none.jsonl --clients 3           | --clients has no effect with --history
+          restore ~/none --check --retry-for 5             | --retry-for has no effect with --check
+          check --history ~/none.jsonl --clients 3         | --clients has no effect with --history
           check --seconds 0 --fault-duration 100           | --fault-duration has no effect without --nemesis
           keyspace alter a --w 1 --no-wait --timeout 5     | --timeout has no effect with --no-wait
           recover --preview --no-wait                      | --no-wait has no effect with --preview
@@ -57,7 +57,6 @@ class WrongArgumentsTest extends TwoStubs {
           entity calls a --retry 0-1 --type b              | --type has no effect with --retry
           runbook --deep                                   | --deep has no effect without the name of a runbook
           byzantine n1 --mode none --for 5s                | --for has no effect with --mode none
-          put a 1 --patience 1 --retry-for 2               | --patience and --retry-for are one option
           keyspace create a --set b=1 --set b=2            | --set b is given twice
           """)
   void anOptionWithoutEffectIsNamed(String line, String warning) {
@@ -66,7 +65,7 @@ class WrongArgumentsTest extends TwoStubs {
   }
 
   @ParameterizedTest
-  @CsvSource({"put a 1 --patience 1", "keyspace create a --set b=1 --set c=1", "runbook"})
+  @CsvSource({"put a 1 --retry-for 1", "keyspace create a --set b=1 --set c=1", "runbook"})
   void optionsThatAreUsedGetNoWarning(String line) {
     assertThat(run(line)).isZero();
     assertThat(shell.err()).isEmpty();
