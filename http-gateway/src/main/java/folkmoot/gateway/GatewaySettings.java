@@ -239,10 +239,8 @@ public record GatewaySettings(
         key(folkmoot, "leader-wait").duration(Duration.ZERO, longest),
         pause,
         key(folkmoot, "retry-pause-max").duration(pause, MINUTE),
-        Setting.renamed(folkmoot, "gateway.read-retry-after", "gateway.read-patience")
-            .duration(MILLI, MINUTE),
-        Setting.renamed(folkmoot, "gateway.write-retry-after", "gateway.write-patience")
-            .duration(MILLI, MINUTE),
+        key(folkmoot, "read-retry-after").duration(MILLI, MINUTE),
+        key(folkmoot, "write-retry-after").duration(MILLI, MINUTE),
         key(folkmoot, "max-hops").roundedCount(1, 16, warnings),
         key(folkmoot, "tick").duration(MILLI, Duration.ofSeconds(1)),
         key(folkmoot, "ready-timeout").duration(MILLI, MINUTE),

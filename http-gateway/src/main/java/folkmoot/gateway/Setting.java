@@ -38,16 +38,6 @@ public final class Setting {
     return new Setting(title, text(folkmoot, key));
   }
 
-  /**
-   * Reads a key that has an old name, too; an error names the one that was set. In {@code
-   * reference.conf} the new key takes the value of the old one, unless a file sets the new key.
-   */
-  public static Setting renamed(Config folkmoot, String key, String oldKey) {
-    boolean isOld =
-        folkmoot.hasPath(oldKey) && folkmoot.getValue(oldKey).equals(folkmoot.getValue(key));
-    return of(folkmoot, isOld ? oldKey : key);
-  }
-
   public boolean isGiven() {
     return !text.isEmpty();
   }

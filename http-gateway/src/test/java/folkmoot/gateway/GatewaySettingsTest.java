@@ -102,25 +102,6 @@ class GatewaySettingsTest {
     assertThat(warnings).isEmpty();
   }
 
-  /** As from an {@code application.conf}. */
-  private static GatewaySettings.Waits waits(String lines) {
-    Config file = ConfigFactory.parseString("folkmoot.gateway {\n" + lines + "\n}");
-    return GatewaySettings.read(ConfigFactory.load(file), TestSettings.SELF, warning -> {}).waits();
-  }
-
-  @ParameterizedTest
-  @CsvSource({"read-patience,read-retry-after", "write-patience,write-retry-after"})
-  void theOldNameOfAKeyWorksAndTheNewOneWins(String old, String key) {
-    GatewaySettings.Waits changed = waits(key + " = 70 ms");
-    assertThat(changed).isNotEqualTo(waits(""));
-    assertThat(waits(old + " = 70 ms")).isEqualTo(changed);
-    assertThat(waits(key + " = 70 ms\n" + old + " = 80 ms")).isEqualTo(changed);
-    assertThatThrownBy(() -> waits(old + " = 0 ms"))
-        .hasMessageStartingWith("folkmoot.gateway." + old + " = \"0 ms\"");
-    assertThatThrownBy(() -> waits(key + " = 0 ms\n" + old + " = 80 ms"))
-        .hasMessageStartingWith("folkmoot.gateway." + key + " = \"0 ms\"");
-  }
-
   @ParameterizedTest
   @CsvSource({
     "majority,3,2",

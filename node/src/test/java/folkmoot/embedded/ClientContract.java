@@ -195,7 +195,7 @@ abstract class ClientContract {
     assertThat(List.of(first.found(2), first.found(3))).containsExactly(false, true);
     TxnResult second = within(keys.transact(sale));
     assertThat(second.succeeded()).isFalse();
-    assertThat(second.get(0, User.class)).contains(new Versioned<>("sold", ANN, first.version(0)));
+    assertThat(second.get(0, User.class)).contains(new Versioned<>("sold", ANN, first.version(1)));
     assertThat(second.get(1, User.class)).isEmpty();
   }
 

@@ -1,7 +1,5 @@
 package folkmoot.embedded;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,17 +9,15 @@ import ch.qos.logback.core.read.ListAppender;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.URL;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 class EmbeddedConfigTest {
@@ -47,7 +43,7 @@ class EmbeddedConfigTest {
   void settingsThatAreNotUsedAreNamed(@TempDir Path folder) {
     String settings =
         """
-        folkmoot { data-dir = elsewhere, raft.snapshot = 1, engines.own.size = 1 }
+        folkmoot { data-dir = elsewhere, engines.own.size = 1 }
         folkmoot.participants.pay.url = "http://127.0.0.1:1"
         gateway.default-timeout = 1s
         application.name = shop
@@ -55,27 +51,16 @@ class EmbeddedConfigTest {
     assertThat(warnings(folder, settings))
         .containsExactlyInAnyOrder(
             "the setting folkmoot.data-dir is not used: the builder has another value",
-            "the setting folkmoot.raft.snapshot is not used: a node has no such setting",
             "the setting gateway.default-timeout is not used: it lacks the prefix folkmoot");
   }
 
-  @Test
-  void eachOldNameOfTheReferencesIsASetting(@TempDir Path folder) throws IOException {
-    List<String> oldNames = new ArrayList<>();
-    for (URL file : Collections.list(getClass().getClassLoader().getResources("reference.conf")))
-      try (InputStream in = file.openStream()) {
-        Pattern.compile("(?m)^ *[a-z-]+ = \\$\\{\\?folkmoot\\.([a-z.-]+)}")
-            .matcher(new String(in.readAllBytes(), UTF_8))
-            .results()
-            .forEach(found -> oldNames.add(found.group(1)));
-      }
-    assertThat(oldNames).contains("raft.disk-patience", "gateway.read-patience");
-    String settings = oldNames.stream().map(name -> name + " = 2\n").collect(joining());
-
-    assertThat(warnings(folder, "folkmoot {" + settings + "}")).isEmpty();
-    assertThat(warnings(folder, settings))
-        .hasSameSizeAs(oldNames)
-        .allMatch(line -> line.endsWith("it lacks the prefix folkmoot"));
+  @ParameterizedTest
+  @ValueSource(strings = {"gateway.acess.file", "raft.disk-patience", "participant.pay.url"})
+  void anUnknownKeyStopsTheStart(String key, @TempDir Path folder) {
+    Config given = ConfigFactory.parseString("folkmoot." + key + " = hidden");
+    assertThatThrownBy(() -> EmbeddedNode.builder(folder).settings(given).start().close())
+        .hasMessageStartingWith("folkmoot." + key + ": a node has no such setting")
+        .hasMessageNotContainingAny("hidden", "\n");
   }
 
   @Test

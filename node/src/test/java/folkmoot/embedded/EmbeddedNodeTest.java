@@ -244,16 +244,14 @@ class EmbeddedNodeTest {
     lines.start();
     logger.addAppender(lines);
     try {
-      Nodes.builder(data, "folkmoot { gateway.client-rate = 0.5, raft.disk-patience = 2s }")
-          .start()
-          .close();
+      Nodes.builder(data, "folkmoot { gateway.client-rate = 0.5 }").start().close();
     } finally {
       logger.detachAppender(lines);
     }
 
     assertThat(List.copyOf(lines.list))
         .extracting(ILoggingEvent::getFormattedMessage)
-        .filteredOn(line -> line.contains("client-rate") || line.contains("disk-patience"))
+        .filteredOn(line -> line.contains("client-rate"))
         .containsExactly(
             "folkmoot.gateway.client-rate = 0.5 is not a whole number: the node uses 1");
   }

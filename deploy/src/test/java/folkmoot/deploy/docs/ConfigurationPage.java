@@ -29,7 +29,6 @@ final class ConfigurationPage {
   private static final Pattern BLOCK = Pattern.compile("(?:folkmoot\\.?)?([a-z-]*) \\{");
   private static final Pattern VALUE = Pattern.compile("([a-z-]+) = (.*)");
   private static final Pattern VARIABLE = Pattern.compile("\\$\\{\\?([A-Z_]+)}");
-  private static final Pattern OLD_NAME = Pattern.compile("\\$\\{\\?folkmoot\\.([a-z.-]+)}");
   private static final Pattern RANGE = Pattern.compile("(?s)(.*?) ?Range: (.+)\\.");
   private static final Pattern DEFAULT = Pattern.compile("(?s)(.*?) ?Default: (.+)\\.");
   private static final Pattern SENTENCE_END = Pattern.compile("(?<=\\.) (?=[A-Z`\\[0-9])");
@@ -40,18 +39,10 @@ final class ConfigurationPage {
   private final Config all;
   private final StringBuilder page = new StringBuilder();
 
-  /**
-   * One key, as its file has it.
-   *
-   * @param oldName the name that it had before, or empty
-   */
-  private record Key(String name, String value, String variable, String oldName, String comment) {
+  /** One key, as its file has it. */
+  private record Key(String name, String value, String variable, String comment) {
     Key withVariable(String set) {
-      return new Key(name, value, set, oldName, comment);
-    }
-
-    Key withOldName(String old) {
-      return new Key(name, value, variable, old, comment);
+      return new Key(name, value, set, comment);
     }
   }
 
@@ -76,7 +67,7 @@ final class ConfigurationPage {
         """
         # Configuration
 
-        A node reads its settings when it starts. Set a key by its environment variable, by a system property such as `-Dfolkmoot.http-port=4001`, or in an `application.conf`. All keys begin with `folkmoot.`. An old name of a key still works; if both names are set, the new one wins. A value that is not allowed stops the node with one line that says what is. A key that is unknown, or has no effect with the other settings, gets a warning in the log. In `gateway` and `participants`, a whole number that is given with a fraction is rounded down, but not to 0, and a warning names the result: `gateway.client-rate = 0.5` allows one request per second. Some ranges depend on other keys; they are shown for the default values.
+        A node reads its settings when it starts. Set a key by its environment variable, by a system property such as `-Dfolkmoot.http-port=4001`, or in an `application.conf`. All keys begin with `folkmoot.`. An unknown key stops the node with one line, and so does a value that is not allowed. A key that has no effect with the other settings, gets a warning in the log. In `gateway` and `participants`, a whole number that is given with a fraction is rounded down, but not to 0, and a warning names the result: `gateway.client-rate = 0.5` allows one request per second. Some ranges depend on other keys; they are shown for the default values.
 
         For a local cluster, `moot up` sets the addresses, and `MOOT_NODE_OPTS` passes on system properties ([command line](cli.md)). The launcher itself reads `MEMORY_LIMIT`, `SMALL_NODE` and `JAVA_OPTS`, which [size the heap](sizing.md#memory-and-cores).
 
@@ -114,15 +105,12 @@ final class ConfigurationPage {
 
       } else if (value.matches() && !blocks.isEmpty()) {
         Matcher variable = VARIABLE.matcher(value.group(2));
-        Matcher oldName = OLD_NAME.matcher(value.group(2));
         int last = keys.size() - 1;
         if (variable.matches()) {
           keys.set(last, keys.get(last).withVariable(variable.group(1)));
-        } else if (oldName.matches()) {
-          keys.set(last, keys.get(last).withOldName(oldName.group(1)));
         } else {
           String name = prefix(blocks) + (prefix(blocks).isEmpty() ? "" : ".") + value.group(1);
-          keys.add(new Key(name, value.group(2).replace("\"", ""), "", "", text(comment)));
+          keys.add(new Key(name, value.group(2).replace("\"", ""), "", text(comment)));
         }
       }
       comment.setLength(0);
@@ -163,7 +151,6 @@ final class ConfigurationPage {
       }
       if (meaning.isEmpty() || value.isEmpty() || range.isEmpty())
         throw new AssertionError("no meaning, default or range in the comment of " + key);
-      if (!key.oldName().isEmpty()) meaning += " Old name: " + code(key.oldName()) + ".";
       String[] sentences = SENTENCE_END.split(meaning);
       if (sentences.length > 2) {
         notes.append("\n**").append(code(key.name())).append(".** ").append(meaning).append('\n');

@@ -78,9 +78,11 @@ public record NodeSettings(
   /**
    * @param config a whole configuration, {@code reference.conf} included and resolved: {@code
    *     ConfigFactory.load()}
-   * @throws RefusedSetting if anything in it is not allowed
+   * @throws RefusedSetting if a value is not allowed
+   * @throws IllegalArgumentException if a key is unknown
    */
   public static NodeSettings read(Config config) {
+    UnusedSettings.requireKnown(config);
     return read(config, Machine.THIS);
   }
 
@@ -258,11 +260,10 @@ public record NodeSettings(
     return new WatchSettings(
         Math.min(watches, Math.max(1, connections / 2)),
         heartbeat.compareTo(halfIdle) < 0 ? heartbeat : halfIdle,
-        Setting.renamed(folkmoot, "watch.idle-client-timeout", "watch.patience")
+        Setting.of(folkmoot, "watch.idle-client-timeout")
             .duration(Duration.ofMillis(100), Duration.ofMinutes(10)),
         Setting.of(folkmoot, "watch.batch-bytes").bytes(1 << 10, 1 << 20),
-        Setting.renamed(folkmoot, "watch.buffer-bytes", "watch.held-bytes")
-            .bytes(4 << 20, 1 << 30));
+        Setting.of(folkmoot, "watch.buffer-bytes").bytes(4 << 20, 1 << 30));
   }
 
   private static CrdtSettings crdt(Config folkmoot) {
@@ -272,10 +273,10 @@ public record NodeSettings(
             Setting.of(folkmoot, "crdt.value-bytes").bytes(1 << 10, 60 << 10),
             Setting.of(folkmoot, "crdt.text-length").count(1, 1 << 24)),
         Setting.of(folkmoot, "crdt.max-waiting").count(1, 1_000_000),
-        Setting.renamed(folkmoot, "crdt.text-cache-size", "crdt.open-texts").count(1, 100_000),
+        Setting.of(folkmoot, "crdt.text-cache-size").count(1, 100_000),
         Setting.of(folkmoot, "crdt.gossip-interval")
             .duration(Duration.ofMillis(100), Duration.ofMinutes(1)),
-        Setting.renamed(folkmoot, "crdt.notify-interval", "crdt.notice-interval")
+        Setting.of(folkmoot, "crdt.notify-interval")
             .duration(Duration.ofMillis(10), Duration.ofSeconds(10)),
         Setting.of(folkmoot, "crdt.gossip-entries").count(1, 10_000),
         Setting.of(folkmoot, "crdt.max-bytes")

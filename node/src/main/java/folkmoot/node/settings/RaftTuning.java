@@ -34,8 +34,7 @@ final class RaftTuning {
     Duration checkQuorum =
         Setting.of(folkmoot, "raft.check-quorum-window").duration(most, MOST.multipliedBy(2));
     Duration diskPatience =
-        Setting.renamed(folkmoot, "raft.slow-disk-timeout", "raft.disk-patience")
-            .duration(most, MOST.multipliedBy(2));
+        Setting.of(folkmoot, "raft.slow-disk-timeout").duration(most, MOST.multipliedBy(2));
     Duration batchDelay =
         Setting.of(folkmoot, "raft.batch-delay").duration(Duration.ZERO, Duration.ofSeconds(1));
     return new Timing(heartbeat, least, most, checkQuorum, diskPatience, batchDelay);
@@ -64,11 +63,9 @@ final class RaftTuning {
   private static Snapshots snapshots(Config folkmoot) {
     int spareBytes = Setting.of(folkmoot, "raft.log-spare-bytes").bytes(64 << 10, 1 << 30);
     return new Snapshots(
-        Setting.renamed(folkmoot, "raft.log-retained-entries", "raft.log-spare-entries")
-            .count(0, 1_000_000_000),
+        Setting.of(folkmoot, "raft.log-retained-entries").count(0, 1_000_000_000),
         spareBytes,
-        Setting.renamed(folkmoot, "raft.snapshot-log-retention", "raft.log-held-bytes")
-            .bytes(spareBytes, Integer.MAX_VALUE),
+        Setting.of(folkmoot, "raft.snapshot-log-retention").bytes(spareBytes, Integer.MAX_VALUE),
         Setting.of(folkmoot, "raft.snapshot-chunk-bytes").bytes(1 << 10, 120 << 10),
         Setting.of(folkmoot, "raft.snapshot-chunks-in-flight").count(1, 256),
         Setting.of(folkmoot, "raft.snapshots-at-a-time").count(1, 64),

@@ -11,9 +11,9 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * This class finds the settings that are given and have no effect. They get a warning and no
- * refusal, since nodes that have them work, and an application may pass all its configuration. A
- * warning names the key and not the value, which may be secret.
+ * This class finds the settings that are given and have no effect. An unknown key stops the start,
+ * since it may be a misspelled one that protects the node. The others get a warning. Both name the
+ * key and not the value, which may be secret.
  */
 public final class UnusedSettings {
   private static final String PREFIX = "folkmoot.";
@@ -24,6 +24,10 @@ public final class UnusedSettings {
   /** Pekko reads these: the settings of the Pekko module, and those of dispatchers. */
   private static final Pattern OF_PEKKO = Pattern.compile("(pekko|[a-z-]+-dispatcher)(\\..*)?");
 
+  private static final Config DEFAULTS =
+      ConfigFactory.parseResources(UnusedSettings.class.getClassLoader(), "reference.conf")
+          .resolve(ConfigResolveOptions.noSystem());
+
   private final Config given;
   private final Config defaults;
 
@@ -33,16 +37,28 @@ public final class UnusedSettings {
     this.defaults = defaults.getConfig("folkmoot");
   }
 
+  /** Throws an {@link IllegalArgumentException} that names all unknown keys of the node's block. */
+  static void requireKnown(Config config) {
+    UnusedSettings settings = new UnusedSettings(config, DEFAULTS);
+    List<String> unknown =
+        keys(settings.given).stream()
+            .filter(key -> !settings.exists(key) && !OF_PEKKO.matcher(key).matches())
+            .map(PREFIX::concat)
+            .toList();
+    if (!unknown.isEmpty())
+      throw new IllegalArgumentException(
+          String.join(", ", unknown)
+              + ": a node has no such setting; docs/configuration.md lists the keys, and"
+              + " docs/changelog.md the renamed ones");
+  }
+
   /**
    * Returns the warnings that any node logs when it starts.
    *
    * @param ofActorSystem the configuration with all that the node has set itself
    */
   public static List<String> of(Config config, Config ofActorSystem) {
-    Config defaults =
-        ConfigFactory.parseResources(UnusedSettings.class.getClassLoader(), "reference.conf")
-            .resolve(ConfigResolveOptions.noSystem());
-    UnusedSettings settings = new UnusedSettings(config, defaults);
+    UnusedSettings settings = new UnusedSettings(config, DEFAULTS);
     Config inUse = ofActorSystem.getConfig("folkmoot");
     List<String> warnings = new ArrayList<>();
     for (String key : keys(settings.given))
@@ -53,8 +69,8 @@ public final class UnusedSettings {
   }
 
   /**
-   * Returns the further warnings of an embedded node. It logs them before it starts, since a
-   * misspelled key may be why it does not.
+   * Returns the further warnings of an embedded node. It logs them before it starts, since a key
+   * without its prefix may be why it does not.
    *
    * @param built the values of the builder, which win over the {@code settings}
    * @param references all files named {@code reference.conf}, not yet resolved
@@ -84,14 +100,13 @@ public final class UnusedSettings {
     return config.entrySet().stream().map(Map.Entry::getKey).sorted().toList();
   }
 
-  /** Returns whether a node knows the key, also by an old name. */
+  /** Returns whether a node knows the key. */
   private boolean exists(String key) {
-    return defaults.hasPath(key) || newName(key).isPresent() || OPEN.matcher(key).matches();
+    return defaults.hasPath(key) || OPEN.matcher(key).matches();
   }
 
   private Optional<String> reasonIfEmbedded(String key, Config built) {
     if (OF_PEKKO.matcher(key).matches()) return Optional.empty();
-    if (!exists(key)) return Optional.of("a node has no such setting");
     if (built.hasPath(PREFIX + key) && isSet(key) && differs(key, built.getConfig("folkmoot")))
       return Optional.of("the builder has another value");
     return key.equals("log-format") && isSet(key)
@@ -103,11 +118,6 @@ public final class UnusedSettings {
     if (OPEN.matcher(key).matches()) return Optional.empty();
     if (OF_PEKKO.matcher(key).matches())
       return differs(key, inUse) ? Optional.of("the node sets it itself") : Optional.empty();
-    if (!exists(key)) return Optional.of("there is no such setting");
-    if (newName(key).isPresent())
-      return newName(key)
-          .filter(name -> !given.getValue(name).equals(given.getValue(key)))
-          .map(name -> "its new name folkmoot." + name + " is set, too");
     if (!isSet(key)) return Optional.empty();
     if (source(key).isPresent())
       return source(key).map(name -> "the node takes it from folkmoot." + name);
@@ -119,23 +129,6 @@ public final class UnusedSettings {
     return isThreshold && isSet("monitor.enabled")
         ? Optional.of("folkmoot.monitor.enabled is false")
         : Optional.empty();
-  }
-
-  /** Returns the new name of a key that was renamed. */
-  private static Optional<String> newName(String key) {
-    return Optional.ofNullable(
-        switch (key) {
-          case "raft.disk-patience" -> "raft.slow-disk-timeout";
-          case "raft.log-spare-entries" -> "raft.log-retained-entries";
-          case "raft.log-held-bytes" -> "raft.snapshot-log-retention";
-          case "watch.patience" -> "watch.idle-client-timeout";
-          case "watch.held-bytes" -> "watch.buffer-bytes";
-          case "crdt.open-texts" -> "crdt.text-cache-size";
-          case "crdt.notice-interval" -> "crdt.notify-interval";
-          case "gateway.read-patience" -> "gateway.read-retry-after";
-          case "gateway.write-patience" -> "gateway.write-retry-after";
-          default -> null;
-        });
   }
 
   /** Returns the key from which the node sets this one. */

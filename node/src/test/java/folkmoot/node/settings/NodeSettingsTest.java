@@ -482,29 +482,6 @@ class NodeSettingsTest {
         .hasMessageNotContaining("\n");
   }
 
-  @ParameterizedTest
-  @CsvSource({
-    "raft.disk-patience,     raft.slow-disk-timeout,      400ms,  500ms",
-    "raft.log-spare-entries, raft.log-retained-entries,   5,      6",
-    "raft.log-held-bytes,    raft.snapshot-log-retention, 64 MiB, 65 MiB",
-    "watch.patience,         watch.idle-client-timeout,   1s,     2s",
-    "watch.held-bytes,       watch.buffer-bytes,          5 MiB,  6 MiB",
-    "crdt.open-texts,        crdt.text-cache-size,        7,      8",
-    "crdt.notice-interval,   crdt.notify-interval,        1s,     2s"
-  })
-  void theOldNameOfAKeyWorksAndTheNewOneWins(
-      String oldKey, String newKey, String one, String another) {
-    String old = "folkmoot." + oldKey;
-    String key = "folkmoot." + newKey;
-    NodeSettings changed = settings(key, one);
-    assertThat(changed).isNotEqualTo(settings());
-    assertThat(settings(old, one)).isEqualTo(changed);
-    assertThat(settings(old, another, key, one)).isEqualTo(changed);
-    assertThat(settings(old, "?!", key, one)).isEqualTo(changed);
-    assertThatThrownBy(() -> settings(old, "?!")).hasMessageStartingWith(old + " = ");
-    assertThatThrownBy(() -> settings(old, one, key, "?!")).hasMessageStartingWith(key + " = ");
-  }
-
   @Test
   void aListWhereAValueBelongsIsRefused() {
     Config config =

@@ -16,6 +16,7 @@ class UnusedSettingsTest {
         ConfigFactory.parseString("folkmoot {" + settings + "}")
             .withFallback(ConfigFactory.parseResources("reference.conf"))
             .resolve(ConfigResolveOptions.noSystem());
+    UnusedSettings.requireKnown(given);
     return UnusedSettings.of(
         given,
         ConfigFactory.parseResources("folkmoot/node/node.conf").withFallback(given).resolve());
@@ -26,9 +27,6 @@ class UnusedSettingsTest {
       delimiter = '|',
       textBlock =
           """
-          raft.hartbeat-interval = 1s                       | raft.hartbeat-interval    | no such setting
-          participant.pay.headers.Key = hidden              | participant.pay.headers.Key | no such setting
-          watch { patience = 1s, idle-client-timeout = 2s } | watch.patience            | watch.idle-client-timeout
           gateway.port = 4001                               | gateway.port              | http-port
           pbft-dispatcher.throughput = 1                    | pbft-dispatcher.throughput | sets it itself
           peers = a, join = b                               | peers                     | JOIN
@@ -51,10 +49,7 @@ class UnusedSettingsTest {
         "",
         "peers = a, tls { dir = a, peer-name = b }, monitor { enabled = \"true\", slow-reads = 1s }",
         "engines.pow.bits = 1, participants.pay.url = a, pekko.urls.0 = a",
-        "pbft-dispatcher { throughput = 10, shutdown-timeout = 2s }",
-        "raft { disk-patience = 2s, log-spare-entries = 1, log-held-bytes = 1 }",
-        "watch { patience = 1s, held-bytes = 1 }, crdt { open-texts = 1, notice-interval = 1s }",
-        "gateway { read-patience = 2s, write-patience = 2s }"
+        "pbft-dispatcher { throughput = 10, shutdown-timeout = 2s }"
       })
   void settingsThatAreUsedGetNoWarning(String settings) {
     assertThat(warnings(settings)).isEmpty();
