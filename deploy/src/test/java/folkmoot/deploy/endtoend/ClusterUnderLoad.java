@@ -144,7 +144,7 @@ abstract class ClusterUnderLoad {
   /** The last node prevents format 18. */
   void assertNoSplitBegins() {
     String url = "--url=" + GrowingData.url(ground.port(2));
-    Said refused = ground.moot("ks", "alter", "parts", "--partitions=4", url, "--json");
+    Said refused = ground.moot("keyspace", "alter", "parts", "--partitions=4", url, "--json");
     assertThat(refused.out()).contains("\"status\":409", "not_all_updated", "node-4");
     assertThat(Http.get(ground.port(2), "/v1/keyspaces/parts").text())
         .contains("\"partitions\":2")

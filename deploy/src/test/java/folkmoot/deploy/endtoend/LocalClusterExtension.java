@@ -109,7 +109,10 @@ final class LocalClusterExtension implements BeforeAllCallback, AfterAllCallback
     Stream<String> slower =
         Unhurried.with(
                 Map.of(
-                    "folkmoot.raft.disk-patience", "3600ms", "folkmoot.gateway.leader-wait", "4s"))
+                    "folkmoot.raft.slow-disk-timeout",
+                    "3600ms",
+                    "folkmoot.gateway.leader-wait",
+                    "4s"))
             .entrySet()
             .stream()
             .map(setting -> "-D" + setting.getKey() + "=" + setting.getValue());

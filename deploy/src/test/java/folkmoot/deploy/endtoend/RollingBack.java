@@ -75,7 +75,8 @@ abstract class RollingBack extends ChangingReleases {
   }
 
   void split(String keyspace) {
-    requireSuccess(ground.moot("ks", "alter", keyspace, "--partitions=2", "--timeout", TIMEOUT));
+    requireSuccess(
+        ground.moot("keyspace", "alter", keyspace, "--partitions=2", "--timeout", TIMEOUT));
   }
 
   void assertTheWorkIsDone() {
