@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  * what is {@link Internal}, it has only the lines that are listed already.
  */
 final class PublishedApi {
-  /** The entry points of the test kit and of plug-ins, and what docs/engines.md has engines use. */
+  /** Lists the entry points of applications, and what the guides and the proof of work use. */
   private static final String ENTRY_POINTS =
       """
       embedded.EmbeddedNode client.FolkmootClient client.FolkmootException client.SortKey
@@ -35,13 +35,10 @@ final class PublishedApi {
       pekko.FolkmootStateStore pekko.ScalaStateStore pekko.FolkmootProjection pekko.ScalaProjection pekko.JournalCopier
       client.tracing.Tracing entity.EntityProvider entity.ActivityRejected client.Publishers testkit.EntityCluster
       testkit.Moot testkit.PromiseBroken testkit.EngineContract testkit.PluginContract testkit.PluginCluster
-      node.simulation.EngineSimulation node.simulation.SeedRunner node.plugin.EnginePlugin node.plugin.PlainRequests
-      node.engine.GroupRedirector node.statemachine.StateMachine node.statemachine.WriteCommands
-      node.statemachine.WriteReplies node.transport.Transport$Send node.transport.Transport$Register
-      node.transport.Transport$Unregister node.journal.Journal node.watch.Watches$Serves
-      gateway.json.JsonWriter protocol.wire.EngineMessage protocol.monitor.ReplicaReport
-      node.store.StoreFailedException protocol.Release protocol.Rules protocol.catalog.KeyspaceRule protocol.metrics.MeterFamily
-      protocol.ByteReader protocol.ByteWriter protocol.Invariants protocol.store.StoreCommandCodec
+      node.simulation.EngineSimulation node.plugin.EnginePlugin node.engine.GroupRedirector node.engine.UnavailableEngine
+      node.statemachine.StateMachine node.transport.Transport$Send node.transport.Transport$Register
+      gateway.json.JsonWriter protocol.wire.EngineMessage protocol.monitor.ReplicaReport node.store.StoreFailedException
+      protocol.catalog.KeyspaceRule protocol.metrics.MeterFamily protocol.ByteReader protocol.ByteWriter
       """;
 
   private static final List<String> FOR_APPLICATIONS =

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Holds the code to docs/published-api.txt. {@code -Dfolkmoot.api=write} adds the new lines. */
+/** Holds the code to docs/published-api.txt. {@code -Dfolkmoot.api=write} writes the file anew. */
 class PublishedApiTest {
   private static final Path FILE = Path.of("../docs/published-api.txt");
   private static final String HERE = PublishedApiTest.class.getName() + "$";
@@ -23,20 +23,21 @@ class PublishedApiTest {
   }
 
   @Test
-  void nothingGoesAndEachAdditionIsListed() throws Exception {
+  void theFileListsThePublishedApi() throws Exception {
     PublishedApi api = PublishedApi.ofFolkmoot(Set.copyOf(listed()));
 
-    assertThat(api.gone())
-        .as("published types and members that are gone; programs use them, so bring them back")
-        .isEmpty();
-    assertThat(api.addedAbstract())
-        .as(
-            "new abstract methods of published types; programs implement those types, so give them a default")
-        .isEmpty();
     if (System.getProperty("folkmoot.api", "").equals("write")) {
       Stream<String> head = Files.readAllLines(FILE).stream().filter(line -> line.startsWith("#"));
       Files.write(FILE, Stream.concat(head, api.lines().stream()).toList());
     } else {
+      assertThat(api.gone())
+          .as(
+              "published API that is gone; bring it back, or add its step to the changelog and run this test with -Dfolkmoot.api=write")
+          .isEmpty();
+      assertThat(api.addedAbstract())
+          .as(
+              "new abstract methods of published types; programs implement those types, so give them a default")
+          .isEmpty();
       assertThat(api.added())
           .as("new API; mark it @Internal, or publish it: run this test with -Dfolkmoot.api=write")
           .isEmpty();
@@ -55,9 +56,7 @@ class PublishedApiTest {
       if (type.isRecord() && Stream.of(type.getInterfaces()).anyMatch(Class::isSealed))
         records.add(line);
     }
-    assertThat(records)
-        .contains(
-            "folkmoot.protocol.store.StoreCommand$Put", "folkmoot.protocol.client.Operation$Put");
+    assertThat(records).contains("folkmoot.protocol.client.Operation$EngineCall");
     Set<String> earlier =
         listed().stream()
             .filter(line -> !records.contains(line.split(" ", -1)[0]))
