@@ -105,7 +105,7 @@ class KeyCommandsTest {
     assertThat(first.asked()).containsExactly(new Asked("PUT", "/key/a", "\"ü\"\r\n"));
     byte[] latin = "\"ü\"".getBytes(StandardCharsets.ISO_8859_1);
     assertThat(shell.input(latin).run("put", "a", "-")).isEqualTo(2);
-    assertThat(shell.err()).contains("not text in UTF-8");
+    assertThat(shell.err()).contains("save it as UTF-8");
   }
 
   @Test

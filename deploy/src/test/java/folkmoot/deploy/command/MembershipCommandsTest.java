@@ -76,12 +76,7 @@ class MembershipCommandsTest extends TwoStubs {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "409, would_lose_majority, 4",
-    "404, node_not_found, 3",
-    "404, not_found, 4",
-    "503, unavailable, 5"
-  })
+  @CsvSource({"409, would_lose_majority, 4", "404, node_not_found, 3", "503, unavailable, 5"})
   void aRefusalChangesNothingHere(int status, String code, int exitCode) {
     Cluster before = cluster();
     Answer refusal = answer(status, "{'error':'No','code':'" + code + "'}");

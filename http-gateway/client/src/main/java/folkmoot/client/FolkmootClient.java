@@ -166,7 +166,7 @@ public interface FolkmootClient extends AutoCloseable {
       return build(new Threads(executor));
     }
 
-    /** Released programs work with these, for example with one configuration for all stages. */
+    /** These get no refusal, since a program may have one configuration for all stages. */
     private void warnOfUnusedValues() {
       if (tokenSources.contains("token") && tokenSources.contains("tokenFile"))
         Log.warn("The client has token and tokenFile, and uses only " + tokenSources.getLast());

@@ -88,7 +88,7 @@ class AttemptsTest {
               new Response(
                   Integer.parseInt(words.get(0)),
                   Map.of(),
-                  "{\"error\":\"Idempotency-Key\",\"code\":\""
+                  "{\"error\":\"no\",\"header\":\"Idempotency-Key\",\"code\":\""
                       + words.get(1)
                       + "\",\"outcome\":\""
                       + words.get(2)
