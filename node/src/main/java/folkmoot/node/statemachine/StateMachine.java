@@ -344,11 +344,6 @@ public final class StateMachine {
   public record RangeScanned(
       long token, StateStore.Page page, long appliedIndex, SessionToken behind, long versionBase)
       implements Event {
-    /** Of a state that depends on no other group. */
-    public RangeScanned(long token, StateStore.Page page, long appliedIndex) {
-      this(token, page, appliedIndex, SessionToken.EMPTY);
-    }
-
     /** Tells of a state without a base of versions. */
     public RangeScanned(long token, StateStore.Page page, long appliedIndex, SessionToken behind) {
       this(token, page, appliedIndex, behind, 0);
@@ -374,15 +369,8 @@ public final class StateMachine {
   public record ReadDamaged(long token) implements Event {}
 
   /** What was remembered of changes. */
-  public record ChangesRead(long token, StateStore.Changes changes, @Internal boolean isSealed)
-      implements Event {
-    @Internal
-    public ChangesRead {}
-
-    public ChangesRead(long token, StateStore.Changes changes) {
-      this(token, changes, false);
-    }
-  }
+  public record ChangesRead(long token, StateStore.Changes changes, boolean isSealed)
+      implements Event {}
 
   /** The store as it was after {@code appliedIndex}. */
   public record Summary(

@@ -29,10 +29,6 @@ public record StateMachineSettings(
     return new StateMachineSettings(flushBytes, flushInterval, Optional.of(key), versionBase);
   }
 
-  public StateMachineSettings(long flushBytes, Duration flushInterval, Optional<String> announced) {
-    this(flushBytes, flushInterval, announced, 0);
-  }
-
   /** Returns these settings for a group that was created with this base of versions. */
   public StateMachineSettings startingAt(long base) {
     return new StateMachineSettings(flushBytes, flushInterval, announced, base);
