@@ -57,10 +57,10 @@ final class RecoverCommand extends MovingCommand {
     List<String> lost = names.stream().map(this::idOf).distinct().toList();
     // The answer to a repeated request lacks the groups that an earlier one has recovered.
     Reply planned = request(lost, true, terminal);
-    if (!planned.answer().ok()) return refused(planned, false, terminal);
+    if (!planned.answer().ok()) return tell(planned, false, body -> {}, terminal);
     Reply reply =
         preview ? planned : local().attempt(lost, Stage.LOST, () -> request(lost, false, terminal));
-    if (!reply.answer().ok()) return refused(reply, true, terminal);
+    if (!reply.answer().ok()) return tell(reply, true, body -> {}, terminal);
     Map<String, JsonNode> groups = new LinkedHashMap<>();
     // Each answer has all copies that are still damaged.
     for (JsonNode group : planned.answer().json().path("groups"))

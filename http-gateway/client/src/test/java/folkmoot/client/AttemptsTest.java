@@ -53,7 +53,7 @@ class AttemptsTest {
             new Feed() {
               @Override
               public int status() {
-                return 404;
+                return 413;
               }
 
               @Override
@@ -88,7 +88,7 @@ class AttemptsTest {
               new Response(
                   Integer.parseInt(words.get(0)),
                   Map.of(),
-                  "{\"error\":\"Idempotency-Key\",\"code\":\""
+                  "{\"error\":\"no\",\"header\":\"Idempotency-Key\",\"code\":\""
                       + words.get(1)
                       + "\",\"outcome\":\""
                       + words.get(2)
@@ -205,7 +205,7 @@ class AttemptsTest {
   }
 
   @Test
-  void aNodeWithoutBundlesAndMultiGetsPlainRequests() {
+  void aNodeThatTakesOnlySmallRequestsGetsPlainOnes() {
     Threads threads = new Threads(Optional.empty());
     CompletableFuture<Response> later = new CompletableFuture<>();
     Transport nodes = transport(request -> later.copy());
