@@ -163,6 +163,13 @@ public final class KeyspaceCache {
     return known.isPresent() ? known.get().level() : Format.OLDEST.level();
   }
 
+  /**
+   * Tells whether the cluster uses a format. Nothing waits for that: the format rises by itself.
+   */
+  public boolean has(Format format) {
+    return level() >= format.level();
+  }
+
   /** Returns the catalog as this node knows it. */
   public Optional<Catalog> catalog() {
     return catalog;

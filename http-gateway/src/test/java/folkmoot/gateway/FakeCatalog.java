@@ -90,7 +90,7 @@ public final class FakeCatalog {
 
   private CatalogReply answer(CatalogRequest request) {
     if (request instanceof CatalogRequest.Create create) return create(create);
-    if (request instanceof CatalogRequest.EnableSteps) return enableSteps();
+    if (request instanceof CatalogRequest.CreateServices) return enableSteps();
     if (request instanceof CatalogRequest.Drop drop) return drop(drop.name());
     if (request instanceof CatalogRequest.Alter alter) return alter(alter.name());
     if (request instanceof CatalogRequest.Replace replace) return replace(replace);

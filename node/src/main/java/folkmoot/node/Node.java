@@ -1,7 +1,6 @@
 package folkmoot.node;
 
 import folkmoot.gateway.routes.common.Backends;
-import folkmoot.node.catalog.FormatUpgrade;
 import folkmoot.node.catalog.Keyspaces;
 import folkmoot.node.engine.Engine;
 import folkmoot.node.engine.UnavailableEngine;
@@ -17,6 +16,7 @@ import folkmoot.node.raft.RaftReplica;
 import folkmoot.node.transport.ProcessMonitor;
 import folkmoot.node.transport.Transport;
 import folkmoot.node.watch.Watches;
+import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.CatalogReply;
 import folkmoot.protocol.client.CatalogRequest;
@@ -215,7 +215,7 @@ final class Node {
       case Bootstrap.PeerSeen seen -> peers.onPeerSeen(seen.hello(), seen.speaks());
       case Bootstrap.PeerRefused refused -> peers.onPeerRefused(refused.hello(), refused.speaks());
       case Bootstrap.MemberTooOld old -> {
-        if (actors.node.keyspaces.catalog().filter(FormatUpgrade::isDue).isPresent())
+        if (!actors.node.keyspaces.has(Format.OLDEST))
           return shutdown.end(new ExitReason.WrongDisk(old.reason()));
       }
       case Bootstrap.PeerGone gone -> peers.onPeerGone(gone.nodeId());

@@ -158,8 +158,8 @@ final class UpdateFunctions {
   }
 
   /**
-   * The compact form closes the way back to older releases. So a value takes it only if it would be
-   * refused otherwise, and if that leaves a tenth of the limit free.
+   * A value takes the compact form only if it would be refused otherwise, and if that leaves a
+   * tenth of the limit free.
    */
   private static <T> Optional<Outcome<T>> fitting(
       Codec<T> codec, T after, UnaryOperator<T> compacted, UpdateContext at) {

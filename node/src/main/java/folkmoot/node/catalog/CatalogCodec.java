@@ -39,11 +39,9 @@ import java.util.TreeSet;
  * <p>Later releases may add fields and strategies to this format. A node keeps fields that it does
  * not know: it writes a catalog on top of the one that it has read. Every release gives each
  * keyspace a {@code name}, {@code number}, {@code strategy}, {@code replicas}, {@code members} and
- * {@code placement}. The first release reads only its own strategy and drops unknown fields; the
- * {@linkplain Release level} of a strategy keeps such keyspaces away from it.
+ * {@code placement}.
  *
- * <p>The first change of the membership writes format 2, see {@link TopologyCodec}. Earlier
- * releases refuse it: they would take the founders for the members.
+ * <p>The first change of the membership writes format 2, see {@link TopologyCodec}.
  */
 public final class CatalogCodec {
   private static final int FORMAT = 1;

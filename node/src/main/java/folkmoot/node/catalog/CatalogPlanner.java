@@ -124,7 +124,7 @@ record CatalogPlanner(
           NodePlanner.planOf(repair.step().apply(catalog), catalog);
       case CatalogRequest.RecordRecovery recovery ->
           new RecoveryPlanner(membership, recovery.lost(), catalog).plan(recovery.survivors());
-      case CatalogRequest.EnableSteps _ -> createServices(catalog);
+      case CatalogRequest.CreateServices _ -> createServices(catalog);
       case CatalogRequest.RaiseLevel raise -> raise(raise.level(), stored);
       case CatalogRequest.ShowNodes _ -> new Unchanged();
       case CatalogRequest.RecordKeys _ -> recordKeys(catalog);

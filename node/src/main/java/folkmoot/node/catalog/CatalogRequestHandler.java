@@ -283,7 +283,7 @@ final class CatalogRequestHandler {
       case CatalogRequest.RecordKeys _ -> end(new CatalogReply.KeysRecorded());
       case CatalogRequest.RecordRecovery recovery ->
           end(new CatalogReply.Recovered(recovery.survivors()));
-      case CatalogRequest.EnableSteps _, CatalogRequest.RaiseLevel _ ->
+      case CatalogRequest.CreateServices _, CatalogRequest.RaiseLevel _ ->
           end(new CatalogReply.Shown(List.of()));
       case CatalogRequest.Advance _, CatalogRequest.AdvanceSplit _, CatalogRequest.Repair _ ->
           end(new CatalogReply.Advanced());

@@ -140,7 +140,7 @@ final class CatalogWriter {
 
   static Kind kindOf(CatalogRequest request) {
     if (request instanceof CatalogRequest.RecordRecovery) return Kind.RECOVERY;
-    if (request instanceof CatalogRequest.EnableSteps) return Kind.SERVICES;
+    if (request instanceof CatalogRequest.CreateServices) return Kind.SERVICES;
     boolean isStep =
         request instanceof CatalogRequest.Advance
             || request instanceof CatalogRequest.AdvanceSplit

@@ -220,7 +220,16 @@ record NodePlanner(
   CatalogReply notAllUpdated(int level, Catalog catalog) {
     SortedSet<String> behind = behind(level, catalog);
     return new CatalogReply.NotAllUpdated(
-        "", behind, levels.holds().among(behind).objection(level));
+        behind,
+        levels
+            .holds()
+            .among(behind)
+            .objection(level)
+            .orElse(
+                "This needs format "
+                    + level
+                    + ", which needs a newer release on "
+                    + names(behind)));
   }
 
   static String names(SortedSet<String> all) {

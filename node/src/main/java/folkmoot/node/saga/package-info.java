@@ -10,8 +10,6 @@
  *     <td>sagas were created, cancelled, resolved or finished</td></tr>
  * <tr><td>Gateway.Submit, CallRequest</td><td>SagaExecution</td><td>Gateway, participants</td>
  *     <td>read and change the record; execute a step</td></tr>
- * <tr><td>RaiseLevel</td><td>SagaExecution</td><td>Keyspaces</td>
- *     <td>a split has separated the keys of a step</td></tr>
  * <tr><td>Paused</td><td>SagaExecution</td><td>SagaScheduler</td><td>it has to wait</td></tr>
  * <tr><td>Calling</td><td>SagaExecution</td><td>SagaScheduler</td><td>it takes no turn during a call</td></tr>
  * </table>

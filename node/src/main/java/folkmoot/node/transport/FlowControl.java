@@ -36,9 +36,8 @@ import java.util.function.LongSupplier;
  *       take the express lane.
  * </ul>
  *
- * <p>A node of a release before format 18 confirms nothing, so the links to it have no window. The
- * messages of Distributed Data pass beside the links, and have windows of their own within the same
- * limit.
+ * <p>The messages of Distributed Data pass beside the links, and have windows of their own within
+ * the same limit.
  */
 final class FlowControl {
   /**

@@ -185,7 +185,7 @@ class CatalogPlannerTest {
   @Test
   void servicesThatALostCatalogMayHaveHadGetHigherTokens() {
     CatalogPlanner planner = planner(new EngineTypes(List.of(RaftStrategy.RAFT)), heard(OLD, "aa"));
-    CatalogRequest enable = new CatalogRequest.EnableSteps(true, Duration.ZERO, client.getRef());
+    CatalogRequest enable = new CatalogRequest.CreateServices(Duration.ZERO, client.getRef());
 
     assertThat(written(planner.plan(enable, Catalog.EMPTY)).groups().get(0).versionBase()).isZero();
     assertThat(

@@ -1,6 +1,5 @@
 package folkmoot.protocol.client;
 
-import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.NodeEntry;
 import folkmoot.protocol.catalog.PlannedMove;
@@ -42,29 +41,9 @@ public sealed interface CatalogReply {
    * It needs a release that some nodes do not have yet.
    *
    * @param nodes that are to be updated first, or that hold the format
-   * @param hold says how to release the format, if it is held
+   * @param advice is one sentence that says what to do
    */
-  record NotAllUpdated(String strategy, SortedSet<String> nodes, Optional<String> hold)
-      implements CatalogReply {
-    /**
-     * Tells a client why its request is refused, and what to do.
-     *
-     * @param subject names what needs the format, and begins the sentence
-     */
-    public String explain(String subject) {
-      return hold.orElse(
-          subject
-              + " needs a newer release on "
-              + String.join(", ", nodes)
-              + ": update them first");
-    }
-
-    /** Tells an operator why some work of the cluster itself waits for this format. */
-    public String explainWait(String subject, Format format) {
-      return hold.orElse(
-          subject + " needs format " + format.level() + " on " + String.join(", ", nodes));
-    }
-  }
+  record NotAllUpdated(SortedSet<String> nodes, String advice) implements CatalogReply {}
 
   /** Nothing was changed, nothing is known: {@code reason} is one short sentence. */
   record Unavailable(String reason) implements CatalogReply {}

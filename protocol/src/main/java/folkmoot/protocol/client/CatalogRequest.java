@@ -137,17 +137,15 @@ public sealed interface CatalogRequest {
       implements CatalogRequest {}
 
   /**
-   * Allow the new steps of transactions, if all nodes can apply them. It is answered by {@code
-   * Shown} without keyspaces once this node knows of it, or by {@code NotAllUpdated}.
-   *
-   * @param withServices true also creates the keyspace {@code _services}, unless it is there
+   * Create the keyspace {@code _services}, unless it is there. It is answered by {@code Shown}
+   * without keyspaces once this node knows of it.
    */
-  record EnableSteps(boolean withServices, Duration timeLeft, ActorRef<CatalogReply> replyTo)
+  record CreateServices(Duration timeLeft, ActorRef<CatalogReply> replyTo)
       implements CatalogRequest {}
 
   /**
-   * Allow the formats of a level, if all nodes have it. It is answered as {@link ShowNodes} once
-   * this node knows of it, or by {@code NotAllUpdated}.
+   * Raise the format, if all members allow that. It is answered as {@link CreateServices}, or by
+   * {@code NotAllUpdated}.
    */
   record RaiseLevel(int level, Duration timeLeft, ActorRef<CatalogReply> replyTo)
       implements CatalogRequest {}

@@ -62,8 +62,8 @@ public record SplitCall(long number, Optional<SplitCommand> wanted) {
         requestId, 200, new TreeMap<>(Map.of(KEYS, Integer.toString(keys))), new byte[0], served);
   }
 
-  /** Reads that answer. A replica of an older release names no keys. */
+  /** Reads that answer. */
   public static int keys(ClientReply.EngineAnswer answer) {
-    return Integer.parseInt(answer.headers().getOrDefault(KEYS, "0"));
+    return Integer.parseInt(answer.headers().get(KEYS));
   }
 }

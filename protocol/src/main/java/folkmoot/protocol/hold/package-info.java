@@ -29,8 +29,7 @@
  * age counts from the first attempt of the client, and takes no key from a holder. Every 400 ms the
  * leader sends a waiting hold back, and its coordinator asks again. Meanwhile a hold with several
  * keys keeps them from younger ones. While these answers come, the coordinator <em>renews</em> its
- * other holds four times a second, so that they do not lapse. A leader of a release before format
- * 18 knows neither ages nor renewals.
+ * other holds four times a second, so that they do not lapse.
  *
  * <p>The rules guard against these dangers:
  *

@@ -50,8 +50,6 @@ public record Hello(
   public Hello {
     peers = Collections.unmodifiableSortedSet(new TreeSet<>(peers));
     known = Collections.unmodifiableSortedSet(new TreeSet<>(known));
-    // Of a node that is yet to be updated there is none.
-    successions = successions == null ? Successions.NONE : successions;
   }
 
   @Override

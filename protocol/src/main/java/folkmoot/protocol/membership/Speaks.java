@@ -12,15 +12,14 @@ import java.util.regex.Pattern;
 
 /**
  * Tells a peer which messages and formats this node understands, and by which key its signatures
- * are verified. A node sends it beside each {@link Hello}, whose fields cannot change: the first
- * release refuses a Hello with any other field.
+ * are verified. A node sends it beside each {@link Hello}.
  *
  * @param diskId of the sender, as in its Hello: a node has another key on another disk
  * @param incarnation of the sender, as in its Hello
  * @param level of messages and formats that the sender allows, see {@link Release}
  * @param release the name of the sender's build
  * @param publicKey of the sender, in hexadecimal: at most 64 bytes, since the catalog keeps it
- * @param httpPort of the sender; empty below level 5
+ * @param httpPort of the sender
  * @param startId see {@link Start#id}
  * @param heard the latest start that the sender has heard at the address of the receiver
  * @param plugins the strategies that plug-ins add to the sender
@@ -57,8 +56,7 @@ public record Speaks(
   private static final Pattern PUBLIC_KEY = Pattern.compile("([0-9a-f]{2}){1,64}");
 
   /**
-   * The sender has the setting {@code max-format}. Releases that do not know this field obey the
-   * hold all the same, because {@link Speaks#level} is lowered.
+   * The sender has the setting {@code max-format}. It lowers {@link Speaks#level}, too.
    *
    * @param knownLevel the level of the sender's release
    */
@@ -143,9 +141,7 @@ public record Speaks(
         fitnessRank);
   }
 
-  /**
-   * Returns this with the fitness of the sender. Older releases read only that it avoids leading.
-   */
+  /** Returns this with the fitness of the sender. */
   public Speaks withFitness(Fitness fitness) {
     return new Speaks(
         diskId,

@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param firstViolation the first of them in words
  * @param provisionalWrites writes that were acknowledged before they were committed
  * @param lostWrite such a write that a failover lost in the last ten minutes, in words
- * @param damage a copy that differs or has a wrong checksum, in words; empty below level 9
+ * @param damage a copy that differs or has a wrong checksum, in words
  */
 public record Checks(
     long strongAnswers,

@@ -4,7 +4,6 @@ import folkmoot.protocol.catalog.PlannedMove;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -53,27 +52,20 @@ record MoveProgress(SortedMap<String, Sample> samples) {
       if (!planned.isStarted()) continue;
       MoveView move = MoveView.of(planned, seen.reports());
       Sample before = samples.get(move.group());
-      receivedBytes(move, reports)
-          .map(bytes ->
-              before == null
-                  ? new Sample(move, bytes, 0, 0)
-                  : before.next(move, bytes, elapsedMillis))
-          .ifPresent(sample -> next.put(move.group(), sample));
+      long bytes = receivedBytes(move, reports);
+      next.put(
+          move.group(),
+          before == null ? new Sample(move, bytes, 0, 0) : before.next(move, bytes, elapsedMillis));
     }
     return new MoveProgress(next);
   }
 
-  /** Returns nothing if a new copy is on an older release, which does not tell. */
-  private static Optional<Long> receivedBytes(
-      MoveView move, SortedMap<String, NodeReport> reports) {
-    long sum = 0;
-    for (String node : move.add()) {
-      if (!reports.containsKey(node)) continue;
-      Optional<SortedMap<String, Long>> told = reports.get(node).host().receivedBytes();
-      if (told.isEmpty()) return Optional.empty();
-      sum += told.get().getOrDefault(move.group(), 0L);
-    }
-    return Optional.of(sum);
+  private static long receivedBytes(MoveView move, SortedMap<String, NodeReport> reports) {
+    return move.add().stream()
+        .filter(reports::containsKey)
+        .flatMap(node -> reports.get(node).host().receivedBytes().stream())
+        .mapToLong(byGroup -> byGroup.getOrDefault(move.group(), 0L))
+        .sum();
   }
 
   /** Describes each move that has not advanced for a minute. */

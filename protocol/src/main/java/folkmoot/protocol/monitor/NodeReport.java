@@ -49,14 +49,11 @@ public record NodeReport(
    *
    * @param fsync the syncs of the log since the last report
    * @param consensus the times from proposal to commit in all its groups since the last report
-   * @param stuckSagas 0 unless this node coordinates the sagas; empty below level 6
-   * @param crdtPercent of their memory budget that the CRDT values take; empty below level 7
-   * @param entities empty below level 11
-   * @param repairs those that this node leads; empty below level 18
-   * @param protection empty below level 19
-   * @param waitingForRoom the groups whose copies do not fit on the disk; empty below level 19
+   * @param stuckSagas 0 unless this node coordinates the sagas
+   * @param crdtPercent of their memory budget that the CRDT values take
+   * @param repairs those that this node leads
+   * @param waitingForRoom the groups whose copies do not fit on the disk
    * @param archive empty if the node has no target
-   * @param health empty at release 1.0.0 and older ones
    * @param receivedBytes by the copies of moving groups since they were opened; empty as {@code
    *     health} is
    * @param incidents of the last ten minutes; empty as {@code health} is
@@ -186,8 +183,8 @@ public record NodeReport(
    * @param replicas by group id
    * @param omitted the number of further replicas
    * @param omittedServe whether there are further replicas and all of them serve
-   * @param leads how many of all its replicas lead; empty below level 5
-   * @param moving the progress of its moving groups; empty below level 5
+   * @param leads how many of all its replicas lead
+   * @param moving the progress of its moving groups
    */
   public record Groups(
       SortedMap<String, ReplicaReport> replicas,

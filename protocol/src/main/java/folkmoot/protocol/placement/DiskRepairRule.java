@@ -39,8 +39,6 @@ import java.util.function.Predicate;
  *   <li><b>Repairs overlap, or two dead nodes block each other:</b> A repair waits for the moves of
  *       an earlier one, for a limited time, and for no other moves.
  *   <li><b>A PBFT member forgets its votes:</b> Only a spare replaces it, which begins a new epoch.
- *   <li><b>A disk is shut out, and its successor gets no vote:</b> All other members must allow
- *       format 5.
  *   <li><b>A rolling update stops the next node too early:</b> A new disk is ready only when it
  *       counts in all its groups.
  * </ul>

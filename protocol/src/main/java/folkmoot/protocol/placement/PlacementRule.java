@@ -63,7 +63,7 @@ public record PlacementRule(EngineTypes types, CatalogRule rule, int moves, int 
       KeyspaceSettings settings,
       SortedSet<NodeLocation> sites) {
     if (keyspace.isEven()) return EvenPlacement.of(keyspace, settings, sites);
-    // Nodes of earlier releases place all other keyspaces, too, and must agree.
+    // Keyspaces that earlier releases have placed must not move.
     return new Ancestry(keyspace).wasSplit()
         ? KeyspaceRule.placeEvenly(keyspace.name(), settings, sites)
         : type.place(keyspace.name(), settings, sites);

@@ -39,8 +39,9 @@ public interface FitnessRule {
   }
 
   /**
-   * Returns the worst rank that obeys a leader which names none, as that of an older release. Such
-   * a leader may only be balancing, and would give the group to a slow node again and again.
+   * Returns the worst rank that obeys a leader which names none, as one of release 1.1.0 does just
+   * after a start. It may only be balancing, and would give the group to a slow node again and
+   * again.
    */
   default int worstRankUnlessNamed(Fitness leader) {
     return leader == Fitness.UNABLE ? Fitness.SLOW.rank() : Fitness.AVOIDING.rank();

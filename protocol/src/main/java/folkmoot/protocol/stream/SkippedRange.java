@@ -1,6 +1,5 @@
 package folkmoot.protocol.stream;
 
-import folkmoot.protocol.Format;
 import folkmoot.protocol.data.Counters;
 import folkmoot.protocol.data.ScanRange;
 
@@ -14,11 +13,6 @@ import folkmoot.protocol.data.ScanRange;
 public record SkippedRange(long last, long end) {
   /** A range has at least so many positions, even if a clock is behind. */
   public static final long MIN_LENGTH = 1_000_000;
-
-  public static final String NEEDS_FORMAT =
-      "new events of streams may get the positions of lost ones: skipping them needs format "
-          + Format.SKIPPED_POSITIONS.level()
-          + ", but a node is down, has an older release or holds the format";
 
   private static final int MAX_READ = 1000;
 

@@ -185,11 +185,10 @@ public final class KeyspaceRoute {
   }
 
   private HttpResponse notAllUpdated(RequestInfo request, CatalogReply.NotAllUpdated behind) {
-    String subject = "The strategy \"" + behind.strategy() + "\" with these settings";
     return responses.json(
         request,
         409,
-        Responses.error(behind.explain(subject), "not_all_updated")
+        Responses.error(behind.advice(), "not_all_updated")
             .list("nodes", behind.nodes())
             .field("outcome", Responses.NOT_APPLIED));
   }

@@ -96,7 +96,7 @@ public final class CatalogAsker {
     Optional<Keyspace> known = keyspaces.find(Keyspace.SERVICES);
     if (known.isPresent()) return then.apply(known.get());
     // Whatever becomes of the catalog, the request itself is not sent before its answer.
-    return consult(timeout, to -> new CatalogRequest.EnableSteps(true, timeout, to))
+    return consult(timeout, to -> new CatalogRequest.CreateServices(timeout, to))
         .thenCompose(reply ->
             reply instanceof CatalogReply.Shown
                 ? then.respond(keyspaces.find(Keyspace.SERVICES).orElseThrow(), request, responses)

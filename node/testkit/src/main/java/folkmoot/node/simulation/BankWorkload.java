@@ -8,7 +8,6 @@ import folkmoot.gateway.services.ServiceClient;
 import folkmoot.node.entity.EntityCode;
 import folkmoot.node.simulation.machine.SimulatedMachine;
 import folkmoot.node.simulation.machine.ViolationLog;
-import folkmoot.protocol.Format;
 import folkmoot.protocol.Rules;
 import folkmoot.protocol.call.CallResult;
 import folkmoot.protocol.client.ClientReply;
@@ -230,8 +229,7 @@ final class BankWorkload implements Workload {
             driver.lots.of("cuts", 0),
             nodes.keyspace().orElseThrow(),
             partitions,
-            holdRules,
-            Format.ACROSS_PARTITIONS);
+            holdRules);
     new CutUser(
             cross,
             new SlowCuts(cross),

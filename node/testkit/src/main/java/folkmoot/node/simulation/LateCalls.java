@@ -1,11 +1,9 @@
 package folkmoot.node.simulation;
 
 import folkmoot.client.transport.CallStamps;
-import folkmoot.gateway.client.StoreClient;
 import folkmoot.node.simulation.machine.Machines;
 import folkmoot.node.simulation.machine.SeededRandom;
 import folkmoot.node.simulation.machine.SimulatedMachine;
-import folkmoot.protocol.Format;
 import java.util.Random;
 
 /**
@@ -31,11 +29,6 @@ final class LateCalls {
   /** Half of the seeds have stamps. The others have the clients that send only ages. */
   static boolean isDrawn(SeededRandom lots) {
     return lots.of("late calls", 0).nextBoolean();
-  }
-
-  /** Stamps keep their promise only at nodes that know of their format. */
-  static boolean knowsStamps(StoreClient node) {
-    return node.keyspaces().level() >= Format.STAMPS.level();
   }
 
   /**

@@ -83,7 +83,7 @@ record ServicesWorld(
       action.run();
       return;
     }
-    tellCatalog(new CatalogRequest.EnableSteps(true, TIMEOUT, system().nobody()));
+    tellCatalog(new CatalogRequest.CreateServices(TIMEOUT, system().nobody()));
     within(300, () -> whenEnabled(action));
   }
 

@@ -185,7 +185,7 @@ final class ArchiveRoundStories {
   static void sagaBeforeReadOf(ArchivedCluster archive, String late) throws IOException {
     SplitStoryCluster cluster = archive.cluster;
     cluster.start(1);
-    cluster.ask(cluster.catalogLeader(), to -> new CatalogRequest.EnableSteps(true, TIMEOUT, to));
+    cluster.ask(cluster.catalogLeader(), to -> new CatalogRequest.CreateServices(TIMEOUT, to));
     reply(
         cluster.submit(
             archive.groupOf(Keyspace.SERVICES), new Operation.Rebase(1L << 40, MAJORITY), OPTIONS),

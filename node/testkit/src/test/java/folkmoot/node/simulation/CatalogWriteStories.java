@@ -92,7 +92,7 @@ final class CatalogWriteStories extends SimulatedCluster {
   /** They are more than the queue takes of an operator. */
   private void equalRequests() {
     for (int number = 1; number <= 300; number++)
-      ask(follower(0), to -> new CatalogRequest.EnableSteps(true, TIMEOUT, to));
+      ask(follower(0), to -> new CatalogRequest.CreateServices(TIMEOUT, to));
     awaitReplies(300, CatalogReply.Shown.class);
     require(logged.size() == 1, "equal requests write one catalog, and not " + logged.size());
   }

@@ -71,7 +71,7 @@ final class ReplacedDataStories {
   /** The survivor lacks the first attempt. The services keep their versions. */
   static void recovery(SplitStoryCluster cluster) {
     cluster.start(1);
-    cluster.ask(0, to -> new CatalogRequest.EnableSteps(true, TIMEOUT, to));
+    cluster.ask(0, to -> new CatalogRequest.CreateServices(TIMEOUT, to));
     int survivor = cluster.followerBeside(cluster.leaderOf(cluster.put(0, "key", "1", MAJORITY)));
     cluster.pass(2000);
     cluster.deafen(survivor, cluster.group(0));

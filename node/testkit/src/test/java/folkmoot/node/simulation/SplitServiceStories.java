@@ -49,7 +49,7 @@ final class SplitServiceStories {
   /** Three sagas have done one step in the parent, and wait for a participant during two splits. */
   static void sagas(SplitStoryCluster cluster) {
     cluster.start(1);
-    cluster.ask(cluster.catalogLeader(), to -> new CatalogRequest.EnableSteps(true, TIMEOUT, to));
+    cluster.ask(cluster.catalogLeader(), to -> new CatalogRequest.CreateServices(TIMEOUT, to));
     String paid = keyIn(3, 4, "paid-");
     String refused = keyIn(2, 4, "refused-");
     String separated = keyIn(1, 4, "separated-");
@@ -81,7 +81,7 @@ final class SplitServiceStories {
   /** Steps whose keys a split separates run after it, and only those that ran are compensated. */
   static void separatedSteps(SplitStoryCluster cluster) {
     cluster.start(1);
-    cluster.ask(cluster.catalogLeader(), to -> new CatalogRequest.EnableSteps(true, TIMEOUT, to));
+    cluster.ask(cluster.catalogLeader(), to -> new CatalogRequest.CreateServices(TIMEOUT, to));
     String from = keyIn(2, 4, "a-");
     String to = keyIn(0, 4, "b-");
     String text = keyIn(3, 4, "c-");

@@ -1,6 +1,5 @@
 package folkmoot.protocol.engine.crdt;
 
-import folkmoot.protocol.Format;
 import folkmoot.protocol.backup.ExportKind;
 import folkmoot.protocol.catalog.InvalidSetting;
 import folkmoot.protocol.catalog.KeyspaceRule;
@@ -25,14 +24,6 @@ import java.util.TreeSet;
 /** CRDT values, which every node keeps: writable on all sides of any partition. */
 public enum CrdtStrategy implements EngineType {
   CRDT;
-
-  /**
-   * The reason of a refusal ends with this if the update needs {@link Format#COMPACT_FORM}. Its
-   * code is {@code too_large}, which older gateways know. Nodes compare this text, so it never
-   * changes.
-   */
-  public static final String NEEDS_COMPACT_FORM =
-      "; it fits in the compact form, whose first use needs all nodes to run a release of level 7 or higher";
 
   private static final SortedSet<Feature> FEATURES =
       Collections.unmodifiableSortedSet(
