@@ -1,4 +1,4 @@
-"""Three nodes of this checkout or of the release, which take one kind of load after the other."""
+"""Three nodes of this checkout, which take one kind of load after the other."""
 import functools
 import json
 import shutil
@@ -12,10 +12,9 @@ from harness.paths import BENCH
 from harness.tally import PARTITIONS, Tally
 
 ROOT = Path(BENCH).parent.parent
-RELEASE = "16ad9c83"
 
 
-def release(commit: str = RELEASE) -> Path:
+def release(commit: str) -> Path:
     """Takes a release from the git history, into the folder in which the tests of upgrades have it."""
     root = ROOT / "deploy/target/releases" / commit
     if not root.is_dir():
@@ -30,17 +29,13 @@ def release(commit: str = RELEASE) -> Path:
 
 
 class Checkout(counters_system.Counters):
-    """They have the fault lab, for a delay. A keyspace or a delay exists only while the load needs it."""
+    """A keyspace exists only while the load needs it."""
 
-    up_options = ()
     load = Load()
     command_template = ("POST", "/v1/keyspaces/objects/entities/counter/{key}/Add", '{"atMillis":0}')
 
     def __init__(self, _nodes: int, folder: str) -> None:
-        super().__init__(self.root() / "deploy/moot", folder)
-
-    def root(self) -> Path:
-        return ROOT
+        super().__init__(ROOT / "deploy/moot", folder)
 
     def start(self) -> None:
         self.moot("help")  # The launcher builds the libraries if they are missing.
@@ -49,8 +44,6 @@ class Checkout(counters_system.Counters):
 
     def arrange(self, load: Any) -> None:
         before, self.load = self.load, load
-        if before.delay_ms:
-            self.moot("heal")
         if before.keyspace == load.keyspace:
             return
         if before.keyspace:
@@ -60,14 +53,10 @@ class Checkout(counters_system.Counters):
         elif load.operation == "command":
             self.create(name=load.keyspace, content="entities", partitions=PARTITIONS)
             self.tally = Tally()
-        elif load.keyspace:
-            self.shard(load.keyspace, systems.Sharded.groups)
 
     def warmed(self) -> None:
         if self.load.keyspace:
             self.await_balance(self.load.keyspace)
-        if self.load.delay_ms:
-            self.delay(self.load.delay_ms)
 
     @functools.cached_property
     def counters(self) -> counters_system.Load:
@@ -100,10 +89,3 @@ class Checkout(counters_system.Counters):
                 break
             after = "&cursor=" + page["cursor"]
         self.tally.check(self.name, total)
-
-
-class Release(Checkout):
-    name = "release"
-
-    def root(self) -> Path:
-        return release()

@@ -23,12 +23,12 @@ class Load:
     With `wire`, wire_load.c asks instead of wrk. With either, etcd is asked by gRPC, and a `paced-put` begins as many
     calls a second as there are `connections`.
     The operation `mixed` puts and gets in equal parts. A `command` goes to a counter, with a new idempotency key.
-    Only a `Checkout` and its peers know the operations `ask`, `command` and `persist`, and a delay between the nodes.
+    Only a `Checkout` and its peers know the operations `ask`, `command` and `persist`.
     """
 
     def __init__(self, operation="put", target="leader", connections=64, keys=10_000, level=None, keyspace=None,
-                 value_bytes=VALUE_BYTES, java=False, delay_ms=0, wire=False):
-        self.java, self.delay_ms, self.wire = java, delay_ms, wire
+                 value_bytes=VALUE_BYTES, java=False, wire=False):
+        self.java, self.wire = java, wire
         self.operation, self.level = operation, level
         self.keyspace = keyspace
         self.target = target

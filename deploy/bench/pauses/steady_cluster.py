@@ -39,10 +39,6 @@ class SteadyCluster(Counters):
         """With the memory of the manifest, SMALL_NODE of `moot up` changes nothing."""
         variables: dict[str, str] = super().environment()
         variables["MEMORY_LIMIT"] = "" if self.memory == SMALL else self.memory
-        # The launcher of an older checkout knows only the option of the JVM.
-        launcher = Path(str(self.launcher)).parent / "src/main/dist/bin/folkmoot"
-        if self.memory != SMALL and "MEMORY_LIMIT" not in launcher.read_text(encoding="utf-8"):
-            variables["MOOT_NODE_OPTS"] += f" -XX:MaxRAM={self.memory}"
         return variables
 
     def add_plugins(self, has_entities: bool) -> None:

@@ -30,8 +30,8 @@ class Shared(Work):
 
     def __init__(self, peer: str, load: Load, warmup: float = 1) -> None:
         theirs = copy.copy(load)
-        theirs.java = load.java and peer == "release"  # Any other peer has a client of its own.
-        super().__init__({peer: ((peer, 3, KEYS if peer in ("release", "batching") else 0), theirs),
+        theirs.java = False  # Each peer has a client of its own.
+        super().__init__({peer: ((peer, 3, KEYS if peer == "batching" else 0), theirs),
                           "folkmoot": (("checkout", 3, KEYS), load)})
         self.warmup = warmup
 
@@ -52,16 +52,7 @@ PBFT = ("pbft", 4, 0)
 QUORUM = ("quorum", 3, 0)
 PACE = 2500
 
-# The release comes first, while both sides are of the same age.
 BUNDLES = {
-    "release-put": Shared("release", Load()),
-    "release-get": Shared("release", Load("get"), 0.5),
-    "release-delayed": Shared("release", Load(java=True, delay_ms=20), 0.5),
-    "release-delayed-get": Shared("release", Load("get", java=True, delay_ms=20), 0.5),
-    "release-lone": Shared("release", Load(connections=1, java=True), 0.25),
-    "release-lone-get": Shared("release", Load("get", connections=1, java=True), 0.25),
-    "release-groups": Shared("release", Load(target="all", connections=1024, keyspace="many", java=True)),
-    "entities": Shared("release", Load("ask", "all", keyspace="counters")),
     "entity": Shared("counter", Load("ask", "all", keyspace="counters", keys=1), 0.5),
     "client": Shared("batching", Load(java=True), 0.5),
     "client-many": Shared("batching", Load(connections=1024, java=True), 0.5),
@@ -313,25 +304,6 @@ ROWS = [
         0.72, 1.2, more=True, over="jdbc"),
     Row("restate", "commands/s over HTTP to 10 000 entities, compared with Restate, whose handler runs in a process of "
         "its own", "restate", rps, None, None, more=True, over="restate"),
-    Row("entities", "commands/s to 10 000 entities, compared with the release `16ad9c83`", "entities", rps, 1.6, 3,
-        more=True, over="release"),
-    Row("release-groups", "puts/s into 64 Raft groups with 1 024 calls of the Java client open, compared with that "
-        "release", "release-groups", rps, 2.5, 5, more=True, over="release"),
-    Row("release-put", "plain HTTP puts/s, compared with that release", "release-put", rps, 1, None, more=True,
-        over="release"),
-    Row("release-get", "the same for linearizable gets/s", "release-get", rps, 1, None, more=True, over="release"),
-    Row("release-lone", "median latency of a lone put of the Java client, compared with that release, ms",
-        "release-lone", field("p50_ms"), 1, None, over="release"),
-    Row("release-lone-get", "the same for a lone get, ms", "release-lone-get", field("p50_ms"), 1, None,
-        over="release"),
-    Row("release-delayed", "puts/s of the Java client with 20 ms between the nodes, compared with that release",
-        "release-delayed", rps, 1, None, more=True, over="release"),
-    Row("release-delayed-get", "the same for linearizable gets/s", "release-delayed-get", rps, 1, None, more=True,
-        over="release"),
-    Row("release-memory", "resident memory of a node during the plain puts, compared with that release, MiB",
-        "release-put", resident, 1, None, over="release"),
-    Row("release-memory-late", "the same during the commands to entities, after the other loads, MiB", "entities",
-        resident, 1, None, over="release"),
     Row("secure", "puts/s with TLS and tokens, compared with neither", "secure", rps, 0.8, None, more=True,
         side="secure", over="plain"),
     Row("million", "puts/s with 1 million keys, compared with 10 000 keys", "million", rps, 0.8, 0.95, more=True,

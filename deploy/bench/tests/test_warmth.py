@@ -99,11 +99,9 @@ class Sharing(unittest.TestCase):
     def test_one_cluster_of_folkmoot_serves_all_rows_of_bundles(self):
         self.assertEqual(self.run_rows("bundles"), 0)
         self.assertEqual(self.reported(), set(BUNDLES))
-        release, ours, counter, batching, jdbc, restate = Noting.all
-        self.assertEqual([each.stopped for each in Noting.all], [2, 6, 3, 4, 5, 6])
-        self.assertEqual(release.seconds, ours.seconds[:len(release.seconds)])
-        self.assertEqual(release.seconds[::2], [60, 30, 30, 30, 15, 15, 60, 60])
-        self.assertEqual(ours.seconds[len(release.seconds)::2], [30, 3, 3, 3, 3, 60, 60])
+        counter, ours, batching, jdbc, restate = Noting.all
+        self.assertEqual([each.stopped for each in Noting.all], [2, 5, 3, 4, 5])
+        self.assertEqual(ours.seconds[::2], [60, 30, 3, 30, 3, 60, 60])
         self.assertEqual([each.seconds[::2] for each in (counter, batching, jdbc, restate)],
                          [[60], [60, 3, 30, 3], [60], [60]])
 
@@ -121,20 +119,16 @@ class Sharing(unittest.TestCase):
             self.assertEqual(self.run_rows("journal", "restate"), 5)
         self.assertEqual(self.reported(), {"journal"})
 
-    def test_only_the_release_is_asked_by_the_java_client_too(self):
-        self.assertEqual([[load.java for _, load in BUNDLES[work].sides.values()]
-                          for work in ("client", "release-lone")],
-                         [[False, True], [True, True]])
+    def test_only_folkmoot_is_asked_by_the_java_client(self):
+        self.assertEqual([load.java for _, load in BUNDLES["client"].sides.values()], [False, True])
 
-    def test_a_keyspace_or_a_delay_ends_with_the_last_load_that_needs_it(self):
+    def test_a_keyspace_ends_with_the_last_load_that_needs_it(self):
         nodes = mock.Mock(load=Load())
         for work in BUNDLES.values():
             checkouts.Checkout.arrange(nodes, work.sides["folkmoot"][1])
             checkouts.Checkout.warmed(nodes)
         done = [call for call in nodes.method_calls if call[0] != "await_balance"]
-        self.assertEqual(done, [*[mock.call.delay(20), mock.call.moot("heal")] * 2,
-                                mock.call.shard("many", 64), mock.call.drop("many"),
-                                mock.call.create(name="counters", content="entities"), mock.call.drop("counters"),
+        self.assertEqual(done, [mock.call.create(name="counters", content="entities"), mock.call.drop("counters"),
                                 mock.call.create(name="objects", content="entities", partitions=4)])
 
     def test_a_run_waits_until_the_other_side_rests_but_not_for_ever(self):
