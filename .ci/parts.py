@@ -25,7 +25,6 @@ SECONDS_OF_A_DAY = 86_400
 
 TEST = r"@(Test|ParameterizedTest|RepeatedTest|TestFactory|TestTemplate|ArchTest)\b"
 LONG = r'@Tag\("long"\)'
-OLDER_RELEASES = '@Tag("older-releases")'
 
 
 @dataclass(frozen=True, order=True)
@@ -52,11 +51,7 @@ def test_class(path: str, source: str) -> TestClass | None:
     stem = Path(path).stem
     is_concrete = re.search(rf"^(public )?(final )?class {stem}\b", source, re.M)
     has_tests = stem.endswith(("Test", "IT")) or re.search(rf"^ +{TEST}| extends \w+Contract\b", source, re.M)
-    is_left_out = is_concrete and stem.endswith("IT") and OLDER_RELEASES in source.splitlines()
     is_long = re.search(LONG, source) is not None
-    # Anywhere else, the tag would keep tests out of CI that deploy/check-release does not find.
-    if OLDER_RELEASES in source and not is_left_out:
-        sys.exit(f"error: {path} has {OLDER_RELEASES}, which is allowed only on a whole class named *IT")
     # The formatter indents the methods of a nested class further. Without the mark, their tests would not run.
     if re.search(rf"^ {{4,}}{TEST}", source, re.M) and "@Nested" not in source:
         sys.exit(f"error: {path} has tests in a class without @Nested")
@@ -64,7 +59,7 @@ def test_class(path: str, source: str) -> TestClass | None:
     if is_long and not (is_concrete and has_tests):
         sys.exit(f'error: {path} has @Tag("long"), which is allowed only in the file of a test class')
     # A benchmark asserts nothing, and a command in deploy/bench/README.md runs it.
-    if not is_concrete or not has_tests or is_left_out or stem.endswith("Benchmark"):
+    if not is_concrete or not has_tests or stem.endswith("Benchmark"):
         return None
     module, name = path.removesuffix(".java").split("/src/test/java/")
     all_long = re.search(f"^{LONG}", source, re.M) is not None

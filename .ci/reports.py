@@ -2,8 +2,7 @@
 """Checks that every test class of the given stages has run, and prints the slowest ones and the starts of nodes.
 
 It fails if a class has no report in its stage, if a test has failed, if a test was skipped for a reason that
-.ci/allowed-skips does not list, or if the tests have used jars of another checkout. The classes with the tag
-older-releases need no report, because deploy/check-release runs them.
+.ci/allowed-skips does not list, or if the tests have used jars of another checkout.
 
 usage: reports.py STAGE...
 """

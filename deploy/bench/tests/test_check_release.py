@@ -12,19 +12,7 @@ from harness.paths import BENCH
 
 FILES = {
     ".gitignore": "target/\n/.check-release/\n",
-    "deploy/src/test/java/AIT.java": '@Tag("older-releases")\nclass AIT {}\n',
-    "deploy/src/test/java/BIT.java": '@Tag("older-releases")\nclass BIT {}\n',
-    "deploy/src/test/java/OfCiIT.java": '@Tag("long")\nclass OfCiIT {}\n',
-    "bin/mvn": """#!/bin/sh
-for word; do case $word in -Dit.test=*) name=${word#*=} ;; esac; done
-[ -n "$name" ] && [ "$name" != "$SILENT" ] || exit 0
-mkdir -p deploy/target/failsafe-reports
-[ ! -e deploy/target/failsafe-reports/failsafe-summary.xml ] || exit 1
-touch deploy/target/failsafe-reports/failsafe-summary.xml
-[ "$name" = "$SKIPPED" ] && inner='<skipped/>'
-echo "<testsuite><testcase>$inner</testcase></testsuite>" >"deploy/target/failsafe-reports/TEST-a.$name.xml"
-[ -z "$NESTED" ] || echo "$NESTED" >"deploy/target/failsafe-reports/TEST-a.$name\\$Inner.xml"
-""",
+    "bin/mvn": "#!/bin/sh\n",
     "deploy/failed-seeds.txt": "# A comment\n--seeds 42 --strategy combined\n\n--seeds 91 --strategy pbft\n",
     "deploy/moot": """#!/bin/sh
 echo "$*" >>.check-release/calls
@@ -77,12 +65,10 @@ class CheckRelease(unittest.TestCase):
 
     def test_a_larger_run_goes_on_from_a_smaller_one(self):
         small = self.check("--seeds 3 --minutes 2", 0)
-        self.assertIn("passed: AIT, BIT\n", small)
         self.assertIn("passed: 7 seeds", small)
         self.assertIn("still needs these steps in their full size: seeds, soak.", small)
         self.check("--status", 1)
         large = self.check("--seeds 1000", 0)
-        self.assertNotIn("== releases", large)
         self.assertIn("passed: 1000 seeds", large)
         self.assertIn("passed: 2 minutes, 60 minutes", large)
         seeds = {}
@@ -102,18 +88,6 @@ class CheckRelease(unittest.TestCase):
         self.commit()
         self.check("soak --status", 1)
         self.assertIn("is not recorded", self.check("soak", 2, EDIT="yes"))
-
-    def test_a_class_must_run_all_its_tests(self):
-        self.assertIn("passed: BIT; FAILED: AIT", self.check("releases", 1, SKIPPED="AIT"))
-        self.assertIn("passed: BIT, AIT; FAILED: AIT", self.check("releases", 0))
-        # The report of the former run must not stand in for one of this tree.
-        (self.root / "new").write_text("a")
-        self.assertIn("passed: AIT; FAILED: BIT", self.check("releases", 1, SILENT="BIT"))
-
-    def test_the_report_of_a_nested_class_must_be_whole_and_fine(self):
-        for report in ("<testsuite><testcase><skipped/></testcase></testsuite>", "<testsuite><testc"):
-            self.assertIn("releases  FAILED: AIT, BIT", self.check("releases", 1, NESTED=report))
-        self.check("releases", 0)
 
     def test_failures_of_seeds_and_soak_are_no_passes(self):
         self.assertEqual(self.check("seeds soak", 1, SIMULATE="7", SOAK="7").count(" FAILED: "), 2)
