@@ -4,18 +4,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.io.IOException;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,8 +30,6 @@ final class Codecs {
   private static final String NEVER = "" + Long.MAX_VALUE;
 
   enum Codec {
-    FRAME,
-    PAYLOAD,
     MESSAGE,
     COMMAND,
     PBFT_MESSAGE,
@@ -55,23 +49,14 @@ final class Codecs {
   }
 
   private final ClassLoader release;
-  private final int peerFormat;
-  private final Object frames;
-  private final Object messages;
 
-  /** Messages are encoded for a peer whose release has this format. */
-  Codecs(ClassLoader release, int peerFormat) throws ReflectiveOperationException {
+  Codecs(ClassLoader release) {
     this.release = release;
-    this.peerFormat = peerFormat;
-    frames = ofTransport("FrameSerializer").getConstructor().newInstance();
-    messages = ofTransport("WireCodec").getConstructor().newInstance();
   }
 
   Object decode(Codec codec, String group, byte[] bytes) throws ReflectiveOperationException {
     return switch (codec) {
-      case FRAME -> call(frames, "fromBinary", bytes, "F");
-      case PAYLOAD -> call(ofTransport("Payload"), "read", bytes);
-      case MESSAGE -> call(messages, "decode", bytes);
+      case MESSAGE -> call(messages(), "decode", bytes);
       case COMMAND -> call(ofProtocol("store.StoreCommandCodec"), "decode", bytes);
       case PBFT_MESSAGE -> call(ofProtocol("pbft.MessageCodec"), "decode", group, bytes);
       case PBFT_LOG -> call(ofProtocol("pbft.LogRecordCodec"), "decode", bytes);
@@ -82,8 +67,6 @@ final class Codecs {
   byte[] encode(Codec codec, String group, Object value) throws ReflectiveOperationException {
     return (byte[])
         switch (codec) {
-          case FRAME -> call(frames, "toBinary", value);
-          case PAYLOAD -> throw new IllegalArgumentException("Only a connection writes payloads.");
           case MESSAGE -> encodeMessage(value);
           case COMMAND -> call(ofProtocol("store.StoreCommandCodec"), "encode", value);
           case PBFT_MESSAGE -> call(ofProtocol("pbft.MessageCodec"), "encode", group, value);
@@ -92,24 +75,17 @@ final class Codecs {
         };
   }
 
+  /** 1.1.0 asks for the format of the peer. */
   private Object encodeMessage(Object message) throws ReflectiveOperationException {
     try {
-      return call(messages, "encode", message, peerFormat);
+      return call(messages(), "encode", message, Since.SORTED_INDEXES);
     } catch (NoSuchMethodException hasOneFormForAllPeers) {
-      return call(messages, "encode", message);
+      return call(messages(), "encode", message);
     }
   }
 
-  /** Tells whether today's transport would send this message to the peer. */
-  boolean isForPeer(Object message) throws ReflectiveOperationException {
-    return (int) call(messages, "level", message) <= peerFormat;
-  }
-
-  /** Returns the numbers of the messages that are encoded as CBOR. */
-  Set<?> registeredNumbers() throws ReflectiveOperationException {
-    Field byKind = messages.getClass().getDeclaredField("byKind");
-    byKind.setAccessible(true);
-    return ((Map<?, ?>) byKind.get(messages)).keySet();
+  private Object messages() throws ReflectiveOperationException {
+    return ofTransport("WireCodec").getConstructor().newInstance();
   }
 
   /** Returns the examples of messages that the tests of the release have. */
@@ -122,37 +98,9 @@ final class Codecs {
     return new Sample(codec, group, base64, describe(value));
   }
 
-  /** Returns the frames in the file of a {@link FrameTap}, and all that they carry, each once. */
-  List<Sample> trafficIn(Path tapped) throws IOException, ReflectiveOperationException {
-    List<Sample> found = new ArrayList<>();
-    Set<String> seen = new HashSet<>();
-    for (String frame : Files.readAllLines(tapped)) unpack(Codec.FRAME, "", frame, seen, found);
-    return found;
-  }
-
-  private void unpack(
-      Codec codec, String group, String base64, Set<String> seen, List<Sample> found)
-      throws ReflectiveOperationException {
-    if (!seen.add(base64)) return;
-    JsonNode value = describe(decode(codec, group, Base64.getDecoder().decode(base64)));
-    found.add(new Sample(codec, group, base64, value));
-    for (JsonNode part : recordsIn(value)) {
-      String message = part.path("message").asText();
-      String command = part.path("command").asText();
-      switch (part.get(TYPE).asText()) {
-        case "Frame" -> unpack(Codec.PAYLOAD, "", part.get("payload").asText(), seen, found);
-        case "Payload$Whole" -> unpack(Codec.MESSAGE, "", message, seen, found);
-        case "ReplicaMessage" -> unpack(Codec.QUORUM_MESSAGE, "", message, seen, found);
-        case "SignedMessage" ->
-            unpack(Codec.PBFT_MESSAGE, part.get("group").asText(), message, seen, found);
-        case "ClientOperation$Write" -> unpack(Codec.COMMAND, "", command, seen, found);
-        case "LogEntry" -> {
-          if (part.get("kind").asText().equals("COMMAND"))
-            unpack(Codec.COMMAND, "", command, seen, found);
-        }
-        default -> {}
-      }
-    }
+  Sample sampleOfStored(Codec codec, byte[] bytes) throws ReflectiveOperationException {
+    String base64 = Base64.getEncoder().encodeToString(bytes);
+    return new Sample(codec, "", base64, describe(decode(codec, "", bytes)));
   }
 
   /** Returns the descriptions of all objects in a description, at any depth. */
@@ -196,11 +144,11 @@ final class Codecs {
   }
 
   /** The name lacks the package, because classes move. */
-  static String nameOf(Class<?> type) {
+  private static String nameOf(Class<?> type) {
     return type.getName().substring(type.getPackageName().length() + 1);
   }
 
-  static List<Field> fieldsOf(Class<?> type) {
+  private static List<Field> fieldsOf(Class<?> type) {
     List<Field> fields = new ArrayList<>(List.of(type.getDeclaredFields()));
     fields.removeIf(field -> Modifier.isStatic(field.getModifiers()));
     return fields;
@@ -211,7 +159,7 @@ final class Codecs {
   }
 
   private Class<?> ofTransport(String name) throws ClassNotFoundException {
-    return FrameTap.ofTransport(release, name);
+    return release.loadClass("folkmoot.node.transport." + name);
   }
 
   /** Calls a method of an object, or a static one of a class, whatever its visibility. */

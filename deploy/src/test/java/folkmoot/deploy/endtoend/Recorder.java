@@ -4,50 +4,67 @@ import static folkmoot.deploy.endtoend.ReleasedNodes.FIRST_PORT;
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 
 import folkmoot.deploy.cluster.Folders;
-import folkmoot.deploy.endtoend.Codecs.Sample;
 import folkmoot.deploy.endtoend.LocalClusterExtension.Said;
 import folkmoot.deploy.endtoend.RecordedRequest.Answer;
 import folkmoot.deploy.endtoend.Recording.Exchange;
+import folkmoot.deploy.endtoend.Recording.StateHash;
 import folkmoot.deploy.endtoend.RequestScript.Line;
-import folkmoot.protocol.Format;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Makes the {@link Recording} of a release, for {@code deploy/record-release}. The nodes start
- * three times. The first round of writes ends with a stop, which flushes it. The second ends with a
- * backup and a crash, and the folders are copied. Then the release answers what {@link
- * RecordingsTest} will ask today's code on those copies.
+ * three times, and each stop flushes their states. The recording has the states of the first stop,
+ * the logs of the second, and the hashes of the states that these logs have led to. Then the
+ * release answers what {@link RecordingsTest} will ask today's code on the same folders.
  */
 final class Recorder {
-  /** The first release that could make backups, and the first with a Java client, had this one. */
-  private static final int FORMAT_OF_SECOND_RELEASE = 6;
-
   private final Path launcher;
   private final Path folder;
   private final int format;
+
+  /** The first release has neither backups nor a Java client. */
+  private final boolean isAfterTheFirst;
+
+  private final EchoingParticipant participant;
   private final ReleasedNodes nodes;
+  private final OpenWork openWork;
+  private final List<StateHash> states = new ArrayList<>();
   private final List<String> surprises = new ArrayList<>();
   private String token = "";
 
-  private Recorder(Path launcher, Path folder) throws Exception {
+  private Recorder(Path launcher, Path folder, Optional<String> pin, EchoingParticipant participant)
+      throws Exception {
     this.launcher = launcher;
     this.folder = folder;
-    format = formatOf(launcher);
-    nodes = new ReleasedNodes(launcher.resolveSibling("target/folkmoot"), folder, format);
+    this.participant = participant;
+    isAfterTheFirst = formatOf(launcher) >= Since.PLUG_INS;
+    format = pin.isPresent() ? Integer.parseInt(pin.get()) : formatOf(launcher);
+    Map<String, String> settings = new TreeMap<>(participant.settings());
+    pin.ifPresent(value -> settings.put("folkmoot.max-format", value));
+    nodes = new ReleasedNodes(launcher.resolveSibling("target/folkmoot"), folder, format, settings);
+    openWork = new OpenWork(format);
     Runtime.getRuntime().addShutdownHook(new Thread(nodes::kill));
   }
 
-  /** Takes the commit. Its working folder is {@code deploy}. */
+  /** Takes the commit, and perhaps a format to pin. Its working folder is {@code deploy}. */
   public static void main(String[] arguments) throws Exception {
     Path folder = Path.of("target/recorder").toAbsolutePath();
-    Path file = Recording.fileOf(arguments[0]);
-    try {
+    Path file = Recording.fileOf(String.join("-at-", arguments));
+    Optional<String> pin = Arrays.stream(arguments).skip(1).findFirst();
+    try (EchoingParticipant participant = new EchoingParticipant()) {
       Folders.remove(folder);
-      Path made = new Recorder(Release.launcher(arguments[0]), folder).makeRecording();
+      Path made =
+          new Recorder(Release.launcher(arguments[0]), folder, pin, participant).makeRecording();
       Files.createDirectories(Recording.FOLDER);
       Files.move(made, file, REPLACE_EXISTING);
       System.out.println("recorded deploy/" + file + ", " + Files.size(file) + " bytes");
@@ -61,7 +78,7 @@ final class Recorder {
     try {
       return Release.format(launcher);
     } catch (ClassNotFoundException firstRelease) {
-      return Format.FOUNDING.level();
+      return 1;
     }
   }
 
@@ -69,8 +86,9 @@ final class Recorder {
     Path kept = Files.createDirectories(folder.resolve("kept"));
     Path made = folder.resolve("recording.zip");
     try (ReleasedCode code = new ReleasedCode(launcher, format, folder.resolve("classes"))) {
-      fill(kept);
-      ask(code).write(made, kept);
+      fillStates();
+      fillLogs(kept, code);
+      ask(code, System.currentTimeMillis()).write(made, kept);
     }
     if (!surprises.isEmpty()) throw new IllegalStateException(String.join("\n", surprises));
     if (Files.size(made) > Recording.MAX_BYTES)
@@ -78,52 +96,71 @@ final class Recorder {
     return made;
   }
 
-  private void fill(Path kept) throws Exception {
+  private void fillStates() throws Exception {
     nodes.found();
     play("setup", "");
     play("ready", "");
     play("writes", "flushed");
+    openWork.stageLoads();
     nodes.stop();
     for (String node : nodes.names())
       Recording.copy(folder.resolve(node + "/state"), folder.resolve("flushed/" + node));
-    nodes.startAgain();
-    play("ready", "");
-    for (Exchange write : play("writes", "logged"))
-      token = write.answer().headers().getOrDefault("x-session-token", token);
-    if (format >= FORMAT_OF_SECOND_RELEASE)
-      try (ReleasedClients clients = clients()) {
-        requireSuccess(clients.moot("backup", kept.resolve(Recording.BACKUP).toString()));
-      }
-    nodes.kill();
-    for (String node : nodes.names()) {
-      // On a slow machine, the nodes may have flushed a part of the second round. This undoes it.
-      Folders.remove(folder.resolve(node + "/state"));
-      Files.move(folder.resolve("flushed/" + node), folder.resolve(node + "/state"));
-      Recording.copy(folder.resolve(node), kept.resolve(node));
-    }
   }
 
-  private Recording ask(ReleasedCode code) throws Exception {
+  private void fillLogs(Path kept, ReleasedCode code) throws Exception {
+    nodes.startAgain();
+    play("ready", "");
+    play("retries", "flushed");
+    try (ReleasedClients clients = clients()) {
+      if (format >= Since.ENTITIES) clients.callWithTypedClient(code.loader());
+      for (Exchange write : play("writes", "logged"))
+        token = write.answer().headers().getOrDefault("x-session-token", token);
+      if (isAfterTheFirst)
+        requireSuccess(clients.moot("backup", kept.resolve(Recording.BACKUP).toString()));
+    }
+    openWork.interrupt(participant);
+    nodes.stop();
+    SortedSet<String> caught = new TreeSet<>();
+    for (String node : nodes.names()) {
+      Path data = folder.resolve(node);
+      List<StateHash> hashes = code.hashesOf(data);
+      states.addAll(hashes);
+      Folders.remove(data.resolve("state"));
+      Files.move(folder.resolve("flushed/" + node), data.resolve("state"));
+      Recording.copy(data, kept.resolve(node));
+      Recording.copy(data, folder.resolve("replayed/" + node));
+      caught.addAll(new LogTails(folder.resolve("replayed/" + node), hashes).openWork());
+    }
+    if (!caught.equals(LogTails.openWorkOf(format)))
+      throw new IllegalStateException("the nodes have left only " + caught + ": try again");
+  }
+
+  private Recording ask(ReleasedCode code, long stoppedAtMillis) throws Exception {
+    participant.answer();
     nodes.startAgain();
     List<Exchange> reads = play("ready", "");
+    List<Exchange> readsOfTheMoment = play("retries", "logged");
+    readsOfTheMoment.addAll(play("reads of the moment", "flushed", "logged"));
     reads.addAll(play("reads", "flushed", "logged"));
     List<Exchange> readsOfCluster = play("reads of the cluster", "flushed", "logged");
+    List<Exchange> endings = new ArrayList<>();
+    for (RecordedRequest request : openWork.endings()) endings.add(exchange(request, 200));
     List<Exchange> later = play("writes", "later");
     later.addAll(play("reads", "later"));
     later.addAll(play("reads of the cluster", "later"));
     later.addAll(callsOfClients(code));
     nodes.stop();
-    List<Sample> samples =
-        code.samples(nodes.names().stream().map(node -> folder.resolve(node + ".frames")).toList());
     return new Recording(
         format,
         nodes.count(),
+        stoppedAtMillis,
+        states,
+        readsOfTheMoment,
         reads,
         readsOfCluster,
+        endings,
         later,
-        samples,
-        code.known(samples),
-        StoredForms.of(folder, nodes.count()));
+        code.samples(nodes.names().stream().map(folder::resolve).toList()));
   }
 
   private List<Exchange> play(String section, String... rounds) throws Exception {
@@ -131,12 +168,16 @@ final class Recorder {
     for (String round : rounds) {
       for (Line line : linesOf(section, round)) {
         RecordedRequest request = new Line(format, line.text().replace("<token>", token)).request();
-        Answer answer = request.await(FIRST_PORT, line.status());
-        if (answer.status() != line.status()) note(request, answer);
-        exchanges.add(new Exchange(request, answer));
+        exchanges.add(exchange(request, line.status()));
       }
     }
     return exchanges;
+  }
+
+  private Exchange exchange(RecordedRequest request, int status) throws Exception {
+    Answer answer = request.await(FIRST_PORT, status);
+    if (answer.status() != status) note(request, answer);
+    return new Exchange(request, answer);
   }
 
   private List<Line> linesOf(String section, String round) throws IOException {
@@ -149,8 +190,8 @@ final class Recorder {
     try (ReleasedClients clients = clients()) {
       for (Line line : linesOf("commands", ""))
         requireSuccess(clients.moot(line.text().replaceFirst("moot ", "").split(" ", -1)));
-      if (format >= FORMAT_OF_SECOND_RELEASE) clients.callWithSingleFile(code.loader());
-      if (format >= Format.ENTITIES.level()) clients.callWithTypedClient(code.loader());
+      if (isAfterTheFirst) clients.callWithSingleFile(code.loader());
+      if (format >= Since.ENTITIES) clients.callWithTypedClient(code.loader());
       // A client repeats such a request, but today's code need not fail at the same one.
       for (Exchange call : clients.exchanges())
         if (call.answer().status() >= 429) note(call.request(), call.answer());

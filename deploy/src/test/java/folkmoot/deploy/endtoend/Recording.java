@@ -10,32 +10,37 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Holds what a release has answered, sent and stored. Its zip file has this record as JSON, the
- * data folders as a crash has left them, and a backup of the same data if the release makes any.
+ * Holds what a release has answered and stored. Its zip file has this record as JSON, the data
+ * folders as a crash would have left them, and a backup of the same data if the release makes any.
  *
- * @param reads what the release answered when it had been started on those folders
+ * @param format the format in use, which is that of the release unless it was pinned
+ * @param stoppedAtMillis the time at which the folders were left
+ * @param states what the release had made of the logs in those folders
+ * @param readsOfTheMoment what it answered, when it had been started on those folders, about what
+ *     expires soon
+ * @param reads the same for what lasts
  * @param readsOfCluster the same for what a backup lacks
+ * @param endings the same for the {@link OpenWork}
  * @param later the writes, reads and calls of its clients that followed
- * @param samples messages and entries of logs, from its tests and from its nodes
- * @param known the types, fields and numbers of messages that its protocol has
- * @param stored the {@link StoredForms} of its folders at the end
+ * @param samples entries of its logs, and examples from its tests
  */
 record Recording(
     int format,
     int nodes,
+    long stoppedAtMillis,
+    List<StateHash> states,
+    List<Exchange> readsOfTheMoment,
     List<Exchange> reads,
     List<Exchange> readsOfCluster,
+    List<Exchange> endings,
     List<Exchange> later,
-    List<Sample> samples,
-    Set<String> known,
-    Set<String> stored) {
+    List<Sample> samples) {
   static final Path FOLDER = Path.of("src/test/resources/recordings");
   static final int MAX_BYTES = 2_000_000;
   static final String BACKUP = "backup.zip";
@@ -43,23 +48,22 @@ record Recording(
   private static final String CONTENT = "recording.json";
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  /** These classes have got other names since a release. Their bytes do not have the name. */
-  private static final Map<String, String> RENAMED =
-      Map.of("Disks", "DiskAssignments", "Founding", "InitialMembers", "Pulse", "NodeHeartbeat");
-
   record Exchange(RecordedRequest request, Answer answer) {}
 
-  static Path fileOf(String commit) {
-    return FOLDER.resolve(commit + ".zip");
+  /** Holds the hash of all records that a node has of a group after the entry with this index. */
+  record StateHash(String node, String storage, long index, long hash) {}
+
+  static Path fileOf(String name) {
+    return FOLDER.resolve(name + ".zip");
+  }
+
+  List<StateHash> statesOf(String node) {
+    return states.stream().filter(state -> state.node().equals(node)).toList();
   }
 
   static Recording read(Path file) throws IOException {
     try (FileSystem zip = FileSystems.newFileSystem(file)) {
-      String json = Files.readString(zip.getPath(CONTENT));
-      for (var name : RENAMED.entrySet())
-        for (String end : List.of("\"", "."))
-          json = json.replace('"' + name.getKey() + end, '"' + name.getValue() + end);
-      return JSON.readValue(json, Recording.class);
+      return JSON.readValue(Files.readString(zip.getPath(CONTENT)), Recording.class);
     }
   }
 
@@ -75,8 +79,7 @@ record Recording(
   void write(Path file, Path folder) throws IOException {
     try (FileSystem zip = FileSystems.newFileSystem(file, Map.of("create", true))) {
       copy(folder, zip.getPath("/"));
-      Files.write(
-          zip.getPath(CONTENT), JSON.writerWithDefaultPrettyPrinter().writeValueAsBytes(this));
+      Files.write(zip.getPath(CONTENT), JSON.writeValueAsBytes(this));
     }
   }
 
@@ -93,7 +96,7 @@ record Recording(
 
   /**
    * Returns the settings of a node that is recorded, or that replays a recording. Its folder is
-   * {@code node-N}, and its frames go to {@code node-N.frames}.
+   * {@code node-N}.
    *
    * @param nodes how many nodes it knows, itself included
    */
@@ -109,8 +112,6 @@ record Recording(
     settings.put("folkmoot.peers", peers);
     settings.put("folkmoot.data-dir", folder.resolve("node-" + number).toString());
     settings.put("folkmoot.plugins-dir", folder.resolve("plugins").toString());
-    settings.put("pekko.actor.serializers.folkmoot-frame", FrameTap.class.getName());
-    settings.put(FrameTap.FILE, folder.resolve("node-" + number + ".frames").toString());
     settings.put("folkmoot.journal.segment-bytes", "1MiB");
     settings.put("folkmoot.crdt.value-bytes", "1KiB");
     // Leaders stay on a busy machine, requests wait for them, and idle groups cost little.

@@ -19,16 +19,6 @@ import java.util.concurrent.TimeUnit;
 
 /** A released version: its sources from the history of this repository, built by its launcher. */
 final class Release {
-  static final String OF_FORMAT_1 = "cd9640c";
-  static final String OF_FORMAT_6 = "bfd700bb";
-  static final String OF_FORMAT_12 = "16ad9c83";
-  static final String OF_FORMAT_17 = "42b165bb";
-  static final String OF_FORMAT_18 = "1618047e";
-  static final String OF_FORMAT_19 = "a7147dc9";
-
-  /** Maven sets this property for all tests, except in the profile {@code older-releases}. */
-  private static final String ONLY_PREVIOUS = "moot.only-previous-release";
-
   private static final long UNPACKING_SECONDS = Poll.PATIENCE.toSeconds();
 
   /** Longer than a command may take: on a busy machine the build takes minutes. */
@@ -36,7 +26,7 @@ final class Release {
 
   private Release() {}
 
-  /** Returns the launcher of the latest release, which is the only one that CI runs. */
+  /** Returns the launcher of the latest release, which is the only one that tests run. */
   static Path previous() throws IOException, InterruptedException {
     return launcher(previousCommit());
   }
@@ -48,7 +38,7 @@ final class Release {
         : Map.of();
   }
 
-  private static String previousCommit() {
+  static String previousCommit() {
     try (InputStream file = Release.class.getResourceAsStream("/previous-release")) {
       return new String(file.readAllBytes(), UTF_8).strip();
     } catch (IOException failed) {
@@ -60,15 +50,8 @@ final class Release {
    * Unpacks and builds the sources of a commit, unless an earlier run has done so.
    *
    * @return its {@code deploy/moot}
-   * @throws IllegalStateException if a test of CI asks for another release than the previous one,
-   *     since CI would then take longer with each release
    */
   static Path launcher(String commit) throws IOException, InterruptedException {
-    if (Boolean.getBoolean(ONLY_PREVIOUS) && !commit.equals(previousCommit()))
-      throw new IllegalStateException(
-          "CI runs only the previous release, not "
-              + commit
-              + ": give the class the tag older-releases, so that deploy/check-release runs it");
     Path root = Path.of(System.getProperty("moot.launcher")).getParent().getParent();
     Path folder = root.resolve("deploy/target/releases").resolve(commit);
     Path launcher = folder.resolve("deploy/moot");

@@ -1,11 +1,15 @@
 package folkmoot.deploy.endtoend;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import folkmoot.deploy.endtoend.Codecs.Codec;
 import folkmoot.deploy.endtoend.Codecs.Sample;
-import folkmoot.protocol.Format;
+import folkmoot.deploy.endtoend.Recording.StateHash;
+import folkmoot.node.journal.SalvagedLogs;
+import folkmoot.node.store.RecordLayout;
+import folkmoot.protocol.raft.LogEntry;
 import java.io.File;
 import java.io.IOException;
-import java.lang.reflect.Field;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -19,6 +23,12 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
+import org.rocksdb.ColumnFamilyDescriptor;
+import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.Options;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.RocksIterator;
 
 /** Loads the jars of a release, the examples in its tests, and its Java client of one file. */
 final class ReleasedCode implements AutoCloseable {
@@ -53,7 +63,7 @@ final class ReleasedCode implements AutoCloseable {
     }
     compile(classPath, classes);
     loader = new URLClassLoader(urls.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
-    codecs = new Codecs(loader, format);
+    codecs = new Codecs(loader);
   }
 
   private void compile(List<String> classPath, Path classes) throws IOException {
@@ -79,23 +89,39 @@ final class ReleasedCode implements AutoCloseable {
     return loader;
   }
 
-  /** Returns all examples of its tests, and one sample of each shape that its nodes have sent. */
-  List<Sample> samples(List<Path> tapped) throws IOException, ReflectiveOperationException {
+  /**
+   * Returns one sample of each shape in the logs of these folders, and the examples of its tests.
+   * Of the messages that no log keeps, only those of a possible peer count.
+   */
+  List<Sample> samples(List<Path> folders) throws IOException, ReflectiveOperationException {
     Map<SortedSet<String>, Sample> byShape = new LinkedHashMap<>();
-    for (Path file : tapped)
-      for (Sample sent : codecs.trafficIn(file)) byShape.putIfAbsent(shapeOf(sent), sent);
+    for (Path data : folders)
+      for (Sample logged : commandsIn(data)) byShape.putIfAbsent(shapeOf(logged), logged);
     List<Sample> samples = new ArrayList<>(byShape.values());
-    add(Codec.MESSAGE, codecs.wireSamples(), samples);
-    if (format >= Format.PBFT.level()) {
+    if (format >= Since.PBFT) {
       Class<?> pbft = codecs.ofProtocol("pbft.Samples");
       add(Codec.PBFT_MESSAGE, (List<?>) Codecs.call(pbft, "messages"), samples);
       add(Codec.PBFT_LOG, (List<?>) Codecs.call(pbft, "records"), samples);
     }
-    if (format >= Format.QUORUM.level()) {
+    if (format >= Since.SORTED_INDEXES) {
+      add(Codec.MESSAGE, codecs.wireSamples(), samples);
       Class<?> quorum = codecs.ofProtocol("quorum.QuorumMessageCodecTest");
       add(Codec.QUORUM_MESSAGE, ((Stream<?>) Codecs.call(quorum, "messages")).toList(), samples);
     }
     return samples;
+  }
+
+  /** The entries of PBFT have no time, since its batches have it. */
+  private List<Sample> commandsIn(Path data) throws IOException, ReflectiveOperationException {
+    SalvagedLogs logs = LogTails.logsIn(data);
+    List<Sample> commands = new ArrayList<>();
+    for (String storage : logs.storages())
+      for (LogEntry entry : logs.unapplied(storage))
+        if (entry.kind() == LogEntry.Kind.COMMAND)
+          commands.add(
+              codecs.sampleOfStored(
+                  entry.timeMillis() == 0 ? Codec.PBFT_LOG : Codec.COMMAND, entry.command()));
+    return commands;
   }
 
   private void add(Codec codec, List<?> values, List<Sample> samples)
@@ -114,23 +140,44 @@ final class ReleasedCode implements AutoCloseable {
     return shape;
   }
 
-  /** Returns the types and fields of its protocol, and the numbers of its messages. */
-  SortedSet<String> known(List<Sample> samples) throws IOException, ReflectiveOperationException {
-    SortedSet<String> known = new TreeSet<>();
-    for (Object number : codecs.registeredNumbers()) known.add("message " + number);
-    for (Sample sample : samples)
-      if (sample.codec() == Codec.MESSAGE) known.add("message " + sample.bytes()[1]);
-    Path classes = root.resolve("protocol/target/classes");
-    try (Stream<Path> files = Files.walk(classes)) {
-      for (String file : files.map(each -> classes.relativize(each).toString()).toList()) {
-        if (!file.matches("[\\w/$]+\\.class")) continue;
-        Class<?> type = loader.loadClass(file.replace(".class", "").replace('/', '.'));
-        known.add(Codecs.nameOf(type));
-        for (Field field : Codecs.fieldsOf(type))
-          known.add(Codecs.nameOf(type) + "." + field.getName());
+  /** Returns the hash of each state of a stopped node, by the function of the release. */
+  List<StateHash> hashesOf(Path data) throws RocksDBException, ReflectiveOperationException {
+    RocksDB.loadLibrary();
+    String folder = data.resolve("state").toString();
+    List<ColumnFamilyDescriptor> families = new ArrayList<>();
+    try (Options options = new Options()) {
+      for (byte[] name : RocksDB.listColumnFamilies(options, folder))
+        families.add(new ColumnFamilyDescriptor(name));
+    }
+    List<ColumnFamilyHandle> handles = new ArrayList<>();
+    List<StateHash> hashes = new ArrayList<>();
+    try (RocksDB rocks = RocksDB.openReadOnly(folder, families, handles)) {
+      for (ColumnFamilyHandle handle : handles) {
+        try (handle;
+            RocksIterator records = rocks.newIterator(handle)) {
+          byte[] progress = rocks.get(handle, RecordLayout.PROGRESS_KEY);
+          if (progress == null) continue;
+          String storage = new String(handle.getName(), UTF_8).replaceAll("^group/|#.*", "");
+          long index = RecordLayout.Progress.decode(progress).applied().index();
+          hashes.add(new StateHash(data.getFileName().toString(), storage, index, hashOf(records)));
+        }
       }
     }
-    return known;
+    return hashes;
+  }
+
+  private long hashOf(RocksIterator records) throws RocksDBException, ReflectiveOperationException {
+    String earlier = "folkmoot.node.store.ContentHash";
+    Class<?> function =
+        loader.getResource(earlier.replace('.', '/') + ".class") == null
+            ? codecs.ofProtocol("store.ContentHash")
+            : loader.loadClass(earlier);
+    long sum = 0;
+    for (records.seekToFirst(); records.isValid(); records.next())
+      if (RecordLayout.isContent(records.key()))
+        sum += (long) Codecs.call(function, "of", records.key(), records.value());
+    records.status();
+    return sum;
   }
 
   @Override

@@ -2,9 +2,7 @@ package folkmoot.deploy.endtoend;
 
 import folkmoot.deploy.cluster.Installation;
 import folkmoot.node.Poll;
-import folkmoot.protocol.Format;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,10 +11,7 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 
-/**
- * Runs the nodes of a release for the {@link Recorder}. It does without the launcher, because a
- * {@link FrameTap} must be on their class path.
- */
+/** Runs the nodes of a release for the {@link Recorder}, in the same way for all releases. */
 final class ReleasedNodes {
   /**
    * The catalog keeps the addresses of the nodes, and nodes that replay it greet them. So they lie
@@ -29,33 +24,34 @@ final class ReleasedNodes {
   private final Path distribution;
   private final Path folder;
   private final int format;
+  private final Map<String, String> moreSettings;
   private final List<Process> processes = new CopyOnWriteArrayList<>();
 
-  ReleasedNodes(Path distribution, Path folder, int format) throws IOException {
+  /** All nodes get the further settings. */
+  ReleasedNodes(Path distribution, Path folder, int format, Map<String, String> moreSettings)
+      throws IOException {
     this.distribution = distribution;
     this.folder = folder;
     this.format = format;
-    String name = FrameTap.class.getName().replace('.', '/') + ".class";
-    Path tap = folder.resolve("tap").resolve(name);
-    Files.createDirectories(tap.getParent());
-    try (InputStream code = FrameTap.class.getResourceAsStream("/" + name)) {
-      Files.copy(code, tap);
-    }
+    this.moreSettings = moreSettings;
     installPlugins(Files.createDirectories(folder.resolve("plugins")));
   }
 
   private void installPlugins(Path plugins) throws IOException {
     String jar = "folkmoot-proof-of-work.jar";
-    if (format >= Format.PLUG_INS.level())
+    if (format >= Since.PLUG_INS)
       Files.copy(distribution.resolve("share/plugins").resolve(jar), plugins.resolve(jar));
-    if (format >= Format.ENTITIES.level()) PluginJar.install(Tallies.class, plugins);
-    if (format >= Format.ASK_AND_INDEX.level()) PluginJar.install(Tickets.class, plugins);
-    if (format >= Format.ACTIVITIES.level()) PluginJar.install(Chores.class, plugins);
+    if (format >= Since.ENTITIES) PluginJar.install(Tallies.class, plugins);
+    if (format >= Since.ENTITIES) PluginJar.install(Payments.class, plugins);
+    if (format >= Since.ASKS) PluginJar.install(Tickets.class, plugins);
+    if (format >= Since.ACTIVITIES) PluginJar.install(Chores.class, plugins);
+    if (format >= Since.EVENTS) PluginJar.install(Diaries.class, plugins);
+    if (format >= Since.SORTED_INDEXES) PluginJar.install(Scales.class, plugins);
   }
 
   /** A fourth node joins if the release can add one. PBFT needs it. */
   int count() {
-    return format >= Format.MEMBERSHIP.level() ? FOUNDERS + 1 : FOUNDERS;
+    return format >= Since.MEMBERSHIP ? FOUNDERS + 1 : FOUNDERS;
   }
 
   List<String> names() {
@@ -97,10 +93,16 @@ final class ReleasedNodes {
   private void start(Map<String, String> settings) throws IOException {
     List<String> command = new ArrayList<>(List.of(Installation.java().toString()));
     command.addAll(List.of("-Xmx384m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
+    command.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote"));
+    // The first node keeps its classes when it stops, which halves the cost of all later starts.
+    command.add("-XX:SharedArchiveFile=" + folder.resolve("classes.jsa"));
+    if (processes.isEmpty()) command.add("-XX:+AutoCreateSharedArchive");
     command.add("-Djava.library.path=" + distribution.resolve("lib/native"));
     command.add("-Dfolkmoot.raft.disk-patience=60s");
+    command.add("-Dfolkmoot.faults.enabled=true");
+    settings.putAll(moreSettings);
     settings.forEach((name, value) -> command.add("-D" + name + "=" + value));
-    command.addAll(List.of("-cp", distribution + "/lib/*:" + folder.resolve("tap")));
+    command.addAll(List.of("-cp", distribution + "/lib/*"));
     command.add("folkmoot.node.Main");
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
     builder.environment().clear();

@@ -1,0 +1,202 @@
+package folkmoot.deploy.endtoend;
+
+import static folkmoot.deploy.endtoend.ReleasedNodes.FIRST_PORT;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import folkmoot.deploy.client.HttpAnswer;
+import folkmoot.deploy.endtoend.RequestScript.Line;
+import folkmoot.node.Poll;
+import folkmoot.protocol.catalog.Partitioning;
+import folkmoot.protocol.load.LoadPage;
+import folkmoot.protocol.store.ContentHash;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/**
+ * Leaves work half done in the nodes of a release, for the {@link Recorder}. Most of it is held up
+ * by cut links, so the nodes must stop next. {@link LogTails#openWork} tells whether it was caught.
+ */
+final class OpenWork {
+  private static final String KEYSPACES = "/v1/keyspaces";
+
+  private final int format;
+  private final List<RecordedRequest> endings = new ArrayList<>();
+
+  OpenWork(int format) {
+    this.format = format;
+  }
+
+  /** Returns the requests that find all work done, or finish it, after the next start. */
+  List<RecordedRequest> endings() {
+    return endings;
+  }
+
+  /** Stages two loads, and lets only the first be adopted. */
+  void stageLoads() throws IOException, InterruptedException {
+    if (format < Since.STAGED_LOADS) return;
+    for (RecordedRequest step : stage("adopted")) step.await(FIRST_PORT, 200);
+    endings.addAll(stage("staged"));
+  }
+
+  /** Opens a load and sends its page. Returns the steps that finish it. */
+  private static List<RecordedRequest> stage(String keyspace)
+      throws IOException, InterruptedException {
+    create("{\"name\":\"" + keyspace + "\"}");
+    String path = KEYSPACES + "/" + keyspace;
+    long load =
+        post(FIRST_PORT, path + "/stage?step=open&name=0123456789abcdef", "").path("load").asLong();
+    byte[] key = "a".getBytes(UTF_8);
+    byte[] value = "\"loaded\"".getBytes(UTF_8);
+    LoadPage records = new LoadPage();
+    records.add(key, value);
+    String steps = path + "/stage?load=" + load;
+    RecordedRequest page =
+        new RecordedRequest(
+            "POST",
+            steps + "&step=page&page=0",
+            Map.of("content-type", "application/octet-stream"),
+            new String(records.take(), ISO_8859_1),
+            "pages");
+    page.await(FIRST_PORT, 200);
+    return List.of(
+        page,
+        request(
+            "POST %s&step=adopt&records=1&hash=%016x until \"adopted\":true",
+            steps, ContentHash.ofKey(key, load, value)),
+        request("GET %s/keys/a?consistency=strong", path));
+  }
+
+  /**
+   * Cuts the link from one backup of PBFT to another, and all links of the third. Each cut also
+   * interrupts the work of two partitions that have one copy each.
+   */
+  void interrupt(EchoingParticipant participant) {
+    if (format < Since.PBFT) return;
+    if (format >= Since.ENTITIES) {
+      post(FIRST_PORT, KEYSPACES + "/desk/entities/payment/open/Pay", "{\"cents\":5}");
+      Poll.until("the call", participant::isCalled);
+      endings.add(request("GET %s/desk/entities/payment/open until echo of", KEYSPACES));
+    }
+    create("{\"name\":\"pending\",\"strategy\":\"pbft\"}");
+    awaitPut(FIRST_PORT, "committed");
+    int primary = numberOf(groupsOf("pending").at("/0/leader"));
+    // The first write at a node opens its session.
+    awaitPut(portOf(primary), "committed");
+    List<Integer> backups = IntStream.rangeClosed(1, 4).filter(n -> n != primary).boxed().toList();
+    if (format >= Since.ENTITIES)
+      createOn("post", "\"content\":\"entities\",", backups.get(0), backups.get(2));
+    if (format >= Since.ACROSS_PARTITIONS) interruptTransaction(primary, backups);
+    else fault(primary, cut(backups.get(0), backups.get(1)));
+    if (format >= Since.ENTITIES) copyWithoutTrim(primary, backups.get(0), backups.get(2));
+    fault(primary, "\"kind\":\"partition\",\"groups\":[[\"n%d\"]]".formatted(backups.get(2)));
+    // Two members prepare this, and a commit would need three.
+    Http.put(portOf(primary), KEYSPACES + "/pending/keys/prepared?timeout=4000", "1");
+    endings.add(request("GET %s/pending/keys/prepared until", KEYSPACES));
+  }
+
+  /** The second partition does not hear that the transaction is committed. */
+  private void interruptTransaction(int third, List<Integer> nodes) {
+    createOn("pair", "", nodes.get(0), nodes.get(1));
+    int home = numberOf(groupsOf("pair").at("/0/members/0"));
+    int other = numberOf(groupsOf("pair").at("/1/members/0"));
+    List<String> keys = List.of(nameIn(0, ""), nameIn(1, ""));
+    fault(third, delay(home, other, 1500));
+    post(
+        portOf(home),
+        KEYSPACES + "/pair/txn",
+        "{\"then\":[{\"increment\":{\"key\":\"%s\"}},{\"increment\":{\"key\":\"%s\"}}]}"
+            .formatted(keys.get(0), keys.get(1)));
+    fault(third, cut(home, other));
+    for (String key : keys)
+      endings.add(request("GET %s/pair/keys/%s?consistency=strong until", KEYSPACES, key));
+  }
+
+  /** The source does not hear in time that the target has taken the copy of its message. */
+  private void copyWithoutTrim(int third, int source, int target) {
+    int from = numberOf(groupsOf("post").at("/0/members/0")) == source ? 0 : 1;
+    String tallies = KEYSPACES + "/post/entities/tally/";
+    String sender = tallies + nameIn(from, "tally|");
+    String receiver = nameIn(1 - from, "tally|");
+    post(portOf(source), sender + "/Add", "{\"amount\":1}");
+    post(portOf(target), tallies + receiver + "/Add", "{\"amount\":10}");
+    fault(third, delay(target, source, 2500));
+    String send = "{\"to\":\"%s\",\"amount\":%d}";
+    post(portOf(source), sender + "/Send", send.formatted(receiver, 5));
+    Poll.until(
+        "the delivery",
+        () -> Http.get(portOf(target), tallies + receiver).text().contains("\"state\":15"));
+    // This message follows in the same outbox, so it arrives after any second copy of the first.
+    endings.add(request("POST %s/Send %s", sender, send.formatted(receiver, 100)));
+    endings.add(request("GET %s%s until \"state\":115", tallies, receiver));
+  }
+
+  /** Returns a name that is in this one of two partitions if it has this prefix. */
+  private static String nameIn(int partition, String prefix) {
+    return IntStream.range(0, 100)
+        .mapToObj(number -> "name-" + number)
+        .filter(name -> Partitioning.KEY.partitionOf(prefix + name, 2) == partition)
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private static void createOn(String keyspace, String moreFields, int one, int other) {
+    create(
+        "{\"name\":\"%s\",%s\"partitions\":2,\"replicas\":1,\"members\":[\"node-%d\",\"node-%d\"]}"
+            .formatted(keyspace, moreFields, one, other));
+    JsonNode groups = groupsOf(keyspace);
+    if (groups.at("/0/members").equals(groups.at("/1/members")))
+      throw new IllegalStateException("one node has both partitions of " + keyspace);
+  }
+
+  private static void create(String settings) {
+    post(FIRST_PORT, KEYSPACES, settings);
+  }
+
+  private static void awaitPut(int port, String key) {
+    Poll.until("a put", () -> Http.put(port, KEYSPACES + "/pending/keys/" + key, "1").ok());
+  }
+
+  private static JsonNode groupsOf(String keyspace) {
+    return Http.get(FIRST_PORT, KEYSPACES + "/" + keyspace).json().path("groups");
+  }
+
+  private static String cut(int from, int to) {
+    return "\"kind\":\"partition\"," + link(from, to);
+  }
+
+  private static String delay(int from, int to, int millis) {
+    return "\"kind\":\"delay\",\"delayMs\":" + millis + "," + link(from, to);
+  }
+
+  private static String link(int from, int to) {
+    return "\"oneWay\":true,\"groups\":[[\"n%d\"],[\"n%d\"]]".formatted(from, to);
+  }
+
+  /** The links of this node are neither delayed nor cut. */
+  private static void fault(int node, String fields) {
+    post(portOf(node), "/v1/faults", "{\"durationSeconds\":600," + fields + "}");
+  }
+
+  private static JsonNode post(int port, String target, String body) {
+    HttpAnswer answer = Http.send(port, "POST", target, body);
+    if (!answer.ok()) throw new IllegalStateException("POST " + target + " gets " + answer.text());
+    return answer.json();
+  }
+
+  private static RecordedRequest request(String line, Object... parts) {
+    return new Line(1, line.formatted(parts)).request();
+  }
+
+  private static int numberOf(JsonNode node) {
+    return Integer.parseInt(node.asText().replace("node-", ""));
+  }
+
+  private static int portOf(int node) {
+    return FIRST_PORT + node - 1;
+  }
+}
