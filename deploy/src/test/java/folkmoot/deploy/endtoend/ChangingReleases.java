@@ -38,9 +38,7 @@ abstract class ChangingReleases extends ClusterUnderLoad {
     client.close();
   }
 
-  void start(Path release) {
-    moot(release, "up", "-n", "" + NODES, "--timeout", TIMEOUT);
-    startWriters();
+  void startClients() {
     addALockAndAStream();
     writers.forEach(KeyWriter::awaitMoreWrites);
     String urls = String.join(",", GrowingData.urls(ground, NODES));
@@ -121,6 +119,10 @@ abstract class ChangingReleases extends ClusterUnderLoad {
   }
 
   void moot(Path version, String... words) {
-    requireSuccess(ground.mootOfVersion(version, words));
+    moot(version, Map.of(), words);
+  }
+
+  void moot(Path version, Map<String, String> settings, String... words) {
+    requireSuccess(ground.mootOfVersion(version, settings, words));
   }
 }

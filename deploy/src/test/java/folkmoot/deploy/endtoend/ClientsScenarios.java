@@ -41,8 +41,8 @@ abstract class ClientsScenarios {
   static void createKeyspacesOnThreeNodes() throws IOException {
     // The third node has joined already, unless these scenarios run on their own.
     if (ground.cluster().nodes().size() < 3) moot("node", "add");
-    moot("ks", "create", "carts", "--strategy", "quorum");
-    moot("ks", "create", "people", "--strategy", "quorum", "--conflicts", "merge");
+    moot("keyspace", "create", "carts", "--strategy", "quorum");
+    moot("keyspace", "create", "people", "--strategy", "quorum", "--conflicts", "merge");
     token = Files.readString(ground.home().resolve("secure/admin.token")).strip();
     ca = ground.home().resolve("secure/ca.crt").toString();
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.deploy.endtoend.LocalClusterExtension.Said;
 import folkmoot.node.Poll;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -15,14 +16,16 @@ class HeldFormatIT {
 
   @Test
   void onlyAnEmptyValueEndsTheHoldOfALocalNode() {
-    assertThat(ground.moot(Map.of("MAX_FORMAT", "6"), "up", "-n", "1").code()).isZero();
+    assertThat(ground.moot(Map.of("MAX_FORMAT", "20"), "up", "-n", "1").code()).isZero();
     assertThat(ground.launch("restart", "n1").code()).isZero();
-    assertThat(heldAt()).isEqualTo("6");
+    assertThat(heldAt()).isEqualTo("20");
 
-    Said refused = ground.moot(Map.of("MAX_FORMAT", "six"), "restart", "n1");
-    assertThat(refused.code()).isEqualTo(2);
-    assertThat(refused.err()).contains("MAX_FORMAT is 'six'", "from 1 to 1000");
-    assertThat(heldAt()).isEqualTo("6");
+    for (String value : List.of("twenty", "19")) {
+      Said refused = ground.moot(Map.of("MAX_FORMAT", value), "restart", "n1");
+      assertThat(refused.code()).isEqualTo(2);
+      assertThat(refused.err()).contains("MAX_FORMAT is '" + value + "'", "from 20 to 1000");
+      assertThat(heldAt()).isEqualTo("20");
+    }
 
     assertThat(ground.moot(Map.of("MAX_FORMAT", ""), "restart", "n1").code()).isZero();
     assertThat(heldAt()).isEqualTo("null");

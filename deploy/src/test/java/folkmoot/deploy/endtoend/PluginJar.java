@@ -3,6 +3,7 @@ package folkmoot.deploy.endtoend;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import folkmoot.entity.EntityProvider;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.FileSystem;
@@ -13,23 +14,32 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 
 /** Packs a class of the tests, with its nested classes, as a plug-in of the nodes. */
 final class PluginJar {
   private PluginJar() {}
 
-  /** Compiles the sources of these plug-ins again, so that nodes on {@link Java17} load them. */
-  static void installForJava17(List<Class<? extends EntityProvider>> providers, Path folder)
+  /** Compiles the sources of these plug-ins again, against a release and for {@link Java17}. */
+  static void installForRelease(
+      Path launcher, List<Class<? extends EntityProvider>> providers, Path folder)
       throws IOException {
     Path classes =
         Files.createDirectory(folder.resolveSibling("classes-of-" + folder.getFileName()));
     List<String> words = new ArrayList<>(List.of("--release", "17", "-parameters", "-proc:none"));
-    words.addAll(List.of("-cp", System.getProperty("java.class.path"), "-d", classes.toString()));
+    try (Stream<Path> jars = Files.list(launcher.resolveSibling("target/folkmoot/lib"))) {
+      String path =
+          jars.map(Path::toString)
+              .filter(jar -> jar.endsWith(".jar"))
+              .collect(Collectors.joining(File.pathSeparator));
+      words.addAll(List.of("-cp", path, "-d", classes.toString()));
+    }
     for (Class<?> provider : providers)
       words.add("src/test/java/" + provider.getName().replace('.', '/') + ".java");
     if (ToolProvider.getSystemJavaCompiler().run(null, null, null, words.toArray(String[]::new))
-        != 0) throw new AssertionError("Java 17 must be able to compile " + providers);
+        != 0) throw new AssertionError("the previous release must be able to compile " + providers);
     for (Class<? extends EntityProvider> provider : providers) {
       install(provider, folder);
       Path file = folder.resolve(provider.getSimpleName() + ".jar");

@@ -35,8 +35,12 @@ final class RawNode {
   }
 
   RawNode(LocalClusterExtension ground, int number, int nodes) {
+    this(ground, number, plan(ground, nodes));
+  }
+
+  RawNode(LocalClusterExtension ground, int number, Cluster cluster) {
     this.ground = ground;
-    cluster = plan(ground, nodes);
+    this.cluster = cluster;
     node = cluster.node("node-" + number);
   }
 
@@ -83,16 +87,6 @@ final class RawNode {
   RawNode start(List<String> before, Map<String, String> changes) {
     List<String> command = new ArrayList<>(before);
     command.addAll(ground.installation().nodeCommand(ground.nodeOptions()));
-    return run(command, changes);
-  }
-
-  /** Starts it from the build of a launcher that {@link Release} has returned. */
-  RawNode startRelease(Path launcher, Map<String, String> changes) {
-    Installation released = new Installation(launcher.resolveSibling("target/folkmoot"));
-    List<String> command = new ArrayList<>(released.nodeCommand(ground.nodeOptions()));
-    // The command begins with env, whose last assignment wins.
-    int end = command.indexOf(released.nodeLauncher().toString());
-    Release.javaOf(launcher).forEach((name, value) -> command.add(end, name + "=" + value));
     return run(command, changes);
   }
 

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.LongNode;
-import com.typesafe.config.ConfigFactory;
 import folkmoot.client.KeyspaceClient;
 import folkmoot.client.Versioned;
 import folkmoot.deploy.cluster.Installation;
@@ -16,14 +15,11 @@ import folkmoot.entity.Effect;
 import folkmoot.entity.EntityType;
 import folkmoot.node.Poll;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Follows one entity and the settings of two keyspaces through a deployment and a real restore. */
 @Tag("slow")
@@ -78,24 +74,6 @@ class RestoredDeploymentTest {
       assertThat(bank.entity(LATER, "ann").state().join()).contains(500L);
       assertThat(all(bank.entities(LATER, ""))).extracting(Versioned::value).containsExactly(500L);
       assertThat(bank.entity(LATER, "ann").ask(new Add(1)).join()).isEqualTo(501);
-    }
-  }
-
-  @ParameterizedTest
-  @CsvSource({"18,1", "19,0"})
-  void aRestoreWarnsIfItCannotRefuseEarlierStamps(int format, int warnings) {
-    String file = folder.resolve("backup.zip").toString();
-    try (EmbeddedNode node =
-        EmbeddedNode.builder(folder.resolve("node"))
-            .timeout(Poll.PATIENCE)
-            .settings(ConfigFactory.parseString("folkmoot.max-format = " + format))
-            .start()) {
-      node.ready().join();
-      moot(node, "backup", file);
-      for (String keyspaces : List.of("default", "_services", "default,_services"))
-        assertThat(moot(node, "restore", file, "--keyspace", keyspaces).err().lines())
-            .filteredOn(line -> line.contains("may be applied again"))
-            .hasSize(warnings);
     }
   }
 

@@ -4,7 +4,6 @@ import static folkmoot.embedded.Collector.all;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.typesafe.config.ConfigFactory;
 import folkmoot.client.EventFilter;
 import folkmoot.client.NewEvent;
 import folkmoot.client.StoredEvent;
@@ -32,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Subscribers meet streams that have lost events in a restore or a recovery. */
 @Tag("slow")
@@ -46,7 +46,7 @@ class RestoredStreamsTest {
 
   @BeforeAll
   static void start() {
-    node = startNode("node", "");
+    node = startNode("node");
     port = node.httpPort();
   }
 
@@ -57,7 +57,7 @@ class RestoredStreamsTest {
 
   @Test
   void aConsumerMissesNoNewEvent() throws Exception {
-    try (EmbeddedNode old = startNode("old", "")) {
+    try (EmbeddedNode old = startNode("old")) {
       append(old.httpPort(), SERVICES, 10);
       moot(old.httpPort(), "backup", "services");
       append(old.httpPort(), SERVICES, 5);
@@ -126,23 +126,20 @@ class RestoredStreamsTest {
   }
 
   @Test
-  void aSplitIsRememberedUnlessTheFormatIsPinned() throws Exception {
-    try (EmbeddedNode old = startNode("held", "folkmoot.max-format = 18")) {
+  void aSplitIsRemembered() throws Exception {
+    try (EmbeddedNode old = startNode("stopped")) {
       create(old.httpPort(), "split");
       for (String id : List.of("a", "zz", "zzz", "abcd", "a"))
         old.client().keyspace("split").stream(id).append(-1, List.of(new NewEvent("t", 1))).join();
       run(old.httpPort(), "keyspace", "alter", "split", "--partitions=2");
-      assertThat(moot(old.httpPort(), "backup", "split")).contains("the split of");
-      assertThat(manifest("split").format()).isEqualTo(1);
-      assertThat(manifest("split").keyspaces().get(2).partitions())
-          .allMatch(part -> part.inherited() == 0);
     }
     assertThat(
-            shell().run("backup", file("split"), "--data-dir", folder.resolve("held").toString()))
+            shell()
+                .run("backup", file("split"), "--data-dir", folder.resolve("stopped").toString()))
         .isZero();
     moot(port, "restore", "split", "--keyspace=split");
     assertThat(backUp(port, "split").format()).isEqualTo(3);
-    long last = append(port, streams("split"), 1);
+    append(port, streams("split"), 1);
     backUp(port, "split");
     node.client().createKeyspace("present", Map.of("content", "streams", "partitions", 2)).join();
     moot(port, "restore", "split", "--keyspace=split=present");
@@ -156,13 +153,6 @@ class RestoredStreamsTest {
     run(port, "keyspace", "alter", "present", "--partitions=4");
     assertThat(Http.get(port, "/v1/keyspaces/present").json().get("formerPartitions"))
         .hasToString("[1,2]");
-
-    try (EmbeddedNode old = startNode("held", "folkmoot.max-format = 18")) {
-      assertThat(moot(old.httpPort(), "restore", "split", "--keyspace=split=copy"))
-          .containsOnlyOnce("the split of")
-          .containsOnlyOnce("positions of lost ones");
-      assertThat(append(old.httpPort(), streams("copy"), 1)).isEqualTo(last + 1);
-    }
   }
 
   @Test
@@ -217,9 +207,9 @@ class RestoredStreamsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"19,false,true", "19,true,false", "18,false,false"})
-  void aRecoverySkipsPositions(int format, boolean keeps, boolean skips, @TempDir Path data) {
-    try (LocalNodes nodes = new LocalNodes(2, data, Map.of("folkmoot.max-format", format))) {
+  @ValueSource(booleans = {false, true})
+  void aRecoverySkipsPositions(boolean keeps, @TempDir Path data) {
+    try (LocalNodes nodes = new LocalNodes(2, data, Map.of())) {
       int survivor = nodes.node(0).port();
       List<String> all = List.of(SERVICES, create(survivor, "events"));
       all.forEach(streams -> append(survivor, streams, 3));
@@ -230,18 +220,14 @@ class RestoredStreamsTest {
           "the node is missed",
           () -> Http.send(survivor, "POST", "/v1/cluster/recovery", preview).ok());
 
-      String warnings = run(survivor, "recover", "--lost", lost, "--keep-positions=" + keeps);
-      assertThat(warnings.contains("positions of lost ones")).isEqualTo(format == 18);
-      for (String streams : all) assertThat(append(survivor, streams, 1) > 4).isEqualTo(skips);
+      run(survivor, "recover", "--lost", lost, "--keep-positions=" + keeps);
+      for (String streams : all) assertThat(append(survivor, streams, 1) > 4).isEqualTo(!keeps);
     }
   }
 
-  private static EmbeddedNode startNode(String name, String settings) {
+  private static EmbeddedNode startNode(String name) {
     EmbeddedNode started =
-        EmbeddedNode.builder(folder.resolve(name))
-            .timeout(Poll.PATIENCE)
-            .settings(ConfigFactory.parseString(settings))
-            .start();
+        EmbeddedNode.builder(folder.resolve(name)).timeout(Poll.PATIENCE).start();
     started.ready().join();
     return started;
   }

@@ -4,9 +4,12 @@ import static folkmoot.deploy.endtoend.Weighings.OF_JAVA_17;
 import static folkmoot.deploy.endtoend.Weighings.OF_THIS_JAVA;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import folkmoot.client.FolkmootClient;
+import folkmoot.node.Poll;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
@@ -16,10 +19,11 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * Goes forward and back between this version and the previous release, which runs on {@link
- * Java17}. Entities on Raft and on PBFT get commands meanwhile, and repetitions of some.
+ * Java17}: first from format 1, and then at the format of that release. Clients write meanwhile,
+ * and entities on Raft and on PBFT get commands and repetitions of some.
  */
 @Tag("long")
-class RollbackIT extends RollingBackWithEvents {
+class RollbackIT extends RollingBack {
   /** The second one is of PBFT, where the node that is asked runs the command. */
   private static final List<String> ENTITIES = List.of("bank", "signed");
 
@@ -34,11 +38,72 @@ class RollbackIT extends RollingBackWithEvents {
     super(ground);
   }
 
+  /** Plain writes do not raise the format of the release. */
   @BeforeAll
-  void startThePreviousRelease()
+  void startThePreviousReleaseAtFormat1()
       throws IOException, InterruptedException, ReflectiveOperationException {
     java17 = Java17.home().toRealPath();
-    startWithEvents(Release.previous(), List.of(Scales.class));
+    buildTheRelease();
+    Map<String, String> pinOfTheLast = Map.of("MOOT_NODE_4_OPTS", "-Dfolkmoot.max-format=1");
+    moot(previous, pinOfTheLast, "up", "-n", "" + NODES, "--timeout", TIMEOUT);
+    startWriters("raft", "crdt");
+    growAll();
+  }
+
+  @AfterAll
+  void stopCommands() {
+    if (commands != null) commands.close();
+  }
+
+  @Test
+  @Order(1)
+  void aMemberWithALowerPinEndsTheUpgradeWithOneLine() {
+    requireSuccess(ground.moot("kill", "n1"));
+    RawNode upgraded = new RawNode(ground, 1, ground.cluster());
+    int logged = upgraded.log().length();
+    assertThat(upgraded.start().exitCode()).as(upgraded::log).isEqualTo(2);
+    String log = upgraded.log().substring(logged);
+    assertThat(log).doesNotContain("\tat ");
+    assertThat(log.lines().toList().getLast())
+        .contains("node-4 has a MAX_FORMAT below 20", "restart all members with MAX_FORMAT=20");
+
+    moot(previous, "restart", "n1", "--timeout", TIMEOUT);
+    growAll();
+    writers.forEach(writer -> writer.assertNothingLost(ports));
+    assertThat(ports).map(RollbackIT::formatAt).containsOnly(1);
+  }
+
+  @Test
+  @Order(2)
+  void oneNodeRaisesFormat1AndWritesToPbftWhileTheReleaseLeadsTheCatalog() throws IOException {
+    moot(previous, "restart", "n4", "--timeout", TIMEOUT);
+    growAll();
+    assertThat(ports).map(RollbackIT::formatAt).containsOnly(1);
+
+    int number = leadsTheCatalog(ground.port(1)) ? 2 : 1;
+    int port = ground.port(number);
+    Map<String, String> follower = Map.of("MAX_FORMAT", "20", "AVOID_LEADING", "true");
+    moot(PRESENT, follower, "restart", "n" + number, "--timeout", TIMEOUT);
+    assertThat(nodesOf(PRESENT)).isOne();
+    assertThat(formatAt(port)).isEqualTo(20);
+
+    startWriters("quorum", "pbft");
+    // The key and the stamp of this client are in a request of PBFT that format 1 does not know.
+    try (FolkmootClient client =
+        FolkmootClient.builder(GrowingData.url(port)).timeout(Poll.PATIENCE).build()) {
+      for (long count = 1; count <= 3; count++)
+        assertThat(client.keyspace("pbft").increment("count", 1).join()).isEqualTo(count);
+    }
+    assertThat(leadsTheCatalog(port)).isFalse();
+    growAll();
+    writers.forEach(writer -> writer.assertNothingLost(ports));
+  }
+
+  @Test
+  @Order(3)
+  void theReleaseGoesOnAtTheRaisedFormat() throws IOException {
+    restartWithAllData();
+    awaitAnswer("GET", "/v1/keyspaces/pbft/keys/count", "", "\"value\":3,");
     String signed = "{\"name\":\"signed\",\"strategy\":\"pbft\",\"content\":\"entities\"}";
     awaitAnswer("POST", "/v1/keyspaces", signed, "keyspace_exists");
     weighings.weigh(ground.port(1), "before", OF_JAVA_17);
@@ -49,13 +114,8 @@ class RollbackIT extends RollingBackWithEvents {
     assertNodesOn(java17);
   }
 
-  @AfterAll
-  void stopCommands() {
-    if (commands != null) commands.close();
-  }
-
   @Test
-  @Order(1)
+  @Order(4)
   void anUpgradeWithAPinnedFormatKeepsTheWayBackOpen() throws IOException {
     upgradeWithAPin(() -> weighAndRepeat("upgrade", ground.port(NODES), ground.port(1)));
     assertNodesOn(Path.of(System.getProperty("java.home")).toRealPath());
@@ -65,7 +125,7 @@ class RollbackIT extends RollingBackWithEvents {
   }
 
   @Test
-  @Order(2)
+  @Order(5)
   void thePreviousReleaseReadsAllThatThisOneHasWritten() throws IOException {
     weighings.weigh(ground.port(1), "between", OF_THIS_JAVA);
     rollBack(() -> weighAndRepeat("rollback", ground.port(1), ground.port(NODES)));
@@ -74,7 +134,7 @@ class RollbackIT extends RollingBackWithEvents {
   }
 
   @Test
-  @Order(3)
+  @Order(6)
   void anUpgradeWithoutAPinKeepsAllData() throws IOException {
     stopCommands();
     upgradeForGood();
@@ -94,6 +154,21 @@ class RollbackIT extends RollingBackWithEvents {
     commands.awaitMoreCommands();
     weighings.assertRetriesDoNotCountAt(ground.port(2));
     weighings.assertSortedIndexHasAllAt(ground.port(2));
+  }
+
+  private static int formatAt(int port) {
+    return Http.get(port, "/status").json().at("/format/inUse").asInt();
+  }
+
+  private static boolean leadsTheCatalog(int port) {
+    String gauge = "folkmoot_raft_role{group=\"system\",role=\"leader\"} ";
+    return Http.get(port, "/metrics")
+        .text()
+        .lines()
+        .filter(line -> line.startsWith(gauge))
+        .findFirst()
+        .orElseThrow()
+        .startsWith(gauge + "1");
   }
 
   private static void assertNodesOn(Path java) {

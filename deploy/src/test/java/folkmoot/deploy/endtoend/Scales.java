@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 
-/** This plug-in passes a double to an activity. It has a sorted index, which needs format 20. */
+/** This plug-in passes a double to an activity. It has a sorted index. */
 public final class Scales implements EntityProvider {
   public sealed interface Command {}
 

@@ -89,7 +89,7 @@ class SickDiskIT {
 
     assertThat(moot("status").out()).containsPattern("node-1.*The disk of this node hangs");
     assertThat(Http.get(sick.port(), "/v1/keyspaces").text()).contains("node hangs");
-    moot("ks", "create", "elsewhere");
+    moot("keyspace", "create", "elsewhere");
     moot("put", "other", "17");
     assertThat(moot("get", "other").out()).contains("17");
   }

@@ -23,11 +23,7 @@ class SplitBackupIT extends SplitBetweenRequests {
       throws IOException {
     fill(content);
     Said said =
-        splitBefore(
-            "partition=1",
-            source,
-            ground::moot,
-            "backup " + file + " --keyspace " + source + option);
+        splitBefore("partition=1", source, "backup " + file + " --keyspace " + source + option);
     assertThat(said.code()).as("%s", said).isZero();
     moot(restore());
     assertWhole(content);
@@ -38,7 +34,7 @@ class SplitBackupIT extends SplitBetweenRequests {
   void aRestoreFailsIfThePartitionsChangeUnderIt(String content) throws IOException {
     fill(content);
     moot("backup " + file + " --keyspace " + source);
-    Said said = splitBefore("/import", copy, ground::moot, restore());
+    Said said = splitBefore("/import", copy, restore());
     assertThat(said.code()).as("%s", said).isEqualTo(7);
     assertThat(said.err()).contains("was split during the restore");
     assertThat(refusals).anyMatch(refusal -> refusal.contains("belongs to another partition"));
@@ -48,7 +44,7 @@ class SplitBackupIT extends SplitBetweenRequests {
   void entitiesAreNotSplitWhileARestorePausesThem() throws IOException {
     fill("entities");
     moot("backup " + file + " --keyspace " + source);
-    Said said = splitBefore("versions=new", copy, ground::moot, restore());
+    Said said = splitBefore("versions=new", copy, restore());
     assertThat(said.code()).as("%s", said).isZero();
     assertThat(call("GET", "/v1/keyspaces/" + copy, "").path("splitFailure").asText())
         .contains("A restore");
@@ -66,7 +62,7 @@ class SplitBackupIT extends SplitBetweenRequests {
                 .mapToObj(item -> "{\"key\":\"k%d\",\"value\":\"v%d\"}".formatted(item, item))
                 .toList(),
             UTF_8);
-    Said said = splitBefore("/multi", copy, ground::moot, "load " + lines + " --keyspace " + copy);
+    Said said = splitBefore("/multi", copy, "load " + lines + " --keyspace " + copy);
     assertThat(said.code()).as("%s", said).isZero();
     assertWhole("keys");
   }

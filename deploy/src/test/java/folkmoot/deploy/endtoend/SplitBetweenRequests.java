@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -151,8 +150,7 @@ abstract class SplitBetweenRequests {
    * Runs a command through a proxy, which holds the first request with this text until a split has
    * ended.
    */
-  Said splitBefore(String text, String keyspace, Function<String[], Said> moot, String line)
-      throws IOException {
+  Said splitBefore(String text, String keyspace, String line) throws IOException {
     AtomicBoolean hasMet = new AtomicBoolean();
     try (StubNode proxy =
         new StubNode(asked -> {
@@ -165,7 +163,7 @@ abstract class SplitBetweenRequests {
           if (!answer.ok()) refusals.add(answer.text());
           return new StubNode.Answer(answer.status(), new String(answer.body(), UTF_8));
         })) {
-      Said said = moot.apply(at(proxy.port(), line));
+      Said said = ground.moot(at(proxy.port(), line));
       assertThat(hasMet).as("%s", said).isTrue();
       return said;
     }
