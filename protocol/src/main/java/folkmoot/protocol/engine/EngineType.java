@@ -40,10 +40,6 @@ public interface EngineType {
     return Format.OLDEST.level();
   }
 
-  /** Returns the level that all nodes need before they are sent this call. */
-  default int level(Operation.EngineCall call) {
-    return level();
-  }
 
   /** Returns the body of the call for a PATCH of the type {@code application/merge-patch+json}. */
   @Internal
@@ -51,11 +47,6 @@ public interface EngineType {
     return json;
   }
 
-  /** Tells whether a node has refused a merge patch only because its release is too old. */
-  @Internal
-  default boolean needsNewerRelease(Operation.EngineCall call, String refusal) {
-    return false;
-  }
 
   /** Tells whether a PATCH of a key reaches the engine, as a put with the verb {@link #PATCH}. */
   default boolean offersPatch(KeyspaceSettings settings) {

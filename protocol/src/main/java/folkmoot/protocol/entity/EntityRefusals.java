@@ -6,7 +6,6 @@ public final class EntityRefusals {
   public static final String INVALID_COMMAND = "invalid_command";
   public static final String INVALID_STATE = "invalid_state";
   public static final String INTERNAL_COMMAND = "internal_command";
-  public static final String NOT_ALL_UPDATED = "not_all_updated";
   public static final String BUSY = "entity_busy";
   public static final String ERASED = "entity_erased";
 

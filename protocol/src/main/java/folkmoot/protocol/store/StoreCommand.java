@@ -58,8 +58,6 @@ public sealed interface StoreCommand {
    * them as a sorted file.
    */
   record Load(PutAll keys) implements Change {
-    /** The format level that this command needs. */
-    public static final int LEVEL = 12;
   }
 
   /**

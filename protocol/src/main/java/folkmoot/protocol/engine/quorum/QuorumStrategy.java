@@ -127,10 +127,6 @@ public enum QuorumStrategy implements EngineType {
     return MergePatch.markIfNested(json);
   }
 
-  @Override
-  public boolean needsNewerRelease(Operation.EngineCall call, String refusal) {
-    return MergePatch.isMarked(call.body()) && refusal.equals(MergePatch.OLDER_REFUSAL);
-  }
 
   @Override
   public boolean offersPatch(KeyspaceSettings settings) {
