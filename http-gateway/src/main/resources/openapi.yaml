@@ -3475,7 +3475,6 @@ components:
         compatibleWith: { type: integer, format: int32, description: "The oldest version that may run it, if that is below stateVersion." }
         migratedVersion: { type: integer, format: int32, description: "Code below this version would misread the state. It is absent for version 1, and while no node with such code answers, unless the state has compatibleWith." }
         migrations: { type: array, items: { type: integer, format: int32 }, description: "The later versions to which the hosts have had a migration. It is absent if there are none." }
-        hadIndex: { type: boolean, description: "The type has or had an index in this keyspace, which decides the meaning of a single migrate. It is absent for version 1." }
         version: { type: integer, format: int64, description: "Of its last write; 0 if it has neither a state nor timers." }
         timers:
           type: array
@@ -3541,7 +3540,6 @@ components:
               compatibleWith: { type: integer, format: int32 }
               migratedVersion: { type: integer, format: int32 }
               migrations: { type: array, items: { type: integer, format: int32 } }
-              hadIndex: { type: boolean }
               version: { type: integer, format: int64 }
         typeVersion: { type: integer, format: int32, description: "Of the code that has computed the values of the index. It is absent without an index, and while no node with the type answers." }
         migratedVersion: { type: integer, format: int32, description: "Code below this version would compute other values." }

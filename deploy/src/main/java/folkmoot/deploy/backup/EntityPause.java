@@ -6,8 +6,6 @@ import folkmoot.deploy.client.RetryingClient;
 import folkmoot.protocol.backup.BackupRecord;
 import folkmoot.protocol.backup.ExportKind;
 import folkmoot.protocol.entity.EntityKeys;
-import folkmoot.protocol.entity.IndexKeys;
-import folkmoot.protocol.entity.IndexList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -36,20 +34,6 @@ record EntityPause(ClusterAccess cluster, String keyspace, int partitions, Strin
 
   void pause() {
     write(EntityKeys.PAUSED, "true".getBytes(UTF_8));
-  }
-
-  /**
-   * Writes an empty list for each list of indexes in the backup of a partition. That a type has had
-   * an index decides the meaning of its migration.
-   */
-  void keepThatThereWereIndexes(int partition, Records backup) {
-    Records lists = backup.filter(record -> IndexKeys.isList(record.key()));
-    try (PartitionWriter writer =
-        new PartitionWriter(cluster, keyspace, partition, ExportKind.SNAPSHOT)) {
-      for (BackupRecord list = lists.next(); list != null; list = lists.next())
-        writer.write(List.of(new BackupRecord(list.key(), IndexList.NONE.encode())));
-      writer.finish();
-    }
   }
 
   /** Sets the pause of an operator, which outlasts the restore. */

@@ -296,9 +296,6 @@ public final class Restore implements AutoCloseable {
       if (suspended.contains(name)) pauses.get(name).suspend();
       if (pauses.containsKey(name)) pauses.get(name).pause();
       Manifest.Entry entry = keyspaces.get(name);
-      // A state can be read as soon as it is loaded, and its meaning may depend on this.
-      for (int number = 0; pauses.containsKey(name) && number < entry.partitions().size(); number++)
-        pauses.get(name).keepThatThereWereIndexes(number, file.records(entry, number));
       boolean isStaged = false;
       for (PartitionRestore partition : partitions(name)) {
         partition.renewVersions();

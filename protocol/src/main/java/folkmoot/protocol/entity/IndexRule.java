@@ -31,9 +31,9 @@ import java.util.List;
  *       partition, and reads the lists again. Each list must fit the newest code, and the client
  *       compares that code with its own. It returns no part of a result while an index is built,
  *       taken off or restored, and no result by the values of another migration.
- *   <li><b>Restores:</b> A backup has the entries, but each list is restored without its names. A
- *       list is valid only for the version of {@code paused} at the end of its walk. After a
- *       restore the hosts walk again, so a backup from before an index works, too.
+ *   <li><b>Restores:</b> A backup has the entries, but no list is restored. A list is valid only
+ *       for the version of {@code paused} at the end of its walk. After a restore the hosts walk
+ *       again, so a backup from before an index works, too.
  * </ul>
  */
 public interface IndexRule {

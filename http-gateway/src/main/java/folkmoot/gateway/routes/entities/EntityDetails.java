@@ -7,12 +7,12 @@ import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.Responses;
 import folkmoot.gateway.routes.common.RouteDependencies;
 import folkmoot.gateway.routes.common.ServiceQuery;
-import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.entity.Due;
 import folkmoot.protocol.entity.EntityId;
 import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.entity.Parked;
+import folkmoot.protocol.entity.StepList;
 import folkmoot.protocol.entity.StoredEntity;
 import folkmoot.protocol.stream.StreamEvent;
 import folkmoot.protocol.stream.StreamKeys;
@@ -25,7 +25,7 @@ import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** Shows an entity with all that it waits for. The parts are read one after the other. */
-record EntityDetails(RouteDependencies shared, CallsRoute calls, IndexHistory history) {
+record EntityDetails(RouteDependencies shared, CallsRoute calls, RecordedSteps recorded) {
   private static final int MAX_LISTED = 100;
 
   /** Holds the timers, open calls and parked commands of an entity. */
@@ -44,13 +44,10 @@ record EntityDetails(RouteDependencies shared, CallsRoute calls, IndexHistory hi
             .thenCompose(record ->
                 waiting(request, partition, entity, stored(record))
                     .thenCompose(waiting ->
-                        history.respond(
-                            info,
-                            group,
-                            entity.type(),
-                            ReadLevel.STRONG,
-                            request.options(),
-                            past -> response(request, entity, record, past, waiting)))));
+                        recorded
+                            .of(group, entity.type(), request.options())
+                            .thenCompose(
+                                steps -> response(request, entity, record, steps, waiting)))));
   }
 
   private static StoredEntity stored(Optional<ScanRange.Item> record) {
@@ -109,7 +106,7 @@ record EntityDetails(RouteDependencies shared, CallsRoute calls, IndexHistory hi
       QueueRequest request,
       EntityId entity,
       Optional<ScanRange.Item> record,
-      TypeHistory past,
+      StepList steps,
       Waiting waiting) {
     StoredEntity stored = stored(record);
     boolean isCutOff = waiting.calls().cursor().isPresent() || waiting.parked().next().isPresent();
@@ -120,7 +117,7 @@ record EntityDetails(RouteDependencies shared, CallsRoute calls, IndexHistory hi
       return request.answer(404, Responses.error("Entity not found", "entity_not_found"));
     JsonWriter body =
         stored.hasState()
-            ? StateAnswer.of(entity.type(), stored, past, shared.behind().entityTypes())
+            ? StateAnswer.of(entity.type(), stored, steps, shared.behind().entityTypes())
             : new JsonWriter(1024);
     body.field("version", record.map(ScanRange.Item::version).orElse(0L).longValue())
         .objects("timers", waiting.timers())

@@ -11,6 +11,7 @@ import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.entity.IndexKeys;
 import folkmoot.protocol.entity.IndexRule;
 import folkmoot.protocol.entity.OfferedCode;
+import folkmoot.protocol.entity.StepList;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -20,7 +21,7 @@ import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** Lists the entities of a type, as an {@link EntityListing} selects them. */
-record EntityListRoute(RouteDependencies shared, IndexHistory history) {
+record EntityListRoute(RouteDependencies shared, RecordedSteps recorded) {
   private record Asked(
       RequestInfo request, EntityListing listing, EntityQuery query, ReadLevel level) {}
 
@@ -44,18 +45,15 @@ record EntityListRoute(RouteDependencies shared, IndexHistory history) {
           "The consistency " + level.label(), List.of("strong", "eventual"));
     Asked asked = new Asked(request, listing, query, level);
     String group = query.keyspace().groups().get(0).id();
-    if (listing.index().isEmpty())
-      return history.respond(
-          request, group, type, level, query.options(), past -> run(asked, past));
-    if (!listing.index().get().matches("[A-Za-z0-9-]{1,64}"))
-      throw unknownIndex(query, listing.index().get());
-    listing.requireOrder(query.offeredIndexes(offeredCode(type)));
-    return history
-        .steps(group, type, query.options())
-        .thenCompose(steps -> run(asked, new TypeHistory(true, steps)));
+    if (listing.index().isPresent()) {
+      if (!listing.index().get().matches("[A-Za-z0-9-]{1,64}"))
+        throw unknownIndex(query, listing.index().get());
+      listing.requireOrder(query.offeredIndexes(offeredCode(type)));
+    }
+    return recorded.of(group, type, query.options()).thenCompose(steps -> run(asked, steps));
   }
 
-  private CompletionStage<HttpResponse> run(Asked asked, TypeHistory past) {
+  private CompletionStage<HttpResponse> run(Asked asked, StepList steps) {
     String type = asked.listing().type();
     CompletableFuture<EntityQuery.Result> result = new CompletableFuture<>();
     asked
@@ -70,7 +68,7 @@ record EntityListRoute(RouteDependencies shared, IndexHistory history) {
               case EntityQuery.Incomplete incomplete -> refusal(asked, incomplete);
               case EntityQuery.Page entities -> {
                 EntityQuery.Page page = asked.listing().withCursor(entities);
-                HttpResponse response = response(asked, past, page);
+                HttpResponse response = response(asked, steps, page);
                 yield page.entities().isEmpty()
                     ? EntityRoute.warnedIfUnknown(shared, type, response)
                     : response;
@@ -79,7 +77,7 @@ record EntityListRoute(RouteDependencies shared, IndexHistory history) {
         shared.submitter().responders());
   }
 
-  private HttpResponse response(Asked asked, TypeHistory past, EntityQuery.Page page) {
+  private HttpResponse response(Asked asked, StepList steps, EntityQuery.Page page) {
     String type = asked.listing().type();
     var code = shared.behind().entityTypes().get();
     return shared
@@ -88,13 +86,9 @@ record EntityListRoute(RouteDependencies shared, IndexHistory history) {
             asked.request(),
             200,
             asked.listing().index().isEmpty()
-                ? StateAnswer.of(type, page, past, code)
+                ? StateAnswer.of(type, page, steps, code)
                 : StateAnswer.ofIndex(
-                    type,
-                    page,
-                    past.steps(),
-                    code,
-                    asked.query().oldestHostCode(offeredCode(type))),
+                    type, page, steps, code, asked.query().oldestHostCode(offeredCode(type))),
             shared.answers().headersOf(page.scan(), asked.level()));
   }
 

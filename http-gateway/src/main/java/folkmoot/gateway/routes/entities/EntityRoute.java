@@ -42,6 +42,7 @@ import folkmoot.protocol.entity.EntityRefusals;
 import folkmoot.protocol.entity.HostRule;
 import folkmoot.protocol.entity.OfferedCode;
 import folkmoot.protocol.entity.Repairs;
+import folkmoot.protocol.entity.StepList;
 import folkmoot.protocol.entity.StoredEntity;
 import folkmoot.protocol.once.Digest;
 import folkmoot.protocol.watch.ChangeEvent;
@@ -57,7 +58,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
@@ -79,17 +80,17 @@ public final class EntityRoute {
   private final CallsRoute calls;
   private final EntityDetails details;
   private final EntityListRoute lists;
-  private final IndexHistory history;
+  private final RecordedSteps recorded;
   private final WatchRoute watches;
 
   public EntityRoute(RouteDependencies shared, WatchRoute watches) {
-    this.history = new IndexHistory(shared);
-    this.lists = new EntityListRoute(shared, history);
+    this.recorded = new RecordedSteps(shared);
+    this.lists = new EntityListRoute(shared, recorded);
     this.watches = watches;
     this.shared = shared;
     this.parked = new ParkedRoute(shared);
     this.calls = new CallsRoute(shared);
-    this.details = new EntityDetails(shared, calls, history);
+    this.details = new EntityDetails(shared, calls, recorded);
   }
 
   /**
@@ -148,23 +149,22 @@ public final class EntityRoute {
         shared
             .submitter()
             .options(request, new ServiceQuery(Map.of()).timeout(shared.settings().waits()));
-    return history.respond(
-        request, group, type, ReadLevel.EVENTUAL, options, past -> watch(request, type, past));
+    return recorded.of(group, type, options).thenCompose(steps -> watch(request, type, steps));
   }
 
-  private CompletionStage<HttpResponse> watch(RequestInfo request, String type, TypeHistory past) {
+  private CompletionStage<HttpResponse> watch(RequestInfo request, String type, StepList steps) {
     Duration timeout = shared.settings().waits().defaultTimeout();
     ErasedHistory erased =
         new ErasedHistory(shared.submitter(), request.keyspace().orElseThrow(), type, timeout);
     try {
       return watches.serve(
-          request, EntityKeys.records(type), change -> shown(type, past, change), erased);
+          request, EntityKeys.records(type), change -> shown(type, steps, change), erased);
     } catch (BadRequest refused) {
       return CompletableFuture.completedFuture(shared.responses().refusal(request, refused));
     }
   }
 
-  private WatchRoute.Shown shown(String type, TypeHistory past, ChangeEvent change) {
+  private WatchRoute.Shown shown(String type, StepList steps, ChangeEvent change) {
     String id = change.key().substring(EntityKeys.records(type).length());
     long version = change.position().index();
     StoredEntity stored =
@@ -177,7 +177,7 @@ public final class EntityRoute {
             ? StateAnswer.of(
                 type,
                 new EntityQuery.Entity(id, stored, version),
-                past,
+                steps,
                 shared.behind().entityTypes())
             : new JsonWriter(id.length() + 60).field("id", id).field("version", version);
     return new WatchRoute.Shown(kind, data.field("type", kind));
@@ -375,15 +375,7 @@ public final class EntityRoute {
                         entity,
                         answer.clientReply().orElseThrow(),
                         served,
-                        // Both meanings of a migration agree on the states of version 1.
-                        (version, then) ->
-                            version > 1
-                                ? history.respond(
-                                    request, group, entity.type(), level, options, then)
-                                : history
-                                    .steps(group, entity.type(), options)
-                                    .thenCompose(
-                                        steps -> then.apply(new TypeHistory(false, steps)))))
+                        () -> recorded.of(group, entity.type(), options)))
                 .orElseGet(() ->
                     CompletableFuture.completedFuture(shared.answers().failure(request, answer))))
         .thenApply(response ->
@@ -398,18 +390,12 @@ public final class EntityRoute {
         new ScanRange(key, Optional.empty(), 1, 1).within(only), ReadLevel.STRONG);
   }
 
-  /** Calls its argument with the history of the type, as a state of this version needs it. */
-  private interface WithHistory {
-    CompletionStage<HttpResponse> respond(
-        int version, Function<TypeHistory, CompletionStage<HttpResponse>> then);
-  }
-
   private CompletionStage<HttpResponse> state(
       RequestInfo request,
       EntityId entity,
       ClientReply reply,
       List<HttpHeader> served,
-      WithHistory withHistory) {
+      Supplier<CompletionStage<StepList>> recordedSteps) {
     Optional<ScanRange.Item> item = Optional.empty();
     JsonWriter absent = Responses.error("Entity not found", "entity_not_found");
     if (reply instanceof ClientReply.Found found) {
@@ -425,21 +411,16 @@ public final class EntityRoute {
       return CompletableFuture.completedFuture(
           shared.responses().json(request, 404, absent, served));
     long version = item.orElseThrow().version();
-    Function<TypeHistory, CompletionStage<HttpResponse>> response =
-        past -> {
+    return recordedSteps
+        .get()
+        .thenApply(steps -> {
           JsonWriter state =
-              StateAnswer.of(entity.type(), stored, past, shared.behind().entityTypes());
-          return CompletableFuture.completedFuture(
-              shared
-                  .responses()
-                  .json(
-                      request,
-                      200,
-                      state.field("version", version),
-                      served,
-                      DataAnswers.etag(version)));
-        };
-    return withHistory.respond(stored.version(), response);
+              StateAnswer.of(entity.type(), stored, steps, shared.behind().entityTypes());
+          return shared
+              .responses()
+              .json(
+                  request, 200, state.field("version", version), served, DataAnswers.etag(version));
+        });
   }
 
   private CompletionStage<HttpResponse> types(RequestInfo request) throws BadRequest {

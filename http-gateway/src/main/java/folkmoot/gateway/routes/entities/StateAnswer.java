@@ -29,14 +29,13 @@ public final class StateAnswer {
   public static JsonWriter of(
       String type,
       StoredEntity stored,
-      TypeHistory history,
+      StepList steps,
       Supplier<SortedMap<String, SortedMap<String, OfferedCode>>> code) {
     JsonWriter answer =
         new JsonWriter(stored.state().length + 80)
             .raw("state", stored.state())
             .field("stateVersion", stored.version());
-    if (history.hadIndex() && stored.version() > 1) answer.field("hadIndex", true);
-    SortedSet<Integer> later = history.steps().versions().tailSet(stored.version() + 1);
+    SortedSet<Integer> later = steps.versions().tailSet(stored.version() + 1);
     if (!later.isEmpty())
       answer.raw("migrations", later.toString().replace(" ", "").getBytes(StandardCharsets.UTF_8));
     int oldest = stored.code().compatibleWith();
@@ -54,9 +53,9 @@ public final class StateAnswer {
   public static JsonWriter of(
       String type,
       EntityQuery.Entity entity,
-      TypeHistory history,
+      StepList steps,
       Supplier<SortedMap<String, SortedMap<String, OfferedCode>>> code) {
-    return of(type, entity.stored(), history, code)
+    return of(type, entity.stored(), steps, code)
         .field("id", entity.id())
         .field("version", entity.version());
   }
@@ -64,12 +63,12 @@ public final class StateAnswer {
   public static JsonWriter of(
       String type,
       EntityQuery.Page page,
-      TypeHistory history,
+      StepList steps,
       SortedMap<String, SortedMap<String, OfferedCode>> code) {
     return new JsonWriter(1024)
         .objects(
             "entities",
-            page.entities().stream().map(entity -> of(type, entity, history, () -> code)).toList())
+            page.entities().stream().map(entity -> of(type, entity, steps, () -> code)).toList())
         .field("cursor", page.last().map(Cursors::written).orElse(null));
   }
 
@@ -110,7 +109,7 @@ public final class StateAnswer {
       StepList steps,
       SortedMap<String, SortedMap<String, OfferedCode>> code,
       Optional<OfferedCode> ofHosts) {
-    JsonWriter answer = of(type, page, new TypeHistory(true, steps), code);
+    JsonWriter answer = of(type, page, steps, code);
     ofHosts.ifPresent(host ->
         answer.field("typeVersion", host.version()).field("migratedVersion", host.lastMigrated()));
     return answer;

@@ -20,8 +20,6 @@ import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.data.VersionRule;
 import folkmoot.protocol.entity.EntityKeys;
-import folkmoot.protocol.entity.IndexKeys;
-import folkmoot.protocol.entity.IndexList;
 import folkmoot.protocol.entity.KeyKind;
 import folkmoot.protocol.load.LoadPage;
 import folkmoot.protocol.load.StagedContent;
@@ -162,10 +160,7 @@ final class Backups implements Workload {
     Partition(int number, List<BackupRecord> backup) {
       this.number = number;
       this.backup = backup;
-      for (BackupRecord record : backup)
-        if (isContent(record.key())) missing.add(record);
-        else if (IndexKeys.isList(record.key()))
-          missing.add(0, record.withValue(IndexList.NONE.encode()));
+      for (BackupRecord record : backup) if (isContent(record.key())) missing.add(record);
     }
 
     private boolean isContent(String key) {

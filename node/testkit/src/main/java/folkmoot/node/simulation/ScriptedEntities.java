@@ -7,7 +7,6 @@ import folkmoot.gateway.client.EntityQuery;
 import folkmoot.gateway.json.JsonWriter;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.entities.StateAnswer;
-import folkmoot.gateway.routes.entities.TypeHistory;
 import folkmoot.node.entity.EntityCode;
 import folkmoot.node.simulation.machine.Machines;
 import folkmoot.node.simulation.machine.SimulatedConnections;
@@ -21,7 +20,6 @@ import folkmoot.protocol.entity.EntityId;
 import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.entity.EntityRefusals;
 import folkmoot.protocol.entity.EntityRules;
-import folkmoot.protocol.entity.IndexKeys;
 import folkmoot.protocol.entity.Parked;
 import folkmoot.protocol.entity.StepList;
 import folkmoot.protocol.entity.StoredEntity;
@@ -160,8 +158,8 @@ public final class ScriptedEntities implements AutoCloseable {
         page ->
             parameters.containsKey("index")
                 ? StateAnswer.ofIndex(
-                    type, page, history(type).steps(), nodes.offeredCode(), queries.hostCode)
-                : StateAnswer.of(type, page, history(type), nodes.offeredCode());
+                    type, page, steps(type), nodes.offeredCode(), queries.hostCode)
+                : StateAnswer.of(type, page, steps(type), nodes.offeredCode());
     if (limit.isPresent() && (limit.getAsInt() < 1 || limit.getAsInt() > MAX_PAGE))
       then.accept(error(400, "invalid_limit", "limit must be from 1 to " + MAX_PAGE));
     else
@@ -241,10 +239,8 @@ public final class ScriptedEntities implements AutoCloseable {
     }
   }
 
-  private TypeHistory history(String type) {
-    return new TypeHistory(
-        stored(IndexKeys.list(type)).isPresent(),
-        stored(StepList.key(type)).map(StepList::decode).orElse(StepList.NONE));
+  private StepList steps(String type) {
+    return stored(StepList.key(type)).map(StepList::decode).orElse(StepList.NONE);
   }
 
   private Optional<byte[]> stored(String key) {
@@ -262,7 +258,7 @@ public final class ScriptedEntities implements AutoCloseable {
     return stored.hasState()
         ? response(
             200,
-            StateAnswer.of(entity.type(), stored, history(entity.type()), nodes::offeredCode)
+            StateAnswer.of(entity.type(), stored, steps(entity.type()), nodes::offeredCode)
                 .toBytes())
         : error(404, "entity_not_found", "Entity not found");
   }

@@ -8,8 +8,6 @@ import folkmoot.protocol.backup.BackupRecord;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.entity.EntityKeys;
-import folkmoot.protocol.entity.IndexKeys;
-import folkmoot.protocol.entity.IndexList;
 import java.util.List;
 
 /**
@@ -38,9 +36,6 @@ public record SimulatedBackup(List<List<BackupRecord>> partitions) {
     for (int partition = 0; partition < partitions.size(); partition++)
       write(cluster, partition, pause(true));
     for (int partition = 0; partition < partitions.size(); partition++) {
-      for (BackupRecord record : partitions.get(partition))
-        if (IndexKeys.isList(record.key()))
-          write(cluster, partition, record.withValue(IndexList.NONE.encode()));
       for (BackupRecord record : partitions.get(partition))
         if (EntityKeys.isRestored(record.key())) write(cluster, partition, record);
     }
