@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.client.transport.Bundle;
 import folkmoot.client.transport.BundleCodec;
-import folkmoot.node.Poll;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -15,8 +14,6 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 
 /** Sends bundles to a node as bytes. */
 final class BundleRequests {
@@ -24,16 +21,6 @@ final class BundleRequests {
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
   private BundleRequests() {}
-
-  /** A slow node refuses bundles until its catalog has the format. */
-  static void raiseFormat(EmbeddedNode at, int level, Supplier<CompletableFuture<?>> call) {
-    Poll.until(
-        "the format of bundles",
-        () -> {
-          within(call.get());
-          return Nodes.metric(at, "folkmoot_format_in_use", "") >= level;
-        });
-  }
 
   static HttpResponse<byte[]> post(
       EmbeddedNode to, String route, String key, byte[] body, String... headers) {

@@ -129,7 +129,9 @@ final class WireSamples {
             Optional.of(List.of("mirror")),
             Optional.of(new TreeMap<>(Map.of("account", 2))),
             Optional.of(new Speaks.Hold(6, 12)),
-            Optional.of(new TreeMap<>(Map.of("account", new TypeDetails(1, List.of("owner"))))),
+            Optional.of(
+                new TreeMap<>(
+                    Map.of("account", new TypeDetails(1, List.of("owner"), Optional.empty())))),
             Optional.of(true),
             Optional.of(new RepairOffer(Optional.of(30_000L), Optional.empty())),
             Optional.of(

@@ -16,8 +16,4 @@ public record TypeDetails(
   public TypeDetails {
     indexes = List.copyOf(indexes);
   }
-
-  public TypeDetails(int lastMigrated, List<String> indexes) {
-    this(lastMigrated, indexes, Optional.empty());
-  }
 }

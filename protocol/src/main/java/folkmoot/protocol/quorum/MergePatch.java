@@ -16,9 +16,6 @@ import java.util.TreeMap;
  * it refuses a body that is no JSON object. So the mark is a first byte that no JSON has.
  */
 public final class MergePatch {
-  /** Older coordinators refuse a marked patch with these words, and later ones never do. */
-  public static final String OLDER_REFUSAL =
-      "A value of this keyspace must be a JSON object with at most 128 fields";
 
   private static final byte MARK = '~';
 

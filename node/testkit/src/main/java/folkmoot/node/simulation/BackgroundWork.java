@@ -16,7 +16,6 @@ import folkmoot.protocol.raft.Configuration;
 import folkmoot.protocol.raft.Voter;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -86,10 +85,6 @@ final class BackgroundWork {
         .allMatch(group ->
             Stream.of(group.settled(), group.members())
                 .allMatch(copies -> hasMajority(copies, copy -> counts.test(group.id(), copy))));
-  }
-
-  boolean runAll(Collection<Voter> disks) {
-    return disks.stream().allMatch(this::runs);
   }
 
   boolean hasEnded() {
