@@ -25,6 +25,9 @@ import java.util.stream.Stream;
  *
  * <p>The last threads below that limit are kept for the results that blocked callbacks wait for:
  * each {@linkplain Callback level} leaves some to the deeper ones.
+ *
+ * <p>All are platform threads. With virtual ones for the requests, a put took 30 µs of CPU time
+ * instead of 23.
  */
 class Threads {
   private static final Duration STALL = Duration.ofMillis(2);

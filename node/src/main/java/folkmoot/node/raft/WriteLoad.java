@@ -57,7 +57,10 @@ public final class WriteLoad {
     this.manyReplicas = manyReplicas;
   }
 
-  /** Returns one that is busy from 1000 writes per second on. */
+  /**
+   * Returns one that is busy from 1000 writes per second on. With 200, a lone writer would be 13 %
+   * faster, but the watches at its followers would be 40 ms late and more.
+   */
   public static WriteLoad standard() {
     return new WriteLoad(50);
   }

@@ -448,7 +448,8 @@ public final class StateMachine {
   private StateMachine() {}
 
   /**
-   * To be run on a dispatcher with a thread of its own: it waits for the disk.
+   * To be run on a dispatcher with a thread of its own: it waits for the disk. On the event loop a
+   * lone writer would be 13 % faster, but a disk that hangs would stop HTTP.
    *
    * @param opening opens the store, on the actor's thread
    * @param replica gets every {@link Event} that has no {@code replyTo} of its own
