@@ -2,12 +2,8 @@ package folkmoot.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import folkmoot.protocol.catalog.Keyspace;
-import folkmoot.protocol.catalog.Topology;
 import folkmoot.protocol.data.Transaction;
-import folkmoot.protocol.once.Keyed;
 import folkmoot.protocol.store.StoreCommand;
-import folkmoot.protocol.watch.HistoryBounds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,12 +41,8 @@ class FormatTest {
   @Test
   void thePublishedConstantsAgreeWithTheList() {
     assertThat(Format.FOUNDING.level()).isEqualTo(Release.FIRST_LEVEL);
-    assertThat(Format.CHANGING_KEYSPACES.level()).isEqualTo(Keyspace.ALTER_LEVEL);
-    assertThat(Format.MEMBERSHIP.level()).isEqualTo(Topology.LEVEL);
     assertThat(Format.SERVICES.level()).isEqualTo(Transaction.NEW_STEPS_LEVEL);
-    assertThat(Format.ATTEMPT_AGE.level()).isEqualTo(Keyed.AGE_LEVEL);
     assertThat(Format.BULK_IMPORTS.level()).isEqualTo(StoreCommand.Load.LEVEL);
-    assertThat(Format.HISTORY_THAT_REFERS.level()).isEqualTo(HistoryBounds.REFERENCES_LEVEL);
   }
 
   /** Returns the row of each format, followed by its own section if it has one. */

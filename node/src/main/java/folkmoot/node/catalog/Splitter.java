@@ -7,6 +7,7 @@ import folkmoot.protocol.catalog.SplitSurvey;
 import folkmoot.protocol.catalog.SplitSurvey.Copy;
 import folkmoot.protocol.client.CatalogReply;
 import folkmoot.protocol.client.CatalogRequest;
+import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.SplitCall;
 import folkmoot.protocol.split.SplitFailure;
 import folkmoot.protocol.split.SplitProgress;
@@ -148,10 +149,16 @@ final class Splitter {
         answer ->
             self.tell(
                 new Answered(
-                    copy,
-                    answer
-                        .clientReply()
-                        .flatMap(reply -> SplitCall.progress(reply, copy.replica())))));
+                    copy, answer.clientReply().flatMap(reply -> progressOf(copy, reply)))));
+  }
+
+  /** A node that answers from another disk is not restarting, so nothing waits for its return. */
+  private static Optional<SplitProgress> progressOf(Copy copy, ClientReply reply) {
+    boolean isOfItsNode =
+        reply instanceof ClientReply.EngineAnswer answer
+            && answer.served().nodeId().equals(copy.nodeId());
+    return SplitCall.progress(reply, copy.replica())
+        .or(() -> Optional.of(SplitProgress.NONE).filter(any -> isOfItsNode));
   }
 
   private Behavior<Command> onAnswered(Answered answered) {

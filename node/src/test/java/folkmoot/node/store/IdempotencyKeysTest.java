@@ -134,7 +134,7 @@ class IdempotencyKeysTest {
 
   @Test
   void theOldestLargeAnswersAreDroppedButTheirWritesAreNotAppliedAgain() {
-    Keeping keeping = new Keeping(1000, 1000, 10_000);
+    Keeping keeping = new Keeping(1000, 1000, 10_000, false);
     try (StateStore store = withShare(3)) {
       store.apply(List.of(putLargeValue()));
       for (int key = 1; key <= 20; key++) store.apply(List.of(read(1 + key, 0, key, keeping)));
@@ -165,7 +165,7 @@ class IdempotencyKeysTest {
           restarted.flush();
         }
       }
-      running.apply(List.of(read(201, 201, 99, new Keeping(100, 10, 10_000))));
+      running.apply(List.of(read(201, 201, 99, new Keeping(100, 10, 10_000, false))));
       assertThat(new LargeAnswers((RecordStateStore) running, false).bytes())
           .isBetween(1000L, 10_000L);
       running.apply(List.of(increment(202, 1000, 0, new Keeping(10, 10))));

@@ -56,7 +56,8 @@ class StoreCommandCodecTest {
                 new Keeping(
                     1 + random.nextInt(1_000_000),
                     1 + number(random),
-                    random.nextInt(2) * number(random)),
+                    random.nextInt(2) * number(random),
+                    random.nextBoolean()),
                 Optional.of(random.nextLong(1L << 40)).filter(age -> age % 2 == 0));
         boolean isKeyed = turn.isEmpty() || random.nextBoolean();
         yield new StoreCommand.Once(
@@ -293,7 +294,7 @@ class StoreCommandCodecTest {
                       List.of(new Step.Get("k")),
                       300));
           case "referring" -> new StoreCommand.KeepHistory(HistoryBounds.DEFAULT.withReferences());
-          case "without events" -> new StoreCommand.KeepHistory(HistoryBounds.DEFAULT.atLevel(15));
+          case "without events" -> new StoreCommand.KeepHistory(HistoryBounds.USUAL);
           case "load" ->
               new StoreCommand.Load(
                   new StoreCommand.PutAll(new TreeMap<>(Map.of("a", new byte[] {0x31}))));
