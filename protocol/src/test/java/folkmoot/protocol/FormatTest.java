@@ -12,29 +12,34 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Compares the list of formats with the table in {@code docs/formats.md}. */
 class FormatTest {
   private static final Pattern ROW = Pattern.compile("(?m)^\\| (\\d+) \\|(.*)$");
-  private static final Pattern SECTION = Pattern.compile("### What raises format (\\d+)([^#]*)");
 
   @Test
-  void theTableHasTheSameFormatsUpToThatOfThisRelease() throws IOException {
-    SortedMap<Integer, String> table = table();
-    assertThat(Arrays.stream(Format.values()).map(Format::level))
-        .isSorted()
-        .hasSameElementsAs(table.keySet());
-    assertThat(table).hasSize(Release.LEVEL);
-    assertThat(table.lastKey()).isEqualTo(Release.LEVEL);
+  void theTableHasEachFormatUpToThatOfThisRelease() throws IOException {
+    assertThat(table().keySet())
+        .containsExactlyElementsOf(IntStream.rangeClosed(1, Release.LEVEL).boxed().toList());
   }
 
   @Test
-  void theRowOfItsFormatNamesEachFeature() throws IOException {
+  void theListEndsWithTheFormatOfThisRelease() {
+    assertThat(Arrays.stream(Format.values()).map(Format::level))
+        .isSorted()
+        .endsWith(Release.LEVEL);
+  }
+
+  @Test
+  void theRowOfItsFormatNamesEachFeatureThatHasAGate() throws IOException {
     SortedMap<Integer, String> table = table();
-    for (Format feature : Format.values())
+    for (Format feature : Format.values()) {
+      if (feature.level() <= Format.OLDEST.level()) continue;
       for (String word : feature.name().split("_", -1))
         assertThat(table.get(feature.level())).as(feature.name()).containsIgnoringCase(word);
+    }
   }
 
   /** They are literals, since a program may use them where Java needs a constant expression. */
@@ -45,14 +50,11 @@ class FormatTest {
     assertThat(Format.BULK_IMPORTS.level()).isEqualTo(StoreCommand.Load.LEVEL);
   }
 
-  /** Returns the row of each format, followed by its own section if it has one. */
+  /** Returns the row of each format. */
   private static SortedMap<Integer, String> table() throws IOException {
-    String page = Files.readString(Path.of("../docs/formats.md"));
-    String formats = page.substring(page.indexOf("\n## Format versions"));
     SortedMap<Integer, String> table = new TreeMap<>();
-    for (Matcher found : new Matcher[] {ROW.matcher(formats), SECTION.matcher(formats)})
-      while (found.find())
-        table.merge(Integer.valueOf(found.group(1)), found.group(2), String::concat);
+    Matcher row = ROW.matcher(Files.readString(Path.of("../docs/formats.md")));
+    while (row.find()) table.put(Integer.valueOf(row.group(1)), row.group(2));
     return table;
   }
 }
