@@ -115,16 +115,12 @@ class Folkmoot:
             headers["X-Call-Stamp"] = self._stamp()
         if self.session:
             headers.setdefault("X-Session-Token", self.session)
-        uncertain, takes_age = False, True
+        uncertain = False
         for failures in itertools.count():
             node = self._node
             end = min(waits.deadline, time.monotonic() + self._timeout * _ATTEMPT_SHARE)
-            has_age = uncertain and takes_age
-            answer = node.attempt(method, target, body, headers, end, began if has_age else None)
+            answer = node.attempt(method, target, body, headers, end, began if uncertain else None)
             code = answer.json.get("code")
-            if has_age and code == "not_all_updated":  # Below format 9, the key alone must do.
-                takes_age = False
-                continue
             if code == "idempotency_key_forgotten":
                 raise FolkmootError(answer, "unknown")
             if stamps and code in _STAMP_ERRORS:
@@ -368,14 +364,10 @@ class _FinalResponse(http.client.HTTPResponse):
 
 
 def _trusting(ca):
-    """OpenSSL reads neither UTF-16 nor lines that end with a carriage return. Only ASCII counts in PEM."""
-    if ca and os.path.isfile(ca):
-        with open(ca, "rb") as file:
-            pem = file.read()
-        if re.search(rb"\x00|\r(?!\n)", pem):
-            text = pem.decode("ascii", "ignore").replace("\0", "")
-            return ssl.create_default_context(cadata=re.sub(r"\r\n?|\Z", "\n", text))
-    return ssl.create_default_context(cafile=ca)
+    try:
+        return ssl.create_default_context(cafile=ca)
+    except ssl.SSLError as error:
+        raise ValueError(f"{ca} has no certificate in PEM: save it as UTF-8, with LF or CRLF") from error
 
 
 def _is_open(connection):

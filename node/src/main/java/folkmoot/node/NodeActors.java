@@ -402,7 +402,6 @@ public final class NodeActors {
         new Entities.Dependencies(
             client,
             transport,
-            request -> tellCatalog(new Keyspaces.Asked(request)),
             participants,
             guardian,
             this::isSpare,
@@ -421,7 +420,6 @@ public final class NodeActors {
         new Archive.Dependencies(
             client,
             journal,
-            request -> tellCatalog(new Keyspaces.Asked(request)),
             this::memberIds,
             nodeId -> peers.votersHeard().stream().anyMatch(voter -> voter.nodeId().equals(nodeId)),
             environment.rules().archive(),
@@ -455,7 +453,6 @@ public final class NodeActors {
         SagaCoordinator.create(
             new SagaCoordinator.Dependencies(
                 services(),
-                request -> tellCatalog(new Keyspaces.Asked(request)),
                 participants,
                 environment.rules().sagas(),
                 clock,

@@ -76,12 +76,7 @@ class MembershipCommandsTest extends TwoStubs {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "409, would_lose_majority, 4",
-    "404, node_not_found, 3",
-    "404, not_found, 4",
-    "503, unavailable, 5"
-  })
+  @CsvSource({"409, would_lose_majority, 4", "404, node_not_found, 3", "503, unavailable, 5"})
   void aRefusalChangesNothingHere(int status, String code, int exitCode) {
     Cluster before = cluster();
     Answer refusal = answer(status, "{'error':'No','code':'" + code + "'}");
@@ -98,12 +93,6 @@ class MembershipCommandsTest extends TwoStubs {
     assertThat(shell.err()).contains("cannot move: orders.1.0", "moot recover");
     play(MOVING);
     assertThat(shell.run("node", "remove", "n3", "--timeout", "1")).isEqualTo(6);
-  }
-
-  @Test
-  void replaceDoesNotWaitAtAnOlderRelease() {
-    play(answer(200, "{'nodeId':'node-3','diskId':'3f2a'}"), answer(404, "{'error':'Not found'}"));
-    assertThat(shell.run("node", "replace", "n3")).as(shell.err()).isZero();
   }
 
   @Test

@@ -103,13 +103,12 @@ class LongFailuresTest {
             0,
             0,
             Set.of(),
-            Optional.empty(),
+            Set.of(),
             new EntityCode.Options(
                 EntityRules.STANDARD,
                 Optional.empty(),
                 false,
                 EntityCode.ClientCode.SAME,
-                false,
                 StepList.NONE));
     EntityCode<Go, Long, Long> code = new EntityCode<>(throwing(huge(part)));
     assertShort(EntityCode.class, () -> code.run(invocation).error());

@@ -107,10 +107,10 @@ class IdempotencyKeysTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"19, 1", "20, 976"})
-  void fromFormat20OnAWriteDeletesOnlyAFewExpiredKeys(int format, int left) {
+  @CsvSource({"false, 1", "true, 976"})
+  void onlyAnOldEntryDeletesAllExpiredKeys(boolean isGradual, int left) {
     IdempotencyRoom room = new IdempotencyRoom(10_000);
-    Keeping keeping = new Keeping(100_000, 1000).atLevel(format);
+    Keeping keeping = new Keeping(100_000, 1000, 0, isGradual);
     try (StateStore store = in(room)) {
       fill(store, 1000);
       Change sent = increment(1001, 5000, 0, keeping);
@@ -154,7 +154,8 @@ class IdempotencyKeysTest {
     try (StateStore running = withShare(2)) {
       for (long index = 1; index <= 200; index++) {
         Keeping keeping =
-            new Keeping(5 + random.nextInt(20), 5 + random.nextInt(40), 3000L * random.nextInt(4));
+            new Keeping(
+                5 + random.nextInt(20), 5 + random.nextInt(40), 3000L * random.nextInt(4), false);
         List<Change> batch =
             List.of(index == 1 ? putLargeValue() : read(index, index, random.nextInt(30), keeping));
         try (StateStore restarted = SortedMapStateStore.open(medium)) {

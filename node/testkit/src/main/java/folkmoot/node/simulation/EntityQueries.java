@@ -107,7 +107,6 @@ final class EntityQueries {
       }
     }
 
-    /** Raises the format as the route does. */
     private void ask(NodeActors node, Keyspace keyspace, Consumer<EntityQuery.Result> onResult)
         throws BadRequest {
       EntityQuery query =

@@ -73,7 +73,6 @@ final class SubscriptionJudge implements EntityObserver {
             Optional.of(EntityNodes.KEYSPACE),
             run.options().isPlainMessage(),
             EntityCode.ClientCode.SAME,
-            false,
             StepList.NONE);
     var replay =
         new EntityCode.Invocation(
@@ -83,7 +82,7 @@ final class SubscriptionJudge implements EntityObserver {
             run.doubtMillis(),
             run.seed(),
             run.participants(),
-            run.listed(),
+            run.indexes(),
             options);
     if (judgeNonces(EntityNodes.KEYSPACE, replay, code.run(replay))) count("key_kept_in_restore");
   }
