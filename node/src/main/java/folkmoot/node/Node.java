@@ -155,6 +155,7 @@ final class Node {
         actors.node::formatHolds,
         actors::archiveStatus,
         actors.node.clock::wallMillis,
+        actors.node.clock::doubtMillis,
         environment.heap(),
         environment.meters(),
         environment.plugins().tracing());

@@ -73,6 +73,9 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  * is not ready has no fault lab.
  */
 final class GatewayServerFixture implements AutoCloseable {
+  /** The clocks of the cluster are just stepping ahead by so much. */
+  static final long DOUBT_MILLIS = 70_000;
+
   private static final ArchiveStatus ARCHIVE =
       new ArchiveStatus(
           Optional.of("node-2"),
@@ -201,6 +204,7 @@ final class GatewayServerFixture implements AutoCloseable {
                     () -> FormatHolds.NONE,
                     () -> Optional.of(ARCHIVE).filter(any -> ready),
                     System::currentTimeMillis,
+                    () -> DOUBT_MILLIS,
                     heap,
                     meters,
                     Tracing.NONE),

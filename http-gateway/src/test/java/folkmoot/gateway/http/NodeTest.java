@@ -197,6 +197,7 @@ class NodeTest {
                           () -> FormatHolds.NONE,
                           Optional::empty,
                           System::currentTimeMillis,
+                          () -> 0,
                           CountedHeap.smallest(),
                           door.meters,
                           Tracing.NONE),

@@ -14,6 +14,7 @@ import folkmoot.protocol.saga.Saga;
 import folkmoot.protocol.saga.SagaCodec;
 import folkmoot.protocol.saga.SagaStore;
 import java.net.http.HttpResponse;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -149,7 +150,9 @@ class ServicesContractTest {
             .get("id")
             .asText();
     probe(409, "POST /v1/sagas", "", saga(TXN, TXN), "Idempotency-Key", "k");
-    probe(200, "GET " + SAGA, id, "");
+    JsonNode begun = probe(200, "GET " + SAGA, id, "");
+    assertThat(begun.get("deadlineAt").asLong() - begun.get("createdAt").asLong())
+        .isEqualTo(Duration.ofDays(1).toMillis() + GatewayServerFixture.DOUBT_MILLIS);
     probe(404, "GET " + SAGA, "none", "");
     for (int status : List.of(200, 409, 404))
       probe(status, "POST " + SAGA + "/cancel", status == 404 ? "none" : id, "");

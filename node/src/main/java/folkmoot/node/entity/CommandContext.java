@@ -99,7 +99,7 @@ final class CommandContext<C> implements EntityContext<C> {
         failure.with(
             Attachment.Outcome.withoutBody(
                 Attachment.Outcome.Kind.UNKNOWN, 0, "the deadline has passed")));
-    timers.put(timer, invocation.nowMillis() + invocation.doubtMillis() + limitMillis);
+    timers.put(timer, invocation.nowMillis() + limitMillis);
   }
 
   private <T> Attachment.Question addAsk(
@@ -121,12 +121,12 @@ final class CommandContext<C> implements EntityContext<C> {
     return timers.keySet().stream().filter(EntityKeys::isDeadline).count();
   }
 
-  private static long limitMillis(Duration deadline, String what) {
+  private long limitMillis(Duration deadline, String what) {
     LimitExceeded.check(
         deadline.compareTo(Duration.ZERO) > 0, "The deadline of " + what + " is above zero");
     LimitExceeded.check(
         deadline.compareTo(LONGEST_DELAY) <= 0, "The deadline of " + what + " is within 100 years");
-    return deadline.plusNanos(999_999).toMillis();
+    return deadline.plusNanos(999_999).toMillis() + invocation.doubtMillis();
   }
 
   @Override

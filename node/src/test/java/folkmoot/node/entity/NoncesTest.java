@@ -55,6 +55,26 @@ class NoncesTest {
   /** The time is also the seed, so two runs share nothing but their cause. */
   private static Effects run(
       String keyspace, long nowMillis, Consumer<EntityContext<Tick>> requests) {
+    return run(keyspace, nowMillis, 0, requests);
+  }
+
+  @Test
+  void inDoubtADeadlineIsLaterAndTheKeyStaysTheSame() {
+    Consumer<EntityContext<Tick>> requests =
+        context -> {
+          context.run(BILL, bill("1", "tea"), DAY);
+          context.call("pay", "/", "", DAY, new Tick(1), new Tick(2));
+          context.call("pay", "/", "", new Tick(1), new Tick(2));
+        };
+    List<Call> doubted = run("shop", 0, 70_000, requests).calls();
+    long longer = DAY.toMillis() + 70_000;
+    assertThat(doubted).extracting(Call::limitMillis).containsExactly(longer, longer, 0L);
+    assertThat(doubted.stream().map(Call::idempotencyKey).toList())
+        .isEqualTo(run("shop", 0, requests).calls().stream().map(Call::idempotencyKey).toList());
+  }
+
+  private static Effects run(
+      String keyspace, long nowMillis, long doubtMillis, Consumer<EntityContext<Tick>> requests) {
     Message cause =
         new Message(
             42, new EntityId("job", "ann"), CodeVersion.of(1), "Tick", "{}".getBytes(UTF_8));
@@ -72,7 +92,7 @@ class NoncesTest {
                     StoredEntity.NONE,
                     cause,
                     nowMillis,
-                    0,
+                    doubtMillis,
                     nowMillis,
                     Set.of("@bill", "pay"),
                     Set.of(),

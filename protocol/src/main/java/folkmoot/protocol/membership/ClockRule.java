@@ -9,7 +9,7 @@ import java.util.Comparator;
  *
  * <h2>The problem</h2>
  *
- * <p>Keys, locks, idempotency keys, the markers of sagas and the delays of timers have
+ * <p>Keys, locks, idempotency keys, the markers of sagas, deadlines and the delays of timers have
  * <em>lifetimes</em>. One node begins a lifetime, and any node may end it, also after all have
  * restarted. So it needs the time of day, and one that ends early loses a key or gives a lock two
  * owners.

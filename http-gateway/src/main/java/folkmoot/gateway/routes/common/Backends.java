@@ -32,6 +32,7 @@ import org.apache.pekko.actor.typed.ActorRef;
  * @param entityTypes gives the code at the nodes that answer, by type and then by node
  * @param formatHolds gives the members that hold the format, as far as this node has heard
  * @param wallMillis the time of the node, which ignores short jumps of the machine's clock
+ * @param doubtMillis by how much a lifetime that begins now must be longer
  * @param meters where the parts of the node report
  */
 public record Backends(
@@ -46,6 +47,7 @@ public record Backends(
     Supplier<FormatHolds> formatHolds,
     Supplier<Optional<ArchiveStatus>> archive,
     LongSupplier wallMillis,
+    LongSupplier doubtMillis,
     Heap heap,
     PrometheusMeters meters,
     Tracing tracing) {

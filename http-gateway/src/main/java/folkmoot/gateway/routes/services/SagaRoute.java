@@ -79,7 +79,7 @@ final class SagaRoute {
             Digest.of(text),
             asked.steps().size(),
             now,
-            now + asked.deadlineMillis(),
+            now + request.doubtMillis() + asked.deadlineMillis(),
             request.info().traceContext());
     return request.write(
         request.once(SagaStore.STANDARD.create(Saga.begin(header), asked.steps()), SagaStore.KEPT),

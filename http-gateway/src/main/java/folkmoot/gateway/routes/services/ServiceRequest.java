@@ -56,6 +56,10 @@ final class ServiceRequest extends RouteRequest {
     this.served = List.of(Responses.header("X-Served-By", shared.responses().self()));
   }
 
+  long doubtMillis() {
+    return shared.behind().doubtMillis().getAsLong();
+  }
+
   long wallMillis() {
     return shared.wallMillis();
   }
