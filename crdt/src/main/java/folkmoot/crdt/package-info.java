@@ -24,8 +24,8 @@
  * </ul>
  *
  * <p>{@link folkmoot.crdt.DotStore} is the base of the set, the map and the register of several
- * values. {@code docs/protocols.md} says why Pekko's own types are not used for these, and how the
- * types are tested.
+ * values. {@code docs/protocol-crdt.md} says why Pekko's own types are not used for these, and how
+ * the types are tested.
  *
  * <p>Sources:
  *

@@ -68,6 +68,7 @@ final class ArchitectureRules {
   static SortedMap<String, ArchRule> all() {
     SortedMap<String, ArchRule> rules = new TreeMap<>();
     rules.put("circles", noCircles());
+    rules.put("entities", entitiesWithoutClients());
     rules.put("modules", everyClassHasAModule());
     for (int lower = 1; lower < MODULES.size(); lower++) {
       rules.put("upward from " + MODULES.get(lower), noImportUpwardFrom(lower));
@@ -111,6 +112,17 @@ final class ArchitectureRules {
 
   private static ArchRule noCircles() {
     return noClasses().should(lieOnACircle()).as("no circles between packages");
+  }
+
+  private static ArchRule entitiesWithoutClients() {
+    return noClasses()
+        .that()
+        .resideInAPackage(all("entity"))
+        .should()
+        .dependOnClassesThat(
+            JavaClass.Predicates.resideInAPackage(all("client"))
+                .and(DescribedPredicate.not(JavaClass.Predicates.simpleName("Consistency"))))
+        .as("entities know nothing of the client but its levels of consistency");
   }
 
   private static ArchRule everyClassHasAModule() {

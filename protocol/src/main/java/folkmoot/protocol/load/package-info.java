@@ -1,6 +1,6 @@
 /**
  * Defines a load: the records of a restore go to the copies of an empty Raft partition beside its
- * log, and one entry adopts them. {@code docs/protocols.md} says why that is safe.
+ * log, and one entry adopts them. {@code docs/protocol-raft.md} says why that is safe.
  *
  * <table>
  * <caption>Messages</caption>

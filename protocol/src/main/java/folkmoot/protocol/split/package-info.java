@@ -1,7 +1,7 @@
 /**
  * Defines a split. Each replica of a partition, the <em>parent</em>, divides its own state among
  * new partitions, its <em>children</em>. One write of the catalog then exchanges all parents for
- * them. {@code docs/protocols.md} says why that is safe.
+ * them. {@code docs/protocol-catalog.md} says why that is safe.
  *
  * <table>
  * <caption>Messages</caption>
