@@ -153,8 +153,7 @@ final class ConfigurationPage {
         throw new AssertionError("no meaning, default or range in the comment of " + key);
       String[] sentences = SENTENCE_END.split(meaning);
       if (sentences.length > 2) {
-        String rest = meaning.substring(sentences[0].length());
-        notes.append("\n**").append(code(key.name())).append(".**").append(rest).append('\n');
+        notes.append("\n**").append(code(key.name())).append(".** ").append(meaning).append('\n');
         meaning = sentences[0] + " More is below the table.";
       }
       row(code(key.name()), value, range, variables ? code(key.variable()) : null, meaning);
