@@ -54,19 +54,11 @@ class BulkDataTest {
   }
 
   @Test
-  void largeValuesAreStoredOnceAfterARequestThatOlderReleasesDoNotKnow() throws IOException {
+  void largeValuesAreStoredOnce() throws IOException {
     try (EmbeddedNode node = Nodes.ready(folder, SETTINGS)) {
       putRandomValues(node, "a", 20);
     }
-    long withCopies = blobBytes();
-    assertThat(withCopies).isGreaterThan(40L * LARGE);
-    try (EmbeddedNode node = Nodes.ready(folder, SETTINGS)) {
-      putRandomValues(node, "b", 1, "Prefer", "return=minimal");
-      // The catalog takes this change after that of its format.
-      assertThat(send(node, "POST", KEYSPACES, "{\"name\":\"later\"}").statusCode()).isEqualTo(201);
-      putRandomValues(node, "c", 20);
-    }
-    assertThat(blobBytes() - withCopies).isBetween(20L * LARGE, 30L * LARGE);
+    assertThat(blobBytes()).isBetween(20L * LARGE, 30L * LARGE);
   }
 
   @Test

@@ -2,59 +2,46 @@ package folkmoot.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three nodes hold the first format, and release it one after the other. */
+/** Three new nodes pin the oldest format, and two of them unpin it. */
 @Tag("slow")
 @Tag("long")
 class HeldClusterTest {
-  private static final String SCAN_OF_FORMAT_9 = "/v1/keyspaces/default/keys?reverse=true";
 
   @Test
-  void theLastMemberWithTheSettingHoldsTheFormatAlsoWhileItIsDown(@TempDir Path folder)
-      throws IOException {
+  void aNewClusterHasAllFeaturesAlsoWithAPinnedMemberDown(@TempDir Path folder) throws IOException {
     try (LocalNodes nodes = LocalNodes.unstarted(3, folder, Map.of())) {
-      for (int node = 0; node < 3; node++) nodes.node(node).start(Map.of("MAX_FORMAT", 1));
+      for (int node = 0; node < 3; node++) nodes.node(node).start(Map.of("MAX_FORMAT", 20));
       for (int node = 0; node < 3; node++) nodes.node(node).awaitReady();
-      Poll.until("reports, which format 1 lacks", () -> hasReportOfAPeer(nodes));
-      assertThat(nodes.send("DELETE", 0, "/v1/cluster/nodes/node-3", "").body())
-          .contains("This needs format 5, but the format is held at 1", "not_all_updated");
-
-      nodes.restart(0);
       nodes.restart(1);
-      Poll.until("one holder", () -> heldBy(nodes).equals("[\"node-3\"]"));
+      Poll.until("two pins", () -> heldBy(nodes, 1).equals("[\"node-1\",\"node-3\"]"));
       nodes.stop(2);
-      Poll.until(
-          "the refusal",
-          () ->
-              nodes.send("GET", 0, SCAN_OF_FORMAT_9, "").body().contains("restart node-3 without"));
-      assertThat(nodes.status(0).at("/format/wayBackOpen").asBoolean()).isTrue();
+      nodes.restart(0);
 
-      nodes.start(2);
-      Poll.until(
-          "the release", () -> nodes.send("GET", 0, SCAN_OF_FORMAT_9, "").statusCode() == 200);
-      assertThat(heldBy(nodes)).isEqualTo("[]");
+      Poll.until("the pin of the node that is down", () -> heldBy(nodes, 1).equals("[\"node-3\"]"));
+      assertThat(nodes.status(1).at("/format/inUse").asInt()).isEqualTo(20);
+      assertThat(nodes.status(1).at("/format/wayBackOpen").asBoolean()).isTrue();
+      assertThat(nodes.send("GET", 1, "/metrics", "").body())
+          .containsPattern("folkmoot_format_in_use\\S* 20")
+          .containsPattern("folkmoot_format_held_at\\S* 20");
+      String lock = "{\"owner\":\"ann\",\"ttlMs\":60000}";
+      assertThat(nodes.send("PUT", 0, "/v1/locks/door?timeout=30000", lock).statusCode())
+          .isEqualTo(200);
+      assertThat(
+              nodes
+                  .send("GET", 0, "/v1/keyspaces/default/keys?from=a&timeout=30000", "")
+                  .statusCode())
+          .isEqualTo(200);
     }
   }
 
-  private static String heldBy(LocalNodes nodes) {
-    return nodes.status(0).at("/format/heldBy").toString();
-  }
-
-  private static boolean hasReportOfAPeer(LocalNodes nodes) {
-    try {
-      JsonNode view = new ObjectMapper().readTree(nodes.send("GET", 0, "/v1/cluster", "").body());
-      return view.at("/nodes/1/reportAgeMs").isNumber();
-    } catch (IOException invalid) {
-      throw new UncheckedIOException(invalid);
-    }
+  private static String heldBy(LocalNodes nodes, int node) {
+    return nodes.status(node).at("/format/heldBy").toString();
   }
 }

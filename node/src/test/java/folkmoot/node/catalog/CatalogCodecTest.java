@@ -138,18 +138,6 @@ class CatalogCodecTest {
         .isEqualTo("{\"diskId\":\"another\",\"publicKey\":\"cc\"}");
   }
 
-  /** Byte for byte, so that a node of the first release can read it. */
-  @Test
-  void withoutAnythingNewACatalogIsWrittenAsByTheFirstRelease() {
-    Catalog catalog = with(Catalog.EMPTY, "fast", settings("primary_replica", 1, 1, "node-2"));
-    assertThat(new String(CatalogCodec.encode(catalog.sealed("ab")), StandardCharsets.UTF_8))
-        .isEqualTo(
-            "{\"format\":1,\"created\":1,\"seal\":\"ab\",\"disks\":{\"decisions\":0,\"byNode\":{}},"
-                + "\"keyspaces\":[{\"name\":\"fast\",\"number\":1,\"strategy\":\"PRIMARY_REPLICA\","
-                + "\"replicas\":1,\"members\":[\"node-2\"],"
-                + "\"placement\":[[[\"node-2\",\"disk-2\"]]]}]}");
-  }
-
   @Test
   void aLaterFormatIsNotGuessedAt() {
     byte[] later = "{\"format\":3,\"created\":0,\"keyspaces\":[]}".getBytes(StandardCharsets.UTF_8);

@@ -43,6 +43,11 @@ enum MemoryStrategy implements EngineType {
   }
 
   @Override
+  public int level() {
+    return level;
+  }
+
+  @Override
   public SortedSet<String> options() {
     return new TreeSet<>(List.of(MAX_KEYS));
   }

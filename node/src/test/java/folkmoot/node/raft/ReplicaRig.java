@@ -29,6 +29,7 @@ import folkmoot.protocol.raft.RaftMessage;
 import folkmoot.protocol.raft.RaftRules;
 import folkmoot.protocol.raft.SnapshotMessage;
 import folkmoot.protocol.raft.Voter;
+import folkmoot.protocol.watch.HistoryBounds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -121,7 +122,11 @@ final class ReplicaRig implements AutoCloseable {
             Duration.ofMillis(1200),
             Duration.ofMillis(2)),
         new RaftSettings.Limits(messageBytes, 4, 4096, 1 << 20, 100, 4096, 1 << 20, 1000),
-        RaftSettings.Memory.DEFAULT,
+        // With the bounds of a new state, a leader's first entry is its only one.
+        new RaftSettings.Memory(
+            RaftSettings.Memory.DEFAULT.idempotencyKeys(),
+            RaftSettings.Memory.DEFAULT.sessions(),
+            HistoryBounds.DEFAULT),
         RaftSettings.Snapshots.DEFAULT);
   }
 

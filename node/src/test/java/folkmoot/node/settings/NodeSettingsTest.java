@@ -140,11 +140,11 @@ class NodeSettingsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"0", "-1", "six", "6.0", "1001"})
+  @CsvSource({"0", "19", "-1", "six", "6.0", "1001"})
   void aFormatIsAWholeNumber(String value) {
     assertThatThrownBy(() -> settings("MAX_FORMAT", value))
         .hasMessageContainingAll(
-            "MAX_FORMAT (folkmoot.max-format)", "a whole number from 1 to 1000");
+            "MAX_FORMAT (folkmoot.max-format)", "a whole number from 20 to 1000");
   }
 
   @Test

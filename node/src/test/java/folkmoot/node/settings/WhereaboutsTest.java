@@ -178,12 +178,6 @@ class WhereaboutsTest {
   }
 
   @Test
-  void anUnderscoreIsRefusedWhileOlderNodesMayRun() {
-    assertThatThrownBy(() -> node("moot_2:4002", "MAX_FORMAT", "18"))
-        .hasMessageContainingAll("MAX_FORMAT", "'_'", "moot_2");
-  }
-
-  @Test
   void aNodeWithPeersNeedsAName() {
     assertThatThrownBy(() -> node("n2:4002", "NODE_ID", ""))
         .hasMessage(

@@ -108,8 +108,7 @@ class MemoryEngineContractTest extends EngineContract {
     String later = "{\"name\":\"other\",\"strategy\":\"later\",\"maxKeys\":5}";
     assertThat(http("POST", "/v1/keyspaces?timeout=300", later))
         .startsWith("409 ")
-        .contains(
-            "\\\"later\\\" with these settings needs a newer release on node-1: update them first")
+        .contains("needs a newer release on node-1")
         .contains("not_all_updated", "\"nodes\":[\"node-1\"]", "\"outcome\":\"not_applied\"");
   }
 

@@ -108,12 +108,6 @@ class MovesTest {
   }
 
   @Test
-  void aCopyOfAnOlderReleaseRaisesNoneSinceItHidesItsProgress() {
-    cluster.node(4).receivedBytes = Optional.empty();
-    assertThat(stallAlert(time -> 900, time -> 0).state()).isEqualTo(Alert.State.OK);
-  }
-
-  @Test
   void aNewCopyCountsOnceTheMoveHasEnded() {
     beginMove();
     cluster.replica(4, GROUP, 7, 3);

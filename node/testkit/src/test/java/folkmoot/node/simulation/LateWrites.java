@@ -61,7 +61,7 @@ final class LateWrites {
     }
   }
 
-  private static final Keeping KEYS = new Keeping(3, 600_000);
+  private static final Keeping KEYS = Keeping.ofKeys(3, 600_000, 0);
   private static final Duration TIMEOUT = Duration.ofSeconds(1);
   private static final WriteConcern MAJORITY = new WriteConcern.Majority();
   private static final String COUNTER = "counter";

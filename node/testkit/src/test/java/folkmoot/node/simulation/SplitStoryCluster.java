@@ -79,7 +79,8 @@ class SplitStoryCluster extends SimulatedCluster {
   static final int MAX_BACKLOG = 20;
 
   private static final RaftSettings.Memory MEMORY =
-      new RaftSettings.Memory(new Keeping(REMEMBERED_KEYS, 600_000), new Keeping(1024, 600_000));
+      new RaftSettings.Memory(
+          Keeping.ofKeys(REMEMBERED_KEYS, 600_000, 0), new Keeping(1024, 600_000));
 
   private record Deafness(String nodeId, String group) {}
 
