@@ -107,7 +107,7 @@ abstract class ChangingReleases extends ClusterUnderLoad {
     for (int pause = 0; pause < 10 && !Readiness.live(node); pause++) Poll.pause();
   }
 
-  private boolean areAllReady() {
+  boolean areAllReady() {
     return ports.stream().allMatch(Http::ready);
   }
 

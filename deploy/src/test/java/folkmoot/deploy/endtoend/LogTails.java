@@ -33,6 +33,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.ToLongFunction;
+import java.util.stream.Gatherers;
 
 /**
  * Applies the logs in the folder of a stopped node to its states, with today's code. No node runs,
@@ -46,15 +48,17 @@ final class LogTails {
 
   private final List<StateHash> hashes = new ArrayList<>();
   private final SortedSet<String> openWork = new TreeSet<>();
-  private final SalvagedLogs logs;
+  private final SalvagedLogs wholeLogs;
+  private final SalvagedLogs tails;
   private Catalog catalog;
   private int applied;
 
   /** Brings each of these states to its index. This changes the folder. */
   LogTails(Path data, List<StateHash> states) throws IOException {
-    logs = logsIn(data);
+    wholeLogs = logsIn(data, _ -> 0);
     try (RocksStores stores =
         RocksStores.open(data.resolve("state"), RocksSettings.DEFAULT, new SecureRandom())) {
+      tails = logsIn(data, stores::storedIndex);
       for (StateHash state :
           states.stream().sorted(Comparator.comparing(each -> !isOfCatalog(each))).toList())
         try (StateStore store = stores.store(state.storage(), StateRules.paper())) {
@@ -63,9 +67,9 @@ final class LogTails {
     }
   }
 
-  /** Reads all entries that the journal of a node has. */
-  static SalvagedLogs logsIn(Path data) throws IOException {
-    return SalvagedLogs.read(data.resolve("journal"), _ -> 0).getLast();
+  /** Reads the journal of a node: of each log, the entries that follow the given index. */
+  static SalvagedLogs logsIn(Path data, ToLongFunction<String> after) throws IOException {
+    return SalvagedLogs.read(data.resolve("journal"), after).getLast();
   }
 
   List<StateHash> hashes() {
@@ -91,15 +95,22 @@ final class LogTails {
     Optional<Keyspace> keyspace =
         Optional.ofNullable(catalog).map(known -> known.keyspaces().get(Keyspace.nameOf(group)));
     keyspace.ifPresent(known -> store.startVersionsAt(known.groups().getFirst().versionBase()));
-    List<LogEntry> log = logs.unapplied(state.storage());
-    if (keyspace.filter(known -> known.settings().strategy().equals("pbft")).isPresent())
-      log = executed(log.stream().map(entry -> LogRecordCodec.decode(entry.command())).toList());
-    for (LogEntry entry : log) {
-      if (entry.index() <= store.appliedIndex() || entry.index() > state.index()) continue;
-      store.apply(List.of(StateStore.Change.of(entry)));
+    boolean isPbft =
+        keyspace.filter(known -> known.settings().strategy().equals("pbft")).isPresent();
+    List<StateStore.Change> changes =
+        (isPbft ? executed(wholeLogs.unapplied(state.storage())) : tails.unapplied(state.storage()))
+            .stream()
+                .filter(entry -> entry.index() > store.appliedIndex())
+                .filter(entry -> entry.index() <= state.index())
+                .map(StateStore.Change::of)
+                .toList();
+    // A store takes only whole batches of PBFT.
+    int atOnce = isPbft ? Math.max(1, changes.size()) : 1;
+    for (var part : changes.stream().gather(Gatherers.windowFixed(atOnce)).toList()) {
+      store.apply(part);
       store.afterApply();
-      applied++;
     }
+    applied += changes.size();
     hashes.add(
         new StateHash(state.node(), state.storage(), store.appliedIndex(), store.contentHash()));
     if (isOfCatalog(state))
@@ -108,12 +119,12 @@ final class LogTails {
   }
 
   /** Returns the entries that a member of PBFT makes of its committed batches. */
-  private List<LogEntry> executed(List<LogRecord> records) {
+  private List<LogEntry> executed(List<LogEntry> log) {
     Map<Hash, byte[]> batches = new HashMap<>();
     Map<Long, Hash> committed = new HashMap<>();
     long lastPrepared = 0;
-    for (LogRecord record : records) {
-      switch (record) {
+    for (LogEntry entry : log) {
+      switch (LogRecordCodec.decode(entry.command())) {
         case LogRecord.Stored stored -> batches.put(stored.digest(), stored.batch());
         case LogRecord.Committed(var proof) ->
             committed.put(proof.message().sequence(), proof.message().digest());

@@ -8,14 +8,18 @@ import com.fasterxml.jackson.databind.JsonNode;
 import folkmoot.deploy.client.HttpAnswer;
 import folkmoot.deploy.endtoend.RequestScript.Line;
 import folkmoot.node.Poll;
+import folkmoot.node.journal.SalvagedLogs;
 import folkmoot.protocol.catalog.Partitioning;
+import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.load.LoadPage;
 import folkmoot.protocol.store.ContentHash;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Leaves work half done in the nodes of a release, for the {@link Recorder}. Most of it is held up
@@ -25,9 +29,12 @@ final class OpenWork {
   private static final String KEYSPACES = "/v1/keyspaces";
 
   private final int format;
+  private final Path folder;
   private final List<RecordedRequest> endings = new ArrayList<>();
 
-  OpenWork(int format) {
+  /** The folder has those of the nodes. */
+  OpenWork(int format, Path folder) {
+    this.folder = folder;
     this.format = format;
   }
 
@@ -87,7 +94,8 @@ final class OpenWork {
     int primary = numberOf(groupsOf("pending").at("/0/leader"));
     // The first write at a node opens its session.
     awaitPut(portOf(primary), "committed");
-    List<Integer> backups = IntStream.rangeClosed(1, 4).filter(n -> n != primary).boxed().toList();
+    // The third is the primary of the next view, so a view change commits nothing before the stop.
+    List<Integer> backups = Stream.of(2, 1, 0).map(later -> (primary + later) % 4 + 1).toList();
     if (format >= Since.ENTITIES)
       createOn("post", "\"content\":\"entities\",", backups.get(0), backups.get(2));
     if (format >= Since.ACROSS_PARTITIONS) interruptTransaction(primary, backups);
@@ -95,7 +103,7 @@ final class OpenWork {
     if (format >= Since.ENTITIES) copyWithoutTrim(primary, backups.get(0), backups.get(2));
     fault(primary, "\"kind\":\"partition\",\"groups\":[[\"n%d\"]]".formatted(backups.get(2)));
     // Two members prepare this, and a commit would need three.
-    Http.put(portOf(primary), KEYSPACES + "/pending/keys/prepared?timeout=4000", "1");
+    Http.put(portOf(primary), KEYSPACES + "/pending/keys/prepared?timeout=1200", "1");
     endings.add(request("GET %s/pending/keys/prepared until", KEYSPACES));
   }
 
@@ -127,12 +135,20 @@ final class OpenWork {
     fault(third, delay(target, source, 2500));
     String send = "{\"to\":\"%s\",\"amount\":%d}";
     post(portOf(source), sender + "/Send", send.formatted(receiver, 5));
-    Poll.until(
-        "the delivery",
-        () -> Http.get(portOf(target), tallies + receiver).text().contains("\"state\":15"));
+    Poll.until("the copy", () -> hasCopy(target));
     // This message follows in the same outbox, so it arrives after any second copy of the first.
     endings.add(request("POST %s/Send %s", sender, send.formatted(receiver, 100)));
     endings.add(request("GET %s%s until \"state\":115", tallies, receiver));
+  }
+
+  /** No request shows the copy before the source has heard of it, but the log does. */
+  private boolean hasCopy(int node) throws IOException {
+    SalvagedLogs logs = LogTails.logsIn(folder.resolve("node-" + node), _ -> 0);
+    return logs.storages().stream()
+        .filter(storage -> storage.startsWith("post."))
+        .flatMap(storage -> logs.unapplied(storage).stream())
+        .anyMatch(
+            entry -> new String(entry.command(), ISO_8859_1).contains(EntityKeys.inbox("tally")));
   }
 
   /** Returns a name that is in this one of two partitions if it has this prefix. */

@@ -52,7 +52,7 @@ final class Recorder {
     Map<String, String> settings = new TreeMap<>(participant.settings());
     pin.ifPresent(value -> settings.put("folkmoot.max-format", value));
     nodes = new ReleasedNodes(launcher.resolveSibling("target/folkmoot"), folder, format, settings);
-    openWork = new OpenWork(format);
+    openWork = new OpenWork(format, folder);
     Runtime.getRuntime().addShutdownHook(new Thread(nodes::kill));
   }
 
@@ -160,7 +160,7 @@ final class Recorder {
         readsOfCluster,
         endings,
         later,
-        code.samples(nodes.names().stream().map(folder::resolve).toList()));
+        code.samples(nodes.names().stream().map(folder::resolve).toList(), states));
   }
 
   private List<Exchange> play(String section, String... rounds) throws Exception {

@@ -61,6 +61,15 @@ record Recording(
     return states.stream().filter(state -> state.node().equals(node)).toList();
   }
 
+  /** Returns how far a node had applied a log, among these states. */
+  static long indexOf(List<StateHash> states, String node, String storage) {
+    return states.stream()
+        .filter(state -> state.node().equals(node) && state.storage().equals(storage))
+        .mapToLong(StateHash::index)
+        .findFirst()
+        .orElse(0);
+  }
+
   static Recording read(Path file) throws IOException {
     try (FileSystem zip = FileSystems.newFileSystem(file)) {
       return JSON.readValue(Files.readString(zip.getPath(CONTENT)), Recording.class);

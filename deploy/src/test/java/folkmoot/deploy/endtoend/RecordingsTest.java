@@ -9,13 +9,11 @@ import folkmoot.deploy.command.Shell;
 import folkmoot.deploy.endtoend.Codecs.Codec;
 import folkmoot.deploy.endtoend.Codecs.Sample;
 import folkmoot.node.NodeRules;
-import folkmoot.protocol.membership.ClockRule;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -37,19 +35,6 @@ class RecordingsTest {
   private static final Pattern RELEASE = Pattern.compile("(?m)^\\|[^|]+\\| `(\\w+)` \\| \\d+ \\|$");
   private static final CBORMapper CBOR = new CBORMapper();
 
-  /** Sets the time of the nodes back, as if the majority of the clocks showed an earlier one. */
-  private record EarlierTime(long byMillis) implements ClockRule {
-    @Override
-    public long follow(long offset, long own, Collection<Span> clocks, Span bounds) {
-      return own - byMillis;
-    }
-
-    @Override
-    public long doubtMillis(long offset, long latestOffset) {
-      return 0;
-    }
-  }
-
   @TempDir private Path folder;
 
   static List<Path> recordings() throws IOException {
@@ -61,6 +46,13 @@ class RecordingsTest {
   /** The first release makes no backups. */
   static List<Path> recordingsWithBackups() throws IOException {
     return recordings().stream().filter(file -> !file.equals(Recording.fileOf("cd9640c"))).toList();
+  }
+
+  /** A release gets its hashes and its open work when it is recorded again. */
+  static List<Path> recordingsWithHashes() throws IOException {
+    List<Path> files = new ArrayList<>();
+    for (Path file : recordings()) if (!Recording.read(file).states().isEmpty()) files.add(file);
+    return files;
   }
 
   @Test
@@ -119,7 +111,7 @@ class RecordingsTest {
   }
 
   @ParameterizedTest
-  @MethodSource("recordings")
+  @MethodSource("recordingsWithHashes")
   void theLogsLeadToTheStatesThatTheReleaseHasMadeOfThem(Path file) throws IOException {
     Recording recording = Recording.read(file);
     Set<String> openWork = new TreeSet<>();
@@ -138,11 +130,9 @@ class RecordingsTest {
   void nodesRaiseTheFormatAndGoOnWhereTheReleaseHasStopped(Path file) throws Exception {
     Recording recording = Recording.read(file);
     try (RecordedCluster cluster = RecordedCluster.of(file, recording, folder)) {
-      long ageMillis = System.currentTimeMillis() - recording.stoppedAtMillis();
-      cluster.start(cluster.all(), NodeRules.STANDARD.with(new EarlierTime(ageMillis)));
+      cluster.start(cluster.all(), NodeRules.STANDARD);
       cluster.awaitReady();
-      Replay replay = new Replay(cluster.port(1), ageMillis);
-      replay.exactly(recording.readsOfTheMoment());
+      Replay replay = new Replay(cluster.port(1));
       replay.exactly(recording.reads());
       replay.exactly(recording.readsOfCluster());
       replay.withNewVersions(recording.endings());

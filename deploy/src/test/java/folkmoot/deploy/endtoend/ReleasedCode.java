@@ -93,10 +93,17 @@ final class ReleasedCode implements AutoCloseable {
    * Returns one sample of each shape in the logs of these folders, and the examples of its tests.
    * Of the messages that no log keeps, only those of a possible peer count.
    */
-  List<Sample> samples(List<Path> folders) throws IOException, ReflectiveOperationException {
+  List<Sample> samples(List<Path> folders, List<StateHash> states)
+      throws IOException, ReflectiveOperationException {
     Map<SortedSet<String>, Sample> byShape = new LinkedHashMap<>();
-    for (Path data : folders)
-      for (Sample logged : commandsIn(data)) byShape.putIfAbsent(shapeOf(logged), logged);
+    for (Path data : folders) {
+      String node = data.getFileName().toString();
+      List<Sample> logged = commandsIn(LogTails.logsIn(data, _ -> 0));
+      // The log of a partition that a split has made does not begin with the first entry.
+      logged.addAll(
+          commandsIn(LogTails.logsIn(data, storage -> Recording.indexOf(states, node, storage))));
+      for (Sample sample : logged) byShape.putIfAbsent(shapeOf(sample), sample);
+    }
     List<Sample> samples = new ArrayList<>(byShape.values());
     if (format >= Since.PBFT) {
       Class<?> pbft = codecs.ofProtocol("pbft.Samples");
@@ -112,8 +119,7 @@ final class ReleasedCode implements AutoCloseable {
   }
 
   /** The entries of PBFT have no time, since its batches have it. */
-  private List<Sample> commandsIn(Path data) throws IOException, ReflectiveOperationException {
-    SalvagedLogs logs = LogTails.logsIn(data);
+  private List<Sample> commandsIn(SalvagedLogs logs) throws ReflectiveOperationException {
     List<Sample> commands = new ArrayList<>();
     for (String storage : logs.storages())
       for (LogEntry entry : logs.unapplied(storage))

@@ -69,19 +69,12 @@ final class Replay {
   private static final Pattern STATUS = Pattern.compile("/status|/v1/cluster.*");
 
   private final int port;
-  private final long behindMillis;
   private final List<String> differences = new ArrayList<>();
   private String sessionToken = "";
   private String fencingToken = "";
 
   Replay(int port) {
-    this(port, 0);
-  }
-
-  /** The time of this node is behind that of the machine. */
-  Replay(int port, long behindMillis) {
     this.port = port;
-    this.behindMillis = behindMillis;
   }
 
   List<String> differences() {
@@ -119,7 +112,7 @@ final class Replay {
 
   /** A client takes its tokens from earlier answers, and its stamps from its clock. */
   private RecordedRequest renewed(RecordedRequest old) {
-    String stamp = (System.currentTimeMillis() - behindMillis) + "000";
+    String stamp = System.currentTimeMillis() + "000";
     Map<String, String> headers = new TreeMap<>(old.headers());
     headers.replace("x-session-token", sessionToken);
     headers.computeIfPresent("x-call-stamp", (name, stamps) -> stamps.replaceAll("\\d+", stamp));

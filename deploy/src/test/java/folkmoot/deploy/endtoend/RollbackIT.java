@@ -67,7 +67,7 @@ class RollbackIT extends RollingBack {
     assertThat(log.lines().toList().getLast())
         .contains("node-4 has a MAX_FORMAT below 20", "restart all members with MAX_FORMAT=20");
 
-    moot(previous, "restart", "n1", "--timeout", TIMEOUT);
+    restartPlainly(previous, 1, Map.of());
     growAll();
     writers.forEach(writer -> writer.assertNothingLost(ports));
     assertThat(ports).map(RollbackIT::formatAt).containsOnly(1);
@@ -76,14 +76,14 @@ class RollbackIT extends RollingBack {
   @Test
   @Order(2)
   void oneNodeRaisesFormat1AndWritesToPbftWhileTheReleaseLeadsTheCatalog() throws IOException {
-    moot(previous, "restart", "n4", "--timeout", TIMEOUT);
+    restartPlainly(previous, NODES, Map.of());
     growAll();
     assertThat(ports).map(RollbackIT::formatAt).containsOnly(1);
 
     int number = leadsTheCatalog(ground.port(1)) ? 2 : 1;
     int port = ground.port(number);
     Map<String, String> follower = Map.of("MAX_FORMAT", "20", "AVOID_LEADING", "true");
-    moot(PRESENT, follower, "restart", "n" + number, "--timeout", TIMEOUT);
+    restartPlainly(PRESENT, number, follower);
     assertThat(nodesOf(PRESENT)).isOne();
     assertThat(formatAt(port)).isEqualTo(20);
 
@@ -154,6 +154,12 @@ class RollbackIT extends RollingBack {
     commands.awaitMoreCommands();
     weighings.assertRetriesDoNotCountAt(ground.port(2));
     weighings.assertSortedIndexHasAllAt(ground.port(2));
+  }
+
+  /** Only the plain writers go on meanwhile, since the retries of a client raise the format. */
+  private void restartPlainly(Path version, int node, Map<String, String> settings) {
+    moot(version, settings, "restart", "n" + node, "--timeout", TIMEOUT);
+    Poll.until("all nodes are ready", this::areAllReady);
   }
 
   private static int formatAt(int port) {
