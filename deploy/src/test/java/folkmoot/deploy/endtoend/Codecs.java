@@ -49,6 +49,7 @@ final class Codecs {
   }
 
   private final ClassLoader release;
+  private Object messages;
 
   Codecs(ClassLoader release) {
     this.release = release;
@@ -84,8 +85,10 @@ final class Codecs {
     }
   }
 
+  /** The first release has this codec in another package, and is not asked for it. */
   private Object messages() throws ReflectiveOperationException {
-    return ofTransport("WireCodec").getConstructor().newInstance();
+    if (messages == null) messages = ofTransport("WireCodec").getConstructor().newInstance();
+    return messages;
   }
 
   /** Returns the examples of messages that the tests of the release have. */
