@@ -170,6 +170,7 @@ class BootstrapTest {
     c.crash();
     c.speaks = false;
     c.start();
+    for (int hello = 0; hello < 4; hello++) c.bootstrap.tell(new Bootstrap.Announce());
     assertThat(a.await(Bootstrap.MemberTooOld.class).reason()).contains("before 1.1.0");
   }
 
