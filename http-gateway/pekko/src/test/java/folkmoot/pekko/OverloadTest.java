@@ -69,7 +69,7 @@ class OverloadTest {
           List.of(
               WriteBatch.appendOverGap(stream, 0, 0, events),
               WriteBatch.appendOverGap(stream, 0, 5, events),
-              new StoredState(1, Optional.of(state), "", 0).writeTo(stream, false));
+              new StoredState(1, Optional.of(state), "", 0).writeTo(stream));
       answer.complete(
           new Response(200, Map.of("X-Served-By", "n1"), "{\"key\":\"state\",\"version\":1}"));
       assertThat(writes.stream().map(write -> within(write))).containsOnly(1L);
