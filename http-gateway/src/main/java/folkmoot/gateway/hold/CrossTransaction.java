@@ -233,7 +233,9 @@ final class CrossTransaction {
                 home.id(), branch, others, stored, coordinator.takeFinished(home.group())),
             concern),
         options
-            .withTimeout(Collections.max(List.of(left(), LEAST_FOR_COMMIT)))
+            .withTimeout(
+                Collections.max(
+                    List.of(left(), coordinator.roundTrips().forAttempts(LEAST_FOR_COMMIT, 1))))
             .withToken(token)
             .withKey(key),
         answer -> {
