@@ -123,10 +123,7 @@ final class ReplicaRig implements AutoCloseable {
             Duration.ofMillis(2)),
         new RaftSettings.Limits(messageBytes, 4, 4096, 1 << 20, 100, 4096, 1 << 20, 1000),
         // With the bounds of a new state, a leader's first entry is its only one.
-        new RaftSettings.Memory(
-            RaftSettings.Memory.DEFAULT.idempotencyKeys(),
-            RaftSettings.Memory.DEFAULT.sessions(),
-            HistoryBounds.DEFAULT),
+        RaftSettings.Memory.DEFAULT.with(HistoryBounds.DEFAULT),
         RaftSettings.Snapshots.DEFAULT);
   }
 

@@ -6,6 +6,7 @@ import folkmoot.node.simulation.machine.SimulatedConnections;
 import folkmoot.protocol.raft.BackOffRule;
 import folkmoot.protocol.raft.FailoverRule;
 import folkmoot.protocol.raft.RaftRules;
+import folkmoot.protocol.watch.HistoryBounds;
 
 /**
  * What a {@link ScriptedCluster} is set up with.
@@ -83,7 +84,8 @@ public record StageSettings(
         0,
         false,
         Conditions.Mood.MIXED,
-        RaftSettings.Memory.DEFAULT,
+        // With the bounds of a new state, a log has only the entries that a story counts.
+        RaftSettings.Memory.DEFAULT.with(HistoryBounds.DEFAULT),
         0,
         0,
         false,
