@@ -125,6 +125,8 @@ public record PemFile(Path path, String text) {
    */
   private List<Block> blocks(String kind) throws IOException {
     List<Block> blocks = new ArrayList<>();
+    // In a file of UTF-16, two bytes of a block that was appended in ASCII give this character.
+    if (text.contains("\u2D2D")) throw new IOException(path + " mixes encodings: save it as UTF-8");
     String[] parts = text.split(BEGIN, -1);
     for (int i = 1; i < parts.length; i++) {
       Matcher block = BLOCK.matcher(parts[i]);

@@ -294,7 +294,7 @@ public sealed interface Operation {
    *
    * @param ageMillis says for how long the transaction of a waiting hold has been under way, which
    *     gives its place in the queue. Its coordinator asks again if the hold is refused. The age is
-   *     not in the log, and older releases ignore it.
+   *     not in the log.
    */
   record Holding(
       HoldCommand command,

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 
 /**
  * Tells the leader of a partition that the coordinator of these holds still needs them. It makes no
- * entry. It travels as a call to the engine, which an older release refuses without harm.
+ * entry. It travels as a call to the engine.
  */
 @Internal
 public record Renewal(List<HoldId> holds) {

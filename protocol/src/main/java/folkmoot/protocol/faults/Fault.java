@@ -28,8 +28,7 @@ import java.util.regex.Pattern;
  * @param probability of loss or duplication of one frame, above 0 up to 1; 0 for other kinds
  * @param delayMillis 1 to {@link #MOST_DELAY_MILLIS}; 0 for other kinds than delay
  * @param jitterMillis most that is added to the delay by chance, 0 to {@link #MOST_DELAY_MILLIS}
- * @param mode the name of a {@link ByzantineMode}; empty for other kinds, and then not sent, since
- *     nodes of the first release refuse messages with unknown fields
+ * @param mode the name of a {@link ByzantineMode}; empty for other kinds, and then not sent
  * @param bitsPerSecond of each link that a throttle concerns; empty for other kinds
  */
 public record Fault(

@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param epoch of the roster that the sender knows
  * @param message see {@link QuorumMessageCodec}
  * @param leadMicros with a report: by how much the clock of the receiver is at least ahead of the
- *     sender's; nodes below level 7 do not send it
+ *     sender's
  */
 public record ReplicaMessage(
     String group, Writer sender, long epoch, byte[] message, Optional<Long> leadMicros)

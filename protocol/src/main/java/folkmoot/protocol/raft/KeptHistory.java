@@ -7,7 +7,7 @@ import java.util.TreeMap;
 
 /**
  * Says what a node can make of its ancestors for a child that has no state. It travels in the
- * headers of the answer to an inspection, which nodes of earlier releases ignore.
+ * headers of the answer to an inspection.
  *
  * @param end the node has all entries up to this one. That is at most the seal of the parent
  * @param hasRoom the disk has room for the divided state

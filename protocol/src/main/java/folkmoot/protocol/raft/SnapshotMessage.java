@@ -61,7 +61,7 @@ public sealed interface SnapshotMessage extends WireMessage {
    * @param last true if nothing follows
    * @param wholeChecksum CRC32C of all parts up to this one
    * @param storedBytes that the state takes on the disk of the source. It is left out unless the
-   *     receiver tells of its own disk, since the first release refuses unknown fields
+   *     receiver tells of its own disk
    */
   record SnapshotChunk(
       String group,
