@@ -40,13 +40,11 @@ public interface EngineType {
     return Format.OLDEST.level();
   }
 
-
   /** Returns the body of the call for a PATCH of the type {@code application/merge-patch+json}. */
   @Internal
   default byte[] mergePatchBody(byte[] json) {
     return json;
   }
-
 
   /** Tells whether a PATCH of a key reaches the engine, as a put with the verb {@link #PATCH}. */
   default boolean offersPatch(KeyspaceSettings settings) {

@@ -57,8 +57,7 @@ public sealed interface StoreCommand {
    * Sets several keys at once, and empties the history instead of adding to it. A store may write
    * them as a sorted file.
    */
-  record Load(PutAll keys) implements Change {
-  }
+  record Load(PutAll keys) implements Change {}
 
   /**
    * A change that is made only if its key is so when it comes to be applied. A key that is to be

@@ -127,7 +127,6 @@ public enum QuorumStrategy implements EngineType {
     return MergePatch.markIfNested(json);
   }
 
-
   @Override
   public boolean offersPatch(KeyspaceSettings settings) {
     return policy(settings) == ConflictPolicy.MERGE;
