@@ -5,6 +5,7 @@ import folkmoot.node.plugin.Plugins;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.ActorSystemImpl;
 
@@ -37,7 +38,8 @@ public final class NodeWithRules {
   /** Ends the node as {@link InProcessNode#crash} does. */
   public void crash() {
     Poll.until("the start of a node", () -> started.isDone() || end.isDone());
-    started.thenAccept(node -> ((ActorSystemImpl) node.system().classicSystem()).abort());
+    if (started.state() == Future.State.SUCCESS)
+      ((ActorSystemImpl) started.join().system().classicSystem()).abort();
     Poll.until("the end of a node", end::isDone);
   }
 }

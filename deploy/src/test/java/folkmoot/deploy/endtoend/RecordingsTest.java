@@ -135,7 +135,11 @@ class RecordingsTest {
       Replay replay = new Replay(cluster.port(1));
       replay.exactly(recording.reads());
       replay.exactly(recording.readsOfCluster());
-      replay.withNewVersions(recording.endings());
+      // A load ends after five minutes, so only InterruptedUpgradeTest can finish it.
+      replay.withNewVersions(
+          recording.endings().stream()
+              .filter(each -> !each.request().target().contains("/staged/"))
+              .toList());
       replay.withNewVersions(recording.later());
       assertThat(replay.differences()).isEmpty();
     }
