@@ -62,6 +62,8 @@ final class Replay {
           "/", "etag at expiresAt versions copies",
           "^(?!.*/streams/.*/events)", "version",
           "/locks/", "fencingToken",
+          // 1.1.0 was recorded on Java 25, where it has hashed 2e23 with other digits than today.
+          "/entities/scale\\?", "keys",
           "/later[^/]*details=true", "id since deadline time",
           "/watch|/sagas", "id location createdAt deadlineAt");
 

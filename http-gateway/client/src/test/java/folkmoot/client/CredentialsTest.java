@@ -12,8 +12,11 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.KeyManagerFactory;
@@ -49,7 +52,7 @@ class CredentialsTest {
       int port = server.getAddress().getPort();
       assertThatThrownBy(() -> connect(client, "127.0.0.1", port))
           .isInstanceOf(SSLHandshakeException.class);
-      Files.write(ca, ofServer.getCertificate("mykey").getEncoded());
+      Files.writeString(ca, pem(ofServer.getCertificate("mykey")));
       connect(client, "127.0.0.1", port);
       assertThatThrownBy(() -> connect(client, "localhost", port))
           .hasMessageContaining("localhost");
@@ -65,6 +68,11 @@ class CredentialsTest {
     } finally {
       connection.close();
     }
+  }
+
+  private static String pem(Certificate certificate) throws CertificateException {
+    String encoded = Base64.getMimeEncoder().encodeToString(certificate.getEncoded());
+    return "-----BEGIN CERTIFICATE-----\n" + encoded + "\n-----END CERTIFICATE-----\n";
   }
 
   private KeyStore selfSigned(String name) throws Exception {
