@@ -46,8 +46,7 @@ class CredentialsTest {
     server.start();
     try {
       Path ca =
-          Files.write(
-              folder.resolve("ca"), selfSigned("other").getCertificate("mykey").getEncoded());
+          Files.writeString(folder.resolve("ca"), pem(selfSigned("other").getCertificate("mykey")));
       SSLContext client = Credentials.trusting(ca);
       int port = server.getAddress().getPort();
       assertThatThrownBy(() -> connect(client, "127.0.0.1", port))

@@ -121,8 +121,10 @@ class LinkTest {
             WireSamples.timeoutNow(1), WireSamples.timeoutNow(2), WireSamples.timeoutNow(3));
   }
 
-  private void tellNode1(WireMessage message) {
-    for (Frame frame : say(node2, message)) node1.run(new PeerConnection.Receive(frame, true));
+  private void tellNode1(WireMessage... messages) {
+    List<Frame> both = new ArrayList<>(say(node2, messages));
+    both.addAll(expressFrames);
+    for (Frame frame : both) node1.run(new PeerConnection.Receive(frame, true));
   }
 
   private boolean goesExpress(WireMessage message) {
@@ -184,14 +186,15 @@ class LinkTest {
   @Test
   void aSilentPeerGetsOnlyALimitedBacklogUntilItSpeaks() {
     WireMessage data = WireSamples.appendOf(4000);
-    for (int bytes = 0; bytes <= Backlog.MOST_BYTES; bytes += 4000) say(node1, data);
-    assertThat(say(node1, data)).as("a burst is no silence").isNotEmpty();
-    beat(Backlog.SILENT_BEATS);
-    assertThat(say(node1, data)).isEmpty();
-    assertThat(say(node1, BEAT)).isNotEmpty();
-    assertThat(say(node1, HELLO)).isNotEmpty();
-    tellNode1(BEAT);
-    assertThat(say(node1, data)).isNotEmpty();
+    Backlog backlog = new Backlog();
+    backlog.admits(data, Backlog.MOST_BYTES);
+    assertThat(backlog.admits(data, 4000)).as("a burst is no silence").isTrue();
+    for (int beat = 0; beat < Backlog.SILENT_BEATS; beat++) backlog.admits(BEAT, 10);
+    assertThat(backlog.admits(data, 4000)).isFalse();
+    assertThat(backlog.admits(BEAT, 10)).isTrue();
+    assertThat(backlog.admits(HELLO, 100)).isTrue();
+    backlog.heard();
+    assertThat(backlog.admits(data, 4000)).isTrue();
   }
 
   /** Sends data until the window is full, and returns the frames that have left. */
@@ -214,7 +217,7 @@ class LinkTest {
     assertThat(expressFrames).isEmpty();
 
     sent.forEach(this::arrive);
-    say(node2).forEach(confirmation -> node1.run(new PeerConnection.Receive(confirmation, true)));
+    tellNode1();
     while (node1.selfInbox().hasMessages()) node1.runOne();
     frames.stream()
         .filter(frame -> frame.from().equals(WireSamples.N1))
@@ -229,7 +232,7 @@ class LinkTest {
     tellNode1(HELLO);
     node1.run(new PeerConnection.Impaired(new Impairment(false, false, 0, 1e-9, 0, 0), 1));
     fillTheWindow();
-    Frame any = say(node2, BEAT).get(0);
+    Frame any = say(node2, HELLO).get(0);
     byte[] position = Payloads.whole(new WireCodec().encode(new LinkMessage.Position(9)));
 
     node1.run(new PeerConnection.Receive(withPayload(any, position), true));
