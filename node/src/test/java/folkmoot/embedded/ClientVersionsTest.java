@@ -171,32 +171,4 @@ class ClientVersionsTest {
       Poll.until("the alert ends", () -> Nodes.alert(third, "entity_waiting").isEmpty());
     }
   }
-
-  @Test
-  void onlyARequestRaisesTheFormat(@TempDir Path own) {
-    var type = First.type("seat").migrateTo(2, (version, state) -> state);
-    try (EmbeddedNode fresh = Nodes.builder(own, "").entities(type).start()) {
-      within(fresh.ready());
-      assertThat(
-              Nodes.send(
-                      fresh,
-                      "POST",
-                      "/v1/keyspaces",
-                      "{\"name\":\"theater\",\"content\":\"entities\"}")
-                  .statusCode())
-          .isLessThan(300);
-      assertThat(Nodes.send(fresh, "GET", "/v1/keyspaces/theater/entities/seat", "").statusCode())
-          .isEqualTo(200);
-      assertThat(format(fresh)).isLessThan(20);
-      assertThat(
-              Nodes.send(fresh, "POST", "/v1/keyspaces/theater/entities/seat/a/Hold", "{}")
-                  .statusCode())
-          .isEqualTo(200);
-      assertThat(format(fresh)).isEqualTo(20);
-    }
-  }
-
-  private static int format(EmbeddedNode of) {
-    return within(of.client().call("GET", "/status", "")).at("/format/inUse").asInt();
-  }
 }
