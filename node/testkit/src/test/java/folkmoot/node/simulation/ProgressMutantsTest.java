@@ -1,13 +1,9 @@
 package folkmoot.node.simulation;
 
 import static folkmoot.node.simulation.WorkloadKind.ALTER;
-import static folkmoot.node.simulation.WorkloadKind.ARCHIVE;
 import static folkmoot.node.simulation.WorkloadKind.BUNDLES;
-import static folkmoot.node.simulation.WorkloadKind.KEYS;
-import static folkmoot.node.simulation.WorkloadKind.REPAIRS;
 import static folkmoot.node.simulation.WorkloadKind.SLOW_DISK;
 import static folkmoot.node.simulation.WorkloadKind.SPLITS;
-import static folkmoot.node.simulation.WorkloadKind.TRANSACTIONS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.node.NodeRules;
@@ -22,7 +18,9 @@ import folkmoot.protocol.split.SplitCommand;
 import folkmoot.protocol.split.Splits;
 import java.time.Duration;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -41,12 +39,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("long")
 class ProgressMutantsTest {
   private static final Plan MOVES = Plan.combined(EnumSet.of(ALTER), Selection.ALL);
-
-  /** Only so much work beside a slow disk leads to the longest timeouts. */
-  private static final Plan SLOW_MOVES =
-      Plan.combined(
-          EnumSet.of(TRANSACTIONS, KEYS, ALTER, REPAIRS, ARCHIVE, SPLITS, SLOW_DISK),
-          Selection.ALL);
 
   private static final Plan SPLIT = Plan.combined(EnumSet.of(BUNDLES, SPLITS), Selection.ALL);
   private static final Plan SLOW_SPLIT =
@@ -75,24 +67,41 @@ class ProgressMutantsTest {
         hunt("a split stays sealed", SPLIT, run -> true, StaysSealed::new, "has been sealed"),
         new MutantHunt(
             "progress: the longest timeouts need over a minute to return",
+            seed -> true,
             seed ->
-                new GroupsSimulation(seed, SLOW_MOVES, Optional.empty()).slowSync().toMillis()
-                    > 200,
-            seed ->
-                GroupsSimulation.run(seed, Rules.replace(SLOW_MOVES, new FadesSlowly()))
-                    .violations()
-                    .stream()
+                afterTheLongestTimeouts(seed, 2).stream()
                     .filter(found -> found.contains("leads too many"))
                     .toList(),
-            seed -> GroupsSimulation.run(seed, SLOW_MOVES).violations()));
+            seed -> afterTheLongestTimeouts(seed, 1)));
   }
 
-  /** Each step waits for five seconds and two timeouts. */
-  private static final class FadesSlowly implements BackOffRule {
-    @Override
-    public BackOff faded(BackOff before, long now, Duration electionMax) {
-      return BackOffRule.super.faded(before, now, electionMax.multipliedBy(2));
-    }
+  /**
+   * Few seeds reach the longest timeouts by themselves. So all nodes get them when the cluster
+   * begins to settle, and one loses its leaderships.
+   *
+   * @param timeouts each step back waits for five seconds and so many timeouts
+   */
+  private static List<String> afterTheLongestTimeouts(long seed, int timeouts) {
+    AtomicBoolean hasBegun = new AtomicBoolean();
+    AtomicBoolean isLongest = new AtomicBoolean();
+    BackOffRule rule =
+        new BackOffRule() {
+          @Override
+          public BackOff faded(BackOff before, long now, Duration electionMax) {
+            return isLongest.get()
+                ? new BackOff(6, now, now)
+                : BackOffRule.super.faded(before, now, electionMax.multipliedBy(timeouts));
+          }
+        };
+    GroupsSimulation run = new GroupsSimulation(seed, Rules.replace(MOVES, rule), Optional.empty());
+    run.awaited.add(() -> {
+      if (hasBegun.getAndSet(true)) return List.of();
+      isLongest.set(true);
+      run.cluster.machines().kill(run.cluster.member(run.cluster.memberDisks().first()), 500);
+      run.world.after(2000, () -> isLongest.set(false));
+      return List.of("the timeouts grow");
+    });
+    return run.runSeed().violations();
   }
 
   private static final class MoveWaitsForAll implements ReconfigureRule {
