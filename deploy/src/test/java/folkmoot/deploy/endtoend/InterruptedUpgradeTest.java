@@ -70,7 +70,11 @@ class InterruptedUpgradeTest {
       cluster.start(cluster.all(), atTheTimeOf(recording));
       cluster.awaitReady();
       Replay replay = new Replay(cluster.port(missing));
-      replay.exactly(recording.readsOfTheMoment());
+      // PBFT goes by the clocks of the machines, by which its idempotency keys have expired.
+      replay.exactly(
+          recording.readsOfTheMoment().stream()
+              .filter(each -> !each.request().target().contains("/ledger/"))
+              .toList());
       replay.exactly(recording.reads());
       replay.exactly(recording.readsOfCluster());
       replay.withNewVersions(recording.endings());

@@ -57,7 +57,6 @@ final class Archiver {
   static Behavior<Command> create(Archive archive, long term) {
     return Behaviors.setup(actor ->
         Behaviors.withTimers(timers -> {
-          actor.setLoggerName(Archiver.class);
           timers.startTimerWithFixedDelay(new Announce(), archive.settings.tick());
           return new Archiver(new ArchiverContext(archive, term, actor, timers)).start();
         }));

@@ -25,6 +25,7 @@ final class ArchiverContext {
 
   ArchiverContext(
       Archive archive, long raftTerm, ActorContext<Command> actor, TimerScheduler<Command> timers) {
+    actor.setLoggerName(Archiver.class);
     this.archive = archive;
     this.raftTerm = raftTerm;
     this.actor = actor;

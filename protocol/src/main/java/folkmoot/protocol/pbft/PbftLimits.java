@@ -1,7 +1,7 @@
 package folkmoot.protocol.pbft;
 
 import folkmoot.protocol.once.Keeping;
-import java.util.Set;
+import java.util.List;
 
 /**
  * Limits that all members of a group must share. They belong to the protocol and are no settings: a
@@ -51,8 +51,8 @@ public final class PbftLimits {
   public static final Keeping IDEMPOTENCY_KEYS = Keeping.ofKeys(100_000, 600_000, 32 << 20);
 
   /** Members check old batches again, so the forms of earlier formats stay valid. */
-  static final Set<Keeping> SIGNED_IDEMPOTENCY_KEYS =
-      Set.of(
+  static final List<Keeping> SIGNED_IDEMPOTENCY_KEYS =
+      List.of(
           IDEMPOTENCY_KEYS,
           new Keeping(100_000, 600_000, 32 << 20, false),
           new Keeping(100_000, 600_000));
