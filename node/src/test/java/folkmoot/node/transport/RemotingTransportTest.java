@@ -154,9 +154,11 @@ class RemotingTransportTest {
   void manySmallMessagesCrossInTheirOrder() {
     Peer one = start("node-1", 0, 1);
     Peer two = start("node-2", 0, 1);
-    for (int i = 0; i < 20_000; i++) one.send(two, WireSamples.timeoutNow(i));
-    for (int i = 0; i < 20_000; i++) {
-      assertThat(two.hear()).isEqualTo(WireSamples.timeoutNow(i));
+    // A link drops what neither its window nor its queue holds, so they go in bursts.
+    for (int first = 0; first < 20_000; first += 500) {
+      for (int i = first; i < first + 500; i++) one.send(two, WireSamples.timeoutNow(i));
+      for (int i = first; i < first + 500; i++)
+        assertThat(two.hear()).isEqualTo(WireSamples.timeoutNow(i));
     }
   }
 

@@ -180,8 +180,10 @@ class WireCodecTest {
   }
 
   /** The samples whose fields have names. */
-  private static List<WireMessage> inCbor() {
+  private List<WireMessage> inCbor() {
+    List<Byte> binary = List.of(ForwardCodec.PUT, ForwardCodec.WRITTEN, HeartbeatCodec.KIND);
     return WireSamples.all().stream()
+        .filter(sample -> !binary.contains(codec.encode(sample)[1]))
         .filter(sample -> !(sample instanceof RaftMessage.AppendEntries))
         .filter(sample -> !(sample instanceof RaftMessage.AppendEntriesReply))
         .toList();

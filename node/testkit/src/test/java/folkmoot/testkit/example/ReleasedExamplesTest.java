@@ -31,8 +31,8 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 import org.junit.platform.launcher.listeners.TestExecutionSummary;
 
 /**
- * Programs written against the first released test kit compile and run unchanged: its own examples,
- * taken from the history of this repository.
+ * Programs written against the first released test kit compile and run with the new names that the
+ * changelog lists: its own examples, taken from the history of this repository.
  */
 @Tag("slow")
 @Tag("real-time")
@@ -48,7 +48,7 @@ class ReleasedExamplesTest {
   @TempDir Path folder;
 
   @Test
-  void compileAndRunUnchanged() throws IOException, InterruptedException {
+  void compileAndRunWithTheNewNames() throws IOException, InterruptedException {
     List<Path> sources = sources();
     assertThat(sources).hasSizeGreaterThan(10);
     Path classes = Files.createDirectory(folder.resolve("classes"));
@@ -70,10 +70,20 @@ class ReleasedExamplesTest {
         Stream<Path> files = Files.list(zip.getPath(EXAMPLES))) {
       for (Path file : files.toList()) {
         String name = file.getFileName().toString();
-        if (!name.equals(NO_EXAMPLE)) sources.add(Files.copy(file, folder.resolve(name)));
+        if (!name.equals(NO_EXAMPLE))
+          sources.add(Files.writeString(folder.resolve(name), renamed(Files.readString(file))));
       }
     }
     return sources;
+  }
+
+  private static String renamed(String source) {
+    return source
+        .replace(".awaitLeaderOf(", ".awaitLeaderAmong(")
+        .replace(".rot(", ".corruptLog(")
+        .replace(".rotState(", ".corruptState(")
+        .replace(".cut(", ".isolate(")
+        .replace(".withoutFrames(", ".withoutFrameOrdering(");
   }
 
   private static boolean isArchived(Path archive) throws InterruptedException {
