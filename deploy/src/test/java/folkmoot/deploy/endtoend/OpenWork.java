@@ -204,6 +204,7 @@ final class OpenWork {
     return answer.json();
   }
 
+  @SuppressWarnings("AnnotateFormatMethod") // The annotation is not on the class path.
   private static RecordedRequest request(String line, Object... parts) {
     return new Line(1, line.formatted(parts)).request();
   }

@@ -62,17 +62,23 @@ public final class FormatUpgrade {
   public static Optional<String> objection(String nodeId, Optional<Speaks> speaks) {
     if (speaks.filter(said -> said.level() >= OLDEST).isPresent()) return Optional.empty();
     boolean isPinned = speaks.filter(said -> said.knownLevel() >= OLDEST).isPresent();
+    String release = Release.CURRENT.name();
     return Optional.of(
-        String.format(
-            Locale.ROOT,
-            isPinned
-                ? "%1$s has a MAX_FORMAT below %3$d, which release %2$s needs: restart all members"
-                    + " with MAX_FORMAT=%3$d or without it, and then upgrade them"
-                : "%1$s runs a release before 1.1.0, which cannot run beside release %2$s: upgrade"
+        isPinned
+            ? String.format(
+                Locale.ROOT,
+                "%s has a MAX_FORMAT below %d, which release %s needs: restart all members"
+                    + " with MAX_FORMAT=%d or without it, and then upgrade them",
+                nodeId,
+                OLDEST,
+                release,
+                OLDEST)
+            : String.format(
+                Locale.ROOT,
+                "%s runs a release before 1.1.0, which cannot run beside release %s: upgrade"
                     + " all members to 1.1.0 first, or take a backup, stop all members, and start"
                     + " them with this release",
-            nodeId,
-            Release.CURRENT.name(),
-            OLDEST));
+                nodeId,
+                release));
   }
 }

@@ -62,7 +62,7 @@ record MoveProgress(SortedMap<String, Sample> samples) {
 
   private static long receivedBytes(MoveView move, SortedMap<String, NodeReport> reports) {
     return move.add().stream()
-        .filter(reports::containsKey)
+        .filter(node -> reports.containsKey(node))
         .flatMap(node -> reports.get(node).host().receivedBytes().stream())
         .mapToLong(byGroup -> byGroup.getOrDefault(move.group(), 0L))
         .sum();
