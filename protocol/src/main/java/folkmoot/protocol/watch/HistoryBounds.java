@@ -20,7 +20,7 @@ public record HistoryBounds(long events, long bytes, boolean refers, boolean omi
   /** What holds until a leader says otherwise. */
   public static final HistoryBounds DEFAULT = new HistoryBounds(50_000, 16L << 20);
 
-  /** What a leader says with the default settings. */
+  /** A leader with the default settings proposes these bounds. */
   public static final HistoryBounds USUAL = of(DEFAULT.events(), DEFAULT.bytes());
 
   public HistoryBounds {
