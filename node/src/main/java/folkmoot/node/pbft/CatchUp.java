@@ -77,6 +77,10 @@ final class CatchUp {
   private Optional<Signed<PbftMessage.Checkpoint>> ownCheckpoint = Optional.empty();
   private long transfers;
   private long fetching;
+
+  /** The group had executed so many batches when the fetcher last heard of it. */
+  private long reachedForFetcher;
+
   private int failedFetches;
   private int failuresWithoutProgress;
   private long saidNanos;
@@ -139,6 +143,11 @@ final class CatchUp {
     boolean isStuck = isBehind() && now - progressedNanos > STUCK.toNanos();
     if (isStuck && fetcher.isEmpty() && !executor.isPaused() && parts.room().mayFetch())
       fetchState();
+    // A slow group needs longer for its empty batches than members need for an offer.
+    if (reachedForFetcher < Math.min(reached(), fetching)) {
+      reachedForFetcher = reached();
+      fetcher.ifPresent(running -> running.tell(new StateFetcher.Closer()));
+    }
     boolean isChanging = !parts.hasBegun() || parts.roster().exchange().isPresent();
     Duration pause =
         isBusy || isChanging || isBehind() || !parts.promises().entered() ? BUSY : IDLE;
@@ -295,9 +304,7 @@ final class CatchUp {
    */
   private void fetchState() {
     long interval = PbftLimits.CHECKPOINT_INTERVAL;
-    // In a busy group the stable checkpoint is later than what the members have last said.
-    long reached =
-        Math.max(parts.promises().stable(), peers.executedBy(parts.members().oneCorrect()));
+    long reached = reached();
     long next = (reached / interval + 1 + failedFetches % 4) * interval;
     long last = parts.rules().watermark().last(parts.promises().stable());
     boolean mayStandStill =
@@ -305,6 +312,7 @@ final class CatchUp {
     long target = mayStandStill ? reached : Math.max(reached, Math.min(next, last));
     if (target <= executor.sent()) return;
     fetching = target;
+    reachedForFetcher = reached;
     transfers++;
     parts.log().info("{}: fetches the state after batch {}", parts.group(), target);
     fetcher =
@@ -321,6 +329,11 @@ final class CatchUp {
                 "state-fetcher-" + transfers,
                 disk));
     say();
+  }
+
+  /** In a busy group the stable checkpoint is later than what the members have last said. */
+  private long reached() {
+    return Math.max(parts.promises().stable(), peers.executedBy(parts.members().oneCorrect()));
   }
 
   void fetched(long sequence) {

@@ -51,6 +51,9 @@ final class StateFetcher {
 
   record ChunkCame(Signed<StateChunk> chunk, byte[] bytes) implements Command {}
 
+  /** The group has come closer to the batch after which the state is wanted. */
+  record Closer() implements Command {}
+
   private record Stored(StateMachine.Event event) implements Command {}
 
   private record Late() implements Command {}
@@ -144,16 +147,22 @@ final class StateFetcher {
     return Behaviors.receive(Command.class)
         .onMessage(Offered.class, offered -> onOffer(offered.offer()))
         .onMessage(ChunkCame.class, came -> awaitHash(came.chunk().message()))
+        .onMessage(Closer.class, closer -> awaitOffers())
         .onMessage(Late.class, late -> fail())
         .onAnyMessage(other -> Behaviors.same())
         .build();
   }
 
-  private Behavior<Command> awaitHash(StateChunk sign) {
-    if (sign.equals(StateChunk.stillHashing(transfer))
-        && parts.clock().nanos() - hashingEndsNanos < 0)
-      timers.startSingleTimer(new Late(), patience);
+  private Behavior<Command> awaitOffers() {
+    timers.startSingleTimer(new Late(), patience);
     return Behaviors.same();
+  }
+
+  private Behavior<Command> awaitHash(StateChunk sign) {
+    boolean mayHash = parts.clock().nanos() - hashingEndsNanos < 0;
+    return mayHash && sign.equals(StateChunk.stillHashing(transfer))
+        ? awaitOffers()
+        : Behaviors.same();
   }
 
   private Behavior<Command> onOffer(Signed<OfferState> signed) {

@@ -61,6 +61,14 @@ class PbftSimulationTest {
       assertThat(PbftSimulation.run(seed, PbftSimulation.Plan.usual()).violations()).isEmpty();
   }
 
+  /**
+   * The member gave up first, and then asked for a state that its empty batches had left behind.
+   */
+  @Test
+  void aMemberWaitsForTheStateWhileASlowGroupComesCloserToIt() {
+    assertThat(PbftSimulation.run(115, PbftSimulation.Plan.usual()).violations()).isEmpty();
+  }
+
   @Test
   void membersRestartAndChangeViewsWhileTheStartOfTheirLogMoves() {
     int viewChanges = 0;
