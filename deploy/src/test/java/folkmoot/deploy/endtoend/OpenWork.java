@@ -132,7 +132,7 @@ final class OpenWork {
     String receiver = nameIn(1 - from, "tally|");
     post(portOf(source), sender + "/Add", "{\"amount\":1}");
     post(portOf(target), tallies + receiver + "/Add", "{\"amount\":10}");
-    fault(third, delay(target, source, 2500));
+    fault(third, delay(target, source, 1500));
     String send = "{\"to\":\"%s\",\"amount\":%d}";
     post(portOf(source), sender + "/Send", send.formatted(receiver, 5));
     Poll.until("the copy", () -> hasCopy(target));
