@@ -2,7 +2,7 @@
 import math
 from dataclasses import dataclass
 from statistics import median
-from typing import Any, Literal
+from typing import Any
 
 from harness.warmth import QUIET_SHARE
 from reporting.results import markdown, number, replaced
@@ -30,22 +30,16 @@ PUBLISHED = {
 
 @dataclass(frozen=True)
 class Gate:
+    """The median of the figures must not be above the bound."""
+
     bound: float
-    is_least: bool = False
-    is_ratio: bool = True
-    kind: Literal["gate", "goal"] = "gate"
+    unit: str = ""
 
-    def verdict(self, ours: list[float], ratios: list[float]) -> str:
-        named = f"{self.kind} {'≥' if self.is_least else '≤'} {self.bound:g}{'×' * self.is_ratio}"
-        judged = ratios if self.is_ratio else ours
-        if not judged:
-            return named
-        if self.admits(median(judged)):
+    def verdict(self, figures: list[float]) -> str:
+        named = f"gate ≤ {self.bound:g}{self.unit}"
+        if median(figures) <= self.bound:
             return f"{named} met"
-        return f"{named} MISSED in {sum(not self.admits(each) for each in judged)} of {len(judged)}"
-
-    def admits(self, figure: float) -> bool:
-        return figure >= self.bound if self.is_least else figure <= self.bound
+        return f"{named} MISSED in {sum(each > self.bound for each in figures)} of {len(figures)}"
 
 
 def ratio(ours: float, theirs: float) -> float:
@@ -53,22 +47,14 @@ def ratio(ours: float, theirs: float) -> float:
     return 1 if ours == theirs else ours / theirs if theirs else math.inf
 
 
-def ratios_of(figures: dict[str, list[float]]) -> list[float]:
-    return list(map(ratio, figures["this"], figures.get("other", [])))
-
-
-def median_and_range(ratios: list[float]) -> str:
-    return f"{median(ratios):.2f}× ({min(ratios):.2f}–{max(ratios):.2f})" if ratios else ""
-
-
 def line(figures: dict[str, list[float]], gate: Gate | None) -> str:
     """It has the median and the range of each side, and of the ratios of the pairs."""
     parts = [f"{side} {number(median(runs))} ({number(min(runs))}–{number(max(runs))})"
              for side, runs in figures.items()]
-    if ratios := ratios_of(figures):
-        parts.append(f"ratio {median_and_range(ratios)}")
+    if ratios := list(map(ratio, figures["this"], figures.get("other", []))):
+        parts.append(f"ratio {median(ratios):.2f}× ({min(ratios):.2f}–{max(ratios):.2f})")
     if gate:
-        parts.append(gate.verdict(figures["this"], ratios))
+        parts.append(gate.verdict(figures["this"]))
     return "  ".join(parts)
 
 
@@ -91,8 +77,7 @@ def page(text: str, kept: dict[str, Any]) -> str:
             is_cold = any(median(runs) >= QUIET_SHARE for runs in taken.get(COMPILERS, {}).values())
             lines.append([title + " (not warm)" * is_cold,
                           *(number(median(taken[unit][side])) if side in taken[unit] else ""
-                            for side in ("this", "other", "etcd")), median_and_range(ratios_of(taken[unit]))])
+                            for side in ("this", "etcd"))])
             sources.append(source(kept[name]["where"]))
-    headings = ["measured", "Folkmoot", "the release before", "etcd", "ratio of the pairs"]
-    part = [*markdown(headings, lines), "", *dict.fromkeys(sources)]
+    part = [*markdown(["measured", "Folkmoot", "etcd"], lines), "", *dict.fromkeys(sources)]
     return str(replaced(text, BEGIN, "\n".join(part if lines else ["No run of it is published."]) + "\n"))

@@ -22,16 +22,13 @@ RUNS = [run for load in LOADS for run in (Run(load, 9, 2, 10_000, 7, 0.48, 3.6, 
 
 
 class Scale(unittest.TestCase):
-    def test_the_median_of_the_pairs_is_judged_and_not_the_ratio_of_the_medians(self):
-        self.assertEqual(line({"this": [10, 40, 60], "other": [10, 20, 50]}, Gate(1.5, is_least=True)),
-                         "this 40 (10–60)  other 20 (10–50)  ratio 1.20× (1.00–2.00)  gate ≥ 1.5× MISSED in 2 of 3")
+    def test_the_ratio_is_the_median_of_the_pairs_and_not_that_of_the_medians(self):
+        self.assertEqual(line({"this": [10, 40, 60], "other": [10, 20, 50]}, None),
+                         "this 40 (10–60)  other 20 (10–50)  ratio 1.20× (1.00–2.00)")
 
-    def test_one_side_alone_is_judged_by_counts_only(self):
-        self.assertEqual([line({"this": [5]}, Gate(5, is_ratio=is_ratio)) for is_ratio in (False, True)],
-                         ["this 5 (5–5)  gate ≤ 5 met", "this 5 (5–5)  gate ≤ 5×"])
-
-    def test_a_goal_is_not_called_a_gate(self):
-        self.assertEqual(Gate(2, is_least=True, kind="goal").verdict([], [1.4]), "goal ≥ 2× MISSED in 1 of 1")
+    def test_a_gate_judges_the_median_of_this_side(self):
+        self.assertRegex(line({"this": [4, 5, 9], "other": [9, 9, 9]}, Gate(5)), "  gate ≤ 5 met$")
+        self.assertEqual(line({"this": [4, 6, 9]}, Gate(5)), "this 6 (4–9)  gate ≤ 5 MISSED in 2 of 3")
 
     def test_a_run_without_an_answer_counts(self):
         self.assertIn("1.00× (0.00–inf)", line({"this": [0, 0, 9], "other": [9, 0, 0]}, None))
@@ -42,17 +39,17 @@ class Scale(unittest.TestCase):
             raise KeyError("groups")
 
         scale = driver("scale")
-        with (mock.patch.dict(scale.ROWS, lone=scale.Row(1, measure, scale.NO_LATER)),
+        with (mock.patch.dict(scale.ROWS, lone=scale.Row(1, measure, {"ms": Gate(1)})),
               contextlib.redirect_stderr(io.StringIO()), contextlib.redirect_stdout(io.StringIO()) as out):
             self.assertFalse(scale.run_row("lone", scale.Bench([], None), WHERE))
         self.assertRegex(out.getvalue(), r"FAILED.*\n.*ratio 0.50× \(0.50–0.50\)\n$")
 
     def test_the_page_has_etcd_and_says_what_was_not_warm(self):
         taken = {"idle-1": {scale_figures.IDLE_CPU: {"this": [9, 20, 21], "etcd": [7]}},
-                 "http-8": {scale_figures.RATE: {"this": [4], "other": [2]}, "compilers": {"other": [0.2]}}}
+                 "http-8": {scale_figures.RATE: {"this": [4]}, "compilers": {"this": [0.2]}}}
         page = scale_figures.page(results.read_page(),
                                   {name: {"verdict": each, "where": WHERE} for name, each in taken.items()})
-        self.assertIn("| 20 |  | 7 |  |\n| HTTP puts/s, 8 partitions (not warm) | 4 | 2 |  | 2.00× (2.00–2.00) |", page)
+        self.assertIn("| 20 | 7 |\n| HTTP puts/s, 8 partitions (not warm) | 4 |  |", page)
 
     def test_the_page_in_the_repository_is_up_to_date(self):
         page, kept = results.read_page(), results.kept(dimensions.KEPT)
