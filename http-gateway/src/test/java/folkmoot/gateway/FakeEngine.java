@@ -209,9 +209,12 @@ public final class FakeEngine {
             Optional.of(new Counted(id, 7, 3, 3, Point.NONE, member, Optional.of("node-2"))));
       }
       case "!not-an-integer" ->
-          Optional.of(Optional.of(new Undone(id, Undone.Why.NOT_AN_INTEGER, 0, self, true)));
+          Optional.of(
+              Optional.of(new Undone(id, Undone.Why.NOT_AN_INTEGER, 0, Point.NONE, self, true)));
       case "!large-results" ->
-          Optional.of(Optional.of(new Undone(id, Undone.Why.RESULTS_TOO_LARGE, 0, self, false)));
+          Optional.of(
+              Optional.of(
+                  new Undone(id, Undone.Why.RESULTS_TOO_LARGE, 0, Point.NONE, self, false)));
       case "!gone" -> Optional.of(Optional.of(new Absent(id, self, true)));
       case "!seen-lost" -> Optional.of(Optional.of(new SeenLost(id, new Point(TERM, 1), self)));
       case "!few-copies" ->
@@ -268,7 +271,7 @@ public final class FakeEngine {
     Entry entry = store.get(when.write().key());
     long version = entry == null ? 0 : entry.version();
     if (!DataRules.strict().condition().holds(when.condition(), version))
-      return new Undone(id, Undone.Why.NOT_MATCHED, version, self, false);
+      return new Undone(id, Undone.Why.NOT_MATCHED, version, Point.NONE, self, false);
     if (when.write() instanceof Operation.Delete delete) return delete(id, delete);
     Operation.Put put = (Operation.Put) when.write();
     return write(id, new TreeMap<>(java.util.Map.of(put.key(), put.value())), put.concern());
@@ -284,12 +287,14 @@ public final class FakeEngine {
               ? Undone.Why.OUT_OF_RANGE
               : Undone.Why.NOT_AN_INTEGER,
           0,
+          Point.NONE,
           self,
           false);
     index++;
     byte[] json = Long.toString(is.value()).getBytes(StandardCharsets.US_ASCII);
     store.put(add.key(), new Entry(json, index));
-    return new Counted(id, is.value(), index, copies(add.concern()), self, Optional.empty());
+    return new Counted(
+        id, is.value(), index, copies(add.concern()), Point.NONE, self, Optional.empty());
   }
 
   private static String firstKey(Transaction transaction) {
@@ -307,12 +312,13 @@ public final class FakeEngine {
                   each,
                   entry == null ? 0 : entry.version(),
                   Optional.ofNullable(entry).map(Entry::value));
-      if (holds.isEmpty()) return new Undone(id, Undone.Why.NOT_COMPARABLE, 0, self, false);
+      if (holds.isEmpty())
+        return new Undone(id, Undone.Why.NOT_COMPARABLE, 0, Point.NONE, self, false);
       succeeds &= holds.get();
     }
     index++;
     List<StepResult> results = transaction.steps(succeeds).stream().map(this::take).toList();
-    return new Ran(id, succeeds, results, index, 2, self, Optional.empty());
+    return new Ran(id, succeeds, results, index, 2, Point.NONE, self, Optional.empty());
   }
 
   private StepResult take(Transaction.Step step) {

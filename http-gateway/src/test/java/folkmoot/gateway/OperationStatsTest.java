@@ -129,7 +129,7 @@ class OperationStatsTest extends GatewayFixture {
       reply(
           request,
           new ClientReply.Undone(
-              request.requestId(), ClientReply.Undone.Why.NOT_MATCHED, 2, HERE, false));
+              request.requestId(), ClientReply.Undone.Why.NOT_MATCHED, 2, Point.NONE, HERE, false));
     }
     pass(Duration.ofSeconds(50));
     assertThat(sample().conflicts().get(0).worstKeys())

@@ -22,6 +22,7 @@ import folkmoot.protocol.data.Transaction.Step;
 import folkmoot.protocol.hold.HoldRules;
 import folkmoot.protocol.raft.Voter;
 import folkmoot.protocol.split.SplitRules;
+import folkmoot.protocol.token.Point;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -119,7 +120,14 @@ final class FakePartitions {
       case Operation.Scan scan -> page(scan(group, scan.range()));
       case Operation.Transact all ->
           new ClientReply.Ran(
-              0, run(group, all.transaction()), List.of(), index, 1, SERVED, Optional.empty());
+              0,
+              run(group, all.transaction()),
+              List.of(),
+              index,
+              1,
+              Point.NONE,
+              SERVED,
+              Optional.empty());
       default -> throw new IllegalArgumentException(asked.toString());
     };
   }

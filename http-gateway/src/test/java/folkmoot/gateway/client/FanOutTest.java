@@ -25,6 +25,7 @@ import folkmoot.protocol.hold.HoldRules;
 import folkmoot.protocol.once.Digest;
 import folkmoot.protocol.raft.Voter;
 import folkmoot.protocol.split.SplitRules;
+import folkmoot.protocol.token.Point;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -126,7 +127,8 @@ class FanOutTest {
     asked().forEach(scan -> answer(scan, keys));
     List<Gateway.Submit> deletions = asked();
     assertThat(deletions).hasSize(1);
-    ClientReply ran = new ClientReply.Ran(0, true, List.of(), 1, 1, SERVED, Optional.empty());
+    ClientReply ran =
+        new ClientReply.Ran(0, true, List.of(), 1, 1, Point.NONE, SERVED, Optional.empty());
     deletions.get(0).answer().accept(new Answer.Replied(ran));
     assertThat(result.getNow(null).more()).isTrue();
     assertAllIsFree();
@@ -157,7 +159,7 @@ class FanOutTest {
     scans.subList(1, PARTITIONS).forEach(scan -> scan.answer().accept(new Answer.NoLeader(SERVED)));
     ClientReply deleted =
         new ClientReply.Ran(
-            0, true, List.of(StepResult.of(true, 0)), 1, 1, SERVED, Optional.empty());
+            0, true, List.of(StepResult.of(true, 0)), 1, 1, Point.NONE, SERVED, Optional.empty());
     asked().get(0).answer().accept(new Answer.Replied(deleted));
     assertThat(result.getNow(null).deleted()).isZero();
     assertThat(result.getNow(null).failure()).contains(new Answer.Timeout());

@@ -85,17 +85,6 @@ public final class Journal {
     static Write forgetting(String group, ActorRef<Event> replyTo) {
       return new Write(group, 0, Optional.empty(), Optional.empty(), 0, List.of(), true, replyTo);
     }
-
-    /** A write that leaves the beginning of the log as it is. */
-    public Write(
-        String group,
-        long sequence,
-        Optional<HardState> hardState,
-        long truncateFrom,
-        List<LogEntry> entries,
-        ActorRef<Event> replyTo) {
-      this(group, sequence, hardState, Optional.empty(), truncateFrom, entries, replyTo);
-    }
   }
 
   /**
@@ -154,12 +143,7 @@ public final class Journal {
       LogTerms log,
       Optional<Damage> damage,
       List<LogEntry> configurations)
-      implements Event {
-    /** A group that has lost nothing. */
-    public Opened(String group, HardState hardState, LogTerms log) {
-      this(group, hardState, log, Optional.empty(), List.of());
-    }
-  }
+      implements Event {}
 
   /** That this group had lost something is forgotten, durably. */
   public record MadeWhole(String group) implements Event {}

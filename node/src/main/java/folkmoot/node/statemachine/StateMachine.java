@@ -249,31 +249,6 @@ public final class StateMachine {
       Optional<ConfigurationEntry> configuration,
       long versionBase)
       implements Event {
-    /** Tells of a state without a base of versions. */
-    public Opened(
-        long appliedIndex,
-        long appliedTerm,
-        long flushedIndex,
-        Optional<LogPosition> staged,
-        Optional<StoreCommand.FormCluster> formation,
-        boolean rebuilding,
-        LogTerms lineage,
-        long logMillis,
-        BatchEnd lastBatch,
-        Optional<ConfigurationEntry> configuration) {
-      this(
-          appliedIndex,
-          appliedTerm,
-          flushedIndex,
-          staged,
-          formation,
-          rebuilding,
-          lineage,
-          logMillis,
-          lastBatch,
-          configuration,
-          0);
-    }
 
     public LogPosition applied() {
       return new LogPosition(appliedTerm, appliedIndex);
@@ -293,11 +268,6 @@ public final class StateMachine {
       implements Event {
     public Applied {
       results = List.copyOf(results);
-    }
-
-    /** Tells of a state without a base of versions. */
-    public Applied(long throughIndex, List<Result> results, long logMillis, BatchEnd lastBatch) {
-      this(throughIndex, results, logMillis, lastBatch, 0);
     }
   }
 
@@ -329,12 +299,7 @@ public final class StateMachine {
    */
   public record KeyRead(
       long token, String key, Optional<Versioned> value, long appliedIndex, SessionToken behind)
-      implements Event {
-    /** Of a state that depends on no other group. */
-    public KeyRead(long token, String key, Optional<Versioned> value, long appliedIndex) {
-      this(token, key, value, appliedIndex, SessionToken.EMPTY);
-    }
-  }
+      implements Event {}
 
   /**
    * The keys as they were after {@code appliedIndex}.

@@ -18,6 +18,7 @@ import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.client.Role;
 import folkmoot.protocol.data.Precondition;
 import folkmoot.protocol.raft.Voter;
+import folkmoot.protocol.token.Point;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -198,7 +199,7 @@ class CatalogWriterTest {
   @Test
   void afterALostRaceTheFirstCatalogOfAnyVoterCounts() {
     ClientReply lost =
-        new ClientReply.Undone(1, ClientReply.Undone.Why.NOT_MATCHED, 9, SERVED, false);
+        new ClientReply.Undone(1, ClientReply.Undone.Why.NOT_MATCHED, 9, Point.NONE, SERVED, false);
     beginDrop("a").answer().accept(new Answer.Replied(lost));
 
     assertThat(nextSubmit().operation()).isInstanceOf(Operation.Read.class);

@@ -448,10 +448,18 @@ class ForwarderTest {
                 4,
                 ReadLevel.STRONG,
                 SERVED),
-            new ClientReply.Counted(1, 5, 6, 2, SERVED, Optional.of("node-3")),
+            new ClientReply.Counted(1, 5, 6, 2, Point.NONE, SERVED, Optional.of("node-3")),
             new ClientReply.Ran(
-                1, true, List.of(StepResult.of(true, 3)), 7, 2, SERVED, Optional.of("node-3")),
-            new ClientReply.Undone(1, ClientReply.Undone.Why.OUT_OF_RANGE, 3, SERVED, true),
+                1,
+                true,
+                List.of(StepResult.of(true, 3)),
+                7,
+                2,
+                Point.NONE,
+                SERVED,
+                Optional.of("node-3")),
+            new ClientReply.Undone(
+                1, ClientReply.Undone.Why.OUT_OF_RANGE, 3, Point.NONE, SERVED, true),
             new ClientReply.Merged(
                 1,
                 "flag",

@@ -91,7 +91,8 @@ public final class JournalBenchmark {
 
     Behavior<Object> begin(int outstanding) {
       journal.tell(
-          new Journal.Write("default", 0, Optional.of(JournalRig.term(1)), 0, List.of(), self));
+          new Journal.Write(
+              "default", 0, Optional.of(JournalRig.term(1)), Optional.empty(), 0, List.of(), self));
       for (int i = 1; i < outstanding; i++) send();
       return Behaviors.receive(Object.class)
           .onMessage(Journal.Persisted.class, this::onPersisted)
@@ -101,7 +102,9 @@ public final class JournalBenchmark {
     private void send() {
       sent++;
       LogEntry entry = LogEntry.of(1, sent, sent, LogEntry.Kind.COMMAND, "node-1", sent, command);
-      journal.tell(new Journal.Write("default", sent, Optional.empty(), 0, List.of(entry), self));
+      journal.tell(
+          new Journal.Write(
+              "default", sent, Optional.empty(), Optional.empty(), 0, List.of(entry), self));
     }
 
     private Behavior<Object> onPersisted(Journal.Persisted persisted) {

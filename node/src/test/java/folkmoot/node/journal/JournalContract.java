@@ -22,7 +22,9 @@ abstract class JournalContract extends SegmentsContract {
   void nothingIsKnownOfAGroupThatNeverWrote() {
     JournalRig journal = new JournalRig(emptyDisk());
     assertThat(journal.open("a"))
-        .isEqualTo(new Journal.Opened("a", HardState.INITIAL, LogTerms.EMPTY));
+        .isEqualTo(
+            new Journal.Opened(
+                "a", HardState.INITIAL, LogTerms.EMPTY, Optional.empty(), List.of()));
     assertThat(journal.read("a", 1, 100)).isEmpty();
   }
 
@@ -41,7 +43,9 @@ abstract class JournalContract extends SegmentsContract {
             new Journal.Opened(
                 "a",
                 vote(3, "node-2"),
-                new LogTerms(List.of(new TermStart(1, 1), new TermStart(3, 6)), 9)));
+                new LogTerms(List.of(new TermStart(1, 1), new TermStart(3, 6)), 9),
+                Optional.empty(),
+                List.of()));
     List<LogEntry> expected = new ArrayList<>(entries(1, 1, 5));
     expected.addAll(entries(3, 6, 9));
     assertThat(again.readAll("a")).isEqualTo(expected);
@@ -65,7 +69,8 @@ abstract class JournalContract extends SegmentsContract {
 
     again.write("a", Optional.empty(), 1, List.of());
     JournalRig empty = new JournalRig(disk);
-    assertThat(empty.open("a")).isEqualTo(new Journal.Opened("a", term(2), LogTerms.EMPTY));
+    assertThat(empty.open("a"))
+        .isEqualTo(new Journal.Opened("a", term(2), LogTerms.EMPTY, Optional.empty(), List.of()));
   }
 
   @Test

@@ -70,7 +70,9 @@ class DurableLogTest {
         new Journal.Opened(
             "default",
             new HardState(3, Optional.empty()),
-            new LogTerms(List.of(new TermStart(1, 1)), lastIndex)));
+            new LogTerms(List.of(new TermStart(1, 1)), lastIndex),
+            Optional.empty(),
+            List.of()));
   }
 
   private static List<LogEntry> entries(long term, long from, long to) {

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 /** The only voter leads, and a learner gets its heartbeats. The usual interval is 50 ms. */
 class HeartbeatTimerTest {
   private static final Transport.Command MARKER =
-      new Transport.Send("marker", new RaftMessage.TimeoutNow(GROUP, 0, SECOND));
+      new Transport.Send("marker", new RaftMessage.TimeoutNow(GROUP, 0, SECOND, Optional.empty()));
 
   private final ReplicaRig rig =
       new ReplicaRig(

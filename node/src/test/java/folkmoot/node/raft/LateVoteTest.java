@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import folkmoot.node.journal.Journal;
 import folkmoot.protocol.raft.RaftMessage;
 import java.time.Duration;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -21,7 +22,7 @@ class LateVoteTest {
   }
 
   private void standInVain(long term) {
-    rig.hear(new RaftMessage.PreVoteReply(GROUP, term, SECOND, true));
+    rig.hear(new RaftMessage.PreVoteReply(GROUP, term, SECOND, true, Optional.empty()));
     rig.persist(rig.journal.expectMessageClass(Journal.Write.class));
     rig.sent(RaftMessage.RequestVote.class);
     rig.standsForElection();
@@ -45,7 +46,7 @@ class LateVoteTest {
     rig.pass(Duration.ofSeconds(5));
     rig.sent(RaftMessage.RequestPreVote.class);
     rig.hear(new RaftMessage.VoteReply(GROUP, 1, THIRD, true));
-    rig.hear(new RaftMessage.PreVoteReply(GROUP, 2, SECOND, true));
+    rig.hear(new RaftMessage.PreVoteReply(GROUP, 2, SECOND, true, Optional.empty()));
     assertThat(rig.journal.expectMessageClass(Journal.Write.class).hardState())
         .hasValueSatisfying(state -> assertThat(state.term()).isEqualTo(2));
   }
@@ -57,7 +58,7 @@ class LateVoteTest {
     standInVain(2);
     rig.hear(new RaftMessage.VoteReply(GROUP, 1, SECOND, true));
     rig.hear(new RaftMessage.VoteReply(GROUP, 2, THIRD, false));
-    rig.hear(new RaftMessage.PreVoteReply(GROUP, 3, SECOND, true));
+    rig.hear(new RaftMessage.PreVoteReply(GROUP, 3, SECOND, true, Optional.empty()));
     assertThat(rig.journal.expectMessageClass(Journal.Write.class).hardState().orElseThrow().term())
         .isEqualTo(3);
   }

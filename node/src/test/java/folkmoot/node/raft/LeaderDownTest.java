@@ -13,6 +13,7 @@ import folkmoot.protocol.raft.LogEntry;
 import folkmoot.protocol.raft.RaftMessage;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -78,8 +79,8 @@ class LeaderDownTest {
   @Test
   void aVoterThatHasRefusedMayStillGrant() {
     standInTurn();
-    rig.hear(new RaftMessage.PreVoteReply(GROUP, 1, THIRD, false));
-    rig.hear(new RaftMessage.PreVoteReply(GROUP, 2, THIRD, true));
+    rig.hear(new RaftMessage.PreVoteReply(GROUP, 1, THIRD, false, Optional.empty()));
+    rig.hear(new RaftMessage.PreVoteReply(GROUP, 2, THIRD, true, Optional.empty()));
     assertThat(rig.journal.expectMessageClass(Journal.Write.class).hardState().orElseThrow().term())
         .isEqualTo(2);
   }

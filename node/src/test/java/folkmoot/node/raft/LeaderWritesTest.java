@@ -35,7 +35,7 @@ class LeaderWritesTest {
       rig.hearLeader(SECOND, 1, List.of(holdOf("key")));
       persistThrough(rig, 1);
       rig.standsForElection();
-      rig.hear(new RaftMessage.PreVoteReply(GROUP, 2, THIRD, true));
+      rig.hear(new RaftMessage.PreVoteReply(GROUP, 2, THIRD, true, Optional.empty()));
       rig.persist(rig.journal.expectMessageClass(Journal.Write.class));
       rig.hear(new RaftMessage.VoteReply(GROUP, 2, THIRD, true));
       persistThrough(rig, 2);

@@ -15,13 +15,14 @@ import folkmoot.protocol.raft.Voter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** A leader has a reason to hand over. No follower stands when it is asked to. */
 class LeadershipTransferTest {
   private static final Transport.Command MARKER =
-      new Transport.Send("marker", new RaftMessage.TimeoutNow(GROUP, 0, SECOND));
+      new Transport.Send("marker", new RaftMessage.TimeoutNow(GROUP, 0, SECOND, Optional.empty()));
 
   private final ReplicaRig rig = new ReplicaRig().leading();
   private long round = 1;

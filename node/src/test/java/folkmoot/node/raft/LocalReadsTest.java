@@ -16,6 +16,7 @@ import folkmoot.protocol.raft.LogTerms;
 import folkmoot.protocol.raft.SeenRule;
 import folkmoot.protocol.raft.StalenessRule;
 import folkmoot.protocol.token.Point;
+import folkmoot.protocol.token.SessionToken;
 import java.util.List;
 import java.util.Optional;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestInbox;
@@ -95,7 +96,7 @@ class LocalReadsTest {
     Point seen = new Point(1, 1);
     reads.serveAt(
         1, new PendingRead(7, query, query.level(), seen, -4_000_000, 1, false, client.getRef()));
-    reads.answered(new StateMachine.KeyRead(token, "k", Optional.empty(), 1));
+    reads.answered(new StateMachine.KeyRead(token, "k", Optional.empty(), 1, SessionToken.EMPTY));
     return ((ClientReply.Absent) client.receiveMessage()).given().stalenessMillis().orElseThrow();
   }
 

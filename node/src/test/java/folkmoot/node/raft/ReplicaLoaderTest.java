@@ -51,7 +51,8 @@ class ReplicaLoaderTest {
       HardState hardState = new HardState(1, Optional.empty());
       replica.tell(
           new RaftReplica.FromJournal(
-              new Journal.Opened(GROUP, hardState, LogTerms.after(SNAPSHOT))));
+              new Journal.Opened(
+                  GROUP, hardState, LogTerms.after(SNAPSHOT), Optional.empty(), List.of())));
       for (StateMachine.Event event : List.of(emptyWithSnapshot(), report, installed()))
         replica.tell(new RaftReplica.FromStateMachine(event));
       rig.notices.fishForMessage(

@@ -192,7 +192,8 @@ final class ReplicaRig implements AutoCloseable {
 
   /** The disk is empty; the replica follows nobody. */
   ReplicaRig opened() {
-    disk.tell(new Journal.Opened(GROUP, HardState.INITIAL, LogTerms.EMPTY));
+    disk.tell(
+        new Journal.Opened(GROUP, HardState.INITIAL, LogTerms.EMPTY, Optional.empty(), List.of()));
     settle();
     notices.expectMessageClass(RaftReplica.RoleChanged.class);
     return this;
@@ -212,7 +213,7 @@ final class ReplicaRig implements AutoCloseable {
   ReplicaRig leading() {
     opened();
     standsForElection();
-    hear(new RaftMessage.PreVoteReply(GROUP, 1, SECOND, true));
+    hear(new RaftMessage.PreVoteReply(GROUP, 1, SECOND, true, Optional.empty()));
     persist(journal.expectMessageClass(Journal.Write.class));
     sent(RaftMessage.RequestVote.class);
     hear(new RaftMessage.VoteReply(GROUP, 1, SECOND, true));

@@ -37,6 +37,7 @@ import folkmoot.protocol.raft.LogEntry;
 import folkmoot.protocol.raft.LogTerms;
 import folkmoot.protocol.store.StoreCommand;
 import folkmoot.protocol.store.StoreCommandCodec;
+import folkmoot.protocol.token.SessionToken;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -66,7 +67,8 @@ class StateMachineTest {
           LogTerms.EMPTY,
           0,
           BatchEnd.START,
-          Optional.empty());
+          Optional.empty(),
+          0);
 
   private final SortedMapStateStore.Medium medium = new SortedMapStateStore.Medium();
   private final TestProbe<Event> replica = KIT.createTestProbe();
@@ -96,7 +98,8 @@ class StateMachineTest {
             LogTerms.EMPTY.append(2).append(3),
             0,
             BatchEnd.START,
-            Optional.empty()));
+            Optional.empty(),
+            0));
   }
 
   @Test
@@ -117,7 +120,8 @@ class StateMachineTest {
                 new Result(4, 2, Outcome.done(4, 1)),
                 new Result(5, 2, Outcome.absent(5))),
             0,
-            BatchEnd.START));
+            BatchEnd.START,
+            0));
   }
 
   @Test
@@ -191,14 +195,15 @@ class StateMachineTest {
     machine.tell(new ReadKey(2, "a", reader.ref()));
     machine.tell(new ReadKey(3, "b", replica.ref()));
 
-    assertThat(reader.receiveMessage()).isEqualTo(new KeyRead(1, "a", Optional.empty(), 0));
+    assertThat(reader.receiveMessage())
+        .isEqualTo(new KeyRead(1, "a", Optional.empty(), 0, SessionToken.EMPTY));
     KeyRead read = reader.receiveMessage();
     assertThat(read.token()).isEqualTo(2);
     assertThat(read.appliedIndex()).isEqualTo(2);
     assertThat(read.value().orElseThrow().version()).isEqualTo(2);
     assertThat(read.value().orElseThrow().value()).isEqualTo(json("a"));
     replica.expectMessageClass(Applied.class);
-    replica.expectMessage(new KeyRead(3, "b", Optional.empty(), 2));
+    replica.expectMessage(new KeyRead(3, "b", Optional.empty(), 2, SessionToken.EMPTY));
   }
 
   @Test
@@ -320,7 +325,8 @@ class StateMachineTest {
             LogTerms.EMPTY.append(1),
             0,
             BatchEnd.START,
-            Optional.empty()));
+            Optional.empty(),
+            0));
   }
 
   @Test

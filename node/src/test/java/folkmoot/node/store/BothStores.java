@@ -105,7 +105,15 @@ abstract class BothStores {
 
   static StoreCommand keyed(long name, StoreCommand.Change change) {
     Keyed keyed =
-        new Keyed(new Digest(0, name), new Digest(0, name), 2, "node-1", new Keeping(10, 10_000));
+        new Keyed(
+            new Digest(0, name),
+            new Digest(0, name),
+            2,
+            "node-1",
+            new Keeping(10, 10_000),
+            Optional.empty(),
+            Optional.empty(),
+            false);
     return new StoreCommand.Once(Optional.empty(), Optional.of(keyed), change);
   }
 

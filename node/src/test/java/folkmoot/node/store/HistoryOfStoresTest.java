@@ -69,7 +69,15 @@ class HistoryOfStoresTest extends BothStores {
   void what_changes_nothing_is_no_event(Ground ground) {
     open(ground);
     Keyed keyed =
-        new Keyed(new Digest(0, 1), new Digest(0, 1), 2, "node-1", new Keeping(10, 10_000));
+        new Keyed(
+            new Digest(0, 1),
+            new Digest(0, 1),
+            2,
+            "node-1",
+            new Keeping(10, 10_000),
+            Optional.empty(),
+            Optional.empty(),
+            false);
     StoreCommand once =
         new StoreCommand.Once(
             Optional.empty(), Optional.of(keyed), (StoreCommand.Change) put("a", "1"));

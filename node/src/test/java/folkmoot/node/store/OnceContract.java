@@ -181,7 +181,9 @@ abstract class OnceContract extends StoreGround {
             first.copies(),
             first.leader(),
             first.keeping(),
-            Optional.of(ageMillis));
+            Optional.of(ageMillis),
+            Optional.empty(),
+            false);
     return marked(aged, new Put(key, bytes("1")));
   }
 
@@ -252,6 +254,9 @@ abstract class OnceContract extends StoreGround {
         Digest.of(bytes(request)),
         2,
         "leader of " + request,
-        new Keeping(most, millis));
+        new Keeping(most, millis),
+        Optional.empty(),
+        Optional.empty(),
+        false);
   }
 }

@@ -107,7 +107,17 @@ final class RandomLog {
       Digest name = new Digest(0, chance.nextInt(8));
       Digest request = new Digest(0, chance.nextInt(2));
       Keeping keeping = new Keeping(1 + chance.nextInt(5), 10 + chance.nextInt(200));
-      keyed = Optional.of(new Keyed(name, request, 2, "node-" + chance.nextInt(3), keeping));
+      keyed =
+          Optional.of(
+              new Keyed(
+                  name,
+                  request,
+                  2,
+                  "node-" + chance.nextInt(3),
+                  keeping,
+                  Optional.empty(),
+                  Optional.empty(),
+                  false));
     }
     return new StoreCommand.Once(turn, keyed, change());
   }

@@ -115,7 +115,15 @@ class SortedMapStateStoreTest extends StateStoreContract {
   void a_batch_that_found_no_room_is_applied_when_there_is_some() {
     apply(Optional.of(new OpenSession(new Keeping(10, 10_000))));
     Keyed keyed =
-        new Keyed(new Digest(1, 2), new Digest(3, 4), 2, "node-1", new Keeping(10, 10_000));
+        new Keyed(
+            new Digest(1, 2),
+            new Digest(3, 4),
+            2,
+            "node-1",
+            new Keeping(10, 10_000),
+            Optional.empty(),
+            Optional.empty(),
+            false);
     Optional<StoreCommand> once =
         Optional.of(
             new Once(

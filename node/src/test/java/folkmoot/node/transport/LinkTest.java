@@ -354,7 +354,8 @@ class LinkTest {
 
   @Test
   void anUnregisteredChannelIsDroppedAlone() {
-    RaftMessage.TimeoutNow elsewhere = new RaftMessage.TimeoutNow("other", 1, WireSamples.N1);
+    RaftMessage.TimeoutNow elsewhere =
+        new RaftMessage.TimeoutNow("other", 1, WireSamples.N1, Optional.empty());
     say(node1, elsewhere, WireSamples.timeoutNow(1)).forEach(this::arrive);
     assertThat(heard(raft)).containsExactly(WireSamples.timeoutNow(1));
     assertThat(failures()).isZero();

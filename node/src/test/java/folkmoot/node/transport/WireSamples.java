@@ -297,7 +297,7 @@ final class WireSamples {
   }
 
   static RaftMessage.TimeoutNow timeoutNow(long term) {
-    return new RaftMessage.TimeoutNow("default", term, N1);
+    return new RaftMessage.TimeoutNow("default", term, N1, Optional.empty());
   }
 
   static Hello hello(boolean answer) {
@@ -508,16 +508,18 @@ final class WireSamples {
         new ClientReply.Absent(42, SERVED, true),
         new ClientReply.Conflict(42, "idempotency_key_reused", "another request", SERVED),
         new ClientReply.SessionLost(42, SERVED),
-        new ClientReply.Counted(42, Long.MIN_VALUE, 78, 2, SERVED, Optional.of("node-3")),
+        new ClientReply.Counted(
+            42, Long.MIN_VALUE, 78, 2, Point.NONE, SERVED, Optional.of("node-3")),
         new ClientReply.Ran(
             42,
             true,
             List.of(StepResult.of(false, 78), new StepResult(true, 7, bytes(50))),
             78,
             2,
+            Point.NONE,
             SERVED,
             Optional.empty()),
-        new ClientReply.Undone(42, ClientReply.Undone.Why.NOT_MATCHED, 7, SERVED, true),
+        new ClientReply.Undone(42, ClientReply.Undone.Why.NOT_MATCHED, 7, Point.NONE, SERVED, true),
         merged(new Shown.Number(BigInteger.ONE.shiftLeft(70)), List.of()),
         merged(new Shown.Text("größe"), List.of()),
         merged(new Shown.Values(List.of("\"ä\"", "1")), List.of()),

@@ -217,18 +217,7 @@ public sealed interface ClientReply
       Point at,
       Served served,
       Optional<String> firstLeader)
-      implements ClientReply {
-    /** By an entry of which nothing is told. */
-    public Counted(
-        long requestId,
-        long value,
-        long version,
-        int copies,
-        Served served,
-        Optional<String> firstLeader) {
-      this(requestId, value, version, copies, Point.NONE, served, firstLeader);
-    }
-  }
+      implements ClientReply {}
 
   /**
    * A transaction has run: as {@link Written}.
@@ -249,18 +238,6 @@ public sealed interface ClientReply
     public Ran {
       results = List.copyOf(results);
     }
-
-    /** By an entry of which nothing is told. */
-    public Ran(
-        long requestId,
-        boolean succeeded,
-        List<StepResult> results,
-        long version,
-        int copies,
-        Served served,
-        Optional<String> firstLeader) {
-      this(requestId, succeeded, results, version, copies, Point.NONE, served, firstLeader);
-    }
   }
 
   /**
@@ -273,10 +250,6 @@ public sealed interface ClientReply
    */
   record Undone(long requestId, Why why, long version, Point at, Served served, boolean repeated)
       implements ClientReply {
-    /** By an entry of which nothing is told. */
-    public Undone(long requestId, Why why, long version, Served served, boolean repeated) {
-      this(requestId, why, version, Point.NONE, served, repeated);
-    }
 
     /** What forbade it. */
     public enum Why {

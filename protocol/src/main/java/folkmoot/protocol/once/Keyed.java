@@ -28,20 +28,6 @@ public record Keyed(
   /** The code of the conflict that answers a repetition which has come too late. */
   public static final String FORGOTTEN = "idempotency_key_forgotten";
 
-  public Keyed(Digest name, Digest request, int copies, String leader, Keeping keeping) {
-    this(name, request, copies, leader, keeping, Optional.empty());
-  }
-
-  public Keyed(
-      Digest name,
-      Digest request,
-      int copies,
-      String leader,
-      Keeping keeping,
-      Optional<Long> ageMillis) {
-    this(name, request, copies, leader, keeping, ageMillis, Optional.empty(), false);
-  }
-
   public Keyed {
     if (copies < 0 || copies > 0xffff) {
       throw new IllegalArgumentException(String.format(Locale.ROOT, "%d copies", copies));

@@ -53,11 +53,7 @@ public sealed interface RaftMessage extends WireMessage {
       Voter from,
       boolean granted,
       @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<LogPosition> committed)
-      implements RaftMessage {
-    public PreVoteReply(String group, long term, Voter from, boolean granted) {
-      this(group, term, from, granted, Optional.empty());
-    }
-  }
+      implements RaftMessage {}
 
   /**
    * Raft §5.2, §5.4.1.
@@ -214,9 +210,5 @@ public sealed interface RaftMessage extends WireMessage {
       long term,
       Voter from,
       @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Integer> worstRank)
-      implements RaftMessage {
-    public TimeoutNow(String group, long term, Voter from) {
-      this(group, term, from, Optional.empty());
-    }
-  }
+      implements RaftMessage {}
 }

@@ -43,7 +43,16 @@ class RequestRuleTest {
   }
 
   private static Once withKey(Keeping keeping, Optional<Turn> turn) {
-    Keyed key = new Keyed(new Digest(1, 2), new Digest(3, 4), 1, "n0", keeping);
+    Keyed key =
+        new Keyed(
+            new Digest(1, 2),
+            new Digest(3, 4),
+            1,
+            "n0",
+            keeping,
+            Optional.empty(),
+            Optional.empty(),
+            false);
     return new Once(turn, Optional.of(key), DELETE);
   }
 

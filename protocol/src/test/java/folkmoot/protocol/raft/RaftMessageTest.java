@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class RaftMessageTest {
   @Test
   void everyMessageGoesToTheChannelOfItsGroup() {
-    RaftMessage now = new RaftMessage.TimeoutNow("system", 3, Shorthand.voter("a"));
+    RaftMessage now =
+        new RaftMessage.TimeoutNow("system", 3, Shorthand.voter("a"), Optional.empty());
     assertThat(now.channel()).isEqualTo("raft/system").isEqualTo(RaftMessage.channelOf("system"));
   }
 

@@ -58,7 +58,15 @@ class LifetimesTest {
         new StoreCommand.Once(
             Optional.empty(),
             Optional.of(
-                new Keyed(name, name, 2, "node-1", new Keeping(9, ttl), Optional.of(ttl + 3))),
+                new Keyed(
+                    name,
+                    name,
+                    2,
+                    "node-1",
+                    new Keeping(9, ttl),
+                    Optional.of(ttl + 3),
+                    Optional.empty(),
+                    false)),
             put(ttl)));
   }
 

@@ -58,7 +58,9 @@ class StoreCommandCodecTest {
                     1 + number(random),
                     random.nextInt(2) * number(random),
                     random.nextBoolean()),
-                Optional.of(random.nextLong(1L << 40)).filter(age -> age % 2 == 0));
+                Optional.of(random.nextLong(1L << 40)).filter(age -> age % 2 == 0),
+                Optional.empty(),
+                false);
         boolean isKeyed = turn.isEmpty() || random.nextBoolean();
         yield new StoreCommand.Once(
             turn, isKeyed ? Optional.of(keyed) : Optional.empty(), change(random));
@@ -273,7 +275,10 @@ class StoreCommandCodecTest {
                           new Digest(-1, Long.MIN_VALUE),
                           2,
                           "n1",
-                          new Keeping(10, 1000))),
+                          new Keeping(10, 1000),
+                          Optional.empty(),
+                          Optional.empty(),
+                          false)),
                   new StoreCommand.Delete("k"));
           case "when" ->
               new StoreCommand.When(

@@ -160,7 +160,15 @@ class ReclaimerTest {
       apply(store, new StoreCommand.KeepHistory(new HistoryBounds(1, 1)));
       for (int i = 0; i < 4000; i++) {
         Keyed keyed =
-            new Keyed(new Digest(0, i), new Digest(0, i), 2, "node-1", new Keeping(10, 10_000));
+            new Keyed(
+                new Digest(0, i),
+                new Digest(0, i),
+                2,
+                "node-1",
+                new Keeping(10, 10_000),
+                Optional.empty(),
+                Optional.empty(),
+                false);
         apply(
             store,
             new StoreCommand.Once(

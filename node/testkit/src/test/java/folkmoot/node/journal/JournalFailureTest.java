@@ -35,7 +35,9 @@ class JournalFailureTest {
       journal.tell(new Journal.Open("a", group.getRef()));
       group.expectMessageClass(Journal.Opened.class);
       disk.failNextSync();
-      journal.tell(new Journal.Write("a", 1, Optional.of(term(1)), 0, List.of(), group.getRef()));
+      journal.tell(
+          new Journal.Write(
+              "a", 1, Optional.of(term(1)), Optional.empty(), 0, List.of(), group.getRef()));
       guardian.expectTerminated(journal);
       group.expectNoMessage(Duration.ZERO);
     } finally {

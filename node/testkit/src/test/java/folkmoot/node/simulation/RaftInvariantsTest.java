@@ -62,7 +62,8 @@ class RaftInvariantsTest {
   void whatWasCommittedStaysOnAMajorityOfTheDisks() {
     invariants.log(B, 1, List.of());
     assertThat(log.violations()).hasSize(2);
-    invariants.written(B, new Journal.Write("g", 8, Optional.empty(), 2, List.of(), null));
+    invariants.written(
+        B, new Journal.Write("g", 8, Optional.empty(), Optional.empty(), 2, List.of(), null));
     invariants.persisted(B, 8);
     assertThat(log.violations()).last().asString().startsWith("durability");
   }
@@ -109,7 +110,9 @@ class RaftInvariantsTest {
     invariants.hardState(voter, state);
     invariants.log(voter, truncateFrom, entries);
     invariants.written(
-        voter, new Journal.Write("g", term, Optional.of(state), truncateFrom, entries, null));
+        voter,
+        new Journal.Write(
+            "g", term, Optional.of(state), Optional.empty(), truncateFrom, entries, null));
     invariants.persisted(voter, term);
   }
 
