@@ -158,7 +158,7 @@ final class PublishedApi {
     String kind = Modifier.toString(member.getModifiers() & (Modifier.STATIC | Modifier.ABSTRACT));
     // No mark hides a method that programs would have to implement.
     boolean isInternal =
-        (member.isAnnotationPresent(Internal.class) || isInternal(owner))
+        (isMarked(member) || isInternal(owner))
             && !(Modifier.isAbstract(member.getModifiers()) && canBeExtended(owner));
     if (!add((owner.getName() + " " + signature + " " + kind).strip(), isInternal)) return;
     reach(parameters);
@@ -183,6 +183,12 @@ final class PublishedApi {
     return type.getEnclosingClass() == null
         ? type.getPackage().isAnnotationPresent(Internal.class)
         : isInternal(type.getEnclosingClass());
+  }
+
+  /** The client has an annotation of its own, which is not public. */
+  private static boolean isMarked(AnnotatedElement member) {
+    return Stream.of(member.getAnnotations())
+        .anyMatch(mark -> mark.annotationType().getSimpleName().equals("Internal"));
   }
 
   private static boolean canBeExtended(Class<?> type) {

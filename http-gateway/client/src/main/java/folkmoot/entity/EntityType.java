@@ -186,11 +186,13 @@ public final class EntityType<C, S, R> {
   }
 
   /** Returns all migrations as one function. */
+  @Internal
   public BiFunction<Integer, JsonNode, JsonNode> migration() {
     return migrations::apply;
   }
 
   /** Returns the lowest version from which on no migration changes a state. */
+  @Internal
   public int lastMigratedVersion() {
     return Math.max(migrations.lastVersion(), policies.retiredBelow());
   }
@@ -206,6 +208,7 @@ public final class EntityType<C, S, R> {
   }
 
   /** Returns the lowest version that may run what this one writes. */
+  @Internal
   public int compatibleWith() {
     return policies.compatibleWith() == 0 ? version() : policies.compatibleWith();
   }
@@ -221,6 +224,7 @@ public final class EntityType<C, S, R> {
   }
 
   /** Returns the lowest version whose states this type reads. */
+  @Internal
   public int retiredBelow() {
     return Math.max(1, policies.retiredBelow());
   }
@@ -244,6 +248,7 @@ public final class EntityType<C, S, R> {
   }
 
   /** Returns for how long its events are kept, if it has any. */
+  @Internal
   public Optional<Duration> eventRetention() {
     return policies.keep();
   }
@@ -258,6 +263,7 @@ public final class EntityType<C, S, R> {
         new Policies(policies.compatibleWith(), policies.retiredBelow(), policies.keep(), reason));
   }
 
+  @Internal
   public boolean parksRejected(String reason) {
     return policies.parks().test(reason);
   }
@@ -272,6 +278,7 @@ public final class EntityType<C, S, R> {
     return with(new Care(true, care.expected(), care.leftOutSteps(), care.hasKeysFromCommands()));
   }
 
+  @Internal
   public boolean isStrict() {
     return care.isStrict();
   }
@@ -289,6 +296,7 @@ public final class EntityType<C, S, R> {
             care.isStrict(), Set.copyOf(all), care.leftOutSteps(), care.hasKeysFromCommands()));
   }
 
+  @Internal
   public boolean expects(String reason) {
     return care.expected().contains(reason);
   }
@@ -306,11 +314,13 @@ public final class EntityType<C, S, R> {
   }
 
   /** Returns the versions to which it has a migration. */
+  @Internal
   public SortedSet<Integer> migrationVersions() {
     return migrations.targets();
   }
 
   /** Tells whether it has neither the migration to a version, nor has left that out on purpose. */
+  @Internal
   public boolean lacksMigrationTo(int version) {
     return version <= version()
         && !migrationVersions().contains(version)
@@ -327,6 +337,7 @@ public final class EntityType<C, S, R> {
     return with(new Care(care.isStrict(), care.expected(), care.leftOutSteps(), true));
   }
 
+  @Internal
   public boolean hasKeysFromCommands() {
     return care.hasKeysFromCommands();
   }
@@ -337,6 +348,7 @@ public final class EntityType<C, S, R> {
    *
    * @throws IllegalArgumentException if they contradict each other
    */
+  @Internal
   public void requireConsistent() {
     String compatible = "cannot be compatible with version " + compatibleWith();
     require(compatibleWith() <= version(), compatible + ", since its own is " + version());
@@ -385,6 +397,7 @@ public final class EntityType<C, S, R> {
   }
 
   /** Tells whether it has a {@linkplain #sortedIndex sorted index} of this name. */
+  @Internal
   public boolean isSorted(String index) {
     return options.sorted().contains(index);
   }
@@ -410,6 +423,7 @@ public final class EntityType<C, S, R> {
   }
 
   /** Returns the functions of the indexes, by their names. */
+  @Internal
   public SortedMap<String, Function<? super S, String>> indexes() {
     return options.indexes();
   }
@@ -434,6 +448,7 @@ public final class EntityType<C, S, R> {
   }
 
   /** Tells whether the command of this name or alias is refused to clients. */
+  @Internal
   public boolean isInternal(String name) {
     return command(name)
         .filter(record -> options.internal().stream().anyMatch(it -> it.isAssignableFrom(record)))
@@ -461,6 +476,7 @@ public final class EntityType<C, S, R> {
             options.modules()));
   }
 
+  @Internal
   public SortedMap<String, Class<?>> aliases() {
     return options.aliases();
   }
@@ -479,11 +495,13 @@ public final class EntityType<C, S, R> {
             List.copyOf(modules)));
   }
 
+  @Internal
   public List<Module> jacksonModules() {
     return options.modules();
   }
 
   /** Returns the record of the command with this simple name or alias. */
+  @Internal
   public Optional<Class<? extends C>> command(String name) {
     Class<?> renamed = options.aliases().get(name);
     return renamed == null
@@ -496,6 +514,7 @@ public final class EntityType<C, S, R> {
   }
 
   /** Returns the records of the commands, by their simple names. */
+  @Internal
   public SortedMap<String, Class<? extends C>> commands() {
     return definition.commands();
   }

@@ -1,0 +1,14 @@
+package folkmoot.entity;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/**
+ * Keeps a method that only Folkmoot calls out of the published API. The client cannot import the
+ * annotation of this name from {@code folkmoot.protocol}.
+ */
+@Retention(RetentionPolicy.RUNTIME)
+@Target(ElementType.METHOD)
+@interface Internal {}
