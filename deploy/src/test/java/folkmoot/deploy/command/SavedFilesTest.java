@@ -176,6 +176,25 @@ class SavedFilesTest {
     assertThatThrownBy(() -> settings(main)).hasMessageContainingAll(part.toString(), "with LF");
   }
 
+  /** The library merges part.conf, part.json and part.properties, and forgets their names. */
+  @ParameterizedTest
+  @ValueSource(strings = {"\"part\"", "required(\"part\")", "\"PATH\"", "file(\"PATH\")"})
+  void eachFileOfAnIncludeWithoutAnExtensionIsChecked(String include) throws IOException {
+    Path part = Files.writeString(folder.resolve("part.conf"), SETTINGS);
+    Path other = Files.writeString(folder.resolve("part.properties"), "c=3\nfolkmoot.b=9\n");
+    String line = "include " + include.replace("PATH", folder.resolve("part").toString());
+    Path main = Files.writeString(folder.resolve("main.conf"), line);
+    assertSettings(main);
+    assertThat(settings(main).getInt("c")).isEqualTo(3);
+    SavedForm.CR.write(part, SETTINGS);
+    assertThatThrownBy(() -> settings(main)).hasMessageContainingAll(part.toString(), "with LF");
+    Files.writeString(part, SETTINGS);
+    Files.writeString(other, "\uFEFFc=4\n");
+    assertThat(settings(main).getInt("c")).isEqualTo(4);
+    Files.writeString(other, "c=5\n", UTF_16LE);
+    assertThatThrownBy(() -> settings(main)).hasMessageContainingAll(other.toString(), "UTF-8");
+  }
+
   @Test
   void aCommandLineThatIsNotInUtf8IsRefused() {
     ByteArrayOutputStream said = new ByteArrayOutputStream();

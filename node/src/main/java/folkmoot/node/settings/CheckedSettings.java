@@ -12,6 +12,7 @@ import com.typesafe.config.ConfigIncluderURL;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigOrigin;
 import com.typesafe.config.ConfigParseOptions;
+import com.typesafe.config.ConfigParseable;
 import com.typesafe.config.ConfigSyntax;
 import java.io.File;
 import java.io.IOException;
@@ -19,6 +20,8 @@ import java.io.UncheckedIOException;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
@@ -28,6 +31,9 @@ import java.util.regex.Pattern;
  */
 public final class CheckedSettings {
   private static final Pattern MISREAD = Pattern.compile("\\x00|\r[^\r\n]");
+
+  /** The library tries these for a name without one, and the first file wins. */
+  private static final List<String> EXTENSIONS = List.of(".conf", ".json", ".properties");
 
   private CheckedSettings() {}
 
@@ -77,6 +83,32 @@ public final class CheckedSettings {
         file + " has another encoding or other line ends: save it as UTF-8, with LF or CRLF");
   }
 
+  /**
+   * Includes the files that a name without an extension finds one by one, since their merged
+   * settings no longer name them.
+   *
+   * @param fileOf returns the path to which a name leads, or null
+   */
+  private static ConfigObject eachChecked(
+      ConfigIncludeContext context,
+      String name,
+      Function<String, String> fileOf,
+      BiFunction<ConfigIncludeContext, String, ConfigObject> include) {
+    List<String> names = EXTENSIONS.stream().map(name::concat).toList();
+    if (EXTENSIONS.stream().anyMatch(name::endsWith)
+        || names.stream().map(fileOf).noneMatch(file -> file != null && new File(file).canRead()))
+      return checked(include.apply(context, name));
+    var optional = context.setParseOptions(context.parseOptions().setAllowMissing(true));
+    return names.stream()
+        .map(each -> checked(include.apply(optional, each)))
+        .reduce(ConfigObject::withFallback)
+        .orElseThrow();
+  }
+
+  private static String fileOf(ConfigParseable source) {
+    return source == null ? null : source.origin().filename();
+  }
+
   private record Includes(ConfigIncluder library)
       implements ConfigIncluder, ConfigIncluderFile, ConfigIncluderURL {
     @Override
@@ -86,12 +118,16 @@ public final class CheckedSettings {
 
     @Override
     public ConfigObject include(ConfigIncludeContext context, String name) {
-      return checked(library.include(context, name));
+      return eachChecked(context, name, each -> fileOf(context.relativeTo(each)), library::include);
     }
 
     @Override
     public ConfigObject includeFile(ConfigIncludeContext context, File file) {
-      return checked(((ConfigIncluderFile) library).includeFile(context, file));
+      return eachChecked(
+          context,
+          file.getPath(),
+          each -> each,
+          (how, each) -> ((ConfigIncluderFile) library).includeFile(how, new File(each)));
     }
 
     @Override
