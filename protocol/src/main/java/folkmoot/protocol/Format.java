@@ -7,7 +7,10 @@ package folkmoot.protocol;
  */
 public enum Format {
   /** All that release 1.1.0 stores and sends. */
-  OLDEST(20);
+  OLDEST(20),
+
+  /** What the safe defaults store. Each entry that follows their rules has a mark. */
+  SAFE_DEFAULTS(21);
 
   private final int level;
 

@@ -14,7 +14,7 @@ import java.util.Optional;
 public record Release(String name, int level) {
 
   /** The level of this version. {@link Format} lists what each level adds. */
-  public static final int LEVEL = 20;
+  public static final int LEVEL = 21;
 
   /** This version. Classes that are in no jar have no name of a build. */
   public static final Release CURRENT =
