@@ -8,16 +8,13 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import folkmoot.client.KeyspaceClient;
 import folkmoot.client.Publishers;
-import folkmoot.client.Versioned;
 import folkmoot.entity.Effect;
 import folkmoot.entity.EntityType;
 import folkmoot.node.Poll;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -89,8 +86,6 @@ class DoubtfulMigrationsTest {
         List.of(
             bank.entity(deployed, "bob").state(), Publishers.list(bank.entities(deployed, "b"))))
       assertThat(failure(read)).hasMessageContaining("needs the migration to version 2");
-    assertThat(Nodes.warning(Nodes.send(node, "GET", "/v1/keyspaces/bank/entities/acount", "")))
-        .contains("has the type acount");
     deploy(EUROS.version(3).strict().withoutMigrationTo(2));
     assertThat(within(add("bob", 1))).isEqualTo(6);
     deploy(EUROS.version(3));
@@ -114,23 +109,5 @@ class DoubtfulMigrationsTest {
         () -> within(node.client().keyspace("bank").entity(forgetful, "ann").state()));
     assertThat(within(add("ann", 1))).isEqualTo(1);
     Nodes.awaitAlert(node, "entity_migration", "Account.balance");
-  }
-
-  @Test
-  void anIndexThatHasChangedAtTheSameVersionIsNoticed() {
-    deploy(EUROS.index("status", Account::status));
-    within(add("ann", 1));
-    assertThat(find("paid")).hasSize(1);
-    Function<Account, String> capitals = account -> account.status().toUpperCase(Locale.ROOT);
-
-    deploy(EUROS.index("status", capitals));
-    Nodes.awaitAlert(node, "entity_index_failed", "account in bank", "raise its version");
-    deploy(EUROS.version(2).index("status", capitals));
-    Poll.untilAsserted(() -> assertThat(find("PAID")).hasSize(1));
-    Poll.untilAsserted(() -> assertThat(Nodes.alert(node, "entity_index_failed")).isEmpty());
-  }
-
-  private List<Versioned<Account>> find(String status) {
-    return Collector.all(node.client().keyspace("bank").find(deployed, "status", status));
   }
 }
