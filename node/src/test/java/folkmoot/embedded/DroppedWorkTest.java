@@ -12,6 +12,7 @@ import folkmoot.entity.EntityContext;
 import folkmoot.entity.EntityRef;
 import folkmoot.entity.EntityType;
 import folkmoot.node.Poll;
+import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -22,8 +23,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** What an entity drops or misdirects raises an alert, and a strict type parks it instead. */
+/** An entity parks the work that nobody waits for. What it must drop raises an alert. */
 @Tag("slow")
 @Tag("long")
 class DroppedWorkTest {
@@ -40,6 +43,11 @@ class DroppedWorkTest {
     switch (task.what()) {
       case "send" -> context.send(CART, "other", reject);
       case "timer" -> context.schedule("timer", Duration.ZERO, reject);
+      case "named timer" -> context.schedule(task.text(), Duration.ZERO, new Do("ring", ""));
+      case "cancel" -> context.cancel(task.text());
+      case "ring" -> {
+        return state.equals("awake") ? Effect.persist("rung", "") : Effect.reject("asleep", "No");
+      }
       case "ask" -> context.ask(CART, "other", reject, PAID, new Do("set", "refused"));
       case "answer" -> context.ask(CART, "other", new Do("set", ""), reject, reject);
       case "charge" -> context.run(CHARGE, task.text(), Duration.ofHours(1), PAID, PAID);
@@ -65,9 +73,9 @@ class DroppedWorkTest {
   private final Semaphore provider = new Semaphore(0);
   private EmbeddedNode node;
 
-  private void start(EntityType<Do, String, String> type) {
+  private void start(EntityType<Do, String, String> type, String settings) {
     node =
-        Nodes.builder(folder, "")
+        Nodes.builder(folder, settings)
             .entities(type)
             .activities(
                 CHARGE.with((attempt, amount) -> {
@@ -98,28 +106,17 @@ class DroppedWorkTest {
 
   private JsonNode awaitParked(int count) {
     Supplier<JsonNode> parked =
-        () -> within(node.client().call("GET", "/v1/keyspaces/shop/parked", "")).get("parked");
+        () ->
+            within(node.client().call("GET", "/v1/keyspaces/shop/parked?limit=200", ""))
+                .get("parked");
     Poll.untilAsserted(() -> assertThat(parked.get()).hasSize(count));
     return parked.get();
   }
 
   @Test
-  void aRejectionThatNobodyHearsRaisesTheAlert() {
-    start(CART.expect("harmless"));
+  void aRejectionThatNobodyHearsIsParkedUnlessItsEntityIsErased() {
+    start(CART.expect("harmless"), "");
     failure(cart("a").ask(new Do("reject", "heard")));
-    ask("a", "send", "harmless");
-    ask("a", "ask", "heard");
-    awaitState("a", "refused");
-    for (String way : List.of("send", "timer", "answer")) ask("b", way, "closed_" + way);
-
-    Nodes.awaitAlert(
-        node, "entity_dropped", "cart in shop (closed_send)", "closed_timer", "closed_answer");
-    assertThat(Nodes.alert(node, "entity_dropped")).doesNotContain("harmless", "heard");
-  }
-
-  @Test
-  void aStrictTypeParksItButNothingOfAnErasedEntity() {
-    start(CART.strict().expect("harmless"));
     ask("a", "send", "harmless");
     ask("a", "ask", "heard");
     awaitState("a", "refused");
@@ -141,16 +138,8 @@ class DroppedWorkTest {
   }
 
   @Test
-  void anAnswerToAnEarlierLifeRaisesTheAlert() {
-    start(CART);
-    replaceTheCartDuringItsCharge();
-    awaitState("a", "900 is paid");
-    Nodes.awaitAlert(node, "entity_dropped", "cart in shop (entity_deleted)");
-  }
-
-  @Test
-  void aStrictTypeParksThatAnswerUntilAnOperatorRetriesIt() {
-    start(CART.strict());
+  void anAnswerToAnEarlierLifeIsParkedUntilAnOperatorRetriesIt() {
+    start(CART, "");
     ask("b", "charge", "7");
     ask("b", "set", "8");
     provider.release();
@@ -160,8 +149,55 @@ class DroppedWorkTest {
     JsonNode parked = awaitParked(1).get(0);
     assertThat(parked.toString()).contains("deleted after its request");
     assertThat(within(cart("a").state())).contains("900");
-    String retry = "/v1/keyspaces/shop/parked/" + parked.get("id").asText() + "/retry";
-    within(node.client().call("POST", retry, ""));
+    retry(parked);
     awaitState("a", "900 is paid");
+  }
+
+  private static String path(JsonNode parked) {
+    return "/v1/keyspaces/shop/parked/" + parked.get("id").asText();
+  }
+
+  private JsonNode retry(JsonNode parked) {
+    return within(node.client().call("POST", path(parked) + "/retry", ""));
+  }
+
+  @Test
+  void eachParkedTimerCanBeCancelled() {
+    start(CART, "");
+    for (int timer = 1; timer <= 128; timer++) {
+      ask("a", "named timer", "t" + timer);
+      if (timer % 16 == 0) awaitParked(timer);
+    }
+    assertThat(failure(cart("a").ask(new Do("named timer", "t129"))))
+        .hasMessageContaining("128 parked timers: retry or delete");
+    ask("a", "cancel", "t17");
+    ask("a", "set", "awake");
+
+    JsonNode parked = awaitParked(128);
+    assertThat(parked).filteredOn(timer -> retry(timer).has("dropped")).hasSize(1);
+    awaitState("a", "rung");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {20, 21})
+  void anEntityTakesCommandsAgainWhenItsParkedWorkIsDeleted(int format) {
+    start(CART, "folkmoot.entities.max-backlog = 3\nfolkmoot.max-format = " + format);
+    for (int parked = 1; parked <= 3; parked++) {
+      ask("a", "send", "closed");
+      awaitParked(parked);
+    }
+    Supplier<HttpResponse<String>> command =
+        () ->
+            Nodes.send(
+                node,
+                "POST",
+                "/v1/keyspaces/shop/entities/cart/other/Do",
+                "{\"what\":\"set\",\"text\":\"\"}");
+    Poll.until("it is refused", () -> command.get().statusCode() == 429);
+    assertThat(command.get().body()).contains("too_much_parked", "moot entity parked");
+    ask("a", "set", "served");
+
+    within(node.client().call("DELETE", path(awaitParked(3).get(0)), ""));
+    Poll.until("it is served", () -> command.get().statusCode() == 200);
   }
 }

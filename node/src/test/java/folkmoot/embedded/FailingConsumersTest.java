@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import folkmoot.client.ConsumerOptions;
 import folkmoot.client.KeyspaceClient;
-import folkmoot.client.Publishers;
 import folkmoot.entity.Effect;
 import folkmoot.entity.EntityEvent;
 import folkmoot.entity.EntityType;
@@ -135,17 +134,12 @@ class FailingConsumersTest {
   }
 
   @Test
-  void anOlderServiceReadsOnAndIsWarned() {
+  void anOlderServiceRefusesAnEventIfAMigrationLiesBetween() {
     book("a", 1);
     consume(EUROS, QUICK, seen::addAll);
     Poll.until("it reads", () -> !seen.isEmpty());
-    Nodes.awaitLogOfClient(
-        "a migration lies between",
-        () -> assertThat(seen.peek().as(Booked.class)).isEqualTo(new Booked(1)));
-    EntityEvent ofStrictType =
-        within(Publishers.list(shows.entity(EUROS.strict(), "a").events(0))).get(0);
-    assertThatThrownBy(() -> ofStrictType.as(Booked.class))
-        .hasMessageContainingAll("version 2", "not compatible");
+    assertThatThrownBy(() -> seen.peek().as(Booked.class))
+        .hasMessageContainingAll("version 2", "a migration lies between");
   }
 
   @Test

@@ -1,5 +1,7 @@
 package folkmoot.client;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -8,8 +10,11 @@ import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import folkmoot.entity.EntityEvent;
 import folkmoot.entity.EntityType;
 import folkmoot.entity.json.EntityJson;
+import folkmoot.entity.json.NewerJson;
 import folkmoot.entity.json.SealedTypes;
 import folkmoot.entity.json.TypeJson;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -55,7 +60,7 @@ record ReceivedEvent(
   @Override
   public <T> T as(Class<T> wanted) {
     if (kind != Kind.EMITTED) throw unfit(wanted, "its kind is " + kind + ", so it has no body");
-    if (compatibleWith > type.version()) onNewerCode(wanted);
+    if (isOfNewerCode()) requireNoMigration(wanted);
     Class<? extends T> member =
         SealedTypes.named(wanted, name, type.aliases())
             .orElseThrow(() -> unfit(wanted, "no member has this name, or two have"));
@@ -65,25 +70,32 @@ record ReceivedEvent(
       throw unfit(
           wanted, "check name() first, or give the type an alias if the record was renamed");
     try {
-      return wanted.cast(read(TypeJson.of(type).skippingReader(member)));
+      ObjectReader skipping = TypeJson.of(type).skippingReader(member);
+      if (isOfNewerCode()) NewerJson.whole(type, skipping, member, body.getBytes(UTF_8));
+      return wanted.cast(read(skipping));
+    } catch (NewerJson.UnknownField lost) {
+      throw newer(wanted, lost.getOriginalMessage());
     } catch (JsonProcessingException unreadable) {
       throw unfit(wanted, EntityJson.describe(unreadable));
+    } catch (IOException impossible) {
+      throw new UncheckedIOException(impossible);
     }
   }
 
-  /** A separate service may rightly keep an older type, so only a strict one refuses. */
-  private void onNewerCode(Class<?> wanted) {
-    if (type.isStrict())
-      throw unfit(
-          wanted,
-          "version " + typeVersion + " has written it, which is not compatible with " + type);
-    if (migratedVersion > type.version())
-      Log.warnRarely(
-          "The code of "
-              + type
-              + " reads events of version "
-              + typeVersion
-              + ", and a migration lies between them: their fields may have other names or meanings");
+  /** A separate service may rightly keep an older type, so such an event is read if it fits. */
+  private boolean isOfNewerCode() {
+    return compatibleWith > type.version();
+  }
+
+  private void requireNoMigration(Class<?> wanted) {
+    if (migratedVersion == 0) throw newer(wanted, "no node knows whether a migration lies between");
+    if (migratedVersion > type.version()) throw newer(wanted, "a migration lies between");
+  }
+
+  private IllegalArgumentException newer(Class<?> wanted, String why) {
+    return unfit(
+        wanted,
+        "version " + typeVersion + " has written it, and " + why + ". Read it with that version");
   }
 
   /**

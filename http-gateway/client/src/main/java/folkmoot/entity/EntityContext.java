@@ -21,7 +21,7 @@ public interface EntityContext<C> {
 
   /**
    * Sends a command to an entity of the same keyspace. It arrives once, and after all that this
-   * entity has sent there before. Its reply is dropped.
+   * entity has sent there before. Its reply is dropped, and it is parked if it is rejected.
    */
   <T> void send(EntityType<T, ?, ?> type, String id, T command);
 

@@ -37,8 +37,8 @@ public interface EntityEvent {
    *
    * @throws IllegalArgumentException if it was not emitted, is of another record, or does not fit.
    *     Only the event of an older version may lack a primitive field, and then it must have no
-   *     unknown one. A {@linkplain EntityType#strict strict} type also refuses the event of newer
-   *     code that is not compatible
+   *     unknown one. The event of newer code that is not compatible is refused if a migration lies
+   *     between, or if a field would be lost
    */
   <T> T as(Class<T> type);
 }

@@ -16,7 +16,6 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.function.Predicate;
 
 /**
  * Describes a kind of entities. It is immutable. Commands, states and replies are stored as JSON.
@@ -51,8 +50,7 @@ public final class EntityType<C, S, R> {
       List<Module> modules) {}
 
   /** A version is 0 if it was not declared. */
-  private record Policies(
-      int compatibleWith, int retiredBelow, Optional<Duration> keep, Predicate<String> parks) {}
+  private record Policies(int compatibleWith, int retiredBelow, Optional<Duration> keep) {}
 
   /**
    * Says what the type does about work that it would drop or get wrong.
@@ -134,8 +132,8 @@ public final class EntityType<C, S, R> {
             List.of(),
             Collections.emptySortedMap(),
             List.of()),
-        new Policies(0, 0, Optional.empty(), reason -> false),
-        new Care(false, Set.of(), Set.of(), false));
+        new Policies(0, 0, Optional.empty()),
+        new Care(true, Set.of(), Set.of(), false));
   }
 
   private static <C> void collect(
@@ -204,7 +202,7 @@ public final class EntityType<C, S, R> {
    */
   public EntityType<C, S, R> compatibleWith(int version) {
     require(version >= 1, "can be compatible with version 1 or more, not " + version);
-    return with(new Policies(version, policies.retiredBelow(), policies.keep(), policies.parks()));
+    return with(new Policies(version, policies.retiredBelow(), policies.keep()));
   }
 
   /** Returns the lowest version that may run what this one writes. */
@@ -219,8 +217,7 @@ public final class EntityType<C, S, R> {
    */
   public EntityType<C, S, R> retiredBelow(int version) {
     require(version >= 1, "can retire the states below version 1 or more, not " + version);
-    return with(
-        new Policies(policies.compatibleWith(), version, policies.keep(), policies.parks()));
+    return with(new Policies(policies.compatibleWith(), version, policies.keep()));
   }
 
   /** Returns the lowest version whose states this type reads. */
@@ -240,11 +237,7 @@ public final class EntityType<C, S, R> {
         !keep.isNegative() && keep.toDays() <= 36_525,
         "can keep its events for zero to 100 years, not " + keep);
     return with(
-        new Policies(
-            policies.compatibleWith(),
-            policies.retiredBelow(),
-            Optional.of(keep),
-            policies.parks()));
+        new Policies(policies.compatibleWith(), policies.retiredBelow(), Optional.of(keep)));
   }
 
   /** Returns for how long its events are kept, if it has any. */
@@ -254,28 +247,24 @@ public final class EntityType<C, S, R> {
   }
 
   /**
-   * Returns this type so that it parks a message of {@link EntityContext#send} that it rejects for
-   * such a reason. {@link #strict} does that for all reasons, and also for timers and answers.
+   * Returns this type so that it parks the messages, timers and answers that its handler rejects.
+   * That is the default.
    */
-  public EntityType<C, S, R> parkRejected(Predicate<String> reason) {
-    Objects.requireNonNull(reason, "reason");
-    return with(
-        new Policies(policies.compatibleWith(), policies.retiredBelow(), policies.keep(), reason));
-  }
-
-  @Internal
-  public boolean parksRejected(String reason) {
-    return policies.parks().test(reason);
+  public EntityType<C, S, R> strict() {
+    return withStrictness(true);
   }
 
   /**
-   * Returns this type so that it stops where it would otherwise go on and raise an alert. It parks
-   * the messages, timers and answers that it rejects, and the answers to an entity that was deleted
-   * meanwhile. It refuses a state whose migration is missing, or loses a field, and a value that
-   * would lose a part of itself in JSON. It parks nothing that may belong to an erased entity.
+   * Returns this type so that it drops the messages, timers and answers that its handler rejects,
+   * whatever the reason. Only the log names them. {@link #expect} does that for chosen reasons.
    */
-  public EntityType<C, S, R> strict() {
-    return with(new Care(true, care.expected(), care.leftOutSteps(), care.hasKeysFromCommands()));
+  public EntityType<C, S, R> lenient() {
+    return withStrictness(false);
+  }
+
+  private EntityType<C, S, R> withStrictness(boolean isStrict) {
+    return with(
+        new Care(isStrict, care.expected(), care.leftOutSteps(), care.hasKeysFromCommands()));
   }
 
   @Internal
@@ -284,9 +273,10 @@ public final class EntityType<C, S, R> {
   }
 
   /**
-   * Returns this type with reasons for which its messages, timers and answers raise no alert, and
-   * are not parked by {@link #strict}. Besides those of its handler there are {@code
-   * entity_deleted}, {@code entity_erased} and {@code answer_too_late}.
+   * Returns this type with reasons that are normal for it. A message, a timer or an answer that its
+   * handler rejects for such a reason is dropped instead of parked. With {@code entity_deleted},
+   * the handler gets the answers to an entity that was deleted meanwhile. {@code entity_erased} and
+   * {@code answer_too_late} raise no alert if they are among the reasons.
    */
   public EntityType<C, S, R> expect(String... reasons) {
     Set<String> all = new HashSet<>(care.expected());
@@ -329,9 +319,10 @@ public final class EntityType<C, S, R> {
 
   /**
    * Returns this type so that the idempotency keys of its calls and activities follow from that of
-   * the command which has caused them. If a restore has lost a command, and its caller sends it
-   * again with its key, a provider then sees the first key. Callers must never use a key for a
-   * second command to the same entity, even years later: the provider may drop that work.
+   * the command alone. By default they also follow from the number of its earlier such commands. If
+   * a restore has lost commands, a provider then sees the first keys in whatever order the callers
+   * send them again. Callers must never use a key for a second command to the same entity, even
+   * years later: the provider may drop that work.
    */
   public EntityType<C, S, R> keysFromCommands() {
     return with(new Care(care.isStrict(), care.expected(), care.leftOutSteps(), true));

@@ -16,6 +16,10 @@ class ReceivedEventTest {
   record Paid(long cents, @JsonInclude(JsonInclude.Include.NON_DEFAULT) int fee) {}
 
   private static Paid read(String name, int version, String body) {
+    return read(name, version, 1, body);
+  }
+
+  private static Paid read(String name, int version, int migrated, String body) {
     var type =
         EntityType.of(
                 "order", Paid.class, String.class, Void.class, "", (context, state, paid) -> null)
@@ -30,10 +34,20 @@ class ReceivedEventTest {
             name,
             version,
             version,
-            1,
+            migrated,
             EntityEvent.Kind.EMITTED,
             body.replace('\'', '"'))
         .as(Paid.class);
+  }
+
+  @Test
+  void aNewerEventIsReadUnlessAMigrationMayLieBetweenOrAFieldWouldBeLost() {
+    assertThat(read("Paid", 3, 2, "{'cents':3,'note':null}")).isEqualTo(new Paid(3, 0));
+    assertThatThrownBy(() -> read("Paid", 3, 2, "{'cents':3,'currency':'USD'}"))
+        .hasMessageContainingAll("version 3", "currency");
+    for (int migrated : new int[] {0, 3})
+      assertThatThrownBy(() -> read("Paid", 3, migrated, "{'cents':3}"))
+          .hasMessageContaining("a migration lies between");
   }
 
   @Test

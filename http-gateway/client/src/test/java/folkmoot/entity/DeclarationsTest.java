@@ -45,7 +45,8 @@ class DeclarationsTest {
   @Test
   void laterDeclarationsKeepEarlierOnes() {
     var type =
-        TYPE.parkRejected("full"::equals)
+        TYPE.expect("full")
+            .lenient()
             .events(SECOND)
             .compatibleWith(3)
             .retiredBelow(2)
@@ -55,7 +56,8 @@ class DeclarationsTest {
     type.requireConsistent();
     assertThat(List.of(type.compatibleWith(), type.retiredBelow())).containsExactly(3, 2);
     assertThat(type.eventRetention()).contains(SECOND);
-    assertThat(List.of("full", "late")).filteredOn(type::parksRejected).containsExactly("full");
+    assertThat(List.of("full", "late")).filteredOn(type::expects).containsExactly("full");
+    assertThat(List.of(type.isStrict(), type.strict().isStrict())).containsExactly(false, true);
     var worker =
         WORKER
             .drain(SECOND)

@@ -8,6 +8,7 @@ import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.entity.Call;
 import folkmoot.protocol.entity.Effects;
 import folkmoot.protocol.entity.Message;
+import folkmoot.protocol.entity.ParkingRule;
 import folkmoot.protocol.entity.Receipt;
 import folkmoot.protocol.entity.Remark;
 import folkmoot.protocol.entity.Turn;
@@ -46,7 +47,7 @@ final class CallLog {
       Effects effects = taken.effects();
       if (effects.status() == Receipt.REJECTED
           && effects.json().length > 0
-          && (taken.isRejectedMessage() || isDropped(effects)))
+          && !ParkingRule.STANDARD.isHeard(message))
         write(
             "the entity " + message.to() + " has rejected the message " + message.command(),
             new String(effects.json(), UTF_8));
@@ -54,15 +55,11 @@ final class CallLog {
     }
   }
 
-  private static boolean isDropped(Effects effects) {
-    return effects.remarks().stream().anyMatch(remark -> remark.kind() == Remark.Kind.DROPPED);
-  }
-
   private void remark(String keyspace, Message message, Remark remark) {
     boolean isMigration = remark.kind() == Remark.Kind.MIGRATION;
     if (isMigration)
       write("the state of the entity " + message.to() + " may be wrong", remark.text());
-    else if (remark.equals(Remark.DELETED) || remark.equals(Remark.TOO_LATE))
+    else if (remark.equals(Remark.TOO_LATE))
       write(
           "the answer " + message.command() + " has missed the entity " + message.to(),
           remark.text());

@@ -155,6 +155,13 @@ final class CommandContext<C> implements EntityContext<C> {
     LimitExceeded.check(
         timers.size() - deadlines() < EntityLimits.TIMERS || timers.containsKey(name),
         "An entity has at most " + EntityLimits.TIMERS + " timers");
+    LimitExceeded.check(
+        parkedTimers.size() < EntityLimits.PARKED_TIMERS
+            || parkedTimers.containsKey(name)
+            || timers.containsKey(name),
+        "An entity sets no new timer while it has "
+            + EntityLimits.PARKED_TIMERS
+            + " parked timers: retry or delete some with moot entity parked");
     long dueMillis =
         invocation.nowMillis() + (delay.isNegative() ? 0 : delay.plusNanos(999_999).toMillis());
     if (given.isEmpty() && delay.isPositive()) dueMillis += invocation.doubtMillis();

@@ -56,7 +56,7 @@ public final class EntityCode<C, S, R> {
   /** The status of a command that must wait for newer code. Nothing of it is committed. */
   static final int WAITS = 503;
 
-  /** The error of an answer that a strict type has parked. */
+  /** The error of an answer that is parked because its entity was deleted. */
   static final String EARLIER_LIFE =
       "The entity was deleted after its request. A retry gives the answer to the one that has its id now";
 
@@ -98,16 +98,11 @@ public final class EntityCode<C, S, R> {
    * Says how the host runs a command.
    *
    * @param keyspaceOfNonces is present if the nonces follow from the command
-   * @param isPlainMessage true if nobody would learn of a rejection
    * @param client says how the command of a client is read
    * @param steps the migrations that the partition has recorded
    */
   public record Options(
-      EntityRules rules,
-      Optional<String> keyspaceOfNonces,
-      boolean isPlainMessage,
-      ClientCode client,
-      StepList steps) {}
+      EntityRules rules, Optional<String> keyspaceOfNonces, ClientCode client, StepList steps) {}
 
   /** Tells how the code of a client relates to that of the host. */
   public enum ClientCode {
@@ -233,26 +228,22 @@ public final class EntityCode<C, S, R> {
 
   /** Runs a command. Whatever the user's code throws is a failure of that command. */
   public Effects run(Invocation invocation) {
-    Message message = invocation.message();
     StoredEntity stored = invocation.stored();
-    if (stored.isErased()
-        || !Lives.isOfEarlierLife(message, stored)
-        || type.expects(Remark.DELETED.text())) return runInThisLife(invocation);
-    if (!type.isStrict()) return runInThisLife(invocation).remarking(List.of(Remark.DELETED));
-    // A parked answer could keep the data of an entity that was erased.
-    return message.life().orElseThrow().outlastsErasure()
-        ? Effects.none(stored, Receipt.REJECTED, new byte[0], "").remarking(List.of(Remark.DELETED))
-        : failure(stored, EARLIER_LIFE);
+    return invocation.options().rules().parking().missesItsEntity(invocation.message(), stored)
+            && !type.expects(EntityRefusals.DELETED)
+        ? failure(stored, EARLIER_LIFE)
+        : runInThisLife(invocation);
   }
 
-  /** Returns the remark for a rejection, unless somebody is told of it or the type expects it. */
-  private List<Remark> dropped(Message rejected, String reason) {
-    boolean isHeard =
-        rejected.version() == Message.FROM_CLIENT
-            || rejected.attached(Attachment.Question.class).isPresent();
-    return isHeard || type.expects(reason)
-        ? List.of()
-        : List.of(new Remark(Remark.Kind.DROPPED, reason));
+  /** Tells whether nobody learns of a rejection, and the type does not expect it. */
+  private boolean isLoss(Invocation rejected, String reason) {
+    return !rejected.options().rules().parking().isHeard(rejected.message())
+        && !type.expects(reason);
+  }
+
+  /** A parked command would keep the data of an erased entity. */
+  private List<Remark> droppedForErasure(Invocation invocation) {
+    return isLoss(invocation, EntityRefusals.ERASED) ? List.of(Remark.ERASED) : List.of();
   }
 
   private Effects runInThisLife(Invocation invocation) {
@@ -265,7 +256,7 @@ public final class EntityCode<C, S, R> {
               invocation,
               Effects.none(invocation.stored(), Receipt.REJECTED, ERASED.body(), ""),
               ERASED)
-          .remarking(dropped(message, EntityRefusals.ERASED));
+          .remarking(droppedForErasure(invocation));
     if (message.attachment().orElse(null) instanceof Attachment.FailedActivity failed)
       return failure(invocation.stored(), failed.error());
     CommandContext<C> context = new CommandContext<>(type, invocation);
@@ -442,9 +433,7 @@ public final class EntityCode<C, S, R> {
   }
 
   private Effects rejected(Invocation invocation, Effect.Reject<?, ?> reject) {
-    List<Remark> dropped = dropped(invocation.message(), reject.reason());
-    if ((type.isStrict() && !dropped.isEmpty())
-        || (invocation.options().isPlainMessage() && type.parksRejected(reject.reason())))
+    if (type.isStrict() && isLoss(invocation, reject.reason()))
       return failure(
           invocation.stored(),
           "The message was rejected: " + reject.reason() + ": " + reject.text());
@@ -454,7 +443,7 @@ public final class EntityCode<C, S, R> {
         json.length <= EntityLimits.MESSAGE_BYTES, "The rejection has more than 32 KiB as JSON");
     return answering(
         invocation,
-        Effects.none(invocation.stored(), Receipt.REJECTED, json, "").remarking(dropped),
+        Effects.none(invocation.stored(), Receipt.REJECTED, json, ""),
         new Attachment.Outcome(
             Attachment.Outcome.Kind.REJECTED, Receipt.REJECTED, reject.reason(), "", json));
   }

@@ -74,7 +74,6 @@ record HostParts(
         new EntityCode.Options(
             node.setup().rules(),
             keyspaceOfNonces,
-            input.isPlainMessage(),
             clientCode(input),
             node.steps()
                 .getOrDefault(new EntityNode.TypeInGroup(group, code.name()), StepList.NONE));

@@ -227,7 +227,7 @@ record TurnRun(
                         .map(Attachment.ParkedTimer::name));
         if (effects.status() != Receipt.FAILED
             || timer.filter(name -> !EntityKeys.isDeadline(name)).isEmpty()
-            || effects.next().parkedTimers().size() >= EntityLimits.TIMERS)
+            || !rules().parking().namesParkedTimer(effects.next()))
           yield new Turn.Taken(input, effects);
         yield new Turn.Taken(
             due.with(due.message().with(new Attachment.ParkedTimer(timer.get(), false))),

@@ -52,7 +52,6 @@ class DeepCommandTest {
             new EntityCode.Options(
                 EntityRules.STANDARD,
                 Optional.empty(),
-                false,
                 EntityCode.ClientCode.SAME,
                 StepList.NONE)));
   }

@@ -11,6 +11,10 @@ public final class EntityLimits {
   public static final int MESSAGE_BYTES = 32 << 10;
 
   public static final int TIMERS = 16;
+
+  /** An entity with so many parked timers sets no further one. Each takes a place in its record. */
+  public static final int PARKED_TIMERS = 128;
+
   public static final int NAMED_ACTIVITIES = 16;
 
   /** Events that one command emits. */

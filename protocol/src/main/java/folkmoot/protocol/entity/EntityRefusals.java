@@ -8,6 +8,7 @@ public final class EntityRefusals {
   public static final String INTERNAL_COMMAND = "internal_command";
   public static final String BUSY = "entity_busy";
   public static final String ERASED = "entity_erased";
+  public static final String DELETED = "entity_deleted";
 
   private static final String NO_HOST = "No node can host the entity: ";
 

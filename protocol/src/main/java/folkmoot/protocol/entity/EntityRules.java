@@ -16,6 +16,7 @@ public record EntityRules(
     NonceRule nonce,
     RolloutRule rollout,
     CleanupRule cleanup,
+    ParkingRule parking,
     int walkPage,
     int crowd) {
   public static final EntityRules STANDARD =
@@ -28,11 +29,13 @@ public record EntityRules(
           NonceRule.STANDARD,
           RolloutRule.STANDARD,
           CleanupRule.STANDARD,
+          ParkingRule.STANDARD,
           64,
           8);
 
   /** Returns the rules with sizes that a few entities reach. */
   public EntityRules scaledDown() {
-    return new EntityRules(turn, relay, index, bundle, call, nonce, rollout, cleanup, 2, 2);
+    return new EntityRules(
+        turn, relay, index, bundle, call, nonce, rollout, cleanup, parking, 2, 2);
   }
 }

@@ -71,7 +71,6 @@ final class SubscriptionJudge implements EntityObserver {
         new EntityCode.Options(
             run.options().rules(),
             Optional.of(EntityNodes.KEYSPACE),
-            run.options().isPlainMessage(),
             EntityCode.ClientCode.SAME,
             StepList.NONE);
     var replay =

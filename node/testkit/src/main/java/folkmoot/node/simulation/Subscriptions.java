@@ -65,7 +65,6 @@ final class Subscriptions {
                 new OldState(0, List.of()),
                 this::handleOld)
             .events(keep)
-            .parkRejected("closed"::equals)
             .index("items", state -> "n" + state.items().size());
     newer =
         EntityType.of(
@@ -78,7 +77,6 @@ final class Subscriptions {
             .version(2)
             .compatibleWith(isCompatible ? 1 : 2)
             .events(keep)
-            .parkRejected("closed"::equals)
             .index("items", state -> "n" + state.items().size())
             .index("bonus", state -> "b" + state.bonus());
   }

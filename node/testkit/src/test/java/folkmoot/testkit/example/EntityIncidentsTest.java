@@ -41,7 +41,7 @@ class EntityIncidentsTest {
   private static final EntityType<Do, String, Void> TYPE =
       EntityType.of("customer", Do.class, String.class, Void.class, "", EntityIncidentsTest::handle)
           .events(Duration.ofHours(1))
-          .parkRejected("closed"::equals);
+          .expect("other");
 
   private static final EntityType<Do, String, Void> ADVISER =
       EntityType.of(
@@ -202,7 +202,7 @@ class EntityIncidentsTest {
   }
 
   @Test
-  void onlyARejectedMessageWithAChosenReasonIsParked() {
+  void aRejectedMessageOrTimerIsParkedUnlessItsReasonIsExpected() {
     start("raft");
     ask("bob", "send", "closed");
     ask("bob", "send", "other");
@@ -211,7 +211,9 @@ class EntityIncidentsTest {
     cluster.verify();
 
     assertThat(cluster.parked())
-        .containsExactly("Do of customer|ann: The message was rejected: closed: No");
+        .containsExactlyInAnyOrder(
+            "Do of customer|ann: The message was rejected: closed: No",
+            "Do of customer|bob: The message was rejected: closed: No");
     assertThat(cluster.rejected()).singleElement().asString().contains("other");
     assertThat(state("bob")).isEqualTo("[REJECTED closed]");
   }

@@ -1,0 +1,22 @@
+package folkmoot.protocol.entity;
+
+/** Decides which work is kept for an operator. The simulation breaks each of these decisions. */
+public interface ParkingRule {
+  ParkingRule STANDARD = new ParkingRule() {};
+
+  /** Tells whether the sender of a command learns of its rejection. Otherwise it is parked. */
+  default boolean isHeard(Message rejected) {
+    return rejected.version() == Message.FROM_CLIENT
+        || rejected.attached(Attachment.Question.class).isPresent();
+  }
+
+  /** Tells whether an answer is for an entity that was deleted since. Then it is parked. */
+  default boolean missesItsEntity(Message answer, StoredEntity stored) {
+    return !stored.isErased() && Lives.isOfEarlierLife(answer, stored);
+  }
+
+  /** A record names each parked timer, so that its handler can still cancel or replace that. */
+  default boolean namesParkedTimer(StoredEntity stored) {
+    return true;
+  }
+}
