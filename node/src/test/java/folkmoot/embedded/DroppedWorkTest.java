@@ -194,7 +194,7 @@ class DroppedWorkTest {
                 "/v1/keyspaces/shop/entities/cart/other/Do",
                 "{\"what\":\"set\",\"text\":\"\"}");
     Poll.until("it is refused", () -> command.get().statusCode() == 429);
-    assertThat(command.get().body()).contains("too_much_parked", "moot entity parked");
+    assertThat(command.get().body()).contains("entity_busy", "moot entity parked");
     ask("a", "set", "served");
 
     within(node.client().call("DELETE", path(awaitParked(3).get(0)), ""));

@@ -288,6 +288,10 @@ final class ActiveEntity {
       else check(Optional.empty());
       return;
     }
+    if (verdicts.containsValue(new Verdict.Overfull())) {
+      check(Optional.empty());
+      return;
+    }
 
     long now = node.clock().wallMillis();
     if (result.turn().isEmpty()

@@ -19,7 +19,8 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 /**
  * Finds the streams that have reached their limit. Now and then it looks whether the event is still
  * there that came that many events before a new one. Only then does it count, since events go in
- * any order. It counts a full stream again until that is shorter.
+ * any order. It counts a full stream again until that is shorter. Only an operator shortens the
+ * parked commands, so they must not stop their partition: a {@link ParkedCensus} counts them.
  */
 final class Backlogs {
   sealed interface Command {}
@@ -46,18 +47,23 @@ final class Backlogs {
 
   private final ActorContext<Command> context;
   private final EntityNode node;
+  private final ActorRef<EntityPartitions.Command> partitions;
 
   /** The streams that are looked at. */
   private final Set<Subject> busy = new HashSet<>();
 
-  private Backlogs(ActorContext<Command> context, EntityNode node) {
+  private Backlogs(
+      ActorContext<Command> context,
+      EntityNode node,
+      ActorRef<EntityPartitions.Command> partitions) {
     this.context = context;
     this.node = node;
+    this.partitions = partitions;
   }
 
-  static Behavior<Command> create(EntityNode node) {
+  static Behavior<Command> create(EntityNode node, ActorRef<EntityPartitions.Command> partitions) {
     return Behaviors.setup(
-        context -> Behaviors.receiveMessage(new Backlogs(context, node)::onMessage));
+        context -> Behaviors.receiveMessage(new Backlogs(context, node, partitions)::onMessage));
   }
 
   static boolean isInboxFull(EntityNode node, String group) {
@@ -94,7 +100,17 @@ final class Backlogs {
   private void onProbed(Probed probed) {
     if (probed.values().filter(values -> values.get(0).version() == 0).isPresent())
       busy.remove(probed.subject());
+    else if (probed.subject().stream().equals(EntityKeys.PARKED)) beginCensus(probed.subject());
     else count(probed.subject(), 0, Optional.empty());
+  }
+
+  private void beginCensus(Subject parked) {
+    Behavior<ParkedCensus.Command> census =
+        ParkedCensus.create(
+            node,
+            parked.group(),
+            news -> partitions.tell(new EntityPartitions.Announce(parked.group(), news)));
+    context.watchWith(context.spawnAnonymous(census), new Rested(parked));
   }
 
   private void count(Subject subject, long before, Optional<String> after) {

@@ -57,7 +57,8 @@ public final class Entities implements Consumer<ClientRequest> {
    * @param workers makes those of a type
    * @param threads makes those of an activity
    * @param participants the names of those that handlers may call
-   * @param maxBacklog events in one stream, above which a partition refuses commands
+   * @param maxBacklog events in one queue, or parked commands of one entity, at which commands are
+   *     refused
    */
   public record Setup(
       List<EntityCode<?, ?, ?>> types,
@@ -120,6 +121,7 @@ public final class Entities implements Consumer<ClientRequest> {
             new Random(parts.random().nextLong()),
             parts.meters(),
             new ConcurrentSkipListMap<>(),
+            new OverfullEntities(parts.clock()::nanos),
             new ConcurrentSkipListMap<>(),
             new ConcurrentHashMap<>(),
             new ConcurrentHashMap<>(),

@@ -46,6 +46,7 @@ record EntityNode(
     RandomGenerator random,
     Meters meters,
     Map<String, SortedSet<String>> full,
+    OverfullEntities overfull,
     Map<String, List<QueueSurvey.Queue>> queues,
     Map<TypeInGroup, EntityStore.Value> indexLists,
     Map<TypeInGroup, StepList> steps,

@@ -84,6 +84,9 @@ final class EntityPartitions {
   /** A scheduler of this node makes attempts at the calls of a type. */
   record AtWork(String group, String type) implements Command {}
 
+  /** A census of this node has news for the hosts of all nodes. */
+  record Announce(String group, WakeUp.Overfull news) implements Command {}
+
   private record UpdateMeters() implements Command {}
 
   private record BeginPolls() implements Command {}
@@ -117,7 +120,7 @@ final class EntityPartitions {
     this.context = context;
     this.node = node;
     this.wakeUps = new WakeUpRouter(node, transport, this::wakeHere);
-    this.backlogs = watched(Backlogs.create(node));
+    this.backlogs = watched(Backlogs.create(node, context.getSelf()));
     this.meters = new QueueMeters(node);
     this.types = new ArrayList<>(node.setup().types());
     // Nodes that start together must not step in together.
@@ -159,6 +162,7 @@ final class EntityPartitions {
       case Operate operate -> onOperate(operate.request());
       case AtWork atWork ->
           wakeUps.sendToOthers(atWork.group(), new WakeUp.HostAtWork(atWork.type()));
+      case Announce announce -> wakeUps.sendToAll(announce.group(), announce.news());
       case Erased erased -> onErased(erased);
       case Drain drain -> onDrain(drain);
       case NameFreed freed ->

@@ -5,7 +5,9 @@ import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.data.Transaction.Step;
 import folkmoot.protocol.entity.Asked;
 import folkmoot.protocol.entity.Effects;
+import folkmoot.protocol.entity.EntityId;
 import folkmoot.protocol.entity.Input;
+import folkmoot.protocol.entity.Repairs;
 import folkmoot.protocol.entity.StepList;
 import folkmoot.protocol.entity.Stored;
 import folkmoot.protocol.entity.StoredEntity;
@@ -92,6 +94,15 @@ record HostParts(
     Effects effects = code.run(invocation);
     node.setup().observer().ran(code, invocation, effects);
     return new HandlerRun(invocation, effects);
+  }
+
+  /** Tells whether a command that has run must not be committed, since too much is parked. */
+  boolean refuses(String group, Input input, Effects effects) {
+    Set<EntityId> overfull = node.overfull().beside(group);
+    return !overfull.isEmpty()
+        && input instanceof Asked
+        && !Repairs.isRepair(input.message().command())
+        && node.setup().rules().parking().refuses(input.message(), effects, overfull);
   }
 
   /**

@@ -173,7 +173,9 @@ final class JointRun {
     }
     // Only a turn of its own can refuse a command in the right words.
     boolean isLeftOut =
-        effects.status() == EntityCode.INVALID || effects.status() == EntityCode.WAITS;
+        effects.status() == EntityCode.INVALID
+            || effects.status() == EntityCode.WAITS
+            || host.refuses(group, task.command().input(), effects);
     if (!isLeftOut) hasRoom &= builder.add(task.bundle(), task.command(), effects);
     return nanos > WORTH_A_WORKER_NANOS
         && !remaining.isEmpty()

@@ -28,6 +28,7 @@ final class Mailboxes {
   private static final int MAX_REPETITIONS = 64;
   private static final int MAX_GIVEN_UP = 64;
   private static final long RETRY_AFTER_MILLIS = 100;
+  private static final long OVERFULL_RETRY_MILLIS = 5000;
 
   private final EntityNode node;
   private final EntityCode<?, ?, ?> code;
@@ -160,6 +161,7 @@ final class Mailboxes {
       case Verdict.Decided _,
           Verdict.Gone _,
           Verdict.Invalid _,
+          Verdict.Overfull _,
           Verdict.Forgotten _,
           Verdict.OutsideWindow _ -> {
         if (remove(mailbox, pending)) {
@@ -202,6 +204,11 @@ final class Mailboxes {
           Verdict.Suspect _,
           Verdict.Counted _ ->
           pending.answer(id -> forgotten(id, served(mailbox)));
+      case Verdict.Overfull _ ->
+          refuse(
+              mailbox,
+              pending,
+              id -> new ClientReply.Overloaded(id, EntityRefusals.OVERFULL, OVERFULL_RETRY_MILLIS));
       case Verdict.Invalid invalid -> {
         if (node.hosts().hasNewer(mailbox.address.group(), code.name(), code.version())) {
           refuse(

@@ -167,16 +167,20 @@ final class PartitionActors {
 
   /** Passes a wake-up to its scheduler, if there is one. New work also renews the polls. */
   void wake(WakeUp wakeUp) {
-    if (!(wakeUp instanceof WakeUp.HostAtWork)) pollsLeft = LAST_POLLS;
-    scheduler(wakeUp.queue()).ifPresent(scheduler -> scheduler.tell(commandFor(wakeUp)));
+    switch (wakeUp) {
+      case WakeUp.CommandDue due -> wake(due.queue(), new EntityScheduler.Wake(due.dueMillis()));
+      case WakeUp.NameFreed freed ->
+          wake(freed.queue(), new EntityScheduler.NameFreed(freed.tag()));
+      case WakeUp.HostAtWork atWork ->
+          scheduler(atWork.queue())
+              .ifPresent(calls -> calls.tell(EntityScheduler.Signal.HOST_AT_WORK));
+      case WakeUp.Overfull news -> node.overfull().note(group, news);
+    }
   }
 
-  private static EntityScheduler.Command commandFor(WakeUp wakeUp) {
-    return switch (wakeUp) {
-      case WakeUp.CommandDue due -> new EntityScheduler.Wake(due.dueMillis());
-      case WakeUp.NameFreed freed -> new EntityScheduler.NameFreed(freed.tag());
-      case WakeUp.HostAtWork _ -> EntityScheduler.Signal.HOST_AT_WORK;
-    };
+  private void wake(String queue, EntityScheduler.Command command) {
+    pollsLeft = LAST_POLLS;
+    scheduler(queue).ifPresent(scheduler -> scheduler.tell(command));
   }
 
   /** Returns nothing if this node lacks the code of the queue's type. */

@@ -95,6 +95,13 @@ record TurnRun(
         verdicts.put(index, new Verdict.Invalid(effects.error()));
         continue;
       }
+      // Refusals get a turn that commits nothing, and that looks for their receipts instead.
+      if (host.refuses(group, input, effects)) {
+        if (!builder.isEmpty()) break;
+        verdicts.put(index, new Verdict.Overfull());
+        continue;
+      }
+      if (verdicts.containsValue(new Verdict.Overfull())) break;
       input = withPlainAnswer(input);
       // A retry is the operator's decision that the present entity gets the answer.
       if (effects.error().equals(EntityCode.EARLIER_LIFE) && input instanceof Due due)

@@ -25,6 +25,9 @@ sealed interface Verdict {
   /** This node cannot run it now. Later commands of its queue must wait, too. */
   record Held(String reason) implements Verdict {}
 
+  /** A command of a client is for an entity with too many parked commands, or sends to one. */
+  record Overfull() implements Verdict {}
+
   /** It has no receipt, and is too old to run. */
   record Forgotten() implements Verdict {}
 

@@ -5,6 +5,8 @@ import folkmoot.node.transport.Transport;
 import folkmoot.protocol.entity.Stored;
 import folkmoot.protocol.wire.EngineMessage;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import org.apache.pekko.actor.typed.ActorRef;
 
@@ -43,6 +45,13 @@ final class WakeUpRouter {
   void sendToOthers(String group, WakeUp.HostAtWork atWork) {
     for (String other : node.hosts().nodesWith(atWork.type()))
       if (!other.equals(node.self())) send(other, group, atWork, false);
+  }
+
+  /** Tells all nodes that have any type, since each type may send to the entity. */
+  void sendToAll(String group, WakeUp.Overfull news) {
+    SortedSet<String> hosts = new TreeSet<>();
+    node.hosts().all().values().forEach(byNode -> hosts.addAll(byNode.keySet()));
+    hosts.forEach(host -> send(host, group, news, false));
   }
 
   /** Drops a message whose body or group is malformed. Any other is passed on at most once. */

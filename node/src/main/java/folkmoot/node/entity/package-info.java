@@ -16,9 +16,10 @@
  *   <tr><td>{@code Cleanup}<td>partition, type and job<td>finishes erasures, or deletes old events
  *   <tr><td>{@code OutboxRelay}<td>outbox with messages<td>moves them to another partition
  *   <tr><td>{@code Backlogs}<td>node<td>finds the partitions that must refuse commands
+ *   <tr><td>{@code ParkedCensus}<td>partition with many parked commands<td>finds the entities that have too many
  * </table>
  *
- * <p>Beside forwarded commands, nodes send each other only the three kinds of {@code WakeUp},
+ * <p>Beside forwarded commands, nodes send each other only the four kinds of {@code WakeUp},
  * through their {@code WakeUpRouter}. If a wake is lost, a poll finds the work.
  *
  * <p>Hosts also follow these rules:

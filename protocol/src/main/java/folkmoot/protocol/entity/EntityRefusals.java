@@ -7,6 +7,14 @@ public final class EntityRefusals {
   public static final String INVALID_STATE = "invalid_state";
   public static final String INTERNAL_COMMAND = "internal_command";
   public static final String BUSY = "entity_busy";
+
+  /** Clients get it as {@link #BUSY}, with the text {@link #OVERFULL_TEXT}. */
+  public static final String OVERFULL = "too_much_parked";
+
+  public static final String OVERFULL_TEXT =
+      "The entity, or one that the command sends to, has too many parked commands: retry or delete"
+          + " them with moot entity parked";
+
   public static final String ERASED = "entity_erased";
   public static final String DELETED = "entity_deleted";
 

@@ -1,5 +1,7 @@
 package folkmoot.protocol.entity;
 
+import java.util.Set;
+
 /** Decides which work is kept for an operator. The simulation breaks each of these decisions. */
 public interface ParkingRule {
   ParkingRule STANDARD = new ParkingRule() {};
@@ -18,5 +20,16 @@ public interface ParkingRule {
   /** A record names each parked timer, so that its handler can still cancel or replace that. */
   default boolean namesParkedTimer(StoredEntity stored) {
     return true;
+  }
+
+  /** Tells whether an entity has too many parked commands. Those of others do not count. */
+  default boolean isOverfull(long ofEntity, long ofPartition, int limit) {
+    return ofEntity >= limit;
+  }
+
+  /** Tells whether the command of a client could add to the parked commands of such an entity. */
+  default boolean refuses(Message command, Effects effects, Set<EntityId> overfull) {
+    return overfull.contains(command.to())
+        || effects.sent().stream().anyMatch(message -> overfull.contains(message.to()));
   }
 }

@@ -22,6 +22,7 @@ import folkmoot.protocol.entity.CommandBundle;
 import folkmoot.protocol.entity.EntityId;
 import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.entity.EntityLimits;
+import folkmoot.protocol.entity.EntityRefusals;
 import folkmoot.protocol.once.Digest;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -57,7 +58,13 @@ final class EntityCalls {
    * @param last the answer to its last attempt
    * @param isUncertain true if an attempt may have been applied, and none was told so
    */
-  record Result(Answer last, boolean isUncertain) {}
+  record Result(Answer last, boolean isUncertain) {
+    /** Tells whether it was refused because an entity has too many parked commands. */
+    boolean isOverfull() {
+      return last.clientReply().orElse(null) instanceof ClientReply.Overloaded refusal
+          && refusal.limit().equals(EntityRefusals.OVERFULL);
+    }
+  }
 
   /** From now on calls have stamps. The proxy returns true if it delivers an attempt later. */
   void stampWith(CallStamps source, Predicate<Runnable> proxy) {
@@ -376,10 +383,12 @@ final class EntityCalls {
       if (attempt != number) return;
       number++;
       Next step = call.after(answer);
-      boolean isRepeated = step == Next.AGAIN || step == Next.AT_ONCE;
+      Result result = new Result(answer, step != Next.DONE && call.mayBeApplied());
+      // A client that waited for an operator would make no further load.
+      boolean isRepeated = (step == Next.AGAIN || step == Next.AT_ONCE) && !result.isOverfull();
       if (isRepeated && call.elapsed().compareTo(PATIENCE) < 0)
         nodes.world.after(step == Next.AT_ONCE ? 1 : 20 + chance.nextInt(200), this::next);
-      else then.accept(new Result(answer, step != Next.DONE && call.mayBeApplied()));
+      else then.accept(result);
     }
   }
 }

@@ -271,6 +271,7 @@ public final class ScriptedEntities implements AutoCloseable {
       return error(BadRequest.of(refused).status(), refused.code(), refused.reason());
     if (reply instanceof ClientReply.Conflict conflict)
       return error(409, conflict.code(), conflict.reason());
+    if (result.isOverfull()) return error(429, EntityRefusals.BUSY, EntityRefusals.OVERFULL_TEXT);
     if (reply instanceof ClientReply.Overloaded overloaded)
       return error(429, overloaded.limit(), "Limit reached");
     return result.last() instanceof Answer.CannotServe cannot
