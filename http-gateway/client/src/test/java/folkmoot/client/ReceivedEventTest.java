@@ -42,7 +42,7 @@ class ReceivedEventTest {
 
   @Test
   void aNewerEventIsReadUnlessAMigrationMayLieBetweenOrAFieldWouldBeLost() {
-    assertThat(read("Paid", 3, 2, "{'cents':3,'note':null}")).isEqualTo(new Paid(3, 0));
+    assertThat(read("Paid", 3, 2, "{'cents':3,'fee':1,'note':null}")).isEqualTo(new Paid(3, 1));
     assertThatThrownBy(() -> read("Paid", 3, 2, "{'cents':3,'currency':'USD'}"))
         .hasMessageContainingAll("version 3", "currency");
     for (int migrated : new int[] {0, 3})

@@ -104,6 +104,7 @@ final class ActiveEntity {
   private final EntityNode.TypeInGroup ofType;
   private final Room.Claim room;
   private final TurnSpans spans;
+  private final IdReads idReads;
 
   /** The record as it was last read or written. */
   private Optional<EntityStore.Value> known = Optional.empty();
@@ -111,6 +112,9 @@ final class ActiveEntity {
   private Take take = new Take(Task.RUN, List.of(), Map.of(), Map.of());
   private SortedMap<Integer, Verdict> verdicts = new TreeMap<>();
   private boolean isUncertain;
+
+  /** Is true after a turn has failed, since the copy of this node may be behind. */
+  private boolean distrustsOwnCopy;
 
   /** The log time at which the commit of this turn was refused for a stamp. */
   private Optional<Long> refusedAt = Optional.empty();
@@ -126,6 +130,7 @@ final class ActiveEntity {
     this.entity = address.entity();
     this.ofType = new EntityNode.TypeInGroup(group, entity.type());
     this.spans = new TurnSpans(host);
+    this.idReads = new IdReads(host, entity);
     this.room = host.turns().claim(() -> shared.actor().execute(() -> take(take)));
   }
 
@@ -145,6 +150,7 @@ final class ActiveEntity {
     take = next;
     verdicts = new TreeMap<>();
     isUncertain = false;
+    idReads.clear();
     refusedAt = Optional.empty();
     Optional<String> pin = node.hosts().excludingPin(group, entity.type());
     if (node.keyspace(group).isEmpty()) end(new Verdict.Held(DROPPED));
@@ -210,11 +216,27 @@ final class ActiveEntity {
               List.of(StepList.key(entity.type())),
               inActor(reply -> whenRead(reply, this::onSteps)));
     } else if (take.task() == Task.RUN) {
-      run(keyspace.get(), stored.get(), readable);
+      Optional<String> missing = idReads.missing(readable, stored.get());
+      if (missing.isPresent()) readIdKey(missing.get());
+      else run(keyspace.get(), stored.get(), readable);
     } else {
       node.store()
           .read(group, List.of(attemptsKey()), inActor(reply -> whenRead(reply, this::onAttempts)));
     }
+  }
+
+  /** The turn compares a count, so an old one does no harm. */
+  private void readIdKey(String key) {
+    Consumer<EntityStore.Reply<List<EntityStore.Value>>> then =
+        inActor(reply ->
+            whenRead(
+                reply,
+                values -> {
+                  idReads.put(key, values.get(0));
+                  begin();
+                }));
+    if (distrustsOwnCopy) node.store().read(group, List.of(key), then);
+    else node.store().readNearby(group, key, then);
   }
 
   private void onSteps(List<EntityStore.Value> values) {
@@ -240,6 +262,7 @@ final class ActiveEntity {
       TurnBuilder builder =
           new TurnBuilder(
               node.setup().rules(), basis, target -> EntityKeys.streamTo(target, keyspace, group));
+      idReads.requests().ifPresent(builder::countFrom);
       host.jobStarts().put(address, node.clock().nanos());
       host.workers()
           .submit(
@@ -250,6 +273,7 @@ final class ActiveEntity {
                   inputs,
                   take,
                   list.names(),
+                  idReads.wasErased(),
                   node.random().nextLong(),
                   spans,
                   inActor(this::onRan)));
@@ -362,6 +386,7 @@ final class ActiveEntity {
   /** Finds out which inputs were taken, and what the entity is now. */
   private void check(Optional<Turn> doubtful) {
     known = Optional.empty();
+    distrustsOwnCopy = true;
     List<String> keys =
         new ArrayList<>(
             List.of(

@@ -1,6 +1,7 @@
 package folkmoot.node.entity;
 
 import folkmoot.node.time.Clock;
+import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Role;
@@ -88,6 +89,10 @@ record EntityNode(
         .keyspaces()
         .find(Keyspace.nameOf(group))
         .filter(keyspace -> keyspace.group(group).isPresent());
+  }
+
+  boolean has(Format format) {
+    return store.client().keyspaces().has(format);
   }
 
   boolean leads(String group) {

@@ -2,6 +2,7 @@ package folkmoot.node.entity;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.data.Comparison;
@@ -16,6 +17,7 @@ import folkmoot.protocol.entity.Due;
 import folkmoot.protocol.entity.EntityId;
 import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.entity.EventKeys;
+import folkmoot.protocol.entity.IdKeys;
 import folkmoot.protocol.entity.Parked;
 import folkmoot.protocol.entity.Stored;
 import folkmoot.protocol.entity.StoredEntity;
@@ -34,8 +36,9 @@ import java.util.Optional;
 
 /**
  * Finishes the erasures of a type. It deletes the parked items, calls and events of each entity,
- * and after the quarantine its tombstone. All erasures of a page share one search of the queues.
- * Each deletion compares the key of its erasure, so a late one cannot harm a new entity of that id.
+ * and after the quarantine replaces its tombstone by a mark without its id. All erasures of a page
+ * share one search of the queues. Each deletion compares the key of its erasure, so a late one
+ * cannot harm a new entity of that id.
  */
 final class Erasures implements Cleanup.Job {
   /** The time in the key of an erasure whose quarantine has not begun. */
@@ -244,6 +247,9 @@ final class Erasures implements Cleanup.Job {
       turns.add(new Turn(entity, StoredEntity.TOMBSTONE, StoredEntity.NONE, List.of(), own, true));
       conditions.addAll(own.compare());
       steps.addAll(own.then());
+      if (cleanup.node.has(Format.SAFE_DEFAULTS))
+        steps.add(
+            new Step.PutFor(IdKeys.erased(entity), Counters.encode(0), IdKeys.KEPT.toMillis()));
       start = Math.max(start, erasedAt(erasure));
     }
     steps.add(new Step.Put(EventKeys.historyStart(type), Counters.encode(start)));

@@ -82,9 +82,7 @@ record HostParts(
     EntityCode.Invocation invocation =
         new EntityCode.Invocation(
             stored,
-            input instanceof Asked asked && keyspaceOfNonces.isPresent()
-                ? asked.asCause()
-                : input.message(),
+            input.message(),
             node.clock().wallMillis(),
             node.clock().doubtMillis(),
             seed,

@@ -11,7 +11,9 @@ import folkmoot.protocol.entity.EntityLimits;
 import folkmoot.protocol.entity.EntityRefusals;
 import folkmoot.protocol.entity.EntityRules;
 import folkmoot.protocol.entity.Input;
+import folkmoot.protocol.entity.Lives;
 import folkmoot.protocol.entity.Message;
+import folkmoot.protocol.entity.NonceRule;
 import folkmoot.protocol.entity.Receipt;
 import folkmoot.protocol.entity.Remark;
 import folkmoot.protocol.entity.Repairs;
@@ -34,6 +36,7 @@ import java.util.function.IntPredicate;
  *
  * @param inputs those of the {@code take} that this code can read
  * @param indexes the names of those that are listed
+ * @param wasErased true if an earlier entity with this id is known to have been erased
  * @param seed of the random numbers of all commands
  */
 record TurnRun(
@@ -43,6 +46,7 @@ record TurnRun(
     List<Input> inputs,
     ActiveEntity.Take take,
     Set<String> indexes,
+    boolean wasErased,
     long seed,
     TurnSpans spans,
     Consumer<Result> then)
@@ -130,13 +134,16 @@ record TurnRun(
         && due.atMillis() > host.node().clock().wallMillis();
   }
 
-  /** Returns nothing if the nonces are random, as those of a client's command usually are. */
-  private Optional<String> keyspaceOfNonces(Input input) {
-    boolean isRandom =
-        input instanceof Asked asked
-            && (!host.code().type().hasKeysFromCommands()
-                || asked.request().equals(Asked.NO_REQUEST));
-    return isRandom ? Optional.empty() : Optional.of(Keyspace.nameOf(group));
+  /**
+   * Returns the input from whose nonce those of its requests follow; nothing if they are random.
+   */
+  private Optional<Input> asCause(Input input) {
+    if (!(input instanceof Asked asked)) return Optional.of(input);
+    if (host.code().type().hasKeysFromCommands() && !asked.request().equals(Asked.NO_REQUEST))
+      return Optional.of(asked.withNonce(NonceRule.ofCommand(asked)));
+    return builder
+        .countBefore(asked)
+        .map(earlier -> asked.withNonce(rules().nonce().ofCommand(asked, earlier)));
   }
 
   private EntityRules rules() {
@@ -167,9 +174,12 @@ record TurnRun(
   private List<Remark> lateSuccess(Message dropped) {
     return dropped.attachment().orElse(null) instanceof Attachment.Awaited answer
             && answer.outcome().kind() == Attachment.Outcome.Kind.SUCCEEDED
-            && !host.code().type().expects(Remark.TOO_LATE.text())
-        ? List.of(Remark.TOO_LATE)
+        ? unlessExpected(Remark.TOO_LATE)
         : List.of();
+  }
+
+  private List<Remark> unlessExpected(Remark remark) {
+    return host.code().type().expects(remark.text()) ? List.of() : List.of(remark);
   }
 
   private boolean isOutdated(Message message) {
@@ -183,23 +193,27 @@ record TurnRun(
     if (isDropped(input.message()))
       return Effects.none(stored, Receipt.REJECTED, new byte[0], "")
           .remarking(lateSuccess(input.message()));
+    if (wasErased && Lives.mayFollowErasure(input.message(), stored))
+      return Effects.none(stored, Receipt.REJECTED, EntityCode.ERASED.body(), "")
+          .remarking(unlessExpected(Remark.ERASED));
     if (!stored.isErased() && isOutdated(input.message()))
       return EntityCode.outdated(stored, builder.basis().version());
     if (!stored.isErased() && take.failures().containsKey(input.key()))
       return EntityCode.failure(stored, take.failures().get(input.key()));
     HandlerRun earlier = take.earlierRuns().get(input.key());
+    Optional<Input> cause = asCause(input);
     return spans.run(
         input,
         () ->
-            earlier != null && earlier.beganWith(stored, indexes)
+            earlier != null && cause.isEmpty() && earlier.beganWith(stored, indexes)
                 ? earlier.effects()
                 : host.run(
                         group,
                         stored,
-                        withPlainAnswer(input),
+                        withPlainAnswer(cause.orElse(input)),
                         ownSeed,
                         indexes,
-                        keyspaceOfNonces(input))
+                        cause.map(_ -> Keyspace.nameOf(group)))
                     .effects());
   }
 

@@ -6,6 +6,7 @@ import folkmoot.protocol.entity.Call;
 import folkmoot.protocol.entity.EntityId;
 import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.entity.EventKeys;
+import folkmoot.protocol.entity.IdKeys;
 import folkmoot.protocol.entity.KeyKind;
 import folkmoot.protocol.entity.Message;
 import folkmoot.protocol.entity.Parked;
@@ -76,6 +77,8 @@ record RecordOwners(SplitCommand split, SplitRule rule) {
       case WATERMARK, ATTEMPTS -> NONE;
       case STREAM_VERSION -> ofOwner(key).orElse(ALL);
       case ERASURE -> hashed(EventKeys.erasedBy(key).toString());
+      case REQUESTS, ERASED ->
+          child(Partitioning.partitionOfHash(IdKeys.hashIn(rest), split.partitions()));
       case LAST_POSITION, INDEX_LIST, INDEX_WALK, PAUSED -> ALL;
       case SUSPENDED, CONSUMER, FEED, HISTORY_START, MIGRATIONS -> ALL;
     };

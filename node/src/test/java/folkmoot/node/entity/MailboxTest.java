@@ -39,7 +39,8 @@ class MailboxTest {
                 0,
                 0,
                 Optional.empty(),
-                Optional.empty())));
+                Optional.empty(),
+                false)));
 
     assertThat(mailbox.waitingLike(command(ofRun)).isPresent()).isEqualTo(serves);
   }

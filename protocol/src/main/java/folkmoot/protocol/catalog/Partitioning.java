@@ -46,7 +46,12 @@ public enum Partitioning {
 
   /** Returns the number of the partition of a key, from 0. */
   public int partitionOf(String key, int partitions) {
-    return (int) Long.remainderUnsigned(Hash64.of(tagOf(key).orElse(key)), partitions);
+    return partitionOfHash(Hash64.of(tagOf(key).orElse(key)), partitions);
+  }
+
+  /** Does the same, given the {@link Hash64} of a key. */
+  public static int partitionOfHash(long hash, int partitions) {
+    return (int) Long.remainderUnsigned(hash, partitions);
   }
 
   /** All keys that begin with this text have the tag that it has. */

@@ -3,7 +3,6 @@ package folkmoot.protocol.entity;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.once.Digest;
 import folkmoot.protocol.once.Stamps;
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
@@ -16,6 +15,7 @@ import java.util.Optional;
  * @param lastRunMillis after this time an earlier receipt may be gone, so it must not run
  * @param stamp of its call; see {@link Stamps}
  * @param caller the code of its client, if that has named it
+ * @param hasKeyOfCaller true if its idempotency key may come again in another call
  */
 public record Asked(
     Message message,
@@ -25,7 +25,8 @@ public record Asked(
     long rememberMillis,
     long lastRunMillis,
     Optional<Long> stamp,
-    Optional<Operation.Ask.Caller> caller)
+    Optional<Operation.Ask.Caller> caller,
+    boolean hasKeyOfCaller)
     implements Input {
   /** The digest of a command without an idempotency key, and of a stored one. */
   public static final Digest NO_REQUEST = new Digest(0, 0);
@@ -49,17 +50,29 @@ public record Asked(
         ask.rememberMillis(),
         ask.firstSentMillis() + ask.rememberMillis() / 2,
         ask.key().stamp(),
-        ask.caller());
+        ask.caller(),
+        ask.key().ofCaller().orElse(false));
   }
 
-  /** Returns its message with a nonce that follows from its idempotency key. */
-  public Message asCause() {
-    long nonce = Digest.of(key.getBytes(StandardCharsets.UTF_8)).high();
-    return new Message(nonce, message.to(), message.code(), message.command(), message.body())
-        .with(message.trace());
+  /** Returns it with the nonce from which those of its requests follow. */
+  public Asked withNonce(long nonce) {
+    Message cause =
+        new Message(nonce, message.to(), message.code(), message.command(), message.body())
+            .with(message.trace());
+    return new Asked(
+        cause, key, request, sorted, rememberMillis, lastRunMillis, stamp, caller, hasKeyOfCaller);
   }
 
   public Asked withSorted(Optional<Digest> digest) {
-    return new Asked(message, key, request, digest, rememberMillis, lastRunMillis, stamp, caller);
+    return new Asked(
+        message,
+        key,
+        request,
+        digest,
+        rememberMillis,
+        lastRunMillis,
+        stamp,
+        caller,
+        hasKeyOfCaller);
   }
 }

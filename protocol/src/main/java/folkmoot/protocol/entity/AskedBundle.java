@@ -46,7 +46,8 @@ public record AskedBundle(Asked whole, List<Entry> commands) {
               whole.rememberMillis(),
               whole.lastRunMillis(),
               whole.stamp(),
-              whole.caller());
+              whole.caller(),
+              /* hasKeyOfCaller= */ false);
       commands.add(new Entry(each.position(), input));
     }
     return new AskedBundle(whole, commands);

@@ -39,6 +39,11 @@ public record Effects(
         List.of());
   }
 
+  /** Tells whether anything in it has a nonce. */
+  public boolean hasRequests() {
+    return !(scheduled.isEmpty() && sent.isEmpty() && calls.isEmpty() && events.isEmpty());
+  }
+
   public Effects withNext(StoredEntity other) {
     return new Effects(other, scheduled, sent, calls, events, status, json, error, remarks);
   }

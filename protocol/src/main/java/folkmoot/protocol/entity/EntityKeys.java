@@ -131,6 +131,7 @@ public final class EntityKeys {
       case POSITION, LAST_POSITION, STREAM_VERSION -> value;
       case WATERMARK, ATTEMPTS, INDEX_ENTRY, INDEX_WALK, PAUSED -> value;
       case SUSPENDED, CONSUMER, FEED, HISTORY_START -> value;
+      case REQUESTS, ERASED -> value;
       case ERASURE -> EventKeys.erasedBy(key);
     };
   }

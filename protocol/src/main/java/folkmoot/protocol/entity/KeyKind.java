@@ -1,5 +1,6 @@
 package folkmoot.protocol.entity;
 
+import folkmoot.protocol.Format;
 import folkmoot.protocol.stream.StreamKeys;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +34,11 @@ public enum KeyKind {
   ERASURE("z/"),
   HISTORY_START("h/"),
   /** The {@link StepList} of a type. */
-  MIGRATIONS("m/");
+  MIGRATIONS("m/"),
+  /** The {@link RequestCount} of an entity. */
+  REQUESTS("q/"),
+  /** Says that an entity was erased, and that its tombstone is gone. */
+  ERASED("g/");
 
   private static final List<KeyKind> ALL = List.of(values());
 
@@ -49,6 +54,11 @@ public enum KeyKind {
       if (kind.prefix.endsWith("/") ? key.startsWith(kind.prefix) : key.equals(kind.prefix))
         return Optional.of(kind);
     return Optional.empty();
+  }
+
+  /** Returns the format without which no such key may be stored. */
+  public Format format() {
+    return this == REQUESTS || this == ERASED ? Format.SAFE_DEFAULTS : Format.OLDEST;
   }
 
   /** Returns what follows the prefix in a key of this kind. */

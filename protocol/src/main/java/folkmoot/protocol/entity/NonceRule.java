@@ -1,6 +1,9 @@
 package folkmoot.protocol.entity;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import folkmoot.protocol.ByteWriter;
+import folkmoot.protocol.data.Transaction.Step;
 import folkmoot.protocol.once.Digest;
 import java.util.List;
 
@@ -20,6 +23,21 @@ public interface NonceRule {
    * @param dueMillis of a timer; otherwise 0
    */
   record Request(String kind, String target, String name, List<String> bodies, long dueMillis) {}
+
+  /** Returns the nonce of a client's command whose key is never used for another one. */
+  static long ofCommand(Asked command) {
+    return Digest.of(command.key().getBytes(UTF_8)).high();
+  }
+
+  /** Returns the nonce of a client's command whose key may be used again for other work. */
+  default long ofCommand(Asked command, RequestCount earlier) {
+    return Digest.of(new ByteWriter().text(command.key()).number(earlier.count()).toBytes()).high();
+  }
+
+  /** Returns the step that ends a count, when its entity has lost its record. */
+  default Step afterDeletion(EntityId entity) {
+    return new Step.Extend(IdKeys.requests(entity), IdKeys.KEPT.toMillis());
+  }
 
   /** Returns what makes two requests equal. */
   default Request identity(Request request) {

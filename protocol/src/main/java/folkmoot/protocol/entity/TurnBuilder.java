@@ -24,11 +24,15 @@ public final class TurnBuilder {
   /** What the value of an index takes in the record and as an entry, at most. */
   private static final int INDEX_BYTES = 850;
 
+  /** What a step or a comparison for a {@link RequestCount} takes, at most. */
+  private static final int COUNT_BYTES = 80;
+
   /** Is kept free for the keys that every turn names. */
   static final int SPARE_BYTES = 8 * (EntityLimits.ID_BYTES + OVERHEAD_BYTES);
 
   private final TurnRule rule;
   private final IndexRule indexRule;
+  private final NonceRule nonceRule;
   private final Turn.Basis basis;
   private final EntityId entity;
   private final StoredEntity before;
@@ -44,6 +48,8 @@ public final class TurnBuilder {
   private int bytes;
   private int events;
   private boolean hasStoredCommand;
+  private Optional<RequestCount> requests = Optional.empty();
+  private boolean hasCounted;
 
   /**
    * Begins a turn. {@code streamTo} gives the inbox or the outbox for the messages to an entity.
@@ -51,6 +57,7 @@ public final class TurnBuilder {
   public TurnBuilder(EntityRules rules, Turn.Basis basis, Function<EntityId, String> streamTo) {
     this.rule = rules.turn();
     this.indexRule = rules.index();
+    this.nonceRule = rules.nonce();
     this.basis = basis;
     this.entity = basis.entity();
     this.before = basis.record();
@@ -60,6 +67,17 @@ public final class TurnBuilder {
     comparisons.addAll(rule.requiresRecord(entity, basis.version()));
     comparisons.addAll(indexRule.requiresList(entity.type(), basis.listVersion()));
     bytes = before.indexValues().size() * INDEX_BYTES;
+  }
+
+  /** Makes it count the commands that have a key of their caller, and make a request. */
+  public void countFrom(RequestCount stored) {
+    requests = Optional.of(stored);
+    bytes += 2 * COUNT_BYTES;
+  }
+
+  /** Returns the count before a command, if that is one of those which are counted. */
+  public Optional<RequestCount> countBefore(Input input) {
+    return requests.filter(_ -> input instanceof Asked asked && asked.hasKeyOfCaller());
   }
 
   /** Returns the record after the commands so far. */
@@ -97,6 +115,10 @@ public final class TurnBuilder {
     comparisons.addAll(rule.requires(input));
     if (input instanceof Due && !hasStoredCommand) comparisons.addAll(rule.requiresNoPause());
     hasStoredCommand |= input instanceof Due;
+    if (effects.hasRequests() && countBefore(input).isPresent()) {
+      requests = requests.map(RequestCount::next);
+      hasCounted = true;
+    }
     if (input instanceof Asked asked) window = TimeWindow.both(window, rule.window(asked));
     return true;
   }
@@ -193,6 +215,7 @@ public final class TurnBuilder {
 
   private static int recordBytes(StoredEntity stored) {
     return stored.state().length
+        + (isGone(stored) ? COUNT_BYTES : 0)
         + (stored.life() == Life.NONE ? 0 : OVERHEAD_BYTES)
         + (stored.timers().size()
                 + stored.parkedTimers().size()
@@ -200,6 +223,10 @@ public final class TurnBuilder {
                 + (stored.isErased() ? 2 : 0))
             * (EntityLimits.ID_BYTES + OVERHEAD_BYTES)
         + stored.indexValues().size() * INDEX_BYTES;
+  }
+
+  private static boolean isGone(StoredEntity stored) {
+    return stored.isEmpty() || stored.isErased();
   }
 
   static int size(String key) {
@@ -232,13 +259,21 @@ public final class TurnBuilder {
     all.addAll(steps);
     if (present.isErased() && !before.isErased())
       all.add(new Step.Put(EventKeys.erasure(entity, 0), Counters.encode(0)));
+    List<Comparison> conditions = new ArrayList<>(comparisons);
+    if (hasCounted) {
+      conditions.add(requests.orElseThrow().isUnchanged());
+      all.add(requests.orElseThrow().write());
+    }
+    // This step stores nothing if there is no count, so it needs no newer format.
+    if (isGone(present) && (hasCounted || !isGone(before)))
+      all.add(nonceRule.afterDeletion(entity));
     appends.forEach((stream, some) -> all.add(new Step.Append(stream, some)));
     return new Turn(
         entity,
         before,
         present,
         List.copyOf(taken),
-        new Transaction(comparisons, all, otherwise, 0, window),
+        new Transaction(conditions, all, otherwise, 0, window),
         !all.stream().allMatch(Step.PutFor.class::isInstance));
   }
 }

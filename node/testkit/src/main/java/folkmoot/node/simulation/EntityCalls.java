@@ -104,6 +104,7 @@ final class EntityCalls {
                 .map(text -> Digest.of(text.getBytes(StandardCharsets.UTF_8)))
                 .orElse(new Digest(0, ++numbers)),
             Digest.of(command.getBytes(StandardCharsets.UTF_8), body));
+    IdempotencyKey sent = idempotencyKey.isPresent() ? key.chosenByCaller() : key;
     long remember =
         idempotencyKey.isPresent() ? rememberMillis : EntityLimits.LEAST_REMEMBER_MILLIS;
     long invoked = nowNanos();
@@ -116,7 +117,7 @@ final class EntityCalls {
                         entity.id(),
                         command,
                         body,
-                        key.stamped(stamp),
+                        sent.stamped(stamp),
                         remember,
                         firstSentMillis)
                     .from(caller),
