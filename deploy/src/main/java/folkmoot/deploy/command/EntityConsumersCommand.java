@@ -27,20 +27,20 @@ final class EntityConsumersCommand extends EntitySubcommand {
   @Option(
       names = "--skip",
       paramLabel = "NAME",
-      description = "Moves this one past its next event, and prints that event.")
+      description = "Moves this one past the event that --event names, and prints that event.")
   String skip;
 
   @Option(
       names = "--partition",
       paramLabel = "N",
-      description = "Where to skip, if several partitions have unread events.")
+      description = "The only partition in which to look for that event.")
   Integer partition;
 
   @Option(
       names = "--event",
       paramLabel = "ID",
       description =
-          "Skips only if the next event has this id, so that the command can be repeated.")
+          "The id of the event to skip, from the log of the consumer. It must be the next one.")
   String eventId;
 
   @Option(
@@ -63,6 +63,9 @@ final class EntityConsumersCommand extends EntitySubcommand {
     if ((reset == null) != (to == null)) throw Failure.usage("--reset, --to: both or neither");
     if ((partition != null || eventId != null) && skip == null)
       throw Failure.usage("--partition, --event: only with --skip");
+    if (skip != null && eventId == null)
+      throw Failure.usage(
+          "--skip needs --event with the id from the log of the consumer, so that a repetition skips no other event");
     if (skip != null) return skip(terminal);
     if (reset != null) return reset(terminal);
     if (delete != null) return write("DELETE", path("feeds", type, delete), "deleted", terminal);
@@ -87,11 +90,6 @@ final class EntityConsumersCommand extends EntitySubcommand {
     EventSkip feed = new EventSkip(client(), path("feeds", type, skip));
     List<Integer> behind =
         partition == null ? feed.partitionsBehind(this::isMeant) : List.of(partition);
-    if (behind.size() > 1)
-      throw Failure.usage(
-          "--partition: name one of "
-              + behind
-              + ", which all have unread events; the log of the consumer says where it fails");
     Reply page =
         behind.stream()
             .findFirst()
@@ -100,9 +98,7 @@ final class EntityConsumersCommand extends EntitySubcommand {
             .orElseThrow(() ->
                 Failure.of(
                     ExitCode.NOT_FOUND,
-                    eventId == null
-                        ? "the consumer has no unread event"
-                        : "that is not the next event of the consumer, so nothing is skipped"));
+                    "that is not the next event of the consumer, so nothing is skipped"));
     byte[] event = JsonParts.items(JsonParts.fields(page.answer().body()).get("events")).get(0);
     // It comes first, since the outcome of the write may stay unknown.
     terminal.say(Terminal.plain(KeyRange.oneLine(event)));
@@ -117,6 +113,6 @@ final class EntityConsumersCommand extends EntitySubcommand {
   }
 
   private boolean isMeant(Reply page) {
-    return eventId == null || eventId.equals(page.answer().json().at("/events/0/id").asText());
+    return eventId.equals(page.answer().json().at("/events/0/id").asText());
   }
 }

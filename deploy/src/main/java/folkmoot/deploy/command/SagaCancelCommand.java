@@ -5,7 +5,10 @@ import folkmoot.deploy.terminal.Terminal;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "cancel", description = "Makes a running saga compensate its steps.")
+@Command(
+    name = "cancel",
+    description =
+        "Makes a running saga compensate its steps, unless its last one cannot be undone and has run.")
 final class SagaCancelCommand extends SagaSubcommand {
   @Parameters(paramLabel = "ID", description = "The saga.")
   String id;

@@ -31,20 +31,21 @@ final class SagaResolveCommand extends SagaSubcommand {
       names = "--as",
       required = true,
       paramLabel = "HOW",
-      description = "retry: try the compensation again; done: you have repaired it by hand.")
+      description =
+          "retry: try the step again; done: you have undone it by hand; completed: it is the last step, and has run.")
   String how;
 
   @Option(
       names = "--note",
       paramLabel = "TEXT",
-      description = "Why; it is stored with the saga. Required for done.")
+      description = "Why; it is stored with the saga. Required unless it is a retry.")
   String note;
 
   @Option(
       names = "--step",
       paramLabel = "NAME",
       description =
-          "Only if the saga is stuck at this step, so that a repetition resolves no other.")
+          "Only if the saga is stuck at this step, so that a repetition resolves no other. Required for done.")
   String step;
 
   SagaResolveCommand(Dependencies dependencies) {
@@ -59,14 +60,16 @@ final class SagaResolveCommand extends SagaSubcommand {
       throw Failure.usage(
           "resolve needs either the id of a saga or --name NAME"
               + (id == null ? "" : ", not both"));
-    if (!List.of("retry", "done").contains(how))
-      throw Failure.usage("--as: retry or done is allowed");
-    if (note == null && how.equals("done"))
-      throw Failure.usage("--as done needs a --note that says what was repaired");
+    if (!List.of("retry", "done", "completed").contains(how))
+      throw Failure.usage("--as: retry, done or completed is allowed");
+    if (note == null && !how.equals("retry"))
+      throw Failure.usage("--as " + how + " needs a --note that says what was done");
+    if (step == null && how.equals("done"))
+      throw Failure.usage(
+          "--as done needs the --step that is done, so that a repetition skips no other one");
     return id == null ? resolveAll(terminal) : show(resolve(id), true, terminal);
   }
 
-  /** This is never sent twice: a second "done" could skip the next stuck step. */
   private Reply resolve(String saga) {
     ObjectNode body =
         object().put("as", how).put("note", note == null ? "moot saga resolve" : note);
@@ -82,7 +85,6 @@ final class SagaResolveCommand extends SagaSubcommand {
       String each = saga.path("id").asText();
       try {
         HttpAnswer answer = resolve(each).answer();
-        answer.warnings().forEach(terminal::warn);
         if (answer.ok()) resolved.add(each);
         else if (!answer.json().path("code").asText().equals("saga_state"))
           throw Failure.of(Verdict.of(answer, true), answer.error());

@@ -62,10 +62,12 @@ class SagaCommandsTest extends TwoStubs {
   @Test
   void aResolutionWithoutAnAnswerIsNotRepeated() {
     first.play(asked -> new Answer(0, ""));
-    assertThat(shell.run("saga", "resolve", "a", "--as", "done", "--note", "n")).isEqualTo(6);
+    assertThat(shell.run("saga", "resolve", "a", "--as", "done", "--note", "n", "--step", "s"))
+        .isEqualTo(6);
     assertThat(first.asked())
         .containsExactly(
-            new Asked("POST", "/v1/sagas/a/resolve", "{\"as\":\"done\",\"note\":\"n\"}"));
+            new Asked(
+                "POST", "/v1/sagas/a/resolve", "{\"as\":\"done\",\"note\":\"n\",\"step\":\"s\"}"));
     assertThat(second.asked()).isEmpty();
   }
 
@@ -79,8 +81,10 @@ class SagaCommandsTest extends TwoStubs {
     "saga resolve --as retry, --name",
     "saga resolve --name= --as retry, --name",
     "saga resolve a --name b --as retry, either",
-    "saga resolve a --as skip, retry or done",
+    "saga resolve a --as skip, done or completed",
     "saga resolve a --as done, --note",
+    "saga resolve a --as done --note n, --step",
+    "entity consumers shop order --skip report, --event",
     "lock a, COMMAND",
     "lock a --ttl 1s -- true, from 2s"
   })

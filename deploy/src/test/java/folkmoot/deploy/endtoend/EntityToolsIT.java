@@ -224,22 +224,18 @@ class EntityToolsIT {
     assertThat(moot(2, "list stage show " + cursor)).contains("by-day");
 
     String consumers = "consumers stage show ";
-    assertThat(moot(2, consumers + "--skip report")).contains("--partition", "[0, 1]");
-    assertThat(moot(0, consumers + "--skip report --partition 1"))
-        .contains("Hamlet")
-        .isNotEqualTo(moot(0, consumers + "--skip report --partition 1"));
-    moot(0, consumers + "--reset report --to now");
-    assertThat(moot(3, consumers + "--skip report")).contains("no unread event");
+    assertThat(moot(2, consumers + "--skip report")).contains("--event");
     node.client().keyspace("stage").entity(SHOW, "late").ask(new Show("Lear", 31)).join();
-    assertThat(moot(0, consumers + "--skip report --json")).contains("\"skipped\"", "Lear");
-    moot(3, consumers + "--skip report");
-    moot(0, consumers + "--reset report --to oldest");
-    moot(2, consumers + "--skip report");
-    String id = moot(0, consumers + "--skip report --partition 0").split("\"id\":\"", -1)[1];
-    String once = consumers + "--skip report --event " + id.substring(0, id.indexOf('"'));
+    String feed = "/v1/keyspaces/stage/feeds/show/report?partition=1";
+    String id = node.client().call("GET", feed, "").join().at("/events/0/id").asText();
+    String once = consumers + "--skip report --event " + id;
+    moot(0, consumers + "--reset report --to now");
     assertThat(moot(3, once)).contains("nothing is skipped");
     moot(0, consumers + "--reset report --to oldest");
-    assertThat(moot(0, once)).contains("skipped in partition 0");
+    moot(3, once + " --partition 0");
+    assertThat(moot(0, once + " --json")).contains("\"skipped\"", "Hamlet");
+    moot(0, consumers + "--reset report --to oldest");
+    assertThat(moot(0, once)).contains("skipped in partition 1");
     moot(3, once);
     moot(3, consumers + "--reset nobody --to now");
     assertThat(moot(2, consumers + "--reset report --to never")).contains("oldest or now");

@@ -7,6 +7,7 @@ import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
+import folkmoot.protocol.client.Role;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.lock.LockRule;
 import folkmoot.protocol.saga.Attempts;
@@ -93,6 +94,9 @@ final class SagaExecution {
   private Behavior<Command> onRecord(ClientReply reply) {
     if (reply instanceof ClientReply.Absent) return pause(Optional.empty());
     if (!(reply instanceof ClientReply.Found found)) return tryLater();
+    // The next coordinator must be able to tell which calls this one may have sent.
+    if (!found.served().nodeId().equals(dependencies.client().store().self())
+        || found.served().role() != Role.LEADER) return tryLater();
     Saga stored = SagaCodec.saga(found.value());
     attempts =
         stored.step() == saga.step() ? attempts.across(saga, stored) : Attempts.inherited(stored);
@@ -154,17 +158,17 @@ final class SagaExecution {
     SagaStep step = steps.get(saga.step());
     CallResult result = dependencies.rules().states().interpret(saga, step, attempts, told);
     Saga next = dependencies.rules().states().after(saga, step, attempts, result);
+    boolean isAction = saga.state() == Saga.State.RUNNING || nextAttempt().seeksOutcome();
     attempts = attempts.after(told);
     if (result instanceof CallResult.Rejected && saga.state() == Saga.State.RUNNING)
       rejectedStep = saga.step();
     return switch (result) {
-      case CallResult.Succeeded _ when saga.state() == Saga.State.COMPENSATING ->
+      case CallResult.Succeeded _ when !isAction ->
           nextAttempt()
               .warning(rejectedStep == saga.step())
               .map(warning -> warn(next, warning))
               .orElseGet(() -> write(next, this::attempt));
-      case CallResult.Succeeded success
-          when step.keepsResult() && saga.state() == Saga.State.RUNNING -> {
+      case CallResult.Succeeded success when step.keepsResult() -> {
         // If this write fails, the steps are read again with the record.
         steps = new ArrayList<>(steps);
         steps.set(saga.step(), step.withResult(StepInputs.resultOf(success).orElseThrow()));
@@ -220,9 +224,7 @@ final class SagaExecution {
           version = ran.version();
           dependencies.meters().entered(next.state());
           if (next.state() == Saga.State.STUCK)
-            context
-                .getLog()
-                .warn("saga {} is stuck: its step {} cannot be compensated", id, next.step());
+            context.getLog().warn("saga {} is stuck at its step {}", id, next.step());
           return then.get();
         });
   }

@@ -15,6 +15,7 @@ import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.entity.Trace;
 import folkmoot.protocol.saga.Attempts;
 import folkmoot.protocol.saga.Saga;
+import folkmoot.protocol.saga.SagaRule;
 import folkmoot.protocol.saga.SagaStep;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -39,6 +40,8 @@ record StepAttempt(
     SagaCoordinator.Dependencies dependencies) {
   private static final Transaction NOTHING = new Transaction(List.of(), List.of(), List.of(), 0);
 
+  private static final CallResult NO_EFFECT = new CallResult.Rejected("it has had no effect");
+
   /** An attempt of this length is never cut short. A transaction is sent again after it. */
   private static final long SHORT_MILLIS = 30_000;
 
@@ -47,9 +50,6 @@ record StepAttempt(
 
   /** The results of all steps are stored in one value. */
   private static final int MAX_RESULT_BYTES = 256 << 10;
-
-  /** The record of a saga may have a warning for each step. */
-  private static final int MAX_POINTER_CHARS = 200;
 
   private SagaStep step() {
     return steps.get(saga.step());
@@ -61,38 +61,38 @@ record StepAttempt(
         : step().compensation();
   }
 
+  /** Tells whether it finds out how a decisive step has ended, instead of compensating that. */
+  boolean seeksOutcome() {
+    return saga.state() != Saga.State.RUNNING
+        && dependencies.rules().states().isDecisive(saga, step());
+  }
+
   boolean isCall() {
-    return task().filter(SagaStep.Call.class::isInstance).isPresent();
+    return step().action() instanceof SagaStep.Call && (task().isPresent() || seeksOutcome());
   }
 
   /**
-   * Says what the step leaves undone, once its compensation has succeeded.
+   * Says what the step leaves undone, once the saga has passed it on its way back.
    *
    * @param wasRejected true if its action is known to have had no effect
    */
   Optional<String> warning(boolean wasRejected) {
-    StepInputs inputs = StepInputs.of(steps);
-    if (step().action() instanceof SagaStep.Call action && inputs.wasNeverSent(action))
-      return Optional.empty();
-    if (step().compensation().isEmpty())
-      return wasRejected
-          ? Optional.empty()
-          : Optional.of(step().name() + " may have run, and has no compensation");
-    if (!(step().compensation().get() instanceof SagaStep.Call compensation))
-      return Optional.empty();
-    return Optional.of(String.join(", ", inputs.missedPointers(compensation)))
-        .filter(pointers -> !pointers.isEmpty())
-        .map(pointers ->
-            pointers.codePointCount(0, pointers.length()) <= MAX_POINTER_CHARS
-                ? pointers
-                : pointers.substring(0, pointers.offsetByCodePoints(0, MAX_POINTER_CHARS)) + "...")
-        .map(pointers -> "the compensation of " + step().name() + " got null for " + pointers);
+    return step().compensation().isPresent() || wasRejected || wasNeverSent()
+        ? Optional.empty()
+        : Optional.of(step().name() + " may have run, and has no compensation");
+  }
+
+  private boolean wasNeverSent() {
+    return step().action() instanceof SagaStep.Call action
+        && StepInputs.of(steps).wasNeverSent(action);
   }
 
   /** Tells the result exactly once, on any thread. */
   void run(Consumer<CallResult> result) {
     Optional<SagaStep.Task> task = task();
-    if (task.isPresent() && task.get() instanceof SagaStep.Call call) {
+    if (seeksOutcome()) {
+      seekOutcome(result);
+    } else if (task.isPresent() && task.get() instanceof SagaStep.Call call) {
       call(call, result);
     } else if (task.isPresent()) {
       transact((SagaStep.Txn) task.get(), result);
@@ -104,11 +104,46 @@ record StepAttempt(
     }
   }
 
+  /**
+   * The marker knows the outcome of a transaction. A call is sent again only if an operator says
+   * so, since that may be the first time that it arrives. After a recovery it is never sent, since
+   * the steps before it may not have run.
+   */
+  private void seekOutcome(Consumer<CallResult> outcome) {
+    boolean isRecovered = saga.cause().equals(SagaRule.RECOVERED);
+    if (step().action() instanceof SagaStep.Txn action) {
+      if (catalog.isDropped(groupNow(action)) && !isRecovered) outcome.accept(NO_EFFECT);
+      else transact(new SagaStep.Txn(action.group(), NOTHING), outcome);
+    } else if (wasNeverSent()) {
+      outcome.accept(NO_EFFECT);
+    } else if (isRecovered) {
+      outcome.accept(unknown(SagaRule.RECOVERED));
+    } else if (saga.isRetriedByOperator()) {
+      new StepAttempt(saga.asRunning(), steps, before, catalog, dependencies)
+          .run(told ->
+              outcome.accept(
+                  told instanceof CallResult.Rejected rejected && !Attempts.holdsForAll(rejected)
+                      ? unknown(rejected.detail())
+                      : told));
+    } else {
+      outcome.accept(before.action().orElse(NO_EFFECT));
+    }
+  }
+
+  private static CallResult unknown(String why) {
+    return new CallResult.Failed(CallResult.Cause.ERROR, why, Duration.ZERO);
+  }
+
+  /** A transaction that cannot run says nothing about the outcome of an earlier one. */
+  private CallResult refusal(String why) {
+    return seeksOutcome() ? unknown(why) : new CallResult.Rejected(why);
+  }
+
   private void call(SagaStep.Call stored, Consumer<CallResult> result) {
     boolean isCompensation = saga.state() != Saga.State.RUNNING;
     boolean keepsAnswer = step().keepsResult() && !isCompensation;
     StepInputs inputs = StepInputs.of(steps);
-    if (isCompensation && inputs.wasNeverSent((SagaStep.Call) step().action())) {
+    if (isCompensation && wasNeverSent()) {
       result.accept(new CallResult.Succeeded());
       return;
     }
@@ -182,7 +217,7 @@ record StepAttempt(
   private void transact(SagaStep.Txn txn, Consumer<CallResult> result) {
     Optional<String> obstacle = obstacle(txn);
     if (obstacle.isPresent()) {
-      result.accept(new CallResult.Rejected(obstacle.get()));
+      result.accept(refusal(obstacle.get()));
       return;
     }
     Optional<Keyspace> keyspace = keyspaceOf(txn);
@@ -219,11 +254,14 @@ record StepAttempt(
   private CallResult resultOf(SagaStep.Txn txn, ClientReply reply) {
     return switch (reply) {
       case null -> unanswered(txn);
+      case ClientReply.Ran ran when seeksOutcome() ->
+          dependencies.rules().markers().hasRun(ran.succeeded(), ran.results())
+              ? new CallResult.Succeeded()
+              : NO_EFFECT;
       case ClientReply.Ran ran ->
           dependencies.rules().markers().result(saga, ran.succeeded(), ran.results());
-      case ClientReply.Undone undone ->
-          new CallResult.Rejected(undone.why().name().toLowerCase(Locale.ROOT));
-      case ClientReply.Refused refused -> new CallResult.Rejected(refused.reason());
+      case ClientReply.Undone undone -> refusal(undone.why().name().toLowerCase(Locale.ROOT));
+      case ClientReply.Refused refused -> refusal(refused.reason());
       case ClientReply.Found _,
           ClientReply.Page _,
           ClientReply.Absent _,

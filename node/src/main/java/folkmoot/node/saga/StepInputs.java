@@ -60,7 +60,10 @@ record StepInputs(JsonValue.Fields results) {
   }
 
   /**
-   * @param isCompensation a missing value is null in the body: the action may never have answered
+   * Returns a call with its inputs.
+   *
+   * @param isCompensation if so, the values of a step without a result are null in the body, since
+   *     its action may never have answered
    */
   SagaStep.Call fill(SagaStep.Call call, boolean isCompensation) throws Unusable {
     if (call.inputs().isEmpty()) return call;
@@ -70,7 +73,9 @@ record StepInputs(JsonValue.Fields results) {
     for (Map.Entry<String, String> input : call.inputs().entrySet()) {
       String place = "{" + input.getKey() + "}";
       Optional<JsonValue> value = JsonPointer.parse(input.getValue()).orElseThrow().find(results);
-      if (value.isEmpty() && (!isCompensation || path.contains(place)))
+      boolean mayBeNull =
+          isCompensation && !hasResultFor(input.getValue()) && !path.contains(place);
+      if (value.isEmpty() && !mayBeNull)
         throw new Unusable(input.getKey(), input.getValue(), "has no value");
       if (path.contains(place))
         path =
@@ -90,15 +95,6 @@ record StepInputs(JsonValue.Fields results) {
           call.inputs().get(call.inputs().firstKey()),
           "gives no valid path: " + objection.get());
     return new SagaStep.Call(call.participant(), call.method(), path, body.toBytes());
-  }
-
-  /** Returns the pointers of a call that find nothing, although their steps have results. */
-  List<String> missedPointers(SagaStep.Call call) {
-    return call.inputs().values().stream()
-        .filter(pointer ->
-            hasResultFor(pointer)
-                && JsonPointer.parse(pointer).orElseThrow().find(results).isEmpty())
-        .toList();
   }
 
   private boolean hasResultFor(String pointer) {

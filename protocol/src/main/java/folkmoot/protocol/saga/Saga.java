@@ -78,7 +78,7 @@ public record Saga(
   /**
    * How an operator has resolved a stuck step.
    *
-   * @param isDone true if it was repaired by hand, false if it is tried again
+   * @param isDone true if it was settled by hand, false if it is tried again
    */
   public record Note(int step, boolean isDone, String text, long atMillis) {}
 
@@ -105,6 +105,24 @@ public record Saga(
   /** Returns this saga before the first attempt at a step. */
   Saga at(State next, int nextStep) {
     return new Saga(header, next, nextStep, 0, "", "", cause, notes, warnings);
+  }
+
+  /** Returns this saga as it was while the action of its step ran. */
+  public Saga asRunning() {
+    return at(State.RUNNING, step);
+  }
+
+  /** Tells whether an operator has asked for another attempt at its present step. */
+  public boolean isRetriedByOperator() {
+    return !notes.isEmpty() && notes.getLast().step() == step && !notes.getLast().isDone();
+  }
+
+  Saga withCause(String why) {
+    return new Saga(header, state, step, failures, waitsFor, lastError, why, notes, warnings);
+  }
+
+  Saga withNotes(List<Note> all) {
+    return new Saga(header, state, step, failures, waitsFor, lastError, cause, all, warnings);
   }
 
   Saga afterAttempt(State next, int failed, String awaited, String error) {

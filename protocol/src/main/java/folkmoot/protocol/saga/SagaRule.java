@@ -13,12 +13,40 @@ public interface SagaRule {
   int COMPENSATION_RETRIES = 10;
   int MAX_NOTES = 10;
 
+  /** This cause is stored, and says that a saga may not have reached the step that it names. */
+  String RECOVERED = "the cluster was recovered";
+
   /**
    * Returns the first step to compensate. An action that has failed or was not answered may still
    * have had its effect, so it is included.
    */
   default int firstToCompensate(int failedStep) {
     return failedStep;
+  }
+
+  /**
+   * Tells whether the present step is the last one, and cannot be undone. If it has run, the saga
+   * is complete, so its outcome must be known before anything is compensated.
+   */
+  default boolean isDecisive(Saga saga, SagaStep step) {
+    return saga.step() + 1 == saga.header().steps() && step.compensation().isEmpty();
+  }
+
+  /**
+   * Returns a saga that was turned around at its decisive step, given the outcome of that step. A
+   * rejection says that it has had no effect, and a failure that this is unknown.
+   */
+  default Saga decide(Saga saga, SagaStep step, CallResult outcome) {
+    String name = step.name();
+    return switch (outcome) {
+      case CallResult.Rejected _ -> backward(saga, saga.step() - 1);
+      case CallResult.Succeeded _ when saga.cause().equals(RECOVERED) ->
+          stuck(saga, name + " has run, but the effects of earlier steps may have been lost");
+      case CallResult.Succeeded _ -> completed(saga);
+      case CallResult.Failed failed ->
+          stuck(saga, name + " may have run, and has no compensation: " + failed.detail());
+      case CallResult.Waits _ -> after(saga, step, outcome);
+    };
   }
 
   /**
@@ -66,11 +94,20 @@ public interface SagaRule {
    * a few failovers would leave the saga stuck within seconds.
    */
   default Saga after(Saga saga, SagaStep step, Attempts before, CallResult result) {
+    if (saga.state() == State.COMPENSATING && isDecisive(saga, step))
+      return decide(saga, step, result);
     boolean mayBeEarly =
         before.isInherited() && saga.state() == State.COMPENSATING && saga.failures() > 0;
-    return mayBeEarly && result instanceof CallResult.Failed failed
-        ? saga.afterAttempt(saga.state(), saga.failures(), "", failed.detail())
-        : after(saga, step, result);
+    if (mayBeEarly && result instanceof CallResult.Failed failed)
+      return saga.afterAttempt(saga.state(), saga.failures(), "", failed.detail());
+    Saga next = after(saga, step, result);
+    // Only this coordinator knows that the call has had no effect, so the record must not wait.
+    boolean isDecided =
+        next.state() == State.COMPENSATING
+            && isDecisive(saga, step)
+            && step.action() instanceof SagaStep.Call
+            && before.after(result).action().isEmpty();
+    return isDecided ? backward(next, saga.step() - 1) : next;
   }
 
   /** Returns an active saga after an attempt at its present step. */
@@ -94,18 +131,7 @@ public interface SagaRule {
 
   /** Turns a running saga around. */
   default Saga abort(Saga saga, String cause) {
-    return backward(
-        new Saga(
-            saga.header(),
-            saga.state(),
-            saga.step(),
-            0,
-            "",
-            "",
-            cause,
-            saga.notes(),
-            saga.warnings()),
-        firstToCompensate(saga.step()));
+    return backward(saga.withCause(cause), firstToCompensate(saga.step()));
   }
 
   /**
@@ -113,26 +139,32 @@ public interface SagaRule {
    * of its steps may have been executed, so all are compensated.
    */
   default Saga afterRecovery(Saga saga) {
-    return abort(saga.at(State.RUNNING, saga.header().steps() - 1), "the cluster was recovered");
+    return abort(saga.at(State.RUNNING, saga.header().steps() - 1), RECOVERED);
   }
 
   /** Lets a stuck saga go on, as an operator has decided. */
   default Saga resolve(Saga saga, boolean isDone, String note, long nowMillis) {
+    return backward(noted(saga, isDone, note, nowMillis), isDone ? saga.step() - 1 : saga.step());
+  }
+
+  /** Ends a saga that is stuck at its decisive step, since an operator knows that this has run. */
+  default Saga complete(Saga saga, String note, long nowMillis) {
+    return completed(noted(saga, true, note, nowMillis));
+  }
+
+  private static Saga noted(Saga saga, boolean isDone, String note, long nowMillis) {
     List<Saga.Note> notes = new ArrayList<>(saga.notes());
     notes.add(new Saga.Note(saga.step(), isDone, note, nowMillis));
     if (notes.size() > MAX_NOTES) notes.remove(0);
-    return backward(
-        new Saga(
-            saga.header(),
-            saga.state(),
-            saga.step(),
-            0,
-            "",
-            "",
-            saga.cause(),
-            notes,
-            saga.warnings()),
-        isDone ? saga.step() - 1 : saga.step());
+    return saga.withNotes(notes);
+  }
+
+  private static Saga completed(Saga saga) {
+    return saga.withCause("").at(State.COMPLETED, saga.step());
+  }
+
+  private static Saga stuck(Saga saga, String error) {
+    return saga.afterAttempt(State.STUCK, saga.failures(), "", error);
   }
 
   private static Saga forward(Saga saga) {

@@ -46,6 +46,11 @@ public interface StepMarkerRule {
     return nowMillis - saga.header().createdMillis() < KEPT.minusDays(1).toMillis();
   }
 
+  /** Tells whether an action has run, given the outcome of a compensation that has no condition. */
+  default boolean hasRun(boolean succeeded, List<StepResult> results) {
+    return succeeded || results.get(0).version() == UNDONE;
+  }
+
   /** Interprets the outcome of a {@linkplain #marked marked} transaction. */
   default CallResult result(Saga saga, boolean succeeded, List<StepResult> results) {
     if (succeeded) return new CallResult.Succeeded();

@@ -15,13 +15,11 @@ class SagaRuleTest {
   private static final SagaRule RULE = SagaRule.STANDARD;
   private static final Saga NEW =
       Saga.begin(new Saga.Header("id", "größe", Digest.of(), 2, 0, 1000));
+  private static final SagaStep.Call CALL = new SagaStep.Call("payments", "POST", "/", new byte[0]);
   private static final SagaStep STEP =
-      new SagaStep(
-          "pay",
-          new SagaStep.Call("payments", "POST", "/", new byte[0]),
-          Optional.empty(),
-          Duration.ofSeconds(1),
-          1);
+      new SagaStep("pay", CALL, Optional.of(CALL), Duration.ofSeconds(1), 1);
+  private static final SagaStep FINAL =
+      new SagaStep("ship", CALL, Optional.empty(), Duration.ofSeconds(1), 0);
 
   /** The letters: succeeded, rejected, failed, waits; an operator says again, or done. */
   @ParameterizedTest
@@ -58,6 +56,39 @@ class SagaRuleTest {
           };
     assertThat(saga).extracting(Saga::state, Saga::step).containsExactly(state, step);
     assertThat(SagaCodec.saga(SagaCodec.encode(saga))).isEqualTo(saga);
+  }
+
+  /** A saga that stays at the last step then asks for the outcome of that step. */
+  @ParameterizedTest
+  @CsvSource({
+    "false, 403, 0",
+    "false, 503, 0",
+    "false, 500, 1",
+    "true, 422, 0",
+    "true, 403, 1",
+    "true, 503, 1"
+  })
+  void aLastCallIsPassedOnlyIfItIsKnownToHaveHadNoEffect(
+      boolean isInherited, int status, int step) {
+    Saga atLast = RULE.after(NEW, STEP, new CallResult.Succeeded());
+    Attempts before = isInherited ? Attempts.inherited(atLast) : Attempts.NONE;
+    CallResult result =
+        status < 500
+            ? new CallResult.Rejected("", false, status, Optional.empty())
+            : new CallResult.Failed(
+                status == 503 ? CallResult.Cause.UNAVAILABLE : CallResult.Cause.ERROR,
+                "",
+                Duration.ZERO);
+    assertThat(RULE.after(atLast, FINAL, before, result))
+        .extracting(Saga::state, Saga::step)
+        .containsExactly(State.COMPENSATING, step);
+  }
+
+  @Test
+  void aRecoveredSagaIsNotCompletedByItsLastStepAlone() {
+    Saga recovered = RULE.afterRecovery(NEW);
+    assertThat(RULE.after(recovered, FINAL, Attempts.NONE, new CallResult.Succeeded()).state())
+        .isEqualTo(State.STUCK);
   }
 
   @Test

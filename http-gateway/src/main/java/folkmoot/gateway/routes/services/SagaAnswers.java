@@ -24,7 +24,7 @@ final class SagaAnswers {
         .field("createdAt", saga.header().createdMillis())
         .field("deadlineAt", saga.header().deadlineMillis())
         .list("warnings", saga.warnings())
-        .objects("notes", saga.notes().stream().map(SagaAnswers::note).toList());
+        .objects("notes", saga.notes().stream().map(note -> note(note, saga)).toList());
   }
 
   /** Adds the names and the results of its steps. */
@@ -39,10 +39,11 @@ final class SagaAnswers {
     return body.end();
   }
 
-  private static JsonWriter note(Saga.Note note) {
+  private static JsonWriter note(Saga.Note note, Saga saga) {
+    String byHand = saga.state() == Saga.State.COMPLETED ? "completed" : "done";
     return new JsonWriter(100)
         .field("step", note.step())
-        .field("as", note.isDone() ? "done" : "retry")
+        .field("as", note.isDone() ? byHand : "retry")
         .field("note", note.text())
         .field("at", note.atMillis());
   }

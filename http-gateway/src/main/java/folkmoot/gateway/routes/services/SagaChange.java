@@ -7,7 +7,6 @@ import folkmoot.gateway.routes.common.Body;
 import folkmoot.gateway.routes.common.Idempotency;
 import folkmoot.gateway.routes.common.JsonFields;
 import folkmoot.gateway.routes.common.Responses;
-import folkmoot.gateway.routes.common.Warning;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.IdempotencyKey;
 import folkmoot.protocol.client.ReadLevel;
@@ -21,7 +20,6 @@ import folkmoot.protocol.saga.SagaStore;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /**
@@ -41,11 +39,13 @@ record SagaChange(
     Optional<IdempotencyKey> key,
     Saga.State required,
     Optional<String> stepName,
-    Function<StoredSaga, Saga> change) {
+    Change change) {
+  interface Change {
+    Saga apply(StoredSaga stored) throws BadRequest;
+  }
+
   private static final int MAX_BODY_BYTES = 4 << 10;
   private static final int MAX_NOTE_BYTES = 500;
-  private static final String WITHOUT_STEP =
-      "Name the step that is done: without it, a repetition skips the compensation of the next stuck step";
 
   /** Always fails, unless the keyspace remembers another outcome for its idempotency key. */
   private static final Transaction PROBE =
@@ -88,24 +88,34 @@ record SagaChange(
     request.query().allow();
     byte[] text = body.bytes(MAX_BODY_BYTES, "Body");
     JsonFields fields = request.fields(text, SagaBody.INVALID, "as", "note", "step");
-    boolean isDone = fields.choice("as", "retry", "done").equals("done");
+    String how = fields.choice("as", "retry", "done", "completed");
     String note = fields.line("note", MAX_NOTE_BYTES);
     Optional<String> step =
         fields.has("step") ? Optional.of(fields.line("step", MAX_NOTE_BYTES)) : Optional.empty();
-    CompletionStage<HttpResponse> answer =
-        new SagaChange(
-                request,
-                id,
-                Idempotency.of(request.info(), "resolve", id, text),
-                Saga.State.STUCK,
-                step,
-                stored ->
-                    SagaRule.STANDARD.resolve(stored.saga(), isDone, note, request.wallMillis()))
-            .run();
-    return isDone && step.isEmpty()
-        ? answer.thenApply(response ->
-            response.status().isSuccess() ? Warning.add(response, WITHOUT_STEP) : response)
-        : answer;
+    if (how.equals("done") && step.isEmpty())
+      throw fields.wrong(
+          "step", "must name the step that is done, so that a repetition skips no other one");
+    return new SagaChange(
+            request,
+            id,
+            Idempotency.of(request.info(), "resolve", id, text),
+            Saga.State.STUCK,
+            step,
+            stored -> resolved(stored, how, note, request.wallMillis()))
+        .run();
+  }
+
+  private static Saga resolved(StoredSaga stored, String how, String note, long nowMillis)
+      throws BadRequest {
+    Saga saga = stored.saga();
+    if (!how.equals("completed"))
+      return SagaRule.STANDARD.resolve(saga, how.equals("done"), note, nowMillis);
+    if (SagaRule.STANDARD.isDecisive(saga, stored.steps().get(saga.step())))
+      return SagaRule.STANDARD.complete(saga, note, nowMillis);
+    throw new BadRequest(
+        409,
+        "Only a saga that is stuck at a last step without a compensation can be completed: use retry or done",
+        "saga_state");
   }
 
   private CompletionStage<HttpResponse> run() throws BadRequest {
@@ -144,8 +154,11 @@ record SagaChange(
         new Digest(key.name().high(), key.name().low() + number), key.request());
   }
 
+  /** A name that several steps have gets the number of the step, as in {@code pay#2}. */
   private static String nameOfStep(StoredSaga stored) {
-    return stored.steps().get(stored.saga().step()).name();
+    String name = stored.steps().get(stored.saga().step()).name();
+    boolean isShared = stored.steps().stream().filter(step -> step.name().equals(name)).count() > 1;
+    return isShared ? name + "#" + stored.saga().step() : name;
   }
 
   private CompletionStage<HttpResponse> refuse(StoredSaga stored) {

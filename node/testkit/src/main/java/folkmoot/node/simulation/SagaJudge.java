@@ -30,7 +30,8 @@ import java.util.TreeSet;
 
 /**
  * Starts orders that reserve, pay and ship, and cancels and resolves some. Each must end with all
- * its effects once, or with all undone in reverse order.
+ * its effects once, or with all undone in reverse order. Every second order ships without a
+ * compensation, by a call or by a transaction, so it must be complete if it has shipped.
  */
 final class SagaJudge implements Workload {
   private static final List<String> COMPLETE = List.of("+reserve", "+pay", "+ship");
@@ -61,10 +62,17 @@ final class SagaJudge implements Workload {
     resolveStuck();
   }
 
-  void paid(String order, int by) {
-    effects
-        .get(order)
-        .add(new Effect(world.committedIndex(Keyspace.DEFAULT) + 0.5, by > 0 ? "+pay" : "-pay"));
+  /** Notes an effect at the participant. */
+  void called(String order, String what) {
+    effects.get(order).add(new Effect(world.committedIndex(Keyspace.DEFAULT) + 0.5, what));
+  }
+
+  private static boolean shipsForGood(String id) {
+    return Integer.parseInt(id) % 2 == 1;
+  }
+
+  private static boolean shipsByCall(String id) {
+    return Integer.parseInt(id) % 4 == 1;
   }
 
   private void order() {
@@ -76,7 +84,7 @@ final class SagaJudge implements Workload {
         Saga.begin(
             new Saga.Header(
                 id,
-                "order",
+                shipsByCall(id) ? "parcel" : "order",
                 Digest.of(),
                 COMPLETE.size() + (passesResults ? 1 : 0),
                 now,
@@ -96,6 +104,9 @@ final class SagaJudge implements Workload {
             ? List.of(Comparison.of("courier", Relation.EXISTS))
             : List.of();
     byte[] body = id.getBytes(UTF_8);
+    String parcels =
+        canShip.isEmpty() ? SimulatedParticipant.PARCELS : SimulatedParticipant.NOWHERE;
+    SagaStep.Call post = new SagaStep.Call("payments", "POST", parcels, body);
     return List.of(
         new SagaStep(
             "reserve",
@@ -111,8 +122,8 @@ final class SagaJudge implements Workload {
             world.chance().nextInt(3)),
         new SagaStep(
             "ship",
-            txn(canShip, "ship/" + id, 1),
-            Optional.of(txn(List.of(), "ship/" + id, -1)),
+            shipsByCall(id) ? post : txn(canShip, "ship/" + id, 1),
+            shipsForGood(id) ? Optional.empty() : Optional.of(txn(List.of(), "ship/" + id, -1)),
             timeout,
             0));
   }
@@ -149,7 +160,8 @@ final class SagaJudge implements Workload {
 
   private void onCreated(Saga saga, List<SagaStep> steps) {
     created.add(saga.id());
-    if (world.chance().nextInt(3) == 0) world.within(200, () -> cancel(saga.id()));
+    if (world.chance().nextInt(3) == 0)
+      world.within(shipsForGood(saga.id()) ? 500 : 200, () -> cancel(saga.id()));
     // A former coordinator has read the first record, and was paused before it acted on it.
     Transaction late =
         rules.markers().marked(saga, ((SagaStep.Txn) steps.get(0).action()).transaction());
@@ -250,8 +262,11 @@ final class SagaJudge implements Workload {
             .map(Effect::what)
             .toList();
     List<String> expected = new ArrayList<>(COMPLETE);
-    if (saga.state() != Saga.State.COMPLETED || cancelled.contains(saga.id())) {
-      int done = Math.min(COMPLETE.size(), (happened.size() + 1) / 2);
+    int undoable = COMPLETE.size() - (shipsForGood(saga.id()) ? 1 : 0);
+    if (saga.state() == Saga.State.COMPLETED && shipsForGood(saga.id())) {
+      if (cancelled.contains(saga.id())) world.count("cancelled_too_late");
+    } else if (saga.state() != Saga.State.COMPLETED || cancelled.contains(saga.id())) {
+      int done = Math.min(undoable, (happened.size() + 1) / 2);
       expected.subList(done, expected.size()).clear();
       for (int step = done - 1; step >= 0; step--)
         expected.add(COMPLETE.get(step).replace('+', '-'));

@@ -2,6 +2,7 @@ package folkmoot.node.simulation;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import folkmoot.gateway.outgoing.AnswerRule;
 import folkmoot.protocol.call.CallRequest;
 import folkmoot.protocol.call.CallResult;
 import folkmoot.protocol.call.Participants;
@@ -20,18 +21,22 @@ import java.util.function.Consumer;
 final class SimulatedParticipant implements Participants {
   static final String REFUNDS = "/refunds";
   static final String RECEIPTS = "/receipts/";
+  static final String PARCELS = "/parcels";
+
+  /** Each call to this path is rejected. */
+  static final String NOWHERE = "/nowhere";
 
   private final ServicesWorld world;
-  private final BiConsumer<String, Integer> effects;
+  private final BiConsumer<String, String> effects;
   private final SortedMap<String, CallResult> answers = new TreeMap<>();
   private final SortedMap<String, Integer> receipts = new TreeMap<>();
   private final SortedSet<String> charged = new TreeSet<>();
   private final SortedSet<String> compensated = new TreeSet<>();
 
   /**
-   * @param effects gets the body of the call, and 1 for a charge or -1 for a refund
+   * @param effects gets the body of the call, and {@code +pay}, {@code -pay} or {@code +ship}
    */
-  SimulatedParticipant(ServicesWorld world, BiConsumer<String, Integer> effects) {
+  SimulatedParticipant(ServicesWorld world, BiConsumer<String, String> effects) {
     this.world = world;
     this.effects = effects;
   }
@@ -72,13 +77,17 @@ final class SimulatedParticipant implements Participants {
               orderAndReceipt[1].equals(String.valueOf(receipts.get(orderAndReceipt[0]))),
               "saga: %s has not the receipt of its order",
               request.path());
+    } else if (request.path().equals(PARCELS)) {
+      effects.accept(order, "+ship");
+    } else if (request.path().equals(NOWHERE)) {
+      return AnswerRule.result(422, "");
     } else if (request.path().equals(REFUNDS)) {
       compensated.add(request.step());
-      if (charged.remove(request.step())) effects.accept(order, -1);
+      if (charged.remove(request.step())) effects.accept(order, "-pay");
     } else {
       if (compensated.contains(request.step())) return new CallResult.Rejected("422");
       charged.add(request.step());
-      effects.accept(order, 1);
+      effects.accept(order, "+pay");
       receipts.put(order, answers.size());
       return new CallResult.Succeeded(Optional.of("{\"id\":" + answers.size() + "}"));
     }

@@ -53,7 +53,7 @@ final class SimulatedServices implements Participants, Workload {
     if (plan.has(WorkloadKind.SAGAS)) {
       SagaJudge sagas = new SagaJudge(world, plan.nodes().sagas(), hasQueue);
       starvation = new StarvationJudge(world, plan.nodes().sagas());
-      participant = new SimulatedParticipant(world, sagas::paid);
+      participant = new SimulatedParticipant(world, sagas::called);
       users.addAll(List.of(sagas, starvation));
     }
     if (plan.has(WorkloadKind.LOCKS)) users.add(new LockJudge(world, rules.locks()));

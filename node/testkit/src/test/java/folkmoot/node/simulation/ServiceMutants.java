@@ -50,6 +50,25 @@ final class ServiceMutants {
           }
         });
     all.put(
+        "a last step without a compensation counts as undone",
+        new SagaRule() {
+          @Override
+          public boolean isDecisive(Saga saga, SagaStep step) {
+            return false;
+          }
+        });
+    all.put(
+        "an unknown outcome of the last step counts as a rejection",
+        new SagaRule() {
+          @Override
+          public Saga decide(Saga saga, SagaStep step, CallResult outcome) {
+            return STANDARD.decide(
+                saga,
+                step,
+                outcome instanceof CallResult.Failed ? new CallResult.Rejected("") : outcome);
+          }
+        });
+    all.put(
         "a saga is changed without a condition",
         new SagaStore() {
           @Override
