@@ -2620,6 +2620,7 @@ paths:
       - { $ref: "#/components/parameters/timeout" }
     post:
       summary: Compensate a running saga.
+      description: If its last step has no compensation and has run, the saga is completed instead. If that is unknown, it gets stuck.
       operationId: cancelSaga
       tags: [services]
       parameters:
@@ -2656,7 +2657,7 @@ paths:
           description: "saga_not_found"
           content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
         "409":
-          description: "saga_state: it is not stuck, or not at this step."
+          description: "saga_state: it is not stuck, or not at this step. Or it cannot be completed at its step."
           content: { application/json: { schema: { $ref: "#/components/schemas/ServiceError" } } }
         default: { $ref: "#/components/responses/ServiceFailure" }
 components:
@@ -3889,9 +3890,9 @@ components:
       required: [as, note]
       additionalProperties: false
       properties:
-        as: { enum: [retry, done] }
+        as: { enum: [retry, done, completed] }
         note: { type: string, minLength: 1, maxLength: 500 }
-        step: { type: string, minLength: 1, maxLength: 500, description: "The name of the step at which the saga must be stuck." }
+        step: { type: string, minLength: 1, maxLength: 500, description: "The name of the step at which the saga must be stuck; `done` needs it. If several steps have that name, its number follows, as in `pay#2`." }
     SagaId:
       type: object
       required: [id]
@@ -3922,7 +3923,7 @@ components:
       required: [step, as, note, at]
       properties:
         step: { type: integer, format: int32 }
-        as: { enum: [retry, done] }
+        as: { enum: [retry, done, completed] }
         note: { type: string }
         at: { type: integer, format: int64, description: "Milliseconds since 1970." }
     SagaPage:

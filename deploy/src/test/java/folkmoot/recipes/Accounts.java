@@ -18,7 +18,6 @@ final class Accounts {
   static final EntityType<Deposit, Account, Void> TYPE =
       EntityType.of(
               "account", Deposit.class, Account.class, Void.class, new Account(0), Accounts::handle)
-          .strict()
           .events(Duration.ofDays(7));
 
   static Effect<Account, Void> handle(

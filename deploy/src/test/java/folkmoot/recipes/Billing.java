@@ -26,7 +26,6 @@ final class Billing {
   static final Activity<YearMonth, Void> BILL = Activity.of("bill", YearMonth.class, Void.class);
   static final EntityType<Command, Job, Void> TYPE =
       EntityType.of("billing", Command.class, Job.class, Void.class, new Job(null), Billing::handle)
-          .strict()
           .internal(Due.class);
 
   static Effect<Job, Void> handle(EntityContext<Command> context, Job job, Command command) {

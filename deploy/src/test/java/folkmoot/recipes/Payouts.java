@@ -27,7 +27,6 @@ final class Payouts {
               Void.class,
               new Payout(null, 0, List.of()),
               Payouts::handle)
-          .strict()
           .internal(Answered.class);
 
   static Effect<Payout, Void> handle(

@@ -33,7 +33,6 @@ final class SignUps {
               Void.class,
               new User(null, false),
               SignUps::handle)
-          .strict()
           .internal(Remind.class, Expire.class);
 
   static Effect<User, Void> handle(EntityContext<Command> context, User user, Command command) {

@@ -29,7 +29,6 @@ final class Summaries {
               Void.class,
               new Summary(0, false, null, null),
               Summaries::handle)
-          .strict()
           .internal(Ended.class);
 
   static Effect<Summary, Void> handle(

@@ -20,8 +20,7 @@ public final class Accounts implements EntityProvider {
 
   public static final EntityType<Command, Account, Long> TYPE = // command, state, reply
       EntityType.of(
-              "account", Command.class, Account.class, Long.class, new Account(0), Accounts::handle)
-          .strict(); // A deposit that is rejected is parked for an operator.
+          "account", Command.class, Account.class, Long.class, new Account(0), Accounts::handle);
 
   static Effect<Account, Long> handle(
       EntityContext<Command> context, Account state, Command command) {

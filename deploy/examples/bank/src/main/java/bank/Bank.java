@@ -45,7 +45,6 @@ public final class Bank implements EntityProvider {
               new Account(0, 0),
               Bank::handle)
           .events(Duration.ofDays(1))
-          .strict()
           .expect("no_funds"); // An order is dropped if the money is missing when it is due.
 
   @Override

@@ -24,7 +24,6 @@ data class Bought(val customer: Customer)
 val SEAT: EntityType<Command, Seat, Seat> =
     EntityType.of("seat", Command::class.java, Seat::class.java, Seat::class.java, Free, ::handle)
         .modules(kotlinModule { enable(KotlinFeature.StrictNullChecks) })
-        .strict()
         .internal(Expire::class.java)
         .events(Duration.ofDays(1))
 

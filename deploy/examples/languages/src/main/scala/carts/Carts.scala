@@ -21,7 +21,6 @@ object Carts {
     EntityType
       .of[Command, Cart, Cart]("cart", classOf[Command], classOf[Cart], classOf[Cart], Cart(Map.empty, false), handle(_, _, _))
       .modules(DefaultScalaModule)
-      .strict()
       .events(Duration.ofDays(1))
 
   private def handle(context: EntityContext[Command], cart: Cart, command: Command): Effect[Cart, Cart] =

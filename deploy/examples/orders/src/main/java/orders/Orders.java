@@ -69,7 +69,6 @@ public final class Orders {
               Order.class,
               new Order(Status.NEW, null, null, "", 0, null, ""),
               Orders::handle)
-          .strict()
           .internal(Result.class)
           .events(Duration.ofDays(1))
           .index("open", order -> order.finished() ? null : "yes")

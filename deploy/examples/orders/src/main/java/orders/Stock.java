@@ -25,7 +25,6 @@ public final class Stock {
               Article.class,
               new Article(0, 0),
               Stock::handle)
-          .strict()
           .internal(Reserve.class, Release.class);
 
   /** Up to this price, the total of any order fits into a long. */

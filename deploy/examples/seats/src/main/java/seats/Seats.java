@@ -24,7 +24,6 @@ public final class Seats {
   // The name, the classes of command, state and reply, the initial state, and the handler.
   static final EntityType<Command, Seat, Seat> TYPE =
       EntityType.of("seat", Command.class, Seat.class, Seat.class, FREE, Seats::handle)
-          .strict() // A rejected message or timer is kept for an operator.
           .internal(Expire.class); // Clients may not send it.
   // The name, and the classes of input and result.
   static final Activity<String, Void> MAIL = Activity.of("mail", String.class, Void.class);

@@ -383,14 +383,14 @@ final class Diagnosis {
     return ofAlert(
         "parked commands",
         AlertType.ENTITY_PARKED,
-        "Read their errors with moot entity parked. Correct the handler, then retry or delete them.");
+        "Read their errors with moot entity parked. Correct the handler or the state, then retry or delete them. Declare a harmless reason of rejections with expect().");
   }
 
   RunbookStep droppedCommands() {
     return ofAlert(
         "dropped commands",
         AlertType.ENTITY_DROPPED,
-        "The log of the host names each entity: make up for what it has missed. Let the type park such work with strict(), or declare a harmless reason with expect().");
+        "The log of the host names each entity: make up for what it has missed. Declare a harmless reason with expect().");
   }
 
   RunbookStep migrations() {
@@ -439,7 +439,7 @@ final class Diagnosis {
     return ofAlert(
         "consumers of events",
         AlertType.ENTITY_FEED_LAG,
-        "See the lags with moot entity consumers. Start or repair the consumer, or delete it if nobody needs it. Its log names an event that keeps failing, which --skip passes over.");
+        "See the lags with moot entity consumers. Start or repair the consumer, or delete it if nobody needs it. Its log names an event that keeps failing, which --skip with --event passes over.");
   }
 
   RunbookStep stuckActivities() {
