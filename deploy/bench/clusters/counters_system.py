@@ -129,10 +129,7 @@ class Counters(systems.Folkmoot):
 
     def heap_mib(self) -> float:
         """Returns the most that a node has in its heap after a collection."""
-        def live(pid: object) -> int:
-            histogram = subprocess.check_output([jvm.tool("jcmd"), str(pid), "GC.class_histogram"], text=True)
-            return int(histogram.split()[-1])
-        return max(live(pid) for pid in self.pids) / 2**20
+        return max(map(jvm.live_mib, self.pids))
 
 
 class JraftCounter(systems.Cluster):

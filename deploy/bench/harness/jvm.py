@@ -24,6 +24,12 @@ def jars(peer):
     return folder
 
 
+def live_mib(pid: object) -> float:
+    """Returns what a JVM has in its heap after a collection."""
+    histogram = subprocess.check_output([tool("jcmd"), str(pid), "GC.class_histogram"], text=True)
+    return int(histogram.split()[-1]) / 2**20
+
+
 def run(*command):
     if not shutil.which(command[0]):
         raise systems.NotStarted(f"{command[0]} is not on the PATH")

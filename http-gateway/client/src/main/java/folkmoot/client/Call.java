@@ -1,5 +1,6 @@
 package folkmoot.client;
 
+import folkmoot.client.transport.BodyDigest;
 import folkmoot.client.tracing.TraceContext;
 import folkmoot.client.tracing.Tracing;
 import folkmoot.client.transport.Repeat;
@@ -128,9 +129,9 @@ record Call(
     return bytes;
   }
 
-  /** A lock may wait. A very long path would spoil the other lines. */
+  /** A lock may wait. A very long path, or a header that no line takes, would spoil the other lines. */
   boolean fitsInLine() {
-    return place.isPresent() && !path.startsWith("/v1/locks/") && path.length() < 8192;
+    return place.isPresent() && !headers.containsKey(BodyDigest.HEADER) && !path.startsWith("/v1/locks/") && path.length() < 8192;
   }
 
   private static void requirePath(String path) {

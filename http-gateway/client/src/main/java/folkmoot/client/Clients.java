@@ -1,5 +1,6 @@
 package folkmoot.client;
 
+import folkmoot.client.transport.RetryRule;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import folkmoot.client.transport.Response;
 import folkmoot.client.transport.Transport;
@@ -42,6 +43,11 @@ public final class Clients {
   /** Returns the body of a command, or throws as its call would fail. */
   public static String command(EntityType<?, ?, ?> type, Object command) {
     return EntityValues.command(type, command);
+  }
+
+  /** Throws as a call with this idempotency key would fail before it is sent. */
+  public static void checkIdempotencyKey(String key) {
+    Text.header(RetryRule.KEY_HEADER, key);
   }
 
   /** Reads the answer to a command that has been applied. */

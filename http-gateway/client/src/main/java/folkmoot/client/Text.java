@@ -47,6 +47,13 @@ final class Text {
   }
 
   static String header(String name, String value) {
+    if (name.equals(RetryRule.KEY_HEADER) && value.isEmpty())
+      throw new FolkmootException(
+          400,
+          "invalid_idempotency_key",
+          name + " is empty: allowed are 1 to 255 visible ASCII characters",
+          FolkmootException.Outcome.NOT_APPLIED,
+          null);
     Optional<String> fault = invisibleCharacter(value);
     if (fault.isPresent())
       throw FolkmootException.refused(

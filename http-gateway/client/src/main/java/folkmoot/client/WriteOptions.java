@@ -1,5 +1,8 @@
 package folkmoot.client;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import java.util.function.Supplier;
+import folkmoot.client.transport.BodyDigest;
 import folkmoot.client.transport.Bundle;
 import folkmoot.client.transport.RetryRule;
 import java.time.Duration;
@@ -38,7 +41,7 @@ public final class WriteOptions {
   }
 
   /**
-   * Names the write, so that a later call with the same key gets its answer and changes nothing.
+   * Names the write, so that a later call with the same key gets its answer and changes nothing. Its maps and sets may have another order. A key is 1 to 255 visible ASCII characters.
    */
   public static WriteOptions idempotencyKey(String key) {
     return header(RetryRule.KEY_HEADER, key);
@@ -106,6 +109,22 @@ public final class WriteOptions {
   long ttlMillis() {
     String millis = parameters.get("ttl");
     return millis == null ? 0 : Long.parseLong(millis);
+  }
+
+  /**
+   * Does the same for a write with values of the user, whose sets may have another order in the JVM
+   * that repeats it.
+   *
+   * @param withSortedSets writes the body with the sets of its values in one order
+   */
+  Call addTo(Call write, Supplier<String> withSortedSets) {
+    Call call = addTo(write);
+    if (!hasIdempotencyKey()) return call;
+    String sorted = withSortedSets.get();
+    if (sorted.equals(write.body())) return call;
+    return BodyDigest.of(sorted.getBytes(UTF_8))
+        .map(digest -> call.withHeader(BodyDigest.HEADER, digest))
+        .orElse(call);
   }
 
   Call addTo(Call write) {

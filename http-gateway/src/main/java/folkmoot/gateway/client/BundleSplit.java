@@ -91,11 +91,9 @@ public final class BundleSplit {
     for (Call call : some) writes.add((Operation.Write) call.operation());
     int[] positions = positions(some);
     IdempotencyKey key =
-        new IdempotencyKey(
+        ofBundle.with(
             rule.name(ofBundle.name(), place.round(), place.deletes()),
-            rule.request(ofBundle.request(), positions),
-            ofBundle.ageMillis(),
-            ofBundle.stamp());
+            rule.request(ofBundle.request(), positions));
     return new BundlePart(
         place.group(), positions, new Operation.Bundle(writes, concern), Optional.of(key));
   }

@@ -1,5 +1,7 @@
 package folkmoot.gateway.routes;
 
+import folkmoot.protocol.Format;
+import folkmoot.gateway.KeyspaceCache;
 import folkmoot.client.tracing.Tracing;
 import folkmoot.client.transport.Bundle;
 import folkmoot.client.transport.BundleCodec;
@@ -48,6 +50,7 @@ public final class RequestPipeline {
       "This node has too many connections: try another node, or again later";
 
   private final RequestIds ids;
+  private final KeyspaceCache keyspaces;
   private final Responses responses;
   private final DataAnswers answers;
   private final RequestLog log;
@@ -81,6 +84,7 @@ public final class RequestPipeline {
       String scheme) {
     RouteDependencies shared = RouteDependencies.of(system, settings, backends, scheme);
     this.ids = ids;
+    this.keyspaces = backends.keyspaces();
     this.responses = shared.responses();
     this.answers = shared.answers();
     this.log = shared.log();
@@ -119,10 +123,14 @@ public final class RequestPipeline {
   /** Answers {@code request}; the stage never fails. */
   public CompletionStage<HttpResponse> answer(HttpRequest request) {
     long began = System.nanoTime();
-    RequestInfo exchange = RequestInfo.of(request, ids);
+    RequestInfo exchange = infoOf(request);
     return spans.tracing() == Tracing.NONE
         ? answer(request, exchange, began)
         : spans.around(request, exchange, traced -> answer(request, traced, began));
+  }
+
+  private RequestInfo infoOf(HttpRequest request) {
+    return RequestInfo.of(request, ids, keyspaces.has(Format.SAFE_DEFAULTS));
   }
 
   private CompletionStage<HttpResponse> answer(
@@ -158,7 +166,7 @@ public final class RequestPipeline {
    */
   public CompletionStage<HttpResponse> answerExcess(HttpRequest request) {
     long began = System.nanoTime();
-    RequestInfo exchange = RequestInfo.of(request, ids);
+    RequestInfo exchange = infoOf(request);
     Route route = exchange.route();
     HttpHeader close = Connection.create("close");
     if (route.has(Route.Trait.PROBE) && request.entity().isStrict())

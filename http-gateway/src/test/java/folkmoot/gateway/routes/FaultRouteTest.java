@@ -39,7 +39,7 @@ class FaultRouteTest {
   private void ask(GatewaySettings settings, HttpRequest request) throws BadRequest {
     Responses responses = new Responses(new CommonHeaders("*"), "node-1");
     FaultRoute route = new FaultRoute(KIT.system(), settings, Optional.of(lab.ref()), responses);
-    RequestInfo info = RequestInfo.of(request, new RequestIds("node-1", 0));
+    RequestInfo info = RequestInfo.of(request, new RequestIds("node-1", 0), true);
     assertThat(route.serve(info, new Body.Whole(new byte[0]), Optional.empty())).isNotNull();
   }
 

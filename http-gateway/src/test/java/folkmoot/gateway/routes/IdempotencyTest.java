@@ -29,7 +29,7 @@ class IdempotencyTest {
   private static Digest key(String header) throws BadRequest {
     HttpRequest request =
         HttpRequest.PUT("/key/a").addHeader(RawHeader.create("Idempotency-Key", header));
-    RequestInfo exchange = RequestInfo.of(request, new RequestIds("node-1", 0));
+    RequestInfo exchange = RequestInfo.of(request, new RequestIds("node-1", 0), true);
     return Idempotency.of(exchange, "keys", "a", new byte[0]).orElseThrow().name();
   }
 }

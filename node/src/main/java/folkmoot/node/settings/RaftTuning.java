@@ -42,6 +42,7 @@ final class RaftTuning {
 
   private static Memory memory(Config folkmoot) {
     int keys = Setting.of(folkmoot, "raft.idempotency-keys").count(1, 1_000_000);
+    int ofCallers = Setting.of(folkmoot, "raft.idempotency-keys-of-callers").count(1, 1_000_000_000);
     Duration keyLife =
         Setting.of(folkmoot, "raft.idempotency-key-lifetime")
             .duration(Duration.ofSeconds(1), Duration.ofDays(7));
@@ -55,7 +56,7 @@ final class RaftTuning {
             Setting.of(folkmoot, "raft.history-events").count(100, 10_000_000),
             Setting.of(folkmoot, "raft.history-bytes").bytes(64 << 10, 1 << 30));
     return new Memory(
-        Keeping.ofKeys(keys, keyLife.toMillis(), answerBytes),
+        Keeping.ofKeys(keys, keyLife.toMillis(), answerBytes).withMostOfCallers(ofCallers),
         new Keeping(sessions, sessionLife.toMillis()),
         history);
   }

@@ -37,7 +37,7 @@ public record WriteCommands(
                     key.request(),
                     copies,
                     nodeId,
-                    idempotencyKeys,
+                    key.lasting().orElse(false) ? idempotencyKeys : idempotencyKeys.withMostOfCallers(0),
                     key.ageMillis(),
                     key.stamp(),
                     key.ofCaller().orElse(false)));

@@ -108,7 +108,9 @@ final class ChildStates {
   /** Each child gets all idempotency keys. After the fill, the children may be on the disk. */
   private boolean haveRoomToBegin() {
     if (staging != null || split.stage() != SplitStage.FILLING) return true;
-    long furtherKeys = (split.children().size() - 1L) * parent.idempotencyKeys();
+    // A lasting key has two records.
+    long records = parent.idempotencyKeys() + 2 * parent.lastingKeys().size();
+    long furtherKeys = (split.children().size() - 1L) * records;
     return parent.room().fits(parent.storedBytes() + furtherKeys * IDEMPOTENCY_KEY_BYTES);
   }
 

@@ -51,6 +51,10 @@ final class Deduplicator {
     return keys.size();
   }
 
+  LastingKeys lastingKeys() {
+    return keys.lasting();
+  }
+
   void close() {
     keys.close();
   }
@@ -97,7 +101,7 @@ final class Deduplicator {
             // Even a lookup drops old keys, which the children of a sealed partition have.
             .filter(key -> split.appliesWrites())
             .<Supplier<Outcome>>map(
-                key -> () -> keys.apply(key, checksStamp(once), index, logTime, records, change))
+                _ -> () -> keys.apply(once, index, records, change))
             .orElse(change);
     return once.turn().map(turn -> sessions.apply(turn, entry, logTime, keyed)).orElseGet(keyed);
   }
@@ -112,13 +116,6 @@ final class Deduplicator {
     return Outcome.refused(Outcome.Kind.SPLITTING, entry.index());
   }
 
-  private boolean checksStamp(StoreCommand.Once once) {
-    HoldCommand step =
-        Growth.bare(once) instanceof StoreCommand.Holding holding ? holding.command() : null;
-    return rules
-        .idempotency()
-        .checksStamp(step instanceof HoldCommand.Hold, step instanceof HoldCommand.Decide);
-  }
 
   /** Writes what the batch has changed. */
   void save(StateBatch into) {

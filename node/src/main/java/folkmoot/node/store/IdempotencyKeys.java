@@ -1,5 +1,9 @@
 package folkmoot.node.store;
 
+import folkmoot.protocol.once.Keeping;
+import folkmoot.protocol.store.StoreCommand;
+import folkmoot.protocol.store.Growth;
+import folkmoot.protocol.hold.HoldCommand;
 import folkmoot.node.store.IdempotencyQueue.Kept;
 import folkmoot.node.store.StateStore.Versioned;
 import folkmoot.protocol.VarInt;
@@ -26,29 +30,22 @@ import java.util.function.Supplier;
  * Keeps the first answer to each request with an idempotency key, in a record of its own. Only
  * entries with such a key remove older ones. Past their limit in bytes, the oldest large answers
  * are dropped before their keys. One more record has the highest stamp of all dropped keys, which
- * tells a late attempt from a new call. The keys that callers have chosen have a {@linkplain
- * IdempotencyShare share} of their own.
+ * tells a late attempt from a new call.
  *
- * <p>The heap holds the order and the expiry of the keys, as far as the {@link IdempotencyRoom}
- * goes. Beyond it, it holds only the oldest keys, and reads all records again when those are gone.
- * The room changes no result. All groups share a tenth of the heap, and at most 35 MiB, which is
- * room for about 500 000 keys. A group always keeps one key in 16 there, so a node with that room
- * needs more only beyond about 8 million keys.
+ * <p>The keys that callers have chosen are {@link LastingKeys}. Nothing pushes them out, so at
+ * their bound a new one is refused. The keys that clients make for one call have an {@link
+ * IdempotencyShare}, in which the oldest gives way. So have the keys of callers from entries below
+ * format 21.
+ *
+ * <p>The heap holds the order and the expiry of the keys of both shares, as far as the {@link
+ * IdempotencyRoom} goes. Beyond it, it holds only the oldest keys, and reads all their records
+ * again when those are gone. The room changes no result. All groups share a tenth of the heap, and
+ * at most 35 MiB, which is room for about 500 000 keys. A group always keeps one key in 16 there,
+ * so a node with that room needs more only beyond about 8 million keys.
  */
 final class IdempotencyKeys {
-  /**
-   * A request and its answer.
-   *
-   * @param stamp 0 if the request had none
-   * @param outcome has the index of the entry as its version
-   */
-  private record Answered(
-      Digest request,
-      long untilMillis,
-      long stamp,
-      Outcome outcome,
-      Outcome.First first,
-      boolean isOfCaller) {}
+  /** An entry deletes so many lasting keys that have expired. It adds at most one. */
+  private static final int LASTING_EXPIRIES = 16;
 
   private final IdempotencyRule rule;
   private final HoldRule holdRule;
@@ -60,13 +57,13 @@ final class IdempotencyKeys {
 
   private final IdempotencyShare ofCallers;
   private final IdempotencyShare ofClients;
+  private final LastingKeys lasting;
 
   /** The room knows of so many keys in the heap. */
   private volatile int counted;
 
   private long highestDropped;
   private long savedHighestDropped;
-  private boolean hasDroppedEarly;
 
   /** Keys up to this index may have a higher stamp in their record than in the heap. */
   private long restampedIndex;
@@ -77,6 +74,7 @@ final class IdempotencyKeys {
     this.store = store;
     this.ofCallers = new IdempotencyShare(store, true);
     this.ofClients = new IdempotencyShare(store, false);
+    this.lasting = new LastingKeys(store);
     store.each(
         RecordLayout.HIGHEST_DROPPED_STAMP,
         (key, stored) -> highestDropped = ByteBuffer.wrap(stored.value()).getLong());
@@ -102,7 +100,7 @@ final class IdempotencyKeys {
     for (boolean isOfCaller : List.of(false, true)) found.put(isOfCaller, new ArrayList<>());
     BiConsumer<byte[], Versioned> add =
         (key, stored) -> {
-          Answered answered = decode(stored);
+          StoredKey answered = StoredKey.decode(stored);
           Digest name = RecordLayout.idempotencyKeyName(key);
           found
               .get(answered.isOfCaller())
@@ -127,8 +125,7 @@ final class IdempotencyKeys {
   /** Ends a batch. */
   void save(StateBatch into) {
     room.enforce();
-    if (hasDroppedEarly) store.onKeyDroppedEarly();
-    hasDroppedEarly = false;
+    lasting.save(into);
     if (highestDropped == savedHighestDropped) return;
     byte[] stamp = ByteBuffer.allocate(Long.BYTES).putLong(highestDropped).array();
     into.set(RecordLayout.HIGHEST_DROPPED_STAMP, RecordLayout.value(0, stamp));
@@ -178,8 +175,13 @@ final class IdempotencyKeys {
     });
   }
 
+  /** Returns the number of keys in both shares. */
   int size() {
     return locked(() -> ofCallers.size() + ofClients.size());
+  }
+
+  LastingKeys lasting() {
+    return lasting;
   }
 
   int inHeap() {
@@ -190,101 +192,154 @@ final class IdempotencyKeys {
     return share.withOldest(allOf(share, records)).oldest();
   }
 
-  /** Applies a change if its key is new, and says what it or the first one came to. */
+  /**
+   * Applies the change of an entry if its key is new, and says what it or the first one came to.
+   */
   Outcome apply(
-      Keyed keyed,
-      boolean checksStamp,
-      long index,
-      long logTime,
-      StateBatch records,
-      Supplier<Outcome> change) {
-    return locked(() -> applyOnce(keyed, checksStamp, index, logTime, records, change));
+      StoreCommand.Once once, long index, StateBatch records, Supplier<Outcome> change) {
+    return locked(() -> applyOnce(once, index, records, change));
   }
 
   private Outcome applyOnce(
-      Keyed keyed,
-      boolean checksStamp,
-      long index,
-      long logTime,
-      StateBatch records,
-      Supplier<Outcome> change) {
+      StoreCommand.Once once, long index, StateBatch records, Supplier<Outcome> change) {
+    Keyed keyed = once.keyed().orElseThrow();
+    Digest name = keyed.name();
+    long logTime = records.logTime();
     forgetExpired(ofClients, keyed.keeping().mostExpiries(), logTime, records);
     forgetExpired(ofCallers, keyed.keeping().mostExpiries(), logTime, records);
-    IdempotencyShare share = share(rule.isInShareOfCallers(keyed));
-    byte[] key = RecordLayout.idempotencyKey(keyed.name());
-    long stamp = keyed.stamp().orElse(0L);
-    Optional<Answered> known = stored(key, records);
-    if (known.isPresent() && !rule.isRemembered(known.get().untilMillis(), logTime)) {
-      // Else each expired key that is used again would be searched in the whole queue.
-      forgetExpired(share(known.get().isOfCaller()), Integer.MAX_VALUE, logTime, records);
-      known = stored(key, records);
-    }
-    if (known.isPresent() && rule.isRemembered(known.get().untilMillis(), logTime)) {
-      Answered first = known.get();
-      if (stamp > first.stamp()) {
-        // Another call gets the stored answer, so its late attempts must be kept out, too.
-        if (rule.isTooNew(stamp, logTime)) return Stamps.refused(true, index, logTime);
-        records.set(
-            key,
-            encode(
-                new Answered(
-                    first.request(),
-                    first.untilMillis(),
-                    stamp,
-                    first.outcome(),
-                    first.first(),
-                    first.isOfCaller())));
-        restampedIndex = Math.max(restampedIndex, first.outcome().version());
-      }
-      return rule.repeated(first.outcome(), first.first(), first.request(), keyed.request(), index);
-    }
+    forgetExpiredLasting(records);
+    Optional<StoredKey> kept = findLasting(name, records);
+    Optional<StoredKey> known = kept.or(() -> findInShares(name, records));
+    if (known.isPresent() && rule.isRemembered(known.get().untilMillis(), logTime))
+      return repeat(keyed, known.get(), kept.isPresent(), index, records);
     // A key that is over may still wait behind others that were to be kept longer.
     known.ifPresent(over -> highestDropped = rule.highestDropped(highestDropped, over.stamp()));
-    if (checksStamp && keyed.stamp().isPresent()) {
+    Optional<Outcome> refusal = refusal(once, index, records);
+    if (refusal.isPresent()) return refusal.get();
+    Outcome outcome = change.get();
+    if (!holdRule.answersRequest(outcome.kind())) return outcome;
+    if (known.isPresent()) {
+      IdempotencyShare former = share(known.get().isOfCaller());
+      former.remove(name, allOf(former, records));
+      records.remove(RecordLayout.idempotencyKey(name));
+    }
+    add(keyed, outcome, index, records);
+    return outcome;
+  }
+
+  /** Deletes the key instead if it has expired. */
+  private Optional<StoredKey> findLasting(Digest name, StateBatch records) {
+    Optional<StoredKey> found = lasting.find(name, records);
+    StoredKey key = found.orElse(null);
+    if (key == null || rule.isRemembered(key.untilMillis(), records.logTime())) return found;
+    lasting.remove(name, key.untilMillis(), records);
+    highestDropped = rule.highestDropped(highestDropped, key.stamp());
+    return Optional.empty();
+  }
+
+  private Optional<StoredKey> findInShares(Digest name, StateBatch records) {
+    if (ofCallers.size() + ofClients.size() == 0) return Optional.empty();
+    byte[] key = RecordLayout.idempotencyKey(name);
+    Optional<StoredKey> found = StoredKey.read(key, records);
+    long logTime = records.logTime();
+    if (found.isEmpty() || rule.isRemembered(found.get().untilMillis(), logTime)) return found;
+    // Else each expired key that is used again would be searched in the whole queue.
+    forgetExpired(share(found.get().isOfCaller()), Integer.MAX_VALUE, logTime, records);
+    return StoredKey.read(key, records);
+  }
+
+  private Outcome repeat(
+      Keyed keyed, StoredKey first, boolean isLasting, long index, StateBatch records) {
+    long stamp = keyed.stamp().orElse(0L);
+    if (stamp > first.stamp()) {
+      // Another call gets the stored answer, so its late attempts must be kept out, too.
+      if (rule.isTooNew(stamp, records.logTime()))
+        return Stamps.refused(true, index, records.logTime());
+      replace(keyed.name(), first.withStamp(stamp), isLasting, records);
+      if (!isLasting) restampedIndex = Math.max(restampedIndex, first.index());
+    }
+    boolean isAlike =
+        (isLasting || keyed.lasts()) && rule.areAlike(first.request(), keyed.request());
+    Digest asked = isAlike ? first.request() : keyed.request();
+    return rule.repeated(first.outcome(), first.first(), first.request(), asked, index);
+  }
+
+  private void replace(Digest name, StoredKey key, boolean isLasting, StateBatch records) {
+    if (isLasting) lasting.replace(name, key, records);
+    else records.set(RecordLayout.idempotencyKey(name), key.encode());
+  }
+
+  /** Returns why a change whose key is not remembered must not be applied. */
+  private Optional<Outcome> refusal(StoreCommand.Once once, long index, StateBatch records) {
+    Keyed keyed = once.keyed().orElseThrow();
+    long logTime = records.logTime();
+    HoldCommand step =
+        Growth.bare(once) instanceof StoreCommand.Holding holding ? holding.command() : null;
+    boolean isDecision = step instanceof HoldCommand.Decide;
+    if (keyed.stamp().isPresent()
+        && rule.checksStamp(step instanceof HoldCommand.Hold, isDecision)) {
+      long stamp = keyed.stamp().get();
       boolean isTooNew = rule.isTooNew(stamp, logTime);
       if (isTooNew
           || rule.isTooOld(stamp, highestDropped)
           || records.stampLimit().refuses(Stamps.millis(stamp)))
-        return Stamps.refused(isTooNew, index, logTime);
+        return Optional.of(Stamps.refused(isTooNew, index, logTime));
     }
-    if (keyed.ageMillis().isPresent()
-        && rule.mayBeForgotten(
-            keyed.ageMillis().get(),
-            rule.span(
-                span(share, keyed, logTime, records),
-                span(share(!share.isOfCallers), keyed, logTime, records))))
+    if (keyed.ageMillis().isPresent() && mayBeForgotten(keyed, records))
       // A client that sends stamps knows whether this is its first attempt, and can then go on.
-      return keyed.stamp().isPresent()
-          ? Stamps.refused(false, index, logTime)
-          : Outcome.refused(Outcome.Kind.KEY_FORGOTTEN, index);
-    Outcome outcome = change.get();
-    if (!holdRule.answersRequest(outcome.kind())) return outcome;
-    known
-        .map(over -> share(over.isOfCaller()))
-        .ifPresent(former -> former.remove(keyed.name(), allOf(former, records)));
-    while (share.size() >= keyed.keeping().most()) {
-      hasDroppedEarly |=
-          share.isOfCallers && rule.isRemembered(oldest(share, records).untilMillis(), logTime);
-      forgetOldest(share, records);
-    }
-    long until = logTime + keyed.keeping().millis();
-    Outcome.First first = new Outcome.First(keyed.copies(), keyed.leader());
-    share.add(new Kept(index, until, stamp, keyed.name()));
-    byte[] record =
-        encode(new Answered(keyed.request(), until, stamp, outcome, first, share.isOfCallers));
-    records.set(key, record);
-    long mostBytes = keyed.keeping().answerBytes();
-    if (mostBytes > 0 && record.length >= LargeAnswers.LEAST_BYTES) {
-      LargeAnswers largeAnswers = share.largeAnswers;
-      largeAnswers.add(new LargeAnswers.Listed(index, keyed.name(), record.length), records);
-      while (largeAnswers.bytes() > mostBytes)
-        dropAnswer(largeAnswers.takeOldest(index, records).orElseThrow(), records);
-    }
-    return outcome;
+      return Optional.of(
+          keyed.stamp().isPresent()
+              ? Stamps.refused(false, index, logTime)
+              : Outcome.refused(Outcome.Kind.KEY_FORGOTTEN, index));
+    // A transaction across partitions was admitted with its hold.
+    return rule.lasts(keyed) && !isDecision && isFull(keyed.keeping(), records)
+        ? Optional.of(Outcome.refused(Outcome.Kind.TOO_MANY_KEYS, index))
+        : Optional.empty();
   }
 
-  private static Optional<Answered> stored(byte[] key, StateBatch records) {
-    return records.value(key).map(RecordLayout::versioned).map(IdempotencyKeys::decode);
+  private boolean mayBeForgotten(Keyed keyed, StateBatch records) {
+    IdempotencyShare own = share(rule.isInShareOfCallers(keyed));
+    long logTime = records.logTime();
+    return rule.mayBeForgotten(
+        keyed.ageMillis().orElseThrow(),
+        rule.span(
+            span(own, keyed, logTime, records),
+            span(share(!own.isOfCallers), keyed, logTime, records)));
+  }
+
+  private boolean isFull(Keeping keeping, StateBatch records) {
+    return rule.isFull(lasting.size(), keeping.mostOfCallers(), nextExpired(records).isPresent());
+  }
+
+  private void add(Keyed keyed, Outcome outcome, long index, StateBatch records) {
+    IdempotencyShare share = share(rule.isInShareOfCallers(keyed));
+    StoredKey key =
+        new StoredKey(
+            keyed.request(),
+            records.logTime() + keyed.keeping().millis(),
+            keyed.stamp().orElse(0L),
+            outcome,
+            new Outcome.First(keyed.copies(), keyed.leader()),
+            share.isOfCallers);
+    int bytes =
+        rule.lasts(keyed)
+            ? lasting.add(keyed.name(), key, records)
+            : addTo(share, keyed, key, index, records);
+    long mostBytes = keyed.keeping().answerBytes();
+    if (mostBytes == 0 || bytes < LargeAnswers.LEAST_BYTES) return;
+    LargeAnswers largeAnswers = share.largeAnswers;
+    largeAnswers.add(new LargeAnswers.Listed(index, keyed.name(), bytes), records);
+    while (largeAnswers.bytes() > mostBytes)
+      dropAnswer(largeAnswers.takeOldest(index, records).orElseThrow(), records);
+  }
+
+  /** Returns the bytes of the record. */
+  private int addTo(IdempotencyShare share, Keyed keyed, StoredKey key, long index, StateBatch records) {
+    while (share.size() >= keyed.keeping().most()) forgetOldest(share, records);
+    share.add(new Kept(index, key.untilMillis(), key.stamp(), keyed.name()));
+    byte[] record = key.encode();
+    records.set(RecordLayout.idempotencyKey(keyed.name()), record);
+    return record.length;
   }
 
   private void forgetExpired(IdempotencyShare share, int most, long logTime, StateBatch records) {
@@ -294,24 +349,27 @@ final class IdempotencyKeys {
     }
   }
 
+  private Optional<Kept> nextExpired(StateBatch records) {
+    return lasting.next(records).filter(key -> !rule.isRemembered(key.untilMillis(), records.logTime()));
+  }
+
+  private void forgetExpiredLasting(StateBatch records) {
+    for (int left = LASTING_EXPIRIES; left > 0; left--) {
+      Kept expired = nextExpired(records).orElse(null);
+      if (expired == null) return;
+      lasting.remove(expired.name(), expired.untilMillis(), records);
+      highestDropped = rule.highestDropped(highestDropped, expired.stamp());
+      ofCallers.largeAnswers.forgetThrough(expired.index(), records);
+    }
+  }
+
   /** The key stays, since a repetition would else be applied a second time. */
-  private static void dropAnswer(LargeAnswers.Listed listed, StateBatch records) {
-    byte[] key = RecordLayout.idempotencyKey(listed.name());
-    Versioned stored = records.value(key).map(RecordLayout::versioned).orElse(null);
-    // The key may have expired, and been used again.
-    if (stored == null || stored.version() != listed.index()) return;
-    Answered whole = decode(stored);
-    Outcome forgotten = Outcome.refused(Outcome.Kind.KEY_FORGOTTEN, listed.index());
-    records.set(
-        key,
-        encode(
-            new Answered(
-                whole.request(),
-                whole.untilMillis(),
-                whole.stamp(),
-                forgotten,
-                whole.first(),
-                whole.isOfCaller())));
+  private void dropAnswer(LargeAnswers.Listed listed, StateBatch records) {
+    Optional<StoredKey> kept = lasting.find(listed.name(), records);
+    kept.or(() -> StoredKey.read(RecordLayout.idempotencyKey(listed.name()), records))
+        // The key may have expired, and been used again.
+        .filter(key -> key.index() == listed.index())
+        .ifPresent(key -> replace(listed.name(), key.withoutAnswer(), kept.isPresent(), records));
   }
 
   /**
@@ -329,36 +387,10 @@ final class IdempotencyKeys {
     byte[] key = RecordLayout.idempotencyKey(dropped.name());
     long stamp =
         dropped.index() <= restampedIndex
-            ? stored(key, records).orElseThrow().stamp()
+            ? StoredKey.read(key, records).orElseThrow().stamp()
             : dropped.stamp();
     records.remove(key);
     highestDropped = rule.highestDropped(highestDropped, stamp);
-    while (share.largeAnswers.takeOldest(dropped.index(), records).isPresent()) {
-      // The list has nothing of keys that are forgotten.
-    }
-  }
-
-  private static byte[] encode(Answered answered) {
-    Outcome whole = answered.outcome().repeating(answered.first());
-    ByteBuffer into =
-        ByteBuffer.allocate(Digest.BYTES + 10 + Long.BYTES + OutcomeCodec.mostBytes(whole));
-    into.putLong(answered.request().high()).putLong(answered.request().low());
-    VarInt.put(into, answered.untilMillis());
-    OutcomeCodec.put(into, whole, whole.version());
-    if (answered.stamp() != 0) into.putLong(answered.stamp());
-    if (answered.isOfCaller()) into.put((byte) 1);
-    return RecordLayout.value(whole.version(), Arrays.copyOf(into.array(), into.position()));
-  }
-
-  private static Answered decode(Versioned stored) {
-    ByteBuffer from = ByteBuffer.wrap(stored.value());
-    Digest request = new Digest(from.getLong(), from.getLong());
-    long until = VarInt.get(from);
-    Outcome whole = OutcomeCodec.get(from, stored.version());
-    Outcome outcome =
-        new Outcome(whole.kind(), whole.version(), whole.count(), whole.told(), Optional.empty());
-    long stamp = from.remaining() >= Long.BYTES ? from.getLong() : 0;
-    return new Answered(
-        request, until, stamp, outcome, whole.first().orElseThrow(), from.hasRemaining());
+    share.largeAnswers.forgetThrough(dropped.index(), records);
   }
 }

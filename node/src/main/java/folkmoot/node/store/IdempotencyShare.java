@@ -7,8 +7,9 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Keeps the order of one kind of {@link IdempotencyKeys}: those that callers have chosen, or all
- * others. Each kind has the limits in keys and in bytes for itself.
+ * Keeps the order of one kind of {@link IdempotencyKeys}: those that callers have chosen below
+ * format 21, or those of clients. Each kind has the limits in keys and in bytes for itself. The
+ * large answers of {@link LastingKeys} count with those of callers.
  */
 final class IdempotencyShare {
   final boolean isOfCallers;

@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 
 /**
- * Lists the large answers of one {@link IdempotencyShare}, oldest first, and adds up their bytes.
+ * Lists the large answers of one kind of {@link IdempotencyKeys}, oldest first, and adds up their bytes.
  * The list is in records with consecutive numbers, so it takes no heap however long it is.
  *
  * <p>Each record has the index of the answer as its version, then the name of its key and its size.
@@ -63,6 +63,13 @@ final class LargeAnswers {
     bytes -= taken.bytes();
     save(records);
     return Optional.of(taken);
+  }
+
+  /** Takes the answers of forgotten keys off the list, up to the entry of this index. */
+  void forgetThrough(long index, StateBatch records) {
+    while (takeOldest(index, records).isPresent()) {
+      // Each call takes one.
+    }
   }
 
   private Listed read(StateBatch records) {

@@ -97,7 +97,15 @@ public final class RecordLayout {
   static final byte[] SESSIONS = {COMMANDS, 's'};
 
   /** In front of the name of an idempotency key. */
-  public static final byte[] IDEMPOTENCY_KEYS = {COMMANDS, 'k'};
+  static final byte[] IDEMPOTENCY_KEYS = {COMMANDS, 'k'};
+
+  /** In front of the name of one of the {@link LastingKeys}. */
+  static final byte[] LASTING_KEYS = {COMMANDS, 'K'};
+
+  /** In front of the time at which a lasting key expires, and its name. */
+  static final byte[] LASTING_KEY_EXPIRIES = {COMMANDS, 'X'};
+
+  static final byte[] LASTING_KEY_COUNT = {COMMANDS, 'N'};
 
   /** The highest stamp of all idempotency keys that were dropped; none if no such key had one. */
   static final byte[] HIGHEST_DROPPED_STAMP = {COMMANDS, 'd'};
@@ -109,12 +117,12 @@ public final class RecordLayout {
   static final byte[] POSTPONED_STAMP_LIMIT = {OWN, 'e'};
 
   /** In front of the number of one of the {@link LargeAnswers}. */
-  public static final byte[] LARGE_ANSWERS = {COMMANDS, 'a'};
+  static final byte[] LARGE_ANSWERS = {COMMANDS, 'a'};
 
   static final byte[] LARGE_ANSWERS_HEAD = {COMMANDS, 'b'};
 
   /** The same two for the keys that callers have chosen. */
-  public static final byte[] LARGE_ANSWERS_OF_CALLERS = {COMMANDS, 'A'};
+  static final byte[] LARGE_ANSWERS_OF_CALLERS = {COMMANDS, 'A'};
 
   static final byte[] LARGE_ANSWERS_OF_CALLERS_HEAD = {COMMANDS, 'B'};
 
@@ -249,6 +257,19 @@ public final class RecordLayout {
 
   static byte[] idempotencyKey(Digest name) {
     return behind(IDEMPOTENCY_KEYS, Digest.BYTES).putLong(name.high()).putLong(name.low()).array();
+  }
+
+  static byte[] lastingKey(Digest name) {
+    return behind(LASTING_KEYS, Digest.BYTES).putLong(name.high()).putLong(name.low()).array();
+  }
+
+  /** Tells whether a record belongs to one idempotency key, and so goes with it. */
+  public static boolean isOfIdempotencyKey(byte[] stored) {
+    return startsWith(stored, IDEMPOTENCY_KEYS)
+        || startsWith(stored, LASTING_KEYS)
+        || startsWith(stored, LASTING_KEY_EXPIRIES)
+        || startsWith(stored, LARGE_ANSWERS)
+        || startsWith(stored, LARGE_ANSWERS_OF_CALLERS);
   }
 
   static Digest idempotencyKeyName(byte[] stored) {

@@ -108,8 +108,6 @@ public abstract class RecordStateStore implements StateStore, StateBatch.Before 
 
   protected abstract IdempotencyRoom idempotencyRoom();
 
-  /** A batch has dropped the idempotency key of a caller before its time, to make room. */
-  protected void onKeyDroppedEarly() {}
 
   /** Lets go of what the store holds; called once. */
   protected abstract void release();
@@ -244,6 +242,10 @@ public abstract class RecordStateStore implements StateStore, StateBatch.Before 
   @Override
   public final int idempotencyKeys() {
     return deduplicator.idempotencyKeys();
+  }
+
+  final LastingKeys lastingKeys() {
+    return deduplicator.lastingKeys();
   }
 
   @Override

@@ -60,7 +60,7 @@ class IdempotencyKeysTest {
         for (int left = 1 + random.nextInt(20); left > 0; left--) {
           millis += random.nextInt(100) == 0 ? 150 : random.nextInt(3);
           int most = random.nextInt(50) == 0 ? 10 : 40;
-          Keeping keeping = new Keeping(most, 20 + random.nextInt(200), 0, seed % 2 == 1);
+          Keeping keeping = new Keeping(most, 20 + random.nextInt(200), 0, seed % 2 == 1, 0);
           int key = random.nextInt(60) + (seed % 4 > 1 && random.nextBoolean() ? OF_CALLERS : 0);
           changes.add(increment(++index, millis, key, keeping));
         }
@@ -110,7 +110,7 @@ class IdempotencyKeysTest {
   @CsvSource({"false, 1", "true, 976"})
   void onlyAnOldEntryDeletesAllExpiredKeys(boolean isGradual, int left) {
     IdempotencyRoom room = new IdempotencyRoom(10_000);
-    Keeping keeping = new Keeping(100_000, 1000, 0, isGradual);
+    Keeping keeping = new Keeping(100_000, 1000, 0, isGradual, 0);
     try (StateStore store = in(room)) {
       fill(store, 1000);
       Change sent = increment(1001, 5000, 0, keeping);
@@ -134,7 +134,7 @@ class IdempotencyKeysTest {
 
   @Test
   void theOldestLargeAnswersAreDroppedButTheirWritesAreNotAppliedAgain() {
-    Keeping keeping = new Keeping(1000, 1000, 10_000, false);
+    Keeping keeping = new Keeping(1000, 1000, 10_000, false, 0);
     try (StateStore store = withShare(3)) {
       store.apply(List.of(putLargeValue()));
       for (int key = 1; key <= 20; key++) store.apply(List.of(read(1 + key, 0, key, keeping)));
@@ -155,7 +155,7 @@ class IdempotencyKeysTest {
       for (long index = 1; index <= 200; index++) {
         Keeping keeping =
             new Keeping(
-                5 + random.nextInt(20), 5 + random.nextInt(40), 3000L * random.nextInt(4), false);
+                5 + random.nextInt(20), 5 + random.nextInt(40), 3000L * random.nextInt(4), false, 0);
         List<Change> batch =
             List.of(index == 1 ? putLargeValue() : read(index, index, random.nextInt(30), keeping));
         try (StateStore restarted = SortedMapStateStore.open(medium)) {
@@ -166,7 +166,7 @@ class IdempotencyKeysTest {
           restarted.flush();
         }
       }
-      running.apply(List.of(read(201, 201, 99, new Keeping(100, 10, 10_000, false))));
+      running.apply(List.of(read(201, 201, 99, new Keeping(100, 10, 10_000, false, 0))));
       assertThat(new LargeAnswers((RecordStateStore) running, false).bytes())
           .isBetween(1000L, 10_000L);
       running.apply(List.of(increment(202, 1000, 0, new Keeping(10, 10))));

@@ -1,5 +1,6 @@
 package folkmoot.node.transport;
 
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
@@ -67,6 +68,17 @@ class ForwardCodecTest {
       byte[] other = Arrays.copyOf(binary, length);
       if (length != binary.length)
         assertThatIllegalArgumentException().isThrownBy(() -> codec.decode(other));
+    }
+  }
+
+  @Test
+  void theMarksOfAKeyAreReadAsTheyWereWritten() {
+    Operation put = new Operation.Put("k", new byte[] {'1'}, new WriteConcern.Majority());
+    IdempotencyKey plain = new IdempotencyKey(new Digest(1, 2), new Digest(3, 4));
+    for (IdempotencyKey key :
+        List.of(plain.chosenByCaller(), plain.forItsLifetime(), plain.stamped(Optional.of(5L)).forItsLifetime())) {
+      byte[] binary = codec.encode(new Forwarded.Request("a", 1, 2, 3, "", Mark.of(key), "g", put, 4));
+      assertThat(((Forwarded.Request) codec.decode(binary)).mark().key()).contains(key);
     }
   }
 

@@ -50,6 +50,7 @@ record SimulatedEntity<C, S, R>(ScriptedEntities cluster, EntityType<C, S, R> ty
       C command, Optional<String> idempotencyKey, long rememberMillis) {
     CompletableFuture<R> reply = new CompletableFuture<>();
     try {
+      idempotencyKey.ifPresent(Clients::checkIdempotencyKey);
       byte[] body = Clients.command(type, command).getBytes(StandardCharsets.UTF_8);
       Consumer<Response> onAnswer =
           answer -> complete(reply, answer, () -> Clients.reply(type, answer));

@@ -14,19 +14,21 @@ import java.util.Optional;
  *     first attempt was sent
  * @param stamp the time that all attempts of the call carry, in microseconds since 1970
  * @param ofCaller is true if a caller has chosen the key, and not a client for one call
+ * @param lasting is true if such a key is to last its whole lifetime, which needs format 21
  */
 public record IdempotencyKey(
     Digest name,
     Digest request,
     @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Long> ageMillis,
     @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Long> stamp,
-    @Internal @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Boolean> ofCaller) {
+    @Internal @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Boolean> ofCaller,
+    @Internal @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Boolean> lasting) {
   @Internal
   public IdempotencyKey {}
 
   public IdempotencyKey(
       Digest name, Digest request, Optional<Long> ageMillis, Optional<Long> stamp) {
-    this(name, request, ageMillis, stamp, Optional.empty());
+    this(name, request, ageMillis, stamp, Optional.empty(), Optional.empty());
   }
 
   public IdempotencyKey(Digest name, Digest request, Optional<Long> ageMillis) {
@@ -41,16 +43,28 @@ public record IdempotencyKey(
   public IdempotencyKey aged(Optional<Long> millis) {
     return millis.equals(ageMillis)
         ? this
-        : new IdempotencyKey(name, request, millis, stamp, ofCaller);
+        : new IdempotencyKey(name, request, millis, stamp, ofCaller, lasting);
   }
 
   @Internal
   public IdempotencyKey stamped(Optional<Long> time) {
-    return time.equals(stamp) ? this : new IdempotencyKey(name, request, ageMillis, time, ofCaller);
+    return time.equals(stamp) ? this : new IdempotencyKey(name, request, ageMillis, time, ofCaller, lasting);
   }
 
   @Internal
   public IdempotencyKey chosenByCaller() {
-    return new IdempotencyKey(name, request, ageMillis, stamp, Optional.of(true));
+    return new IdempotencyKey(name, request, ageMillis, stamp, Optional.of(true), lasting);
+  }
+
+  /** Returns it as the key of a caller that lasts its whole lifetime. */
+  @Internal
+  public IdempotencyKey forItsLifetime() {
+    return new IdempotencyKey(name, request, ageMillis, stamp, Optional.of(true), Optional.of(true));
+  }
+
+  /** Returns it with other digests, and with the same times and marks. */
+  @Internal
+  public IdempotencyKey with(Digest otherName, Digest otherRequest) {
+    return new IdempotencyKey(otherName, otherRequest, ageMillis, stamp, ofCaller, lasting);
   }
 }

@@ -85,6 +85,7 @@ public record OutcomeReplies(
           new ClientReply.Conflict(
               requestId, HoldReplies.ABORTED, "The hold or the freeze has ended", served);
       case TOO_MANY_HOLDS -> new ClientReply.Overloaded(requestId, "open_transactions", 1000);
+      case TOO_MANY_KEYS -> new ClientReply.Overloaded(requestId, Keyed.TOO_MANY, 1000);
       case NO_SESSION, FORGOTTEN ->
           otherRequest ? notAppliedForOther() : new ClientReply.SessionLost(requestId, served);
     };

@@ -23,6 +23,21 @@ public record Digest(long high, long low) {
     return new Digest(digest.getLong(), digest.getLong());
   }
 
+  /**
+   * Returns the digest of a request that may be spelled in several ways. Its first half is that of
+   * this one, which stands for the exact bytes. So it still matches a digest from below format 21.
+   *
+   * @param content stands for what all spellings have in common
+   */
+  public Digest orAlike(Digest content) {
+    return new Digest(high, content.low);
+  }
+
+  /** Tells whether two requests have the same bytes or {@linkplain #orAlike the same content}. */
+  public boolean isAlike(Digest other) {
+    return high == other.high || low == other.low;
+  }
+
   private static MessageDigest sha256() {
     try {
       return MessageDigest.getInstance("SHA-256");

@@ -7,7 +7,8 @@ import java.util.Optional;
  * Decides what happens to a write whose idempotency key was seen before.
  *
  * <p>Key and request are stored as 128 bits of SHA-256 each. Finding two requests of one's own that
- * collide takes about 2^64 attempts.
+ * collide takes about 2^64 attempts, or 2^32 if they need only be {@linkplain #areAlike alike}. The
+ * second of them would then get the answer to the first.
  */
 public interface IdempotencyRule {
   /**
@@ -78,6 +79,25 @@ public interface IdempotencyRule {
    */
   default boolean isInShareOfCallers(Keyed keyed) {
     return keyed.isOfCaller();
+  }
+
+  /** Tells whether a key lasts its whole lifetime, so that no other key pushes it out. */
+  default boolean lasts(Keyed keyed) {
+    return keyed.lasts();
+  }
+
+  /**
+   * Tells whether a new lasting key is refused.
+   *
+   * @param hasExpiredKeys some of the keys have expired, and only wait for their deletion
+   */
+  default boolean isFull(long keys, int most, boolean hasExpiredKeys) {
+    return keys >= most && !hasExpiredKeys;
+  }
+
+  /** Tells whether two requests under a lasting key ask the same, perhaps in another order. */
+  default boolean areAlike(Digest known, Digest asked) {
+    return known.isAlike(asked);
   }
 
   /**

@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param ageMillis of a repetition, or of an attempt that was held up: at most so long ago the
  *     first attempt was sent
  * @param stamp of the call; see {@link Stamps}
- * @param isOfCaller true if the key is in the share of those that callers have chosen
+ * @param isOfCaller true if a caller has chosen the key
  */
 public record Keyed(
     Digest name,
@@ -28,9 +28,17 @@ public record Keyed(
   /** The code of the conflict that answers a repetition which has come too late. */
   public static final String FORGOTTEN = "idempotency_key_forgotten";
 
+  /** The code of the 429 for a new key of a caller beyond the bound. */
+  public static final String TOO_MANY = "too_many_idempotency_keys";
+
   public Keyed {
     if (copies < 0 || copies > 0xffff) {
       throw new IllegalArgumentException(String.format(Locale.ROOT, "%d copies", copies));
     }
+  }
+
+  /** Tells whether the entry has the mark of a key that lasts its whole lifetime. */
+  public boolean lasts() {
+    return keeping.mostOfCallers() > 0;
   }
 }

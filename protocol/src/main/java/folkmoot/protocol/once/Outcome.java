@@ -58,7 +58,12 @@ public record Outcome(
     /** Its stamp is later than the log time, which is told; nothing was applied. */
     STAMP_TOO_NEW(19, true),
     /** The partition is closed or sealed for a split; nothing was applied. */
-    SPLITTING(20);
+    SPLITTING(20),
+    /**
+     * The partition has too many keys of callers; nothing was applied. The session remembers this,
+     * since a faulty primary of PBFT can have a request executed again after its refusal.
+     */
+    TOO_MANY_KEYS(21);
 
     private final byte code;
     private final boolean tells;
@@ -81,6 +86,7 @@ public record Outcome(
     public boolean isOwn() {
       return this != KEY_REUSED
           && this != KEY_FORGOTTEN
+          && this != TOO_MANY_KEYS
           && this != STAMP_TOO_OLD
           && this != STAMP_TOO_NEW
           && this != NO_SESSION

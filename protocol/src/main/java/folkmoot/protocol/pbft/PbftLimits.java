@@ -48,13 +48,14 @@ public final class PbftLimits {
   public static final Keeping SESSIONS = new Keeping(1024, 3_600_000);
 
   /** How many idempotency keys are remembered, how long, and how many bytes of their answers. */
-  public static final Keeping IDEMPOTENCY_KEYS = Keeping.ofKeys(100_000, 600_000, 32 << 20);
+  public static final Keeping IDEMPOTENCY_KEYS = Keeping.ofKeys(100_000, 600_000, 32 << 20).withMostOfCallers(10_000_000);
 
-  /** Members check old batches again, so the forms of earlier formats stay valid. */
+  /** Members check old batches again, so the forms of earlier formats stay valid, too. */
   static final List<Keeping> SIGNED_IDEMPOTENCY_KEYS =
       List.of(
           IDEMPOTENCY_KEYS,
-          new Keeping(100_000, 600_000, 32 << 20, false),
+          IDEMPOTENCY_KEYS.withMostOfCallers(0),
+          new Keeping(100_000, 600_000, 32 << 20, false, 0),
           new Keeping(100_000, 600_000));
 
   private PbftLimits() {}

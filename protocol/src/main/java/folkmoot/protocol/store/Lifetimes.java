@@ -40,7 +40,8 @@ public record Lifetimes(long longerMillis) {
             keeping.most(),
             keeping.millis() + longerMillis,
             keeping.answerBytes(),
-            keeping.expiresGradually()),
+            keeping.expiresGradually(),
+ keeping.mostOfCallers()),
         keyed.ageMillis().map(age -> age + longerMillis),
         keyed.stamp(),
         keyed.isOfCaller());

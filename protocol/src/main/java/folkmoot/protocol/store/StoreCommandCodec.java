@@ -75,6 +75,7 @@ public final class StoreCommandCodec {
   private static final int HAS_STAMP = 16;
   private static final int EXPIRES_GRADUALLY = 32;
   private static final int OF_CALLER = 64;
+  private static final int LASTS = 128;
 
   private StoreCommandCodec() {}
 
@@ -202,6 +203,7 @@ public final class StoreCommandCodec {
         + size(keyed.keeping())
         + keyed.ageMillis().map(VarInt::size).orElse(0)
         + (keyed.stamp().isPresent() ? Long.BYTES : 0)
+        + (keyed.lasts() ? VarInt.size(keyed.keeping().mostOfCallers()) : 0)
         + (keyed.keeping().answerBytes() > 0 ? VarInt.size(keyed.keeping().answerBytes()) : 0);
   }
 
@@ -309,6 +311,7 @@ public final class StoreCommandCodec {
     if (once.keyed().filter(keyed -> keyed.keeping().expiresGradually()).isPresent())
       bears |= EXPIRES_GRADUALLY;
     if (once.keyed().filter(Keyed::isOfCaller).isPresent()) bears |= OF_CALLER;
+    if (once.keyed().filter(Keyed::lasts).isPresent()) bears |= LASTS;
     into.put((byte) bears);
     if (once.turn().isPresent()) {
       Turn turn = once.turn().get();
@@ -324,6 +327,7 @@ public final class StoreCommandCodec {
       block(into, utf8(keyed.leader()));
       write(keyed.keeping(), into);
       if (answerBytes > 0) VarInt.put(into, answerBytes);
+      if (keyed.lasts()) VarInt.put(into, keyed.keeping().mostOfCallers());
       age.ifPresent(millis -> VarInt.put(into, millis));
       keyed.stamp().ifPresent(into::putLong);
     }
@@ -459,7 +463,7 @@ public final class StoreCommandCodec {
 
   private static StoreCommand.Once readOnce(ByteBuffer from) {
     byte bears = from.get();
-    if (bears < 1 || ((bears & HAS_KEY) == 0 && bears != HAS_TURN)) {
+    if ((bears & HAS_KEY) == 0 && bears != HAS_TURN) {
       throw new IllegalArgumentException("unknown marks of a store command: " + bears);
     }
     Optional<Turn> turn = (bears & HAS_TURN) == 0 ? Optional.empty() : Optional.of(readTurn(from));
@@ -487,7 +491,8 @@ public final class StoreCommandCodec {
             VarInt.getInt(from),
             VarInt.get(from),
             (bears & HAS_ANSWER_BYTES) != 0 ? VarInt.get(from) : 0,
-            (bears & EXPIRES_GRADUALLY) != 0),
+            (bears & EXPIRES_GRADUALLY) != 0,
+ (bears & LASTS) != 0 ? VarInt.getInt(from) : 0),
         (bears & HAS_AGE) != 0 ? Optional.of(VarInt.get(from)) : Optional.empty(),
         (bears & HAS_STAMP) != 0 ? Optional.of(from.getLong()) : Optional.empty(),
         (bears & OF_CALLER) != 0);

@@ -57,7 +57,8 @@ class StoreCommandCodecTest {
                     1 + random.nextInt(1_000_000),
                     1 + number(random),
                     random.nextInt(2) * number(random),
-                    random.nextBoolean()),
+                    random.nextBoolean(),
+ random.nextInt(2) * random.nextInt(1_000_000_000)),
                 Optional.of(random.nextLong(1L << 40)).filter(age -> age % 2 == 0),
                 Optional.empty(),
                 false);

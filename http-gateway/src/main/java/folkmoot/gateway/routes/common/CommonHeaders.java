@@ -26,7 +26,7 @@ public final class CommonHeaders {
             new PlainHeader(
                 "Access-Control-Allow-Headers",
                 "Content-Type, X-Request-Id, X-Forward, X-Client-Id, X-Session-Token, Idempotency-Key,"
-                    + " X-Attempt-Age, X-Call-Stamp, X-Type-Versions, If-Match, If-None-Match, Last-Event-ID, Authorization, traceparent, tracestate, baggage, Prefer, "
+                    + " X-Attempt-Age, X-Call-Stamp, X-Body-Digest, X-Type-Versions, If-Match, If-None-Match, Last-Event-ID, Authorization, traceparent, tracestate, baggage, Prefer, "
                     + String.join(", ", RequestInfo.NOT_OFFERED)),
             new PlainHeader("Access-Control-Max-Age", "600"));
   }

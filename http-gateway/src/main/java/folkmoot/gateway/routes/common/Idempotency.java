@@ -1,5 +1,8 @@
 package folkmoot.gateway.routes.common;
 
+import java.util.function.UnaryOperator;
+import java.util.function.Function;
+import folkmoot.client.transport.BodyDigest;
 import folkmoot.client.transport.RetryRule;
 import folkmoot.gateway.json.JsonParts;
 import folkmoot.gateway.json.JsonWriter;
@@ -13,7 +16,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * What an {@code Idempotency-Key} stands for: method, route, key, the bytes of the body, and the
+ * What an {@code Idempotency-Key} stands for: method, route, key, the body, and the
  * conditions as they are written. How many copies are awaited, and for how long, is not part of it;
  * nor is which of the two paths to a key of {@code default} was taken, since both are one route.
  * Keyspaces and partitions are not either: the group that keeps the data remembers the key, and no
@@ -35,25 +38,72 @@ public final class Idempotency {
   private Idempotency() {}
 
   /**
-   * The key of a request, if it bears one.
+   * Returns the key of a request, if it has one. Under a lasting key, a repetition may spell its
+   * body {@linkplain BodyDigest in another way}.
    *
    * @param target what the route is about: the key, or empty
    */
   public static Optional<IdempotencyKey> of(
-      RequestInfo exchange, String route, String target, byte[] body) throws BadRequest {
-    if (exchange.idempotencyKey().isEmpty()) return Optional.empty();
-    String text = exchange.idempotencyKey().get();
+      RequestInfo request, String route, String target, byte[] body) throws BadRequest {
+    return of(request, route, target, body, UnaryOperator.identity());
+  }
+
+  /**
+   * Does the same for a request that asks more than its JSON says.
+   *
+   * @param withRest returns all that is asked, with the given bytes in the place of the JSON
+   */
+  public static Optional<IdempotencyKey> of(
+      RequestInfo request, String route, String target, byte[] json, UnaryOperator<byte[]> withRest)
+      throws BadRequest {
+    IdempotencyKey key = ofBytes(request, route, target, withRest.apply(json)).orElse(null);
+    if (key == null) return Optional.empty();
+    Function<byte[], Digest> digestWith =
+        content -> digest(request, route, target, withRest.apply(content));
+    return Optional.of(key.with(key.name(), orAlike(request, key.request(), json, digestWith)));
+  }
+
+  /** Does the same for the exact bytes of the body. */
+  public static Optional<IdempotencyKey> ofBytes(
+      RequestInfo request, String route, String target, byte[] body) throws BadRequest {
+    if (request.idempotencyKey().isEmpty()) return Optional.empty();
+    String text = request.idempotencyKey().get();
     requireVisible(text);
-    Digest request =
-        exchange.conditions().areNone()
-            ? Digest.of(utf8(exchange.method()), utf8(route), utf8(target), body)
-            : Digest.of(
-                utf8(exchange.method()),
-                utf8(route),
-                utf8(target),
-                body,
-                utf8(exchange.conditions().text()));
-    return Optional.of(new IdempotencyKey(Digest.of(utf8(text)), request));
+    return Optional.of(
+        new IdempotencyKey(Digest.of(utf8(text)), digest(request, route, target, body)));
+  }
+
+  private static Digest digest(RequestInfo request, String route, String target, byte[] body) {
+    byte[] method = utf8(request.method());
+    return request.conditions().areNone()
+        ? Digest.of(method, utf8(route), utf8(target), body)
+        : Digest.of(method, utf8(route), utf8(target), body, utf8(request.conditions().text()));
+  }
+
+  /**
+   * Lets the digest of a request with a lasting key also match other spellings of its JSON.
+   *
+   * @param digestWith digests the request with other bytes in the place of the JSON
+   */
+  public static Digest orAlike(
+      RequestInfo request, Digest exact, byte[] json, Function<byte[], Digest> digestWith)
+      throws BadRequest {
+    if (!request.hasLastingKeys() || !isOfCaller(request)) return exact;
+    Optional<String> given = request.headers().apply("x-body-digest");
+    if (given.flatMap(KEY::fault).isPresent())
+      throw BadRequest.bad(
+          BodyDigest.HEADER + " must be 1 to " + MAX_LENGTH + " visible ASCII characters",
+          "invalid_header");
+    return given
+        .or(() -> BodyDigest.of(json))
+        .map(content -> exact.orAlike(digestWith.apply(utf8(content))))
+        .orElse(exact);
+  }
+
+  /** Adds to the key of a request who has chosen it, and so how long a partition keeps it. */
+  public static IdempotencyKey marked(IdempotencyKey key, RequestInfo request) {
+    if (!isOfCaller(request)) return key;
+    return request.hasLastingKeys() ? key.forItsLifetime() : key.chosenByCaller();
   }
 
   /**
@@ -86,7 +136,7 @@ public final class Idempotency {
   }
 
   /**
-   * Adds the stamp, and the age of a repetition. Its timeout stands for the delays that no node can
+   * Adds the marks, the stamp, and the age of a repetition. Its timeout stands for the delays that no node can
    * see.
    */
   static Optional<IdempotencyKey> withTimes(
@@ -96,7 +146,7 @@ public final class Idempotency {
         attemptAge(request)
             .filter(any -> request.route().fitsInLine())
             .map(millis -> millis + timeout.toMillis());
-    return withStamp(key, request).map(first -> first.aged(age));
+    return withStamp(key, request).map(first -> marked(first.aged(age), request));
   }
 
   /** Tells whether a request has a key that none of our clients has made for a single call. */

@@ -38,6 +38,7 @@ import org.apache.pekko.http.javadsl.model.headers.RawRequestURI;
  * @param deadline that all its steps share
  * @param keyspace that it is about, once that is known
  * @param traceContext of its span, if it is a command or starts a saga
+ * @param hasLastingKeys true if the cluster had format 21 when it arrived
  */
 public record RequestInfo(
     String method,
@@ -58,7 +59,10 @@ public record RequestInfo(
     BooleanSupplier isClosed,
     Deadline deadline,
     Optional<Keyspace> keyspace,
-    Optional<String> traceContext) {
+        Optional<String> traceContext,
+    boolean hasLastingKeys) {
+
+
   /** Stands for a header that comes twice. No header can have this value. */
   static final String TWICE = "\n";
 
@@ -73,7 +77,7 @@ public record RequestInfo(
   private static final Pattern MINIMAL =
       Pattern.compile("(?i)(^|,)\\s*return\\s*=\\s*\"?minimal\"?\\s*($|[,;])");
 
-  public static RequestInfo of(HttpRequest request, RequestIds ids) {
+  public static RequestInfo of(HttpRequest request, RequestIds ids, boolean hasLastingKeys) {
     String requestId = null;
     Optional<TraceParent> trace = Optional.empty();
     String rawTarget = "/";
@@ -139,7 +143,8 @@ public record RequestInfo(
         request.getAttribute(IS_CLOSED).orElse(() -> false),
         new Deadline(),
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+ hasLastingKeys);
   }
 
   /** Returns a POST of this process that no HTTP request stands behind. It may do everything. */
@@ -166,7 +171,8 @@ public record RequestInfo(
         () -> false,
         new Deadline(),
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+ /* hasLastingKeys= */ false);
   }
 
   /** Returns the path from the first variable of its template on, still percent-encoded. */
@@ -218,7 +224,8 @@ public record RequestInfo(
         isClosed,
         deadline,
         about,
-        span);
+        span,
+ hasLastingKeys);
   }
 
   /** The same; refuses a method that does not merely read. */

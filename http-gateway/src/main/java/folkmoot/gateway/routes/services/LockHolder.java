@@ -49,6 +49,11 @@ record LockHolder(String owner, byte[] data, Optional<IdempotencyKey> key) {
         && key.map(IdempotencyKey::name).equals(other.key.map(IdempotencyKey::name));
   }
 
+  /** Tells whether two holders with the same key have asked the same. */
+  boolean asksTheSameAs(LockHolder other) {
+    return key.orElseThrow().request().isAlike(other.key.orElseThrow().request());
+  }
+
   JsonWriter writeTo(JsonWriter body) {
     return body.field("owner", owner).raw("data", data);
   }

@@ -127,7 +127,7 @@ final class LockRequest {
   private CompletionStage<HttpResponse> notTaken(ClientReply.Ran ran) {
     Optional<LockHolder> holder = holder(ran);
     return holder.filter(wanted::sharesKeyWith).isPresent()
-        ? request.replay(wanted.key().equals(holder.get().key()), 200, granted(ran))
+        ? request.replay(wanted.asksTheSameAs(holder.get()), 200, granted(ran))
         : held(holder);
   }
 

@@ -66,7 +66,7 @@ final class SagaRoute {
     SagaBody.Definition asked =
         new SagaBody(settings, keyspaces, request.info().clearance()).parse(text);
     String id =
-        Idempotency.of(request.info(), "sagas", "", text)
+        Idempotency.ofBytes(request.info(), "sagas", "", text)
             .map(key -> new UUID(key.name().high(), key.name().low()))
             .orElseGet(UUID::randomUUID)
             .toString()
@@ -76,7 +76,7 @@ final class SagaRoute {
         new Saga.Header(
             id,
             asked.name(),
-            Digest.of(text),
+            Idempotency.orAlike(request.info(), Digest.of(text), text, Digest::of),
             asked.steps().size(),
             now,
             now + request.doubtMillis() + asked.deadlineMillis(),
@@ -90,7 +90,7 @@ final class SagaRoute {
           StepResult earlier = ran.results().get(0);
           if (earlier.found())
             return request.replay(
-                SagaCodec.saga(earlier.value()).header().request().equals(header.request()),
+                SagaCodec.saga(earlier.value()).header().request().isAlike(header.request()),
                 202,
                 created);
           return request.answer(

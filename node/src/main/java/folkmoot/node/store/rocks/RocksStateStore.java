@@ -236,9 +236,7 @@ final class RocksStateStore extends RecordStateStore {
       Optional<byte[]> value = record.getValue();
       // Ordinary writes delete these, and no request scans over them. If they counted, steady load
       // would rewrite all data again and again.
-      if (RecordLayout.startsWith(key, RecordLayout.IDEMPOTENCY_KEYS)
-          || RecordLayout.startsWith(key, RecordLayout.LARGE_ANSWERS)
-          || RecordLayout.startsWith(key, RecordLayout.LARGE_ANSWERS_OF_CALLERS)
+      if (RecordLayout.isOfIdempotencyKey(key)
           || RecordLayout.isHistoryPage(key)
           || RecordLayout.isOfHolding(key)) continue;
       if (value.isEmpty()) tombstones++;
@@ -503,10 +501,6 @@ final class RocksStateStore extends RecordStateStore {
     return stores.idempotencyRoom();
   }
 
-  @Override
-  protected void onKeyDroppedEarly() {
-    stores.onKeyDroppedEarly().accept(group);
-  }
 
   @Override
   public long contentHash() {

@@ -1,5 +1,7 @@
 package folkmoot.node.simulation;
 
+import folkmoot.protocol.hold.HoldCommand;
+import folkmoot.protocol.store.Growth;
 import folkmoot.node.simulation.machine.ViolationLog;
 import folkmoot.node.statemachine.StateMachine;
 import folkmoot.protocol.once.Digest;
@@ -38,7 +40,7 @@ final class Applications {
 
   /** The latest entry that was applied with an idempotency key. */
   private record Answered(
-      Digest request, long index, long untilMillis, Outcome outcome, Keyed by) {}
+      long index, long untilMillis, Outcome outcome, Keyed by) {}
 
   private final ViolationLog log;
   private final List<LogEntry> committed;
@@ -53,10 +55,13 @@ final class Applications {
   /** The log times of the entries that were applied with an idempotency key, by their indices. */
   private final TreeMap<Long, Long> keyedEntries = new TreeMap<>();
 
-  /** The indices of those whose keys callers have chosen. */
+  /** The indices of those whose keys last their whole lifetime. They push out no other key. */
+  private final TreeSet<Long> lasting = new TreeSet<>();
+
+  /** The indices of the others whose keys callers have chosen. */
   private final TreeSet<Long> ofCallers = new TreeSet<>();
 
-  /** The times until which all those keys were to be kept. */
+  /** The times until which the keys that can be pushed out were to be kept. */
   private final List<Long> keptUntil = new ArrayList<>();
 
   private SplitCommand split = SplitCommand.NONE;
@@ -79,6 +84,7 @@ final class Applications {
     outcomes.addAll(parent.outcomes.subList(0, sealIndex));
     byName.putAll(parent.byName);
     keyedEntries.putAll(parent.keyedEntries);
+    lasting.addAll(parent.lasting);
     ofCallers.addAll(parent.ofCallers);
     keptUntil.addAll(parent.keptUntil);
     nowMillis = parent.nowMillis;
@@ -163,7 +169,8 @@ final class Applications {
           "split: %s comes to %s behind a seal",
           entry,
           outcome);
-    else if (once.keyed().isPresent() && !repeats) judge(once.keyed().get(), entry, outcome);
+    else if (once.keyed().isPresent() && !repeats && !judgeBound(once, entry, outcome))
+      judge(once.keyed().get(), entry, outcome);
   }
 
   /** True if the outcome is that of the session, and not of the command. */
@@ -198,6 +205,40 @@ final class Applications {
         outcome,
         first);
     return true;
+  }
+
+  /** Returns true if the entry was refused at the bound of lasting keys. */
+  private boolean judgeBound(StoreCommand.Once once, LogEntry entry, Outcome outcome) {
+    Keyed keyed = once.keyed().orElseThrow();
+    // A transaction across partitions is admitted with its hold.
+    boolean isDecision =
+        Growth.bare(once) instanceof StoreCommand.Holding(HoldCommand.Decide _);
+    boolean isFull =
+        keyed.lasts()
+            && !isDecision
+            && byName.values().stream().filter(this::isLasting).count()
+                >= keyed.keeping().mostOfCallers();
+    boolean isRefused = outcome.kind() == Outcome.Kind.TOO_MANY_KEYS;
+    log.check(
+        !isRefused || (isFull && !mustBeRemembered(keyed, byName.get(keyed.name().toString()))),
+        "keys of callers: %s is refused without a cause",
+        entry);
+    log.check(
+        !isFull || !hadEffect(entry.index()),
+        "keys of callers: %s is taken beyond their bound",
+        entry);
+    return isRefused;
+  }
+
+  private boolean isLasting(Answered known) {
+    return known.by().lasts() && nowMillis < known.untilMillis();
+  }
+
+  /** Under a lasting key, either half of a digest stands for the request. */
+  private static boolean asksTheSame(Keyed first, Keyed again) {
+    boolean hasBytes = first.request().high() == again.request().high();
+    boolean hasContent = first.request().low() == again.request().low();
+    return first.lasts() || again.lasts() ? hasBytes || hasContent : hasBytes && hasContent;
   }
 
   private void judge(Keyed keyed, LogEntry entry, Outcome outcome) {
@@ -244,7 +285,7 @@ final class Applications {
       log.check(effect, "thesis §6.3: %s, past its time, comes to %s", entry, outcome);
     } else if (!effect) {
       Outcome expected =
-          known.request().equals(keyed.request())
+          asksTheSame(known.by(), keyed)
               ? known
                   .outcome()
                   .repeating(new Outcome.First(known.by().copies(), known.by().leader()))
@@ -258,7 +299,7 @@ final class Applications {
     } else {
       int since = keysSince(known);
       log.check(
-          since >= keyed.keeping().most(),
+          !isLasting(known) && since >= keyed.keeping().most(),
           "thesis §6.3: %s is applied again, within its time and with %s keys since",
           entry,
           since);
@@ -270,12 +311,16 @@ final class Applications {
         "stamp: %s is applied with a stamp from the future, which will keep other calls out",
         entry);
     keyedEntries.put(entry.index(), nowMillis);
-    keptUntil.add(nowMillis + keyed.keeping().millis());
-    if (keyed.isOfCaller()) ofCallers.add(entry.index());
+    if (keyed.lasts()) {
+      lasting.add(entry.index());
+    } else {
+      keptUntil.add(nowMillis + keyed.keeping().millis());
+      if (keyed.isOfCaller()) ofCallers.add(entry.index());
+    }
     byName.put(
         keyed.name().toString(),
         new Answered(
-            keyed.request(), entry.index(), nowMillis + keyed.keeping().millis(), outcome, keyed));
+            entry.index(), nowMillis + keyed.keeping().millis(), outcome, keyed));
   }
 
   private boolean mayBeRefused(Keyed keyed, Answered known, Outcome refusal) {
@@ -290,7 +335,7 @@ final class Applications {
     int byCallers = ofCallers.tailSet(known.index(), false).size();
     return known.by().isOfCaller()
         ? byCallers
-        : keyedEntries.tailMap(known.index(), false).size() - byCallers;
+        : keyedEntries.tailMap(known.index(), false).size() - byCallers - lasting.tailSet(known.index(), false).size();
   }
 
   private boolean isWithinAge(Keyed keyed, long millis) {
@@ -300,7 +345,7 @@ final class Applications {
   private boolean mustBeRemembered(Keyed keyed, Answered known) {
     return known != null
         && nowMillis < known.untilMillis()
-        && keysSince(known) < keyed.keeping().most();
+        && (known.by().lasts() || keysSince(known) < keyed.keeping().most());
   }
 
   /**

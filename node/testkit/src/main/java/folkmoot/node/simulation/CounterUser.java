@@ -1,5 +1,6 @@
 package folkmoot.node.simulation;
 
+import folkmoot.protocol.Format;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import folkmoot.client.transport.AttemptResult;
@@ -56,6 +57,7 @@ final class CounterUser {
   private final Optional<CallStamps> stamps;
   private final Map<String, Long> lastSeen = new TreeMap<>();
   private long requests;
+  private boolean isLastCall;
   private boolean isDone;
 
   CounterUser(
@@ -81,7 +83,8 @@ final class CounterUser {
   }
 
   void next() {
-    if (!world.isHealed()) world.within(40, this::act);
+    isLastCall = world.isHealed();
+    if (!isLastCall) world.within(40, this::act);
     else
       world.within(
           40,
@@ -352,12 +355,22 @@ final class CounterUser {
 
   /**
    * A third of the keys are those of callers. An attempt may lack the mark, as at a node of 1.1.0
-   * that does not know yet that the format has risen.
+   * that does not know yet that the format has risen. Another third are lasting keys. The last call takes none of those, since it must not be refused.
    */
   private IdempotencyKey marked(IdempotencyKey key) {
+    if (Math.abs(key.name().low() % 3) == 1 && !isLastCall) return lasting(key);
     if (key.name().low() % 3 != 0 || world.chance().nextInt(8) == 0) return key;
     world.count("key_of_caller");
     return key.chosenByCaller();
+  }
+
+  /** Each attempt spells its body in another way. Its node may still lack the format. */
+  private IdempotencyKey lasting(IdempotencyKey key) {
+    if (world.cluster().latestCatalog().level() < Format.SAFE_DEFAULTS.level()
+        || world.chance().nextInt(8) == 0) return key.chosenByCaller();
+    world.count("lasting_key");
+    Digest spelling = new Digest(world.chance().nextLong(), 0);
+    return key.with(key.name(), spelling.orAlike(key.request())).forItsLifetime();
   }
 
   private static Optional<IdempotencyKey> keyOf(SimulatedCall call) {
@@ -367,12 +380,12 @@ final class CounterUser {
         .map(name -> new IdempotencyKey(name, name, call.ageMillis(), call.stamp()));
   }
 
-  /** A call with an idempotency key gets its answer, unless its key or its stamp is too old. */
+  /** A call with an idempotency key gets its answer, unless its key or its stamp is too old, or its partition has too many keys. */
   private void checkReason(SimulatedCall call, AttemptResult last) {
     world
         .log()
         .check(
-            call.key().isEmpty() || last.refusesStamp() || last.code().equals(Keyed.FORGOTTEN),
+            call.key().isEmpty() || last.refusesStamp() || Set.of(Keyed.FORGOTTEN, Keyed.TOO_MANY).contains(last.code()),
             "transactions: %s is told %s",
             user,
             last);

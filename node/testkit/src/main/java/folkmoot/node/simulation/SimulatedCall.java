@@ -25,6 +25,9 @@ final class SimulatedCall {
   /** A clock may be a day ahead, so a call does not wait for ever until its stamp is taken. */
   private static final Duration PATIENCE_WITH_STAMP = Duration.ofSeconds(5);
 
+  /** Keys of callers may last longer than a seed, so a call does not wait until one expires. */
+  private static final Duration PATIENCE_WITH_KEYS = Duration.ofMillis(200);
+
   private final SimulatedCluster cluster;
   private final Optional<CallStamps> stamps;
   private final Supplier<String> partition;
@@ -87,10 +90,11 @@ final class SimulatedCall {
   }
 
   Next after(AttemptResult result) {
-    if (result.refusesStamp()) cluster.machines().count(result.code());
+    boolean refusesKey = result.code().equals(Keyed.TOO_MANY);
+    if (result.refusesStamp() || refusesKey) cluster.machines().count(result.code());
     long newStamp = stamps.map(all -> all.learn(partition, result)).orElse(CallStamps.NONE);
     state = cluster.retries.after(state, result, newStamp);
-    boolean isStuck = result.refusesStamp() && elapsed().compareTo(PATIENCE_WITH_STAMP) > 0;
+    boolean isStuck = (result.refusesStamp() && elapsed().compareTo(PATIENCE_WITH_STAMP) > 0) || (refusesKey && elapsed().compareTo(PATIENCE_WITH_KEYS) > 0);
     if (state.next() == Next.AGAIN && isStuck) state = state.givenUp();
     wasLeftOpen |= result.status() == 504 || result.equals(AttemptResult.NO_ANSWER);
     cluster

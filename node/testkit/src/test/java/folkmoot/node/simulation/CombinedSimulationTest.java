@@ -1,5 +1,6 @@
 package folkmoot.node.simulation;
 
+import folkmoot.protocol.once.Digest;
 import static folkmoot.node.simulation.WorkloadKind.FULL_DISKS;
 import static folkmoot.node.simulation.WorkloadKind.MEMBERSHIP;
 import static folkmoot.node.simulation.WorkloadKind.REPAIRS;
@@ -211,6 +212,34 @@ class CombinedSimulationTest {
                   public boolean isInShareOfCallers(Keyed keyed) {
                     return keyed.isOfCaller() || keyed.name().high() % 2 == 0;
                   }
+                }),
+        with(WorkloadKind.CLOCK_JUMPS)
+            .hunt(
+                "combined: a lasting key is pushed out by others",
+                new SoundIdempotencyRule() {
+                  @Override
+                  public boolean lasts(Keyed keyed) { return false; }
+                }),
+        with(WorkloadKind.CLOCK_JUMPS)
+            .hunt(
+                "combined: lasting keys have no bound",
+                new SoundIdempotencyRule() {
+                  @Override
+                  public boolean isFull(long keys, int most, boolean hasExpiredKeys) { return false; }
+                }),
+        with(WorkloadKind.CLOCK_JUMPS)
+            .hunt(
+                "combined: lasting keys are refused below their bound",
+                new SoundIdempotencyRule() {
+                  @Override
+                  public boolean isFull(long keys, int most, boolean hasExpiredKeys) { return keys >= most - 1; }
+                }),
+        with(WorkloadKind.CLOCK_JUMPS)
+            .hunt(
+                "combined: under a lasting key, a body in another order is another request",
+                new SoundIdempotencyRule() {
+                  @Override
+                  public boolean areAlike(Digest known, Digest asked) { return known.equals(asked); }
                 }));
   }
 

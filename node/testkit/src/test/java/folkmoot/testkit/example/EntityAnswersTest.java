@@ -241,6 +241,8 @@ class EntityAnswersTest {
       assertThat(cluster.await(shop.ask(tag(backward, forward), "key"))).isOne();
       assertThatThrownBy(() -> cluster.await(shop.ask(tag(forward, backward), "key")))
           .hasMessageContaining("idempotency_key_reused");
+      assertThatThrownBy(() -> cluster.await(shop.ask(tag(forward, forward), "")))
+          .hasMessageContaining("invalid_idempotency_key");
       cluster.verify();
     }
   }
