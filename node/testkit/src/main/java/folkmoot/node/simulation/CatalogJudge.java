@@ -108,8 +108,10 @@ final class CatalogJudge {
   }
 
   private void checkFollows(Catalog before, Catalog after) {
+    // The seal comes with the first keyspace, and the format may be raised before that.
+    boolean isBlank = before.created() == 0 && before.seal().isEmpty();
     log.check(
-        after.created() >= before.created() && after.seal().equals(before.seal()),
+        after.created() >= before.created() && (isBlank || after.seal().equals(before.seal())),
         "catalog: %s does not come after %s",
         after,
         before);
