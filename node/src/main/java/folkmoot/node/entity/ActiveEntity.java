@@ -12,6 +12,7 @@ import folkmoot.protocol.entity.EntityId;
 import folkmoot.protocol.entity.EntityKeys;
 import folkmoot.protocol.entity.EntityLimits;
 import folkmoot.protocol.entity.EntityRefusals;
+import folkmoot.protocol.entity.IdKeys;
 import folkmoot.protocol.entity.IndexKeys;
 import folkmoot.protocol.entity.IndexList;
 import folkmoot.protocol.entity.IndexRule;
@@ -225,7 +226,7 @@ final class ActiveEntity {
     }
   }
 
-  /** The turn compares a count, so an old one does no harm. */
+  /** The turn compares a count, so only that may be old. */
   private void readIdKey(String key) {
     Consumer<EntityStore.Reply<List<EntityStore.Value>>> then =
         inActor(reply ->
@@ -235,7 +236,8 @@ final class ActiveEntity {
                   idReads.put(key, values.get(0));
                   begin();
                 }));
-    if (distrustsOwnCopy) node.store().read(group, List.of(key), then);
+    if (distrustsOwnCopy || !key.equals(IdKeys.requests(entity)))
+      node.store().read(group, List.of(key), then);
     else node.store().readNearby(group, key, then);
   }
 

@@ -6,7 +6,6 @@ import folkmoot.protocol.entity.Asked;
 import folkmoot.protocol.entity.EntityId;
 import folkmoot.protocol.entity.IdKeys;
 import folkmoot.protocol.entity.Input;
-import folkmoot.protocol.entity.Lives;
 import folkmoot.protocol.entity.RequestCount;
 import folkmoot.protocol.entity.Stored;
 import folkmoot.protocol.entity.StoredEntity;
@@ -41,7 +40,7 @@ final class IdReads {
       return asked.hasKeyOfCaller() && !host.code().type().hasKeysFromCommands()
           ? Optional.of(IdKeys.requests(entity))
           : Optional.empty();
-    return Lives.mayFollowErasure(input.message(), stored)
+    return host.node().setup().rules().parking().mayFollowErasure(input.message(), stored)
         ? Optional.of(IdKeys.erased(entity))
         : Optional.empty();
   }

@@ -11,7 +11,6 @@ import folkmoot.protocol.entity.EntityLimits;
 import folkmoot.protocol.entity.EntityRefusals;
 import folkmoot.protocol.entity.EntityRules;
 import folkmoot.protocol.entity.Input;
-import folkmoot.protocol.entity.Lives;
 import folkmoot.protocol.entity.Message;
 import folkmoot.protocol.entity.NonceRule;
 import folkmoot.protocol.entity.Receipt;
@@ -193,7 +192,7 @@ record TurnRun(
     if (isDropped(input.message()))
       return Effects.none(stored, Receipt.REJECTED, new byte[0], "")
           .remarking(lateSuccess(input.message()));
-    if (wasErased && Lives.mayFollowErasure(input.message(), stored))
+    if (wasErased && rules().parking().mayFollowErasure(input.message(), stored))
       return Effects.none(stored, Receipt.REJECTED, EntityCode.ERASED.body(), "")
           .remarking(unlessExpected(Remark.ERASED));
     if (!stored.isErased() && isOutdated(input.message()))

@@ -58,15 +58,6 @@ public final class Lives {
             question.onReply().in(life), question.onFailure().in(life), question.hasDeadline()));
   }
 
-  /**
-   * Tells whether an answer may be for an entity that was erased, and has no tombstone any more.
-   */
-  public static boolean mayFollowErasure(Message message, StoredEntity stored) {
-    return message.life().filter(Life::outlastsErasure).isPresent()
-        && !stored.isErased()
-        && isOfEarlierLife(message, stored);
-  }
-
   /** Tells whether a message answers a request of an entity that has been deleted since. */
   public static boolean isOfEarlierLife(Message message, StoredEntity stored) {
     return message.life().filter(life -> life.id() != stored.life()).isPresent();

@@ -17,6 +17,12 @@ public interface ParkingRule {
     return !stored.isErased() && Lives.isOfEarlierLife(answer, stored);
   }
 
+  /** A parked answer would keep the data of an entity that was erased, so it is dropped instead. */
+  default boolean mayFollowErasure(Message answer, StoredEntity stored) {
+    return answer.life().filter(Life::outlastsErasure).isPresent()
+        && missesItsEntity(answer, stored);
+  }
+
   /** A record names each parked timer, so that its handler can still cancel or replace that. */
   default boolean namesParkedTimer(StoredEntity stored) {
     return true;

@@ -68,9 +68,10 @@ import java.util.stream.IntStream;
  * <p>The checker replays what each entity has committed. Each command, timer and message must be
  * handled once, and the money must add up. Each call, activity and ask must have exactly one
  * answer, which fits what its attempts have done. Meanwhile an operator ends and hurries calls,
- * retries parked activities, and sets states by their versions. One more client calls {@code find}
- * all the time. It must get every account that had the value during the whole call, and no state
- * with another value.
+ * retries parked activities and timers, and sets states by their versions. One account is closed,
+ * and nobody deletes the deposits that it parks: the {@link ParkingJudge} checks whom they stop.
+ * One more client calls {@code find} all the time. It must get every account that had the value
+ * during the whole call, and no state with another value.
  */
 final class BankWorkload implements Workload {
   /**
@@ -89,6 +90,8 @@ final class BankWorkload implements Workload {
     }
   }
 
+  private static final int LOW_BACKLOG = 30;
+
   private final SimulationDriver driver;
   private final ViolationLog log;
   private final Duration faulty;
@@ -98,6 +101,10 @@ final class BankWorkload implements Workload {
   final EntityNodes nodes;
   final EntityCalls calls;
   private final EntityRepairs repairs;
+  private final ParkingJudge parking;
+
+  /** Is false if the nodes began with a pin, under which they store no mark and no count. */
+  boolean hasNewestFormat;
 
   private final boolean isPbft;
   private final int accounts;
@@ -148,7 +155,7 @@ final class BankWorkload implements Workload {
             setting.growth().get(0),
             List.of(new EntityCode<>(SimulatedBank.type(firstVersion, sorts))),
             participants,
-            chance.nextInt(4) == 0 ? 30 : 100_000,
+            chance.nextInt(4) == 0 ? LOW_BACKLOG : 100_000,
             // The bank is small, and its walks and shared commits must still meet faults.
             Rules.replace(plan.rules().scaledDown(), new ShortQuarantine()),
             chance.nextInt(4) == 0);
@@ -157,6 +164,7 @@ final class BankWorkload implements Workload {
     nodes.delaySomeJobs();
     nodes.installActivities(List.of(SimulatedBank.printer(driver.lots.of("printer", 0))));
     repairs = new EntityRepairs(nodes, plan.rules().call());
+    parking = new ParkingJudge(nodes, maxBacklog);
     holdRules = plan.nodes().holds();
     nodes.use(plan.nodes());
     takesCuts = plan.takesCuts() && partitions > 1;
@@ -196,6 +204,7 @@ final class BankWorkload implements Workload {
   @Override
   public void start() {
     faults = driver.setup().faults();
+    hasNewestFormat = nodes.cluster.maxFormat.isEmpty();
     nodes.createKeyspace();
     if (!log.none()) return;
     driver.late.ifPresent(late -> {
@@ -422,53 +431,81 @@ final class BankWorkload implements Workload {
       open = sendsBundles ? 2 + random.nextInt(4) : 1;
       areAllAnswered = true;
       List<EntityCalls.Bundled> some = IntStream.range(0, open).mapToObj(this::draw).toList();
-      EntityCalls.Bundled first = some.get(0);
       if (sendsBundles) calls.askTogether(some, faults::count);
-      else calls.ask(first.entity(), first.command(), first.body(), Optional.empty(), first.then());
+      else askAlone(some.getFirst());
     }
 
     private EntityCalls.Bundled draw(int position) {
       // Nobody comes back to a new account, so no later turn mends its entry of an index.
       boolean isNew = random.nextInt(10) == 0;
+      String other =
+          random.nextInt(10) == 0
+              ? SimulatedBank.CLOSED
+              : Integer.toString(random.nextInt(accounts));
       SimulatedBank.Command command =
           isNew
               ? new SimulatedBank.Deposit(1 + random.nextInt(10))
-              : SimulatedBank.draw(random, Integer.toString(random.nextInt(accounts)));
-      return new EntityCalls.Bundled(
-          new EntityId(
-              SimulatedBank.NAME,
-              isNew
-                  ? name + "-" + number + "-" + position
-                  : Integer.toString(random.nextInt(accounts))),
-          command.getClass().getSimpleName(),
-          EntityJson.MAPPER.valueToTree(command).toString().getBytes(StandardCharsets.UTF_8),
-          result -> onResult(command, result));
+              : SimulatedBank.draw(random, other);
+      String id =
+          isNew ? name + "-" + number + "-" + position : Integer.toString(random.nextInt(accounts));
+      return booked(id, command, this::onResult);
     }
 
-    private void onResult(SimulatedBank.Command command, EntityCalls.Result result) {
-      boolean isAnswered =
-          result
-              .last()
-              .clientReply()
-              .filter(ClientReply.EntityAnswer.class::isInstance)
-              .isPresent();
-      long amount = command instanceof SimulatedBank.Deposit deposit ? deposit.amount() : 0;
-      if (isAnswered) deposited += amount;
-      else if (result.isUncertain()) doubtful += amount;
-      if (isAnswered && !isFinishing) faults.count("command_answered");
-      areAllAnswered &= isAnswered;
+    /** The {@link ParkingJudge} checks each refusal that counts as an answer here. */
+    private void onResult(EntityCalls.Result result) {
+      if (isAnswered(result) && !isFinishing) faults.count("command_answered");
+      areAllAnswered &= isAnswered(result) || result.isOverfull();
       if (--open == 0) end(areAllAnswered);
     }
+  }
+
+  private static boolean isAnswered(EntityCalls.Result result) {
+    return result.last().clientReply().orElse(null) instanceof ClientReply.EntityAnswer;
+  }
+
+  /** Returns a command whose result the judges get before {@code then}. */
+  private EntityCalls.Bundled booked(
+      String id, SimulatedBank.Command command, Consumer<EntityCalls.Result> then) {
+    EntityId entity = new EntityId(SimulatedBank.NAME, id);
+    return new EntityCalls.Bundled(
+        entity,
+        command.getClass().getSimpleName(),
+        EntityJson.MAPPER.valueToTree(command).toString().getBytes(StandardCharsets.UTF_8),
+        result -> {
+          long amount = command instanceof SimulatedBank.Deposit deposit ? deposit.amount() : 0;
+          if (isAnswered(result)) deposited += amount;
+          else if (result.isUncertain()) doubtful += amount;
+          if (result.isOverfull()) parking.refused(entity, SimulatedBank.targetOf(command));
+          then.accept(result);
+        });
+  }
+
+  private void askAlone(EntityCalls.Bundled call) {
+    calls.ask(call.entity(), call.command(), call.body(), Optional.empty(), call.then());
   }
 
   @Override
   public void settle() {
     if (upgrades) withCode().forEach(machine -> install(machine, lastVersion()));
-    // A long load may fill the queue of parked commands, which only an operator can shorten.
-    for (int step = 0; step < 120 && log.none() && !driver.unserved().isEmpty(); step++) {
-      if (step >= 10 && nodes.parked().size() >= maxBacklog) repairs.shortenParked();
-      driver.go(Duration.ofMillis(500));
+    driver.goUntil(() -> driver.unserved().isEmpty(), Duration.ofMillis(500), 120);
+  }
+
+  /** Transfers money to the closed account until that is refused, at about the limit. */
+  private void fillClosedAccount() {
+    for (int round = 0; round < 20 && log.none(); round++) {
+      askAndWait(new SimulatedBank.Deposit(10));
+      if (askAndWait(new SimulatedBank.Transfer(SimulatedBank.CLOSED, 10))) return;
+      driver.go(Duration.ofSeconds(1));
     }
+    if (log.none()) log.violated("parking: the closed account parks deposits without a limit");
+  }
+
+  /** Returns whether the command is refused because too much is parked. */
+  private boolean askAndWait(SimulatedBank.Command command) {
+    List<EntityCalls.Result> results = new ArrayList<>();
+    askAlone(booked("payer", command, results::add));
+    driver.goUntil(() -> !results.isEmpty(), Duration.ofMillis(50), 600);
+    return results.stream().anyMatch(EntityCalls.Result::isOverfull);
   }
 
   @Override
@@ -476,7 +513,9 @@ final class BankWorkload implements Workload {
     Set<String> indexes = new TreeSet<>(SimulatedBank.type(lastVersion()).indexes().keySet());
     if (sorts) indexes.add(IndexKeys.sorted(SimulatedBank.BY_BALANCE));
     driver.goUntil(() -> indexJudge.areBuilt(indexes), Duration.ofMillis(500), 120);
+    if (maxBacklog == LOW_BACKLOG) fillClosedAccount();
     if (log.none()) nodes.drainAndJudge(driver::go);
+    if (log.none()) parking.judge(hasNewestFormat);
     if (log.none()) indexJudge.judge(indexes);
     if (log.none()) judgeMoney("money", deposited, doubtful);
     if (log.none() && !nodes.restored.isEmpty()) judgeRestored(indexes);
@@ -528,8 +567,8 @@ final class BankWorkload implements Workload {
       log.check(!parked.error().contains("another activity"), "activity: %s", parked.error());
       if (parked.message().attached(Attachment.FailedActivity.class).isPresent())
         faults.count("activity_parked");
-      else
-        faults.count(parked.message().command().equals("Break") ? "parked" : "parked_as_suspect");
+      else if (parked.error().contains("more hosts have ended")) faults.count("parked_as_suspect");
+      else faults.count("parked");
       if (List.of("Deposit", "Lent").contains(parked.message().command()))
         money += SimulatedBank.field(parked.message().body(), "amount");
     }

@@ -10,7 +10,6 @@ import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.data.Transaction.Step;
 import folkmoot.protocol.entity.Asked;
-import folkmoot.protocol.entity.Attachment;
 import folkmoot.protocol.entity.Call;
 import folkmoot.protocol.entity.CallRule;
 import folkmoot.protocol.entity.Due;
@@ -43,12 +42,13 @@ final class EntityRepairs {
     this.chance = nodes.world.lots().of("entity repairs", 0);
   }
 
-  /** Ends or hurries an open call, or runs a parked activity again. */
+  /** Ends or hurries an open call, or runs a parked activity or standing order again. */
   void repairOne() {
     int kind = chance.nextInt(3);
     List<ScanRange.Item> items =
         nodes.storedInAll(
             kind == 0 ? StreamKeys.events(EntityKeys.PARKED) : "e/" + EntityKeys.CALLS);
+    if (kind == 0) items = items.stream().filter(EntityRepairs::maySucceed).toList();
     if (items.isEmpty()) return;
     ScanRange.Item item = items.get(chance.nextInt(items.size()));
     nodes.world.after(
@@ -58,6 +58,11 @@ final class EntityRepairs {
           else if (kind == 1) cancel(item);
           else tellHost(Repairs.RETRY_CALLS, item, "call_hurried");
         });
+  }
+
+  private static boolean maySucceed(ScanRange.Item parked) {
+    Message message = Parked.decode(StreamEvent.of(parked).data()).message();
+    return message.namesActivity() || ParkingJudge.isStandingOrder(message);
   }
 
   void cancel(ScanRange.Item item) {
@@ -71,11 +76,13 @@ final class EntityRepairs {
         });
   }
 
-  /** The judge learns from a witness whether it was committed. */
+  /**
+   * The judge learns from a witness whether it was committed. Unlike the route, this does not look
+   * whether a timer was cancelled, since that may also happen just afterwards.
+   */
   void rerun(ScanRange.Item item) {
     Parked parked = Parked.decode(StreamEvent.of(item).data());
     Message message = parked.message();
-    if (message.attached(Attachment.FailedActivity.class).isEmpty()) return;
     Due due = Due.ofEvent(item, data -> message);
     List<Step> steps = new ArrayList<>(due.deletion());
     steps.add(parked.retry());
@@ -84,28 +91,12 @@ final class EntityRepairs {
         message.to(),
         ServiceClient.write(new Transaction(List.of(due.isThere()), steps, List.of(), 0)),
         answer -> {
-          if (hasSucceeded(answer)) nodes.cluster.machines().count("activity_rerun");
+          if (hasSucceeded(answer))
+            nodes
+                .cluster
+                .machines()
+                .count(message.namesActivity() ? "activity_rerun" : "timer_rerun");
         });
-  }
-
-  /**
-   * Runs the parked activities again, and deletes the parked commands that can never succeed.
-   * Nobody waits for the answers of those.
-   */
-  void shortenParked() {
-    for (ScanRange.Item item : nodes.storedInAll(StreamKeys.events(EntityKeys.PARKED))) {
-      Message message = Parked.decode(StreamEvent.of(item).data()).message();
-      rerun(item);
-      if (!message.command().equals("Break")) continue;
-      Due due = Due.ofEvent(item, data -> message);
-      submit(
-          message.to(),
-          ServiceClient.write(
-              new Transaction(List.of(due.isThere()), due.deletion(), List.of(), 0)),
-          answer -> {
-            if (hasSucceeded(answer)) nodes.cluster.machines().count("parked_discarded");
-          });
-    }
   }
 
   private void tellHost(String command, ScanRange.Item item, String event) {

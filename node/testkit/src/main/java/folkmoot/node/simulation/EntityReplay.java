@@ -51,6 +51,9 @@ final class EntityReplay {
   private final Set<Long> nonces = new HashSet<>();
   private final List<Message> parked = new ArrayList<>();
 
+  /** The nonces of the timers that are parked. A retry brings each through the inbox, once. */
+  private final Set<Long> parkedTimers = new HashSet<>();
+
   /** The nonces of the parked items that erasures must delete. */
   private final Set<Long> erased = new HashSet<>();
 
@@ -72,7 +75,12 @@ final class EntityReplay {
         text(turn.before()),
         text(stored));
     for (Turn.Taken taken : turn.taken()) {
-      if (taken.input() instanceof Due due) take(due, proposed.wallMillis());
+      if (taken.input() instanceof Due due) {
+        boolean isRetry = due.timer().isEmpty() && parkedTimers.remove(due.message().nonce());
+        if (!isRetry) take(due, proposed.wallMillis());
+        if ((isRetry || due.timer().isPresent()) && taken.effects().status() == Receipt.FAILED)
+          parkedTimers.add(due.message().nonce());
+      }
       taken
           .input()
           .message()

@@ -160,8 +160,7 @@ final class SagaJudge implements Workload {
 
   private void onCreated(Saga saga, List<SagaStep> steps) {
     created.add(saga.id());
-    if (world.chance().nextInt(3) == 0)
-      world.within(shipsForGood(saga.id()) ? 500 : 200, () -> cancel(saga.id()));
+    if (world.chance().nextInt(3) == 0) world.within(200, () -> cancel(saga.id()));
     // A former coordinator has read the first record, and was paused before it acted on it.
     Transaction late =
         rules.markers().marked(saga, ((SagaStep.Txn) steps.get(0).action()).transaction());
@@ -180,6 +179,11 @@ final class SagaJudge implements Workload {
 
   private void cancel(Saga saga, long version) {
     if (saga.state() != Saga.State.RUNNING) return;
+    // Such an order is cancelled during its last step.
+    if (shipsForGood(saga.id()) && saga.step() + 1 < saga.header().steps()) {
+      world.within(60, () -> cancel(saga.id()));
+      return;
+    }
     world.write(
         Keyspace.SERVICES,
         rules.store().update(rules.states().abort(saga, "cancelled"), version),

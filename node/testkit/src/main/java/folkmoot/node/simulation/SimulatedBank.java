@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 
 /**
@@ -24,6 +25,12 @@ final class SimulatedBank {
 
   /** Its values are decimal, so that some are prefixes of others. */
   static final String BY_BALANCE = "by-balance";
+
+  /** The account with this id rejects all deposits. */
+  static final String CLOSED = "closed";
+
+  /** A message or an answer that is rejected for this reason is dropped. */
+  static final String EXPECTED = "declined";
 
   static final String PARTICIPANT = "auditor";
 
@@ -42,7 +49,7 @@ final class SimulatedBank {
   /** A repetition may decide otherwise. */
   record Apply() implements Command {}
 
-  record StandingOrder(String to, long delayMillis) implements Command {}
+  record StandingOrder(String to, long amount, long delayMillis) implements Command {}
 
   record CancelOrder() implements Command {}
 
@@ -89,12 +96,13 @@ final class SimulatedBank {
   private static EntityType<Command, Account, Long> define(int version) {
     EntityType<Command, Account, Long> type =
         EntityType.of(
-            NAME,
-            Command.class,
-            Account.class,
-            Long.class,
-            new Account(0, version - 1),
-            (context, state, command) -> handle(type(version), context, state, command));
+                NAME,
+                Command.class,
+                Account.class,
+                Long.class,
+                new Account(0, version - 1),
+                (context, state, command) -> handle(type(version), context, state, command))
+            .expect(EXPECTED);
     for (int next = 2; next <= version; next++)
       type =
           type.migrateTo(
@@ -144,6 +152,8 @@ final class SimulatedBank {
       EntityContext<Command> context,
       Account state,
       Command command) {
+    if (command instanceof Deposit && context.id().equals(CLOSED))
+      return Effect.reject("closed", "The account is closed");
     if (command instanceof Deposit deposit) return change(state, deposit.amount());
     if (command instanceof Transfer transfer) {
       for (int part = 0; part < transfer.amount(); part++)
@@ -166,10 +176,12 @@ final class SimulatedBank {
               new Account(state.balance() - lend.amount(), state.migrations()), lend.amount());
     if (command instanceof Lent) return change(state, context.answer().as(Long.class));
     if (command instanceof Apply && context.random().nextBoolean())
-      return Effect.reject("declined", "Not today");
+      return Effect.reject(EXPECTED, "Not today");
     if (command instanceof StandingOrder order)
       context.schedule(
-          "order", Duration.ofMillis(order.delayMillis()), new Transfer(order.to(), 1));
+          "order",
+          Duration.ofMillis(order.delayMillis()),
+          new Transfer(order.to(), order.amount()));
     if (command instanceof CancelOrder) context.cancel("order");
     if (command instanceof Audit audit && audit.deadlineMillis() == 0)
       context.call(PARTICIPANT, "/audits", state, new Balance(), new Apply());
@@ -223,6 +235,14 @@ final class SimulatedBank {
         new Account(state.balance() + amount, state.migrations()), state.balance() + amount);
   }
 
+  /** Returns the account to which a command sends anything, if there is one. */
+  static Optional<String> targetOf(Command command) {
+    if (command instanceof Transfer transfer) return Optional.of(transfer.to());
+    if (command instanceof Close close) return Optional.of(close.to());
+    if (command instanceof Borrow borrow) return Optional.of(borrow.from());
+    return command instanceof Inquire inquiry ? Optional.of(inquiry.of()) : Optional.empty();
+  }
+
   static Command draw(Random chance, String other) {
     return switch (chance.nextInt(28)) {
       case 0, 1, 2 -> new Deposit(1 + chance.nextInt(10));
@@ -230,7 +250,10 @@ final class SimulatedBank {
       case 8, 9 -> new Balance();
       case 10, 11 -> new Apply();
       case 12, 13, 14, 15 ->
-          new StandingOrder(other, chance.nextInt(chance.nextBoolean() ? 100 : 2000));
+          new StandingOrder(
+              other,
+              chance.nextInt(4) == 0 ? 20 : 1,
+              chance.nextInt(chance.nextBoolean() ? 100 : 2000));
       case 16, 17 -> new CancelOrder();
       case 18, 19 -> new Audit(chance.nextBoolean() ? 0 : 1 + chance.nextInt(1000));
       case 20, 21, 22 -> new Borrow(other, 1 + chance.nextInt(5));

@@ -8,10 +8,13 @@ import folkmoot.entity.EntityType;
 import folkmoot.node.entity.EntityCode;
 import folkmoot.node.entity.EntityObserver;
 import folkmoot.node.simulation.machine.ViolationLog;
+import folkmoot.protocol.data.Counters;
+import folkmoot.protocol.entity.Asked;
 import folkmoot.protocol.entity.Call;
 import folkmoot.protocol.entity.Due;
 import folkmoot.protocol.entity.Effects;
 import folkmoot.protocol.entity.EntityId;
+import folkmoot.protocol.entity.IdKeys;
 import folkmoot.protocol.entity.Message;
 import folkmoot.protocol.entity.Repairs;
 import folkmoot.protocol.entity.StepList;
@@ -153,6 +156,30 @@ final class SubscriptionJudge implements EntityObserver {
 
   private static String text(byte[] json) {
     return new String(json, UTF_8);
+  }
+
+  /**
+   * A count of requests must not begin again, or a key that is used twice gives the same nonces.
+   */
+  void judgeCounts() {
+    Map<EntityId, Long> counts = new LinkedHashMap<>();
+    for (Turn.Taken taken : EntityJudge.commands(nodes.committed()).toList())
+      if (taken.input() instanceof Asked asked
+          && asked.hasKeyOfCaller()
+          && taken.effects().hasRequests()) counts.merge(asked.message().to(), 1L, Long::sum);
+    counts.forEach((entity, count) -> {
+      List<Long> stored =
+          nodes.storedInAll(IdKeys.requests(entity)).stream()
+              .map(item -> Counters.decode(item.value()))
+              .toList();
+      count("request_counted");
+      log.check(
+          stored.equals(List.of(count)),
+          "nonce: %s has made %s requests, and has counted %s",
+          entity,
+          count,
+          stored);
+    });
   }
 
   /** Takes an attempt at a node that can read the inputs up to a version. */

@@ -38,6 +38,7 @@ final class SubscriptionWorkload implements Workload {
   private static final Duration STEP = Duration.ofMillis(500);
 
   private final SimulationDriver driver;
+  private final BankWorkload bank;
   private final EntityNodes nodes;
   private final EntityCalls calls;
   private final Machines machines;
@@ -53,6 +54,7 @@ final class SubscriptionWorkload implements Workload {
   /** The nodes must not have started. */
   SubscriptionWorkload(SimulationDriver driver, BankWorkload bank) {
     this.driver = driver;
+    this.bank = bank;
     nodes = bank.nodes;
     calls = bank.calls;
     machines = nodes.cluster.machines();
@@ -143,6 +145,7 @@ final class SubscriptionWorkload implements Workload {
   /** Under faults it waits for no answer, since a command may wait for newer code. */
   private final class Subscriber extends ClientLoop {
     private int open;
+    private int orders;
 
     Subscriber() {
       super(nodes.cluster, "subscriber", 250);
@@ -176,7 +179,7 @@ final class SubscriptionWorkload implements Workload {
           new EntityId(Subscriptions.NAME, Integer.toString(random.nextInt(IDS))),
           command,
           body,
-          Optional.empty(),
+          Optional.of("order-" + ++orders).filter(_ -> command.equals("Order") && orders % 2 == 0),
           result -> {
             open--;
             if (!isFinishing
@@ -212,6 +215,7 @@ final class SubscriptionWorkload implements Workload {
     }
     judge.consumers.forEach(consumer -> consumer.isClosed = true);
     nodes.committed().forEach(each -> countProbes(each.turn()));
+    if (bank.hasNewestFormat) judge.judgeCounts();
   }
 
   private void countProbes(Turn turn) {

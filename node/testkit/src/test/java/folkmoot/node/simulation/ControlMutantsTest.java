@@ -14,12 +14,16 @@ import folkmoot.protocol.entity.CallRule;
 import folkmoot.protocol.entity.CleanupRule;
 import folkmoot.protocol.entity.CodeVersion;
 import folkmoot.protocol.entity.Due;
+import folkmoot.protocol.entity.Effects;
+import folkmoot.protocol.entity.EntityId;
 import folkmoot.protocol.entity.EntityKeys;
+import folkmoot.protocol.entity.IdKeys;
 import folkmoot.protocol.entity.IndexList;
 import folkmoot.protocol.entity.IndexRule;
 import folkmoot.protocol.entity.Message;
 import folkmoot.protocol.entity.NonceRule;
 import folkmoot.protocol.entity.OfferedCode;
+import folkmoot.protocol.entity.ParkingRule;
 import folkmoot.protocol.entity.RelayRule;
 import folkmoot.protocol.entity.RolloutRule;
 import folkmoot.protocol.entity.StoredEntity;
@@ -30,14 +34,15 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Each broken rule of restores, rollouts, feeds and erasures of entities is found, for its own
- * reason.
+ * Each broken rule of restores, rollouts, feeds, erasures and parked work of entities is found, for
+ * its own reason.
  */
 @Tag("slow")
 @Tag("long")
@@ -47,6 +52,11 @@ class ControlMutantsTest {
 
   private static final MutationTarget<GroupsSimulation.Plan> SPLIT =
       seeds("entities,subscriptions,splits");
+
+  private static final MutationTarget<GroupsSimulation.Plan> BANK = seeds("entities");
+
+  private static final MutationTarget<GroupsSimulation.Plan> SUBSCRIBED =
+      seeds("entities,subscriptions");
 
   record Mutant(MutationTarget<?> target, String violation, String mistake, Object rule) {
     /** A seed on which another effect of the mistake comes first does not count. */
@@ -76,7 +86,7 @@ class ControlMutantsTest {
   }
 
   static Stream<Mutant> mutants() {
-    return Stream.of(restores(), rollouts(), feeds(), endings()).flatMap(some -> some);
+    return Stream.of(restores(), rollouts(), feeds(), endings(), parking()).flatMap(some -> some);
   }
 
   static Stream<MutantHunt> hunts() {
@@ -373,6 +383,90 @@ class ControlMutantsTest {
               @Override
               public boolean isWhole(ScanRange.Item before, ScanRange.Item after) {
                 return true;
+              }
+            }));
+  }
+
+  private static Stream<Mutant> parking() {
+    return Stream.of(
+        new Mutant(
+            BANK,
+            "parking",
+            "a rejected message is dropped",
+            new ParkingRule() {
+              @Override
+              public boolean isHeard(Message rejected) {
+                return true;
+              }
+            }),
+        new Mutant(
+            BANK,
+            "parking",
+            "an answer runs in a later life",
+            new ParkingRule() {
+              @Override
+              public boolean missesItsEntity(Message answer, StoredEntity stored) {
+                return false;
+              }
+            }),
+        new Mutant(
+            SUBSCRIBED,
+            "erasure",
+            "a late answer is parked after an erasure",
+            new ParkingRule() {
+              @Override
+              public boolean mayFollowErasure(Message answer, StoredEntity stored) {
+                return false;
+              }
+            }),
+        new Mutant(
+            BANK,
+            "parking",
+            "a record does not name its parked timers",
+            new ParkingRule() {
+              @Override
+              public boolean namesParkedTimer(StoredEntity stored) {
+                return false;
+              }
+            }),
+        new Mutant(
+            BANK,
+            "parking",
+            "the parked commands of other entities count",
+            new ParkingRule() {
+              @Override
+              public boolean isOverfull(long ofEntity, long ofPartition, int limit) {
+                return ofPartition >= limit;
+              }
+            }),
+        new Mutant(
+            BANK,
+            "parking",
+            "one overfull entity stops all others",
+            new ParkingRule() {
+              @Override
+              public boolean refuses(Message command, Effects effects, Set<EntityId> overfull) {
+                return true;
+              }
+            }),
+        new Mutant(
+            BANK,
+            "parking",
+            "the senders to an overfull entity go on",
+            new ParkingRule() {
+              @Override
+              public boolean refuses(Message command, Effects effects, Set<EntityId> overfull) {
+                return overfull.contains(command.to());
+              }
+            }),
+        new Mutant(
+            SUBSCRIBED,
+            "nonce",
+            "an erasure deletes the count of requests",
+            new NonceRule() {
+              @Override
+              public Step afterDeletion(EntityId entity) {
+                return new Step.Delete(IdKeys.requests(entity));
               }
             }));
   }
