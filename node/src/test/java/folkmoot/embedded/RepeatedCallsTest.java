@@ -184,14 +184,11 @@ class RepeatedCallsTest {
   void aRepeatWithEqualMapsAndSetsInAnotherOrderGetsTheFirstAnswer() {
     try (EmbeddedNode node = start("")) {
       within(node.client().createKeyspace("journal", Map.of("content", "streams")));
-      within(node.client().createKeyspace("signed", Map.of("strategy", "pbft")));
       KeyspaceClient keys = node.client().keyspace("default");
-      KeyspaceClient signed = node.client().keyspace("signed");
       EventStream stream = node.client().keyspace("journal").stream("a");
       List<BiFunction<Object, WriteOptions, CompletableFuture<?>>> writes =
           List.of(
               (value, key) -> keys.put("basket", value, key),
-              (value, key) -> signed.put("basket", value, key),
               (value, key) -> stream.put("basket", value, key),
               (value, key) ->
                   stream.append(EventStream.ANY_VERSION, List.of(new NewEvent("a", value)), key),
@@ -227,7 +224,7 @@ class RepeatedCallsTest {
   @Test
   void theOrderOfFieldsAndTheSpacesOfABodyMakeNoOtherRequest() {
     String saga =
-        "{'steps':[{'name':'a','action':{'txn':{'keyspace':'default','then':[{'put':{'key':'a','value':%s}}]}}}]}";
+        "{'name':'a','steps':[{'name':'a','action':{'txn':{'keyspace':'default','then':[{'put':{'key':'a','value':%s}}]}}}]}";
     try (EmbeddedNode node = start("")) {
       for (String request :
           List.of(

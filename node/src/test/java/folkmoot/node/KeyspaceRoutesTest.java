@@ -70,6 +70,18 @@ class KeyspaceRoutesTest {
     return String.join(" ", keys);
   }
 
+  /** Only a lasting key takes another order, so this shows that its mark reaches each log. */
+  @ParameterizedTest
+  @ValueSource(strings = {"raft", "pbft"})
+  void aPutIsRepeatedAtEachNodeWithItsFieldsInAnotherOrder(String strategy) {
+    String put = "PUT " + http.create("once-" + strategy, "'strategy':'" + strategy + "'") + "/keys/a";
+    JsonNode first = http.send(200, put, "{'a':1,'b':2}", "Idempotency-Key", "once");
+    for (int node = 0; node < 5; node++) {
+      JsonNode again = new JsonCalls(nodes, node).send(200, put, "{'b':2,'a':1}", "Idempotency-Key", "once");
+      assertThat(again.required("version")).isEqualTo(first.required("version"));
+    }
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"raft", "quorum", "pbft", "crdt"})
   void scansAndDeletesRanges(String strategy) {

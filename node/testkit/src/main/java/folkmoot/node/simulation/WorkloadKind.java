@@ -41,7 +41,7 @@ public enum WorkloadKind {
       "ask_erased",
       "rejection_parked",
       "request_counted"),
-  TRANSACTIONS("cross_committed", "cross_repeated", "cut_read", "late_hold", "lease_renewed"),
+  TRANSACTIONS("cross_committed", "cross_repeated", "cut_read", "late_hold", "lease_renewed", "lasting_key", "too_many_idempotency_keys"),
   KEYS("key_written", "keyspace_created", "keyspace_dropped", "snapshot"),
   MANY_GROUPS("written_among_many", "group_asleep", "alarm", "slow_heartbeats"),
   ALTER("keyspace_altered", "copy_deleted"),
