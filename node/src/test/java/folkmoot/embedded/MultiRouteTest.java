@@ -169,7 +169,7 @@ class MultiRouteTest {
       idle.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), node.httpPort()));
       idle.getOutputStream()
           .write(
-              ("POST /v1/multi HTTP/1.1\r\nHost: x\r\nAuthorization: Bearer lazy\r\nContent-Length: "
+              ("POST /v1/multi HTTP/1.1\r\nHost: localhost\r\nAuthorization: Bearer lazy\r\nContent-Length: "
                       + body.length
                       + "\r\n\r\n")
                   .getBytes(StandardCharsets.UTF_8));

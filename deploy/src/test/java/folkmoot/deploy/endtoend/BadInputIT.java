@@ -181,7 +181,7 @@ class BadInputIT {
   void aHeaderThatIsNotUnderstoodIsNotPassedOver(String header, int status, String code)
       throws IOException {
     String request =
-        "PUT /key/bad HTTP/1.1\r\nHost: x\r\n%s: \"x\"\r\nContent-Length: 1\r\nConnection: close\r\n\r\n1"
+        "PUT /key/bad HTTP/1.1\r\nHost: localhost\r\n%s: \"x\"\r\nContent-Length: 1\r\nConnection: close\r\n\r\n1"
             .formatted(header);
     for (int port : everyPort()) refused(raw(port, request), status, code);
   }
@@ -191,12 +191,12 @@ class BadInputIT {
       delimiter = '|',
       value = {
         "GET /key/a HTTP/1.1\\r\\n\\r\\n                                             | 400",
-        "GET /key/a HTTP/9.9\\r\\nHost: x\\r\\n\\r\\n                                | 505",
-        "GET /key/a HTTP/1.1\\r\\nHost: x\\r\\nBad Header\\r\\n\\r\\n                | 400",
-        "BREW /key/a HTTP/1.1\\r\\nHost: x\\r\\nConnection: close\\r\\n\\r\\n         | 405",
-        "PUT /key/a HTTP/1.1\\r\\nHost: x\\r\\nContent-Length: -1\\r\\n\\r\\n        | 400",
-        "PUT /key/a HTTP/1.1\\r\\nHost: x\\r\\nContent-Length: 99999999999\\r\\n\\r\\n1 | 413",
-        "PUT /key/a HTTP/1.1\\r\\nHost: x\\r\\nTransfer-Encoding: chunked\\r\\n\\r\\nzz\\r\\n | 400",
+        "GET /key/a HTTP/9.9\\r\\nHost: localhost\\r\\n\\r\\n                                | 505",
+        "GET /key/a HTTP/1.1\\r\\nHost: localhost\\r\\nBad Header\\r\\n\\r\\n                | 400",
+        "BREW /key/a HTTP/1.1\\r\\nHost: localhost\\r\\nConnection: close\\r\\n\\r\\n         | 405",
+        "PUT /key/a HTTP/1.1\\r\\nHost: localhost\\r\\nContent-Length: -1\\r\\n\\r\\n        | 400",
+        "PUT /key/a HTTP/1.1\\r\\nHost: localhost\\r\\nContent-Length: 99999999999\\r\\n\\r\\n1 | 413",
+        "PUT /key/a HTTP/1.1\\r\\nHost: localhost\\r\\nTransfer-Encoding: chunked\\r\\n\\r\\nzz\\r\\n | 400",
         "\\26\\3\\1\\2 this is no HTTP\\r\\n\\r\\n                     | 400",
       })
   void whatIsNoProperHttpIsRefused(String request, int status) throws IOException {
@@ -208,9 +208,10 @@ class BadInputIT {
 
   @Test
   void aFloodOfHeadersIsRefused() throws IOException {
-    StringBuilder many = new StringBuilder("GET /key/a HTTP/1.1\r\nHost: x\r\n");
+    StringBuilder many = new StringBuilder("GET /key/a HTTP/1.1\r\nHost: localhost\r\n");
     for (int i = 0; i < 500; i++) many.append("X-Flood-").append(i).append(": y\r\n");
-    String large = "GET /key/a HTTP/1.1\r\nHost: x\r\nX-Large: " + "y".repeat(100_000) + "\r\n\r\n";
+    String large =
+        "GET /key/a HTTP/1.1\r\nHost: localhost\r\nX-Large: " + "y".repeat(100_000) + "\r\n\r\n";
     for (int port : everyPort()) {
       assertThat(raw(port, many.append("\r\n").toString())).startsWith("HTTP/1.1 4");
       refused(raw(port, large), 431, "headers_too_large");
@@ -222,8 +223,8 @@ class BadInputIT {
     InProcessNode node = impatient.inThisJvm(3).get(0).start(Map.of("PEERS", "")).awaitReady();
     try (Socket head = open(node.port());
         Socket body = open(node.port())) {
-      write(head, "GET /key/a HTTP/1.1\r\nHost: x\r\nX-Half");
-      write(body, "PUT /key/bad HTTP/1.1\r\nHost: x\r\nContent-Length: 100\r\n\r\n{\"a\":");
+      write(head, "GET /key/a HTTP/1.1\r\nHost: localhost\r\nX-Half");
+      write(body, "PUT /key/bad HTTP/1.1\r\nHost: localhost\r\nContent-Length: 100\r\n\r\n{\"a\":");
       refused(readAll(body), 408, "request_timeout");
       refused(readAll(head), 400, "bad_request");
     }
@@ -236,7 +237,9 @@ class BadInputIT {
     String chunk = "10000\r\n" + "x".repeat(0x10000) + "\r\n";
     for (int port : everyPort()) {
       try (Socket socket = open(port)) {
-        write(socket, "PUT /key/bad HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\n");
+        write(
+            socket,
+            "PUT /key/bad HTTP/1.1\r\nHost: localhost\r\nTransfer-Encoding: chunked\r\n\r\n");
         // A client that sends all before it reads is not cut off, so that the answer reaches it.
         for (int i = 0; i < 1000; i++) write(socket, chunk);
         refused(readAll(socket), 413, "too_large");

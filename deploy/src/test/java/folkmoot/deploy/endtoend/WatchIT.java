@@ -174,7 +174,7 @@ class WatchIT {
     try (Socket idle = new Socket()) {
       idle.setReceiveBufferSize(4096);
       idle.connect(new InetSocketAddress("127.0.0.1", node.port()));
-      String request = "GET " + WATCH + " HTTP/1.1\r\nHost: x\r\n\r\n";
+      String request = "GET " + WATCH + " HTTP/1.1\r\nHost: localhost\r\n\r\n";
       idle.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
       double before = slow(node);
       String large = "\"" + "x".repeat(1_000_000) + "\"";

@@ -46,7 +46,7 @@ final class Guard {
   private final AuditLog audit;
 
   Guard(RouteDependencies shared) {
-    this.origins = new OriginRule(shared.settings().origins());
+    this.origins = new OriginRule(shared.settings(), shared.behind().peerUrls());
     this.file = shared.settings().access().map(access -> follow(access, shared));
     this.audit = new AuditLog(file.isPresent(), shared.behind().meters());
   }

@@ -30,7 +30,7 @@ class ChunkedBodyTest {
 
   private static String put(String chunks) {
     return door.raw(
-        "PUT /key/chunked HTTP/1.1\r\nHost: x\r\nConnection: close\r\nTransfer-Encoding: chunked\r\n\r\n"
+        "PUT /key/chunked HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\nTransfer-Encoding: chunked\r\n\r\n"
             + chunks);
   }
 

@@ -26,7 +26,7 @@ class ExcessConnectionsTest {
 
   @BeforeEach
   void takeTheOnlyPlace() throws IOException {
-    send("PUT /key/a HTTP/1.1\r\nHost: x\r\nContent-Length: 2\r\n\r\n1");
+    send("PUT /key/a HTTP/1.1\r\nHost: localhost\r\nContent-Length: 2\r\n\r\n1");
   }
 
   @AfterEach
@@ -41,7 +41,8 @@ class ExcessConnectionsTest {
       assertThat(get(path)).startsWith("HTTP/1.1 200 ").contains("Connection: close");
     assertThat(get("/key/b")).startsWith("HTTP/1.1 503 ").contains("Retry-After: 1", REFUSED);
     assertThat(node.put("/key/b", "1".repeat(500_000)).body()).contains(REFUSED);
-    assertThat(node.raw("GET /health/live HTTP/1.1\r\nHost: x\r\nContent-Length: 9\r\n\r\n1"))
+    assertThat(
+            node.raw("GET /health/live HTTP/1.1\r\nHost: localhost\r\nContent-Length: 9\r\n\r\n1"))
         .contains(REFUSED);
     assertThat(get("/metrics")).contains("folkmoot_http_connections 1.0");
   }
@@ -66,7 +67,7 @@ class ExcessConnectionsTest {
   }
 
   private String get(String path) {
-    return node.raw("GET " + path + " HTTP/1.1\r\nHost: x\r\n\r\n");
+    return node.raw("GET " + path + " HTTP/1.1\r\nHost: localhost\r\n\r\n");
   }
 
   private Socket send(String bytes) throws IOException {

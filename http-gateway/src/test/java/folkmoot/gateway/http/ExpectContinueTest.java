@@ -30,7 +30,7 @@ class ExpectContinueTest {
 
   private static String head(String request, int length) {
     return request
-        + " HTTP/1.1\r\nHost: x\r\nExpect: 100-continue\r\nContent-Length: "
+        + " HTTP/1.1\r\nHost: localhost\r\nExpect: 100-continue\r\nContent-Length: "
         + length
         + "\r\n\r\n";
   }
@@ -78,7 +78,7 @@ class ExpectContinueTest {
       socket.getOutputStream().write(bytes(head(request, body.length())));
       String first = new String(socket.getInputStream().readNBytes(12), StandardCharsets.US_ASCII);
       assertThat(first).isEqualTo("HTTP/1.1 100");
-      String next = "GET /health/live HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n";
+      String next = "GET /health/live HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n";
       socket.getOutputStream().write(bytes(body + next));
       assertThat(GatewayServerFixture.readAll(socket))
           .contains("HTTP/1.1 " + status + " ")

@@ -91,7 +91,7 @@ class GuardTest {
   void aRefusalDoesNotAskForTheBody() {
     assertThat(
             server.raw(
-                "PUT /key/a HTTP/1.1\r\nHost: h\r\nContent-Length: 9\r\nExpect: 100-continue\r\nConnection: close\r\n\r\n"))
+                "PUT /key/a HTTP/1.1\r\nHost: localhost\r\nContent-Length: 9\r\nExpect: 100-continue\r\nConnection: close\r\n\r\n"))
         .startsWith("HTTP/1.1 401")
         .contains("not_applied");
     assertThat(server.put("/key/a", "1".repeat(2 << 20)).statusCode()).isEqualTo(401);

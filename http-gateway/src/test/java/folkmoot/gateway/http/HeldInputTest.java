@@ -32,10 +32,10 @@ class HeldInputTest {
   private static final int LIMIT = 60_000;
   private static final String LARGE_HEADERS = ("X-Large: " + "y".repeat(8000) + "\r\n").repeat(12);
   private static final String LARGE_HEAD =
-      "GET /status HTTP/1.1\r\nHost: x\r\nConnection: close\r\n" + LARGE_HEADERS;
+      "GET /status HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n" + LARGE_HEADERS;
   private static final String LARGE_KEYSPACE = "{\"name\":\"default\"" + " ".repeat(60_000) + "}";
   private static final String SLOW_POST =
-      "POST /v1/advise HTTP/1.1\r\nHost: x\r\nContent-Length: 1000000\r\n\r\n{";
+      "POST /v1/advise HTTP/1.1\r\nHost: localhost\r\nContent-Length: 1000000\r\n\r\n{";
   private static GatewayServerFixture door;
   private static HeapAccount input;
 
@@ -68,7 +68,7 @@ class HeldInputTest {
   }
 
   static Stream<String> unfinished() {
-    String put = "PUT /key/a HTTP/1.1\r\nHost: x\r\n";
+    String put = "PUT /key/a HTTP/1.1\r\nHost: localhost\r\n";
     return Stream.of(
         SLOW_POST,
         LARGE_HEAD,
@@ -136,7 +136,7 @@ class HeldInputTest {
     door.stopTheClock();
     Socket client =
         send(
-            "POST /v1/multi HTTP/1.1\r\nHost: x\r\nContent-Length: "
+            "POST /v1/multi HTTP/1.1\r\nHost: localhost\r\nContent-Length: "
                 + lines.length()
                 + "\r\n\r\n"
                 + lines);

@@ -63,21 +63,21 @@ class HostileTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "GET /key/%zz HTTP/1.1\\r\\nHost: x\\r\\n\\r\\n           | 400 | bad_percent_escape",
-        "GET /key/%4 HTTP/1.1\\r\\nHost: x\\r\\n\\r\\n            | 400 | bad_percent_escape",
-        "GET /key/% HTTP/1.1\\r\\nHost: x\\r\\n\\r\\n             | 400 | bad_percent_escape",
-        "GET /key/a?w=%q HTTP/1.1\\r\\nHost: x\\r\\n\\r\\n        | 400 | bad_percent_escape",
-        "GET /key/a b HTTP/1.1\\r\\nHost: x\\r\\n\\r\\n           | 505 | http_version_not_supported",
-        "FROB /key/a HTTP/1.1\\r\\nHost: x\\r\\nConnection: close\\r\\n\\r\\n | 405 | method_not_allowed",
+        "GET /key/%zz HTTP/1.1\\r\\nHost: localhost\\r\\n\\r\\n           | 400 | bad_percent_escape",
+        "GET /key/%4 HTTP/1.1\\r\\nHost: localhost\\r\\n\\r\\n            | 400 | bad_percent_escape",
+        "GET /key/% HTTP/1.1\\r\\nHost: localhost\\r\\n\\r\\n             | 400 | bad_percent_escape",
+        "GET /key/a?w=%q HTTP/1.1\\r\\nHost: localhost\\r\\n\\r\\n        | 400 | bad_percent_escape",
+        "GET /key/a b HTTP/1.1\\r\\nHost: localhost\\r\\n\\r\\n           | 505 | http_version_not_supported",
+        "FROB /key/a HTTP/1.1\\r\\nHost: localhost\\r\\nConnection: close\\r\\n\\r\\n | 405 | method_not_allowed",
         "GET /key/a HTTP/1.1\\r\\n\\r\\n                          | 400 | bad_request",
-        "GET /key/a HTTP/9.9\\r\\nHost: x\\r\\n\\r\\n             | 505 | http_version_not_supported",
-        "GET /key/a HTTP/1.1\\r\\nHost: x\\r\\nBad Header\\r\\n\\r\\n | 400 | bad_request",
-        "PUT /key/a HTTP/1.1\\r\\nHost: x\\r\\nContent-Length: -1\\r\\n\\r\\n | 400 | bad_request",
-        "PUT /key/a HTTP/1.1\\r\\nHost: x\\r\\nContent-Length: 1\\r\\nTransfer-Encoding: chunked\\r\\n\\r\\n0\\r\\n\\r\\n | 400 | bad_request",
-        "HEAD /key/a HTTP/1.1\\r\\nHost: x\\r\\nContent-Length: 1\\r\\n\\r\\n1 | 400 | bad_request",
-        "PUT /key/a HTTP/1.1\\r\\nHost: x\\r\\nTransfer-Encoding: chunked\\r\\n\\r\\nzz\\r\\n | 400 | broken_body",
-        "PUT /key/a HTTP/1.1\\r\\nHost: x\\r\\nContent-Length: 1 2\\r\\n\\r\\n123456789012 | 400 | bad_request",
-        "PUT /key/a HTTP/1.1\\r\\nHost: x\\r\\nTransfer-Encoding: chunked\\r\\n\\r\\n1 0\\r\\n1234567890123456\\r\\n0\\r\\n\\r\\n | 400 | broken_body",
+        "GET /key/a HTTP/9.9\\r\\nHost: localhost\\r\\n\\r\\n             | 505 | http_version_not_supported",
+        "GET /key/a HTTP/1.1\\r\\nHost: localhost\\r\\nBad Header\\r\\n\\r\\n | 400 | bad_request",
+        "PUT /key/a HTTP/1.1\\r\\nHost: localhost\\r\\nContent-Length: -1\\r\\n\\r\\n | 400 | bad_request",
+        "PUT /key/a HTTP/1.1\\r\\nHost: localhost\\r\\nContent-Length: 1\\r\\nTransfer-Encoding: chunked\\r\\n\\r\\n0\\r\\n\\r\\n | 400 | bad_request",
+        "HEAD /key/a HTTP/1.1\\r\\nHost: localhost\\r\\nContent-Length: 1\\r\\n\\r\\n1 | 400 | bad_request",
+        "PUT /key/a HTTP/1.1\\r\\nHost: localhost\\r\\nTransfer-Encoding: chunked\\r\\n\\r\\nzz\\r\\n | 400 | broken_body",
+        "PUT /key/a HTTP/1.1\\r\\nHost: localhost\\r\\nContent-Length: 1 2\\r\\n\\r\\n123456789012 | 400 | bad_request",
+        "PUT /key/a HTTP/1.1\\r\\nHost: localhost\\r\\nTransfer-Encoding: chunked\\r\\n\\r\\n1 0\\r\\n1234567890123456\\r\\n0\\r\\n\\r\\n | 400 | broken_body",
       })
   void whatTheParserRefusesIsAnsweredInOurWords(String request, int status, String code) {
     isOurs(door.raw(request.replace("\\r", "\r").replace("\\n", "\n")), status, code);
@@ -93,30 +93,32 @@ class HostileTest {
 
   @Test
   void aHeaderFloodIsRefused() {
-    StringBuilder many = new StringBuilder("GET /key/a HTTP/1.1\r\nHost: x\r\n");
+    StringBuilder many = new StringBuilder("GET /key/a HTTP/1.1\r\nHost: localhost\r\n");
     for (int i = 0; i < 200; i++) many.append("X-Flood-").append(i).append(": y\r\n");
     String response = door.raw(many.append("\r\n").toString());
     assertThat(response).startsWith("HTTP/1.1 4").contains("Access-Control-Allow-Origin: *");
-    String large = "GET /key/a HTTP/1.1\r\nHost: x\r\nX-Large: " + "y".repeat(100_000) + "\r\n\r\n";
+    String large =
+        "GET /key/a HTTP/1.1\r\nHost: localhost\r\nX-Large: " + "y".repeat(100_000) + "\r\n\r\n";
     isOurs(door.raw(large), 431, "headers_too_large");
   }
 
   @Test
   void aTargetThatIsTooLongIsRefused() {
-    String request = "GET /key/" + "k".repeat(20_000) + " HTTP/1.1\r\nHost: x\r\n\r\n";
+    String request = "GET /key/" + "k".repeat(20_000) + " HTTP/1.1\r\nHost: localhost\r\n\r\n";
     isOurs(door.raw(request), 414, "uri_too_long");
   }
 
   @Test
   void halfAHeadThenSilenceIsA400() {
-    isOurs(impatient.raw("GET /key/a HTTP/1.1\r\nHost: x\r\nX-Half"), 400, "bad_request");
+    isOurs(impatient.raw("GET /key/a HTTP/1.1\r\nHost: localhost\r\nX-Half"), 400, "bad_request");
   }
 
   @Test
   void aHeadInDribletsIsCutOffInTime() throws IOException {
     try (Socket socket = impatient.open()) {
       OutputStream out = socket.getOutputStream();
-      out.write("GET /key/a HTTP/1.1\r\nHost: x\r\nX-Long: ".getBytes(StandardCharsets.US_ASCII));
+      out.write(
+          "GET /key/a HTTP/1.1\r\nHost: localhost\r\nX-Long: ".getBytes(StandardCharsets.US_ASCII));
       sendUntilAnswered(socket, "y");
       isOurs(GatewayServerFixture.readAll(socket), 400, "bad_request");
     }
@@ -127,7 +129,9 @@ class HostileTest {
   void aLaterHeadInDribletsIsCutOffInTime() throws IOException {
     try (Socket socket = impatient.open()) {
       OutputStream out = socket.getOutputStream();
-      out.write("GET /health/live HTTP/1.1\r\nHost: x\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+      out.write(
+          "GET /health/live HTTP/1.1\r\nHost: localhost\r\n\r\n"
+              .getBytes(StandardCharsets.US_ASCII));
       while (socket.getInputStream().read() != '}') continue;
       out.write("GET /".getBytes(StandardCharsets.US_ASCII));
       sendUntilAnswered(socket, "y");
@@ -137,14 +141,14 @@ class HostileTest {
 
   @Test
   void halfABodyThenSilenceIsA408() {
-    String request = "PUT /key/a HTTP/1.1\r\nHost: x\r\nContent-Length: 100\r\n\r\n{\"a\":";
+    String request = "PUT /key/a HTTP/1.1\r\nHost: localhost\r\nContent-Length: 100\r\n\r\n{\"a\":";
     isOurs(impatient.raw(request), 408, "request_timeout");
   }
 
   @Test
   void aBodyInDribletsIsCutOffInTime() throws IOException {
     try (Socket socket = impatient.open()) {
-      String head = "PUT /key/a HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\n";
+      String head = "PUT /key/a HTTP/1.1\r\nHost: localhost\r\nTransfer-Encoding: chunked\r\n\r\n";
       socket.getOutputStream().write(head.getBytes(StandardCharsets.US_ASCII));
       sendUntilAnswered(socket, "1\r\n1\r\n");
       isOurs(GatewayServerFixture.readAll(socket), 408, "request_timeout");
@@ -164,7 +168,8 @@ class HostileTest {
   void aChunkedBodyWithoutEndIsA413() throws IOException {
     try (Socket socket = door.open()) {
       StringBuilder request =
-          new StringBuilder("PUT /key/a HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\n");
+          new StringBuilder(
+              "PUT /key/a HTTP/1.1\r\nHost: localhost\r\nTransfer-Encoding: chunked\r\n\r\n");
       String chunk = "10000\r\n" + "x".repeat(0x10000) + "\r\n";
       for (int i = 0; i < 33; i++) request.append(chunk);
       socket.getOutputStream().write(request.toString().getBytes(StandardCharsets.US_ASCII));
@@ -175,7 +180,7 @@ class HostileTest {
   @Test
   void aHugeDeclaredLengthIsA413AtOnce() {
     String request =
-        "PUT /key/a HTTP/1.1\r\nHost: x\r\nContent-Length: 99999999999\r\n\r\n{\"a\":1}";
+        "PUT /key/a HTTP/1.1\r\nHost: localhost\r\nContent-Length: 99999999999\r\n\r\n{\"a\":1}";
     isOurs(door.raw(request), 413, "too_large");
   }
 
@@ -184,7 +189,8 @@ class HostileTest {
   void aClientThatSendsAllBeforeItReadsSeesTheRefusal() throws IOException {
     try (Socket socket = door.open()) {
       int length = 8 << 20;
-      String head = "PUT /key/a HTTP/1.1\r\nHost: x\r\nContent-Length: " + length + "\r\n\r\n";
+      String head =
+          "PUT /key/a HTTP/1.1\r\nHost: localhost\r\nContent-Length: " + length + "\r\n\r\n";
       socket.getOutputStream().write(head.getBytes(StandardCharsets.US_ASCII));
       socket.getOutputStream().write(new byte[length]);
       isOurs(GatewayServerFixture.readAll(socket), 413, "too_large");
@@ -201,9 +207,10 @@ class HostileTest {
 
   @Test
   void anAbsoluteTargetAndAnAsteriskAreUnderstood() {
-    String absolute = "GET http://x/health/live HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n";
+    String absolute =
+        "GET http://localhost/health/live HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n";
     assertThat(door.raw(absolute)).startsWith("HTTP/1.1 200 ");
-    String asterisk = "OPTIONS * HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n";
+    String asterisk = "OPTIONS * HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n";
     assertThat(door.raw(asterisk))
         .startsWith("HTTP/1.1 200 ")
         .contains("Access-Control-Allow-Methods");
@@ -213,7 +220,7 @@ class HostileTest {
   void aClientThatWaitsFor100GetsIt() throws IOException {
     try (Socket socket = door.open()) {
       String head =
-          "PUT /key/expect HTTP/1.1\r\nHost: x\r\nConnection: close\r\nExpect: 100-continue\r\n"
+          "PUT /key/expect HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\nExpect: 100-continue\r\n"
               + "Content-Length: 1\r\n\r\n";
       socket.getOutputStream().write(head.getBytes(StandardCharsets.US_ASCII));
       byte[] start = socket.getInputStream().readNBytes(12);

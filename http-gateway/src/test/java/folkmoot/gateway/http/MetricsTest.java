@@ -65,7 +65,7 @@ class MetricsTest {
       door.get("/chosen-by-a-user");
       door.get("/v1/keyspaces/chosen-by-a-user/keys/chosen-by-a-user");
       door.get("/v1/faults/chosen-by-a-user");
-      door.raw("PROPFIND /key/a HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n");
+      door.raw("PROPFIND /key/a HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n");
       assertThat(door.get("/metrics").body()).doesNotContain("chosen").doesNotContain("PROPFIND");
     }
   }

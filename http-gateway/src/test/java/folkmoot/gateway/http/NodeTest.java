@@ -227,7 +227,8 @@ class NodeTest {
     try (GatewayServerFixture door = new GatewayServerFixture();
         Socket slow = door.open()) {
       door.stopTheClock();
-      String request = "PUT /key/!silence HTTP/1.1\r\nHost: x\r\nContent-Length: 1\r\n\r\n1";
+      String request =
+          "PUT /key/!silence HTTP/1.1\r\nHost: localhost\r\nContent-Length: 1\r\n\r\n1";
       slow.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
       door.awaitInFlight(1);
       CompletableFuture<Done> drained = door.server.drain(PATIENCE).toCompletableFuture();

@@ -44,7 +44,7 @@ class RequestTargetTest {
     assertThat(refused.statusCode()).isEqualTo(405);
     // A request for a WebSocket gets one more header from Pekko HTTP.
     String upgrade =
-        "GET /health/live HTTP/1.1\r\nHost: x\r\nConnection: Upgrade, close\r\nUpgrade: websocket\r\n"
+        "GET /health/live HTTP/1.1\r\nHost: localhost\r\nConnection: Upgrade, close\r\nUpgrade: websocket\r\n"
             + "Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n"
             + name
             + ": /key/target\r\n\r\n";
@@ -62,40 +62,42 @@ class RequestTargetTest {
 
   @ParameterizedTest
   @CsvSource({
-    "http://x/key/target, 200",
-    "HTTP://X/key/target, 200",
-    "http://x/key/target?consistency=strong, 200",
-    "http://x/key/target?consistency=/key/target, 400",
+    "http://localhost/key/target, 200",
+    "HTTP://LOCALHOST/key/target, 200",
+    "http://localhost/key/target?consistency=strong, 200",
+    "http://localhost/key/target?consistency=/key/target, 400",
     "http://other/key/target, 400",
     "//key/target, 404",
     "//x/key/target, 404",
-    "/nowhere?x=http://x/key/target, 404",
+    "/nowhere?x=http://localhost/key/target, 404",
     "/nowhere#/key/target, 400",
     "/key/./target, 404",
     "/./key/target, 404",
     "*, 404"
   })
   void everyFormOfATargetHasOneMeaning(String target, int status) {
-    String request = "GET " + target + " HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n";
+    String request = "GET " + target + " HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n";
     assertThat(door.raw(request)).startsWith("HTTP/1.1 " + status + " ");
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "http://x",
-        "http://x?a=/key/target",
-        "http://x?a=b://c/key/target",
+        "http://localhost",
+        "http://localhost?a=/key/target",
+        "http://localhost?a=b://c/key/target",
         "/?/key/target"
       })
   void aQueryDoesNotLeadAwayFromTheDashboard(String target) {
-    assertThat(door.raw("GET " + target + " HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n"))
+    assertThat(
+            door.raw("GET " + target + " HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n"))
         .contains("<title>Folkmoot</title>");
   }
 
   @Test
   void twoHostsAreRefused() {
-    String request = "GET /key/target HTTP/1.1\r\nHost: x\r\nHost: y\r\nConnection: close\r\n\r\n";
+    String request =
+        "GET /key/target HTTP/1.1\r\nHost: localhost\r\nHost: y\r\nConnection: close\r\n\r\n";
     assertThat(door.raw(request)).startsWith("HTTP/1.1 400 ");
   }
 }

@@ -289,7 +289,7 @@ class WatchTest {
 
   private static Socket watch(GatewayServerFixture server, String query) throws IOException {
     Socket client = server.open();
-    String request = "GET " + WATCH + query + " HTTP/1.1\r\nHost: x\r\n\r\n";
+    String request = "GET " + WATCH + query + " HTTP/1.1\r\nHost: localhost\r\n\r\n";
     client.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
     return client;
   }

@@ -58,7 +58,7 @@ class ExcessTlsTest {
       sockets.add(stalled);
       if (i % 2 == 0) stalled.getOutputStream().write(new byte[] {22, 3});
     }
-    String request = "GET / HTTP/1.1\r\nHost: test\r\nConnection: close\r\n\r\n";
+    String request = "GET / HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n";
     // A client that is slow itself loses its place, and tries again.
     kit.createTestProbe()
         .awaitAssert(() -> assertThat(ask(tls, address, request)).startsWith("HTTP/1.1 202"));

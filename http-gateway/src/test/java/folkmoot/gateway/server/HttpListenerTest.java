@@ -67,7 +67,7 @@ class HttpListenerTest {
   private String get(String path) throws IOException {
     try (Socket socket = new Socket(address.getAddress(), address.getPort())) {
       socket.setSoTimeout((int) PATIENCE.toMillis());
-      String request = "GET " + path + " HTTP/1.1\r\nHost: test\r\nConnection: close\r\n\r\n";
+      String request = "GET " + path + " HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n";
       socket.getOutputStream().write(request.getBytes(US_ASCII));
       try {
         return new String(socket.getInputStream().readAllBytes(), US_ASCII);
