@@ -8,6 +8,7 @@ import folkmoot.node.engine.EngineData;
 import folkmoot.node.health.DiskCalls;
 import folkmoot.node.journal.DurableFiles;
 import folkmoot.node.journal.FileDisk;
+import folkmoot.node.journal.PrivateFolders;
 import folkmoot.node.membership.Identity;
 import folkmoot.node.plugin.PluginData;
 import folkmoot.node.store.rocks.RocksSettings;
@@ -19,6 +20,7 @@ import folkmoot.protocol.metrics.Counter;
 import folkmoot.protocol.metrics.Meters;
 import folkmoot.protocol.metrics.Metric;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -31,7 +33,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The data directory of a node while the node runs: its identity, its key pair, its journal, the
  * state of its Raft groups, its CRDT values and the data of its quorum keyspaces and plug-ins. Only
- * one process can have it open.
+ * one process can have it open, and only the user of the node can read it.
  *
  * <ul>
  *   <li>{@code journal/journal-N.log}: segments of the log that all groups share: a header with the
@@ -94,6 +96,10 @@ record DataDirectory(
   static final String CRDT = "crdt";
   static final String QUORUM = "quorum";
 
+  /** This glob matches the folders in the list above, and none of the user. */
+  private static final String OWN_FOLDERS =
+      "{journal,state,crdt,quorum,plugins,journal.damaged,state.damaged,state.replaced,damaged-*}";
+
   /** A start needs this for the identity and for the files that RocksDB creates when it opens. */
   private static final long START_BYTES = 1 << 20;
 
@@ -113,6 +119,7 @@ record DataDirectory(
     RocksStores stores = null;
     CrdtDisk crdt = null;
     try {
+      closeToOthers(folder);
       requireSpace(journal, folder);
       SecureRandom random = new SecureRandom();
       Identity identity = Identity.open(journal, nodeId, random);
@@ -139,6 +146,14 @@ record DataDirectory(
       if (crdt != null) crdt.close();
       journal.close();
       throw failed;
+    }
+  }
+
+  /** Releases up to 1.1.0 have made their folders by the umask. */
+  private static void closeToOthers(Path folder) throws IOException {
+    PrivateFolders.close(folder);
+    try (DirectoryStream<Path> parts = Files.newDirectoryStream(folder, OWN_FOLDERS)) {
+      for (Path part : parts) PrivateFolders.close(part);
     }
   }
 
@@ -218,7 +233,8 @@ record DataDirectory(
     Path folder = dataDir.toAbsolutePath();
     int number = 1;
     while (Files.exists(folder.resolve("damaged-" + number))) number++;
-    Path aside = Files.createDirectory(folder.resolve("damaged-" + number));
+    Path aside = folder.resolve("damaged-" + number);
+    PrivateFolders.create(aside);
     // The journal last: until it is gone, a crash leaves a disk that is found damaged again.
     List<String> parts = new ArrayList<>(List.of(STATE, STATE + ".damaged", CRDT));
     parts.addAll(EngineData.fileNames(QUORUM));

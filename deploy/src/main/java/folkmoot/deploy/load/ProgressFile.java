@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import folkmoot.node.journal.DurableFiles;
+import folkmoot.node.journal.PrivateFolders;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -58,7 +59,7 @@ final class ProgressFile {
     kept.put("file", source.toString()).put("cluster", cluster);
     kept.put("line", position.line()).put("offset", position.offset());
     kept.put("sha256", prefix.digest(position.offset()));
-    Files.createDirectories(file.getParent());
+    PrivateFolders.create(file.getParent());
     DurableFiles.replace(file, kept.toPrettyString() + "\n");
   }
 

@@ -6,13 +6,13 @@ import folkmoot.crdt.ReplicaId;
 import folkmoot.crdt.ValueReader;
 import folkmoot.crdt.ValueWriter;
 import folkmoot.node.health.DiskCalls;
+import folkmoot.node.journal.PrivateFolders;
 import folkmoot.node.store.rocks.SyncedRocks;
 import folkmoot.node.store.rocks.TableFiles;
 import folkmoot.protocol.health.DiskCall;
 import folkmoot.protocol.membership.DiskAssignments;
 import folkmoot.protocol.raft.Voter;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -82,7 +82,7 @@ public final class CrdtDisk implements AutoCloseable {
   public static CrdtDisk open(Path folder, Voter owner, long incarnation) throws IOException {
     Path absolute = folder.toAbsolutePath();
     try {
-      Files.createDirectories(absolute);
+      PrivateFolders.create(absolute);
       CrdtDisk disk = new CrdtDisk(absolute);
       disk.openReplica(replica(owner, incarnation));
       disk.openDisks();

@@ -2,6 +2,7 @@ package folkmoot.node.engine;
 
 import folkmoot.node.health.DiskCalls;
 import folkmoot.node.journal.DurableFiles;
+import folkmoot.node.journal.PrivateFolders;
 import folkmoot.node.store.RowStore;
 import folkmoot.node.store.StoreFailedException;
 import folkmoot.node.store.rocks.RocksRowStore;
@@ -88,7 +89,7 @@ public final class EngineData implements AutoCloseable {
   private void begin() throws IOException {
     Path parent = folder.getParent();
     DurableFiles.createFolder(parent);
-    Files.createDirectories(folder);
+    PrivateFolders.create(folder);
     DurableFiles.syncFolder(parent);
     Files.createFile(mark);
     DurableFiles.syncFolder(parent);

@@ -39,13 +39,13 @@ public final class DurableFiles {
 
   private DurableFiles() {}
 
-  /** Creates a folder and those above it that are missing, and syncs the parent of each new one. */
+  /** Creates the missing folders of a path, for their owner only, and syncs the parent of each. */
   public static void createFolder(Path folder) throws IOException {
     if (Files.isDirectory(folder)) return;
     Path parent = folder.toAbsolutePath().getParent();
     if (parent != null) createFolder(parent);
     // Another node may be making the same folder just now.
-    Files.createDirectories(folder);
+    PrivateFolders.create(folder);
     if (parent != null) syncFolder(parent);
   }
 

@@ -32,6 +32,14 @@ class DurableFilesTest {
   }
 
   @Test
+  void onlyItsOwnerCanEnterANewFolder() throws IOException {
+    DurableFiles.createFolder(folder.resolve("a/b"));
+    for (String name : List.of("a", "a/b"))
+      assertThat(Files.getPosixFilePermissions(folder.resolve(name)))
+          .isEqualTo(PosixFilePermissions.fromString("rwx------"));
+  }
+
+  @Test
   void aReplacementLeavesOnlyTheNewContent() throws IOException {
     Path file = Files.writeString(folder.resolve("list"), "an old and longer text");
     Files.writeString(folder.resolve("list.tmp"), "what a crash has left");

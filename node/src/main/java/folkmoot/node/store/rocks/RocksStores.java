@@ -1,6 +1,7 @@
 package folkmoot.node.store.rocks;
 
 import folkmoot.node.health.DiskCalls;
+import folkmoot.node.journal.PrivateFolders;
 import folkmoot.node.store.IdempotencyRoom;
 import folkmoot.node.store.StateStore;
 import folkmoot.node.store.StateStores;
@@ -148,7 +149,7 @@ public final class RocksStores implements AutoCloseable {
       Path folder, RocksSettings settings, RandomGenerator secrets, boolean isCopy) {
     Deque<AutoCloseable> owned = new ArrayDeque<>();
     try {
-      Files.createDirectories(folder);
+      PrivateFolders.create(folder);
       // A copy may open as it was before the damage, since each state knows its own index.
       if (!RocksLogFiles.correct(folder) && !isCopy)
         throw StoreFailedException.forDamage("the manifest in " + folder + " is damaged", null);

@@ -1,6 +1,7 @@
 package folkmoot.node.store.rocks;
 
 import folkmoot.node.journal.DurableFiles;
+import folkmoot.node.journal.PrivateFolders;
 import folkmoot.node.store.StoreFailedException;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -124,7 +125,7 @@ public final class StateDirectory {
 
   /** Puts all states aside, durably. Nobody may have the folder open. */
   public void putAside() throws IOException {
-    if (!Files.exists(folder)) Files.createDirectories(aside);
+    if (!Files.exists(folder)) PrivateFolders.create(aside);
     else Files.move(folder, freePlaceAside(), StandardCopyOption.ATOMIC_MOVE);
     DurableFiles.syncFolder(aside);
     syncParent();
@@ -158,7 +159,7 @@ public final class StateDirectory {
   /** Like {@link #putAside}, but keeps the state until an operator removes it. */
   public void replace() throws IOException {
     remove(replaced());
-    Files.createDirectories(aside);
+    PrivateFolders.create(aside);
     syncParent();
     Files.move(folder, replaced(), StandardCopyOption.ATOMIC_MOVE);
     syncParent();
