@@ -1,7 +1,10 @@
 # Stores a backup of the nodes of kubernetes.yaml every hour. Set the image and the target, and apply it after:
 #   kubectl create secret generic folkmoot-s3 --from-env-file=FILE
 # FILE has AWS_REGION, AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, and for another store AWS_ENDPOINT_URL.
-# With TLS and tokens, use https, mount the CA and a token that reads *, and name them in MOOT_CA and MOOT_TOKEN_FILE.
+# The job also needs a token that reads *. Add it to the secret folkmoot-access, as docs/tls.md says:
+#   moot token backup --role read --keyspace '*' --file certs/tokens/access >backup.token
+#   kubectl create secret generic folkmoot-backup --from-file=token=backup.token
+# For nodes without TLS and tokens, use http, and remove MOOT_CA, MOOT_TOKEN_FILE and the volume.
 apiVersion: batch/v1
 kind: CronJob
 metadata:
@@ -33,10 +36,21 @@ spec:
                 allowPrivilegeEscalation: false
                 capabilities: { drop: [ALL] }
               env:
-                - { name: MOOT_URL, value: "http://folkmoot:4000" }
+                - { name: MOOT_URL, value: "https://folkmoot:4000" }
+                - { name: MOOT_CA, value: /etc/folkmoot/ca.crt }
+                - { name: MOOT_TOKEN_FILE, value: /etc/folkmoot/token }
                 - { name: JAVA_TOOL_OPTIONS, value: -Xmx256m }
               envFrom: [{ secretRef: { name: folkmoot-s3 } }]
               # The backup is first written to /tmp.
               resources:
                 requests: { cpu: 250m, memory: 512Mi, ephemeral-storage: 10Gi }
                 limits: { memory: 512Mi }
+              volumeMounts:
+                - { name: credentials, mountPath: /etc/folkmoot, readOnly: true }
+          volumes:
+            - name: credentials
+              projected:
+                sources:
+                  # The key of the nodes stays out of this pod.
+                  - secret: { name: folkmoot-tls, items: [{ key: ca.crt, path: ca.crt }] }
+                  - secret: { name: folkmoot-backup }

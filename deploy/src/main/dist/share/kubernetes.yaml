@@ -1,5 +1,7 @@
-# Three nodes in one namespace: set the image, then kubectl apply -f kubernetes.yaml. Clients use http://folkmoot:4000.
-# kustomization.yaml adds TLS and tokens. After you have applied a change, rollout.sh restarts the pods.
+# Three nodes with TLS and tokens, in one namespace. Clients use https://folkmoot:4000.
+# Set the image, and make the secrets folkmoot-tls and folkmoot-access as docs/tls.md says. Then run
+# kubectl apply -f kubernetes.yaml. After you have applied a change, rollout.sh restarts the pods.
+# The overlay ../etc/kubernetes-open runs the nodes without TLS and tokens.
 
 # Names of the nodes: folkmoot-0.folkmoot-nodes and so on.
 apiVersion: v1
@@ -90,10 +92,10 @@ spec:
             - { name: HOST, value: $(NODE_ID).folkmoot-nodes }
             # The founders. Each ignores its own address, and further pods find the cluster through them.
             - name: PEERS
-              value: "http://folkmoot-0.folkmoot-nodes:4000,http://folkmoot-1.folkmoot-nodes:4000,\
-                http://folkmoot-2.folkmoot-nodes:4000"
-            # The NetworkPolicy below protects the ports, if the network of the cluster enforces it.
-            - { name: INSECURE, value: "true" }
+              value: "https://folkmoot-0.folkmoot-nodes:4000,https://folkmoot-1.folkmoot-nodes:4000,\
+                https://folkmoot-2.folkmoot-nodes:4000"
+            - { name: TLS_DIR, value: /etc/folkmoot/tls }
+            - { name: ACCESS_FILE, value: /etc/folkmoot/tokens/access }
             - { name: LOG_FORMAT, value: json }
             # A pod on an empty volume replaces its old disk when that has been silent for so long.
             - { name: REPLACE_AFTER, value: 2m }
@@ -101,6 +103,7 @@ spec:
             - name: MEMORY_LIMIT
               valueFrom: { resourceFieldRef: { resource: limits.memory } }
             - { name: MOOT_URL, value: $(PEERS) }
+            - { name: MOOT_CA, value: /etc/folkmoot/tls/ca.crt }
           # A machine that lacks memory first evicts the pods that use more than they have requested.
           resources:
             requests: { cpu: 500m, memory: 1Gi }
@@ -111,20 +114,26 @@ spec:
               exec: { command: [sleep, "5"] }
           # Only these two restart a node. A node that recovers its data or has no leader is live, but not ready.
           startupProbe:
-            httpGet: { path: /health/live, port: http }
+            httpGet: { path: /health/live, port: http, scheme: HTTPS }
             periodSeconds: 2
             failureThreshold: 300
           livenessProbe:
-            httpGet: { path: /health/live, port: http }
+            httpGet: { path: /health/live, port: http, scheme: HTTPS }
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 6
           readinessProbe:
-            httpGet: { path: /health/ready, port: http }
+            httpGet: { path: /health/ready, port: http, scheme: HTTPS }
             periodSeconds: 2
             timeoutSeconds: 2
           volumeMounts:
             - { name: data, mountPath: /var/lib/folkmoot }
+            # No subPath: Kubernetes would not update such a file.
+            - { name: tls, mountPath: /etc/folkmoot/tls, readOnly: true }
+            - { name: access, mountPath: /etc/folkmoot/tokens, readOnly: true }
+      volumes:
+        - { name: tls, secret: { secretName: folkmoot-tls } }
+        - { name: access, secret: { secretName: folkmoot-access } }
   volumeClaimTemplates:
     - metadata:
         name: data
@@ -157,7 +166,7 @@ spec:
   ingress:
     - from:
         - podSelector: {}
-        # Add an entry like this for Prometheus or clients in another namespace. Without tokens, they can change all data.
+        # Add an entry like this for Prometheus or clients in another namespace.
         # - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: monitoring } }
         #   podSelector: { matchLabels: { app.kubernetes.io/name: prometheus } }
       ports:

@@ -3,7 +3,6 @@ package folkmoot.deploy.distribution;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.introspect.Annotated;
 import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
@@ -11,8 +10,10 @@ import folkmoot.node.settings.NodeSettings;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Probe;
 import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
@@ -118,7 +119,7 @@ class KubernetesFileTest {
       String name = set.getMetadata().getName() + "-" + number;
       Map<String, String> environment = environment(node, name);
       assertThat(environment).containsEntry("MOOT_URL", environment.get("PEERS"));
-      environment.keySet().removeAll(List.of("MOOT_URL", "MEMORY_LIMIT"));
+      environment.keySet().removeAll(List.of("MOOT_URL", "MOOT_CA", "MEMORY_LIMIT"));
       assertThat(DistributionFiles.variables()).containsAll(environment.keySet());
       NodeSettings settings = DistributionFiles.settings(environment);
       assertThat(settings.where().host()).isEqualTo(name + "." + set.getSpec().getServiceName());
@@ -163,37 +164,23 @@ class KubernetesFileTest {
   }
 
   @Test
-  void theSecurePatchMountsWhatItNames() throws IOException {
-    JsonNode file =
-        STRICT.valueToTree(
-            new Yaml()
-                .load(
-                    Files.readString(
-                        DistributionFiles.FOLDER.resolve("share/kustomization.yaml"))));
-    StatefulSet patch = (StatefulSet) parsed(new Yaml().load(file.at("/patches/0/patch").asText()));
-    Container node = patch.getSpec().getTemplate().getSpec().getContainers().get(0);
-    assertThat(node.getName())
-        .isEqualTo(
-            only(StatefulSet.class)
-                .getSpec()
-                .getTemplate()
-                .getSpec()
-                .getContainers()
-                .get(0)
-                .getName());
-    assertThat(node.getEnv())
-        .map(EnvVar::getName)
-        .contains("MOOT_URL", "MOOT_CA")
-        .filteredOn(name -> !name.startsWith("MOOT_"))
-        .isSubsetOf(DistributionFiles.variables());
-    assertThat(node.getEnv())
-        .map(EnvVar::getValue)
-        .filteredOn(value -> value.startsWith("/"))
-        .hasSize(3)
-        .allMatch(path ->
-            node.getVolumeMounts().stream()
-                .anyMatch(mount -> path.startsWith(mount.getMountPath())));
+  void theNodesHaveTlsAndTokensFromSecrets() throws IOException {
+    PodSpec pod = only(StatefulSet.class).getSpec().getTemplate().getSpec();
+    Container node = pod.getContainers().get(0);
+    Map<String, String> environment = environment(node, "folkmoot-0");
+    assertThat(environment).doesNotContainKey("INSECURE");
+    List<String> secrets =
+        pod.getVolumes().stream()
+            .filter(it -> it.getSecret() != null)
+            .map(Volume::getName)
+            .toList();
+    for (String name : List.of("TLS_DIR", "ACCESS_FILE", "MOOT_CA"))
+      assertThat(node.getVolumeMounts())
+          .as(name)
+          .anyMatch(mount ->
+              environment.getOrDefault(name, "").startsWith(mount.getMountPath())
+                  && secrets.contains(mount.getName()));
     assertThat(List.of(node.getStartupProbe(), node.getLivenessProbe(), node.getReadinessProbe()))
-        .allMatch(probe -> probe.getHttpGet().getScheme().equals("HTTPS"));
+        .allMatch(probe -> "HTTPS".equals(probe.getHttpGet().getScheme()));
   }
 }
