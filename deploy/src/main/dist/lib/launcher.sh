@@ -8,14 +8,14 @@ fail() {
   exit "$1"
 }
 
-# warn_of_spaces PLACE OPTIONS: names a character before an option that looks like a space, but separates nothing.
-warn_of_spaces() {
+# refuse_false_spaces NAME OPTIONS: refuses a character before an option that looks like a space, but separates nothing.
+refuse_false_spaces() {
   case $2 in *-*-*) ;; *) return 0 ;; esac
   for space in '00A0 \302\240' '2002 \342\200\202' '2003 \342\200\203' '2007 \342\200\207' '2009 \342\200\211' \
     '200B \342\200\213' '202F \342\200\257' '3000 \343\200\200'; do
     # shellcheck disable=SC2059 # the format has the bytes
     case $2 in *"$(printf "${space#* }")"-*)
-      echo "$command: $1 has the character U+${space%% *} before an option, which has no effect: use a plain space" >&2 ;;
+      fail 2 "$1 has the character U+${space%% *} before an option, which so has no effect: use a plain space" ;;
     esac
   done
 }

@@ -116,6 +116,8 @@ public final class Folkmoot {
 
   /** Trusts only the certificates in this PEM file. */
   public Folkmoot ca(Path file) throws IOException, GeneralSecurityException {
+    if (nodes.stream().noneMatch(node -> node.url.getScheme().equals("https")))
+      throw new IllegalArgumentException("A ca has no effect, since no URL begins with https://");
     KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
     trusted.load(null, null);
     String text = new String(Files.readAllBytes(file), UTF_8).replace("\uFEFF", "");

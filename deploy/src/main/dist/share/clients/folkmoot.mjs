@@ -54,6 +54,8 @@ export class Folkmoot {
   constructor(urls, { keyspace = 'default', token, ca, timeoutMs = 5000, idempotencyKeys = true, bigint } = {}) {
     if (!Array.isArray(urls) || urls.length === 0) throw new TypeError('urls must be an array with at least one URL');
     if (token && !/^[!-~]+$/.test(token.trim())) throw new TypeError('A token must have only visible ASCII characters');
+    if (ca && !urls.some((url) => String(url).startsWith('https://')))
+      throw new TypeError('A ca has no effect, since no URL begins with https://');
     const pem = ca ? readPem(ca) : undefined;
     this.#nodes = urls.map((url) => new Node(url, pem));
     this.#node = this.#nodes[0];

@@ -74,6 +74,8 @@ class Folkmoot:
         token = token and token.lstrip("\ufeff")
         if token and not re.fullmatch(r"[!-~]+", token.strip()):
             raise ValueError("A token must have only visible ASCII characters")
+        if ca and not any(url.startswith("https://") for url in urls):
+            raise ValueError("A ca has no effect, since no URL begins with https://")
         tls = _trusting(ca)
         self._nodes = [_Node(url, tls) for url in urls]
         self._node = self._nodes[0]

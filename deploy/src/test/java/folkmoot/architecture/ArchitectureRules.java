@@ -358,6 +358,9 @@ final class ArchitectureRules {
             all("client"),
             "folkmoot.gateway.outgoing",
             "folkmoot.node.s3")
+        // It opens only the URLs that the class loader gives for its own resources.
+        .and()
+        .haveNameNotMatching(".*\\.CheckedSettings\\$CheckedResources")
         .should()
         .dependOnClassesThat()
         .haveNameMatching("java\\.net\\.http\\..*|.*URLConnection")

@@ -18,7 +18,9 @@ public final class NodeWithRules {
   public NodeWithRules(Config config, NodeRules rules, Supplier<Plugins> plugins) {
     NodeSupervisor supervisor =
         new NodeSupervisor(
-            config, () -> RunningNode.start(config, rules, plugins.get()), started::complete);
+            isRestart -> RunningNode.start(config, rules, plugins.get(), isRestart),
+            config,
+            started::complete);
     end = CompletableFuture.supplyAsync(() -> run(supervisor), task -> new Thread(task).start());
   }
 

@@ -8,9 +8,6 @@ public enum Exposure {
   /** Clients with a token and nodes with a certificate, wherever it listens. */
   SECURED("tls_and_tokens"),
 
-  /** A network, though no setting allows it. */
-  NETWORK("none"),
-
   /** A network, as a setting allows. Only programs on its machine may inject faults. */
   ALLOWED_NETWORK("none");
 
@@ -22,7 +19,7 @@ public enum Exposure {
 
   /** Tells whether the node listens on a network without TLS or without tokens. */
   public boolean isInsecure() {
-    return this == NETWORK || this == ALLOWED_NETWORK;
+    return this == ALLOWED_NETWORK;
   }
 
   /** What protects the node, for {@code /status}. */

@@ -12,7 +12,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.function.Consumer;
 
 /**
  * All that the gateway is told from outside, from the blocks {@code folkmoot.gateway} and {@code
@@ -50,10 +49,10 @@ public record GatewaySettings(
   public record Address(String host, int port, String allowOrigin) {}
 
   /**
-   * Which web pages may write and operate the cluster.
+   * Which web pages may use the node.
    *
    * @param nodeHosts names and addresses of the nodes
-   * @param write origins that may, besides pages of the nodes; empty if all may write data
+   * @param write origins that may do all, besides the pages of the nodes
    */
   public record Origins(Set<WebHost> nodeHosts, Set<WebOrigin> write) {
     public Origins {
@@ -149,14 +148,8 @@ public record GatewaySettings(
    * @throws RefusedSetting if its setting is not allowed
    */
   public static int eventLoops(Config root) {
-    // The start of the node has logged the warnings of read.
-    return eventLoops(root.getConfig("folkmoot"), warning -> {});
-  }
-
-  private static int eventLoops(Config folkmoot, Consumer<String> warnings) {
-    Setting loops = key(folkmoot, "server.event-loops");
-    if (!loops.items().equals(List.of("auto")))
-      return loops.roundedCount(1, MOST_EVENT_LOOPS, warnings);
+    Setting loops = key(root.getConfig("folkmoot"), "server.event-loops");
+    if (!loops.items().equals(List.of("auto"))) return loops.wholeNumber(1, MOST_EVENT_LOOPS);
     return Math.max(
         1,
         Math.min(
@@ -167,33 +160,32 @@ public record GatewaySettings(
    * Reads the block once.
    *
    * @param root the whole configuration, resolved
-   * @param warnings gets a line for each value that is not used as it was given
    * @throws RefusedSetting naming the key, the value and what is allowed
    */
-  public static GatewaySettings read(Config root, Identity self, Consumer<String> warnings) {
+  public static GatewaySettings read(Config root, Identity self) {
     Config folkmoot = root.getConfig("folkmoot");
-    eventLoops(folkmoot, warnings);
-    Waits waits = waits(folkmoot, warnings);
-    Server server = server(folkmoot, waits, warnings);
+    eventLoops(root);
+    Waits waits = waits(folkmoot);
+    Server server = server(folkmoot, waits);
     return new GatewaySettings(
         self,
-        address(folkmoot, warnings),
+        address(folkmoot),
         origins(folkmoot),
         access(folkmoot),
         quorums(folkmoot),
         waits,
-        limits(folkmoot, warnings),
+        limits(folkmoot),
         server,
         key(folkmoot, "slow-request").duration(Duration.ZERO, Duration.ofMinutes(10)),
-        ParticipantSettings.readAll(root, warnings));
+        ParticipantSettings.readAll(root));
   }
 
-  private static Address address(Config folkmoot, Consumer<String> warnings) {
+  private static Address address(Config folkmoot) {
     String host =
         key(folkmoot, "interface").parsed("a host name or address", GatewaySettings::notBlank);
     String origin =
         key(folkmoot, "allow-origin").parsed("\"*\" or one origin", GatewaySettings::origin);
-    return new Address(host, key(folkmoot, "port").roundedCount(0, 65535, warnings), origin);
+    return new Address(host, key(folkmoot, "port").wholeNumber(0, 65535), origin);
   }
 
   private static Origins origins(Config folkmoot) {
@@ -213,7 +205,7 @@ public record GatewaySettings(
                           + ", but "
                           + (origin.endsWith("/")
                               ? "it ends with /"
-                              : Urls.fault(origin, Set.of())))));
+                              : Urls.fault(origin, false)))));
     return new Origins(hosts, write);
   }
 
@@ -230,7 +222,7 @@ public record GatewaySettings(
         key(folkmoot, "read-quorum").parsed(QuorumSize.ALLOWED, QuorumSize::parse));
   }
 
-  private static Waits waits(Config folkmoot, Consumer<String> warnings) {
+  private static Waits waits(Config folkmoot) {
     Duration longest = key(folkmoot, "max-timeout").duration(MILLI, Duration.ofMinutes(10));
     Duration pause = key(folkmoot, "retry-pause-min").duration(MILLI, MINUTE);
     return new Waits(
@@ -241,51 +233,51 @@ public record GatewaySettings(
         key(folkmoot, "retry-pause-max").duration(pause, MINUTE),
         key(folkmoot, "read-retry-after").duration(MILLI, MINUTE),
         key(folkmoot, "write-retry-after").duration(MILLI, MINUTE),
-        key(folkmoot, "max-hops").roundedCount(1, 16, warnings),
+        key(folkmoot, "max-hops").wholeNumber(1, 16),
         key(folkmoot, "tick").duration(MILLI, Duration.ofSeconds(1)),
         key(folkmoot, "ready-timeout").duration(MILLI, MINUTE),
         key(folkmoot, "lock-queue-lease")
             .duration(Duration.ofMillis(QueueRule.LEASE_MILLIS), Duration.ofMinutes(10)));
   }
 
-  private static Limits limits(Config folkmoot, Consumer<String> warnings) {
+  private static Limits limits(Config folkmoot) {
     return new Limits(
-        key(folkmoot, "max-in-flight").roundedCount(1, 1_000_000, warnings),
-        key(folkmoot, "max-held-bytes").roundedBytes(MIB, 1024 * MIB, warnings),
-        key(folkmoot, "max-value-bytes").roundedBytes(1, MIB, warnings),
-        key(folkmoot, "max-batch-bytes").roundedBytes(1, MIB, warnings),
-        key(folkmoot, "max-batch-entries").roundedCount(1, 100_000, warnings),
-        key(folkmoot, "max-json-depth").roundedCount(1, 2000, warnings),
+        key(folkmoot, "max-in-flight").wholeNumber(1, 1_000_000),
+        key(folkmoot, "max-held-bytes").wholeBytes(MIB, 1024 * MIB),
+        key(folkmoot, "max-value-bytes").wholeBytes(1, MIB),
+        key(folkmoot, "max-batch-bytes").wholeBytes(1, MIB),
+        key(folkmoot, "max-batch-entries").wholeNumber(1, 100_000),
+        key(folkmoot, "max-json-depth").wholeNumber(1, 2000),
         new Transactions(
-            key(folkmoot, "max-txn-compares").roundedCount(1, 10_000, warnings),
-            key(folkmoot, "max-txn-steps").roundedCount(1, 10_000, warnings),
-            key(folkmoot, "max-txn-result-bytes").roundedBytes(0, MIB, warnings)),
-        scans(folkmoot, warnings),
+            key(folkmoot, "max-txn-compares").wholeNumber(1, 10_000),
+            key(folkmoot, "max-txn-steps").wholeNumber(1, 10_000),
+            key(folkmoot, "max-txn-result-bytes").wholeBytes(0, MIB)),
+        scans(folkmoot),
         new Rate(
-            key(folkmoot, "client-rate").roundedCount(0, 1_000_000, warnings),
-            key(folkmoot, "client-burst").roundedCount(1, 1_000_000, warnings),
-            key(folkmoot, "client-rate-clients").roundedCount(1, 1_000_000, warnings)));
+            key(folkmoot, "client-rate").wholeNumber(0, 1_000_000),
+            key(folkmoot, "client-burst").wholeNumber(1, 1_000_000),
+            key(folkmoot, "client-rate-clients").wholeNumber(1, 1_000_000)));
   }
 
-  private static Scans scans(Config folkmoot, Consumer<String> warnings) {
-    int most = key(folkmoot, "scan-max-keys").roundedCount(1, 10_000, warnings);
+  private static Scans scans(Config folkmoot) {
+    int most = key(folkmoot, "scan-max-keys").wholeNumber(1, 10_000);
     return new Scans(
-        key(folkmoot, "scan-default-keys").roundedCount(1, most, warnings),
+        key(folkmoot, "scan-default-keys").wholeNumber(1, most),
         most,
-        key(folkmoot, "scan-max-bytes").roundedBytes(1, MIB, warnings));
+        key(folkmoot, "scan-max-bytes").wholeBytes(1, MIB));
   }
 
-  private static Server server(Config folkmoot, Waits waits, Consumer<String> warnings) {
+  private static Server server(Config folkmoot, Waits waits) {
     return new Server(
-        key(folkmoot, "server.max-connections").roundedCount(1, 1_000_000, warnings),
-        key(folkmoot, "server.backlog").roundedCount(1, 65535, warnings),
+        key(folkmoot, "server.max-connections").wholeNumber(1, 1_000_000),
+        key(folkmoot, "server.backlog").wholeNumber(1, 65535),
         key(folkmoot, "server.idle-timeout")
             .duration(waits.maxTimeout().plus(MILLI), Duration.ofHours(1)),
         key(folkmoot, "server.body-timeout").duration(MILLI, Duration.ofHours(1)),
-        key(folkmoot, "server.max-discarded-bytes").roundedBytes(0, 1024 * MIB, warnings),
-        key(folkmoot, "server.max-uri-bytes").roundedBytes(2048, MIB, warnings),
-        key(folkmoot, "server.max-header-bytes").roundedBytes(256, MIB, warnings),
-        key(folkmoot, "server.max-header-count").roundedCount(8, 10_000, warnings),
+        key(folkmoot, "server.max-discarded-bytes").wholeBytes(0, 1024 * MIB),
+        key(folkmoot, "server.max-uri-bytes").wholeBytes(2048, MIB),
+        key(folkmoot, "server.max-header-bytes").wholeBytes(256, MIB),
+        key(folkmoot, "server.max-header-count").wholeNumber(8, 10_000),
         key(folkmoot, "server.drain-notice").duration(Duration.ZERO, MINUTE),
         key(folkmoot, "server.drain-timeout").duration(MILLI, Duration.ofMinutes(10)));
   }

@@ -14,10 +14,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 
 /**
  * Describes one service that sagas and entities may call. No error repeats a URL or a header, since
@@ -67,14 +65,13 @@ public record ParticipantSettings(
   /**
    * @throws IllegalArgumentException naming the key and what is allowed
    */
-  public static SortedMap<String, ParticipantSettings> readAll(
-      Config root, Consumer<String> warnings) {
+  public static SortedMap<String, ParticipantSettings> readAll(Config root) {
     SortedMap<String, ParticipantSettings> all = new TreeMap<>();
-    for (String name : block(root, PATH, NAMES).keySet()) all.put(name, read(root, name, warnings));
+    for (String name : block(root, PATH, NAMES).keySet()) all.put(name, read(root, name));
     return Collections.unmodifiableSortedMap(all);
   }
 
-  private static ParticipantSettings read(Config root, String name, Consumer<String> warnings) {
+  private static ParticipantSettings read(Config root, String name) {
     String path = PATH + "." + name;
     String allowed = "a block with the keys " + String.join(", ", KEYS);
     ConfigObject block = block(root, path, allowed);
@@ -84,7 +81,7 @@ public record ParticipantSettings(
         name,
         url(text(block.get("url")), path + ".url"),
         block.containsKey("max-in-flight")
-            ? key(root, name, "max-in-flight").roundedCount(1, 256, warnings)
+            ? key(root, name, "max-in-flight").wholeNumber(1, 256)
             : DEFAULT_IN_FLIGHT,
         headers(root, path + ".headers"),
         block.containsKey("timeout")
@@ -100,9 +97,7 @@ public record ParticipantSettings(
   private static URI url(String text, String path) {
     String allowed =
         "http:// or https:// with a host, and optionally a port and a path (put credentials into headers), but ";
-    URI url =
-        parse(text)
-            .orElseThrow(() -> refusal(path, allowed + Urls.fault(text, Set.of(Urls.Part.PATH))));
+    URI url = parse(text).orElseThrow(() -> refusal(path, allowed + Urls.fault(text, true)));
     if ((url.getPath() + "/").matches(".*/\\.{0,2}/.*"))
       throw refusal(path, allowed + "its path has //, /./ or /../");
     return url;

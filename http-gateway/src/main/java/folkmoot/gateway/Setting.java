@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -81,39 +80,22 @@ public final class Setting {
     return (int) number(least, most, allowed);
   }
 
-  /**
-   * Takes any notation of a number, such as 1e3, where {@link #count} takes only digits. A fraction
-   * gets a warning and no refusal, since nodes that have one work.
-   */
-  int roundedCount(int least, int most, Consumer<String> warnings) {
+  /** Takes any notation of a whole number, such as 1e3, where {@link #count} takes only digits. */
+  int wholeNumber(int least, int most) {
     String allowed = "allowed is " + wholeNumbers(least, most);
     try {
-      long truncated = asConfig().getLong("it");
-      if (truncated >= least && truncated <= most)
-        return rounded((int) truncated, "a whole number", warnings);
+      double given = asConfig().getDouble("it");
+      if (given >= least && given <= most && given == Math.rint(given)) return (int) given;
     } catch (ConfigException.WrongType notNumber) {
       throw refused(allowed, notNumber);
     }
     throw refused(allowed);
   }
 
-  /** Also warns of a fraction without a unit, for a size that may be as small as that. */
-  int roundedBytes(int least, int most, Consumer<String> warnings) {
-    return rounded(bytes(least, most), "a whole number of bytes", warnings);
-  }
-
-  /** Rounds down, but not to 0, which may mean no limit: 2.9 gives 2, and 0.5 gives 1. */
-  private int rounded(int truncated, String expected, Consumer<String> warnings) {
-    double given;
-    try {
-      given = asConfig().getDouble("it");
-    } catch (ConfigException.WrongType hasUnit) {
-      return truncated;
-    }
-    if (given == truncated) return truncated;
-    int used = given > 0 ? Math.max(1, truncated) : truncated;
-    warnings.accept(title + " = " + text + " is not " + expected + ": the node uses " + used);
-    return used;
+  /** Also refuses a fraction without a unit, for a size that may be as small as that. */
+  int wholeBytes(int least, int most) {
+    int bytes = bytes(least, most);
+    return Character.isDigit(text.charAt(text.length() - 1)) ? wholeNumber(least, most) : bytes;
   }
 
   /** Returns what the parser makes of the text. It throws IllegalArgumentException to refuse. */

@@ -8,15 +8,12 @@ import com.typesafe.config.ConfigFactory;
 import folkmoot.protocol.client.QuorumSize;
 import folkmoot.protocol.client.WriteConcern;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class GatewaySettingsTest {
-  private final List<String> warnings = new ArrayList<>();
 
   @Test
   void theDefaultsAreThoseOfTheContract() {
@@ -59,47 +56,37 @@ class GatewaySettingsTest {
 
   private GatewaySettings read(String line) {
     Config file = ConfigFactory.parseString("folkmoot {" + line + "}");
-    return GatewaySettings.read(ConfigFactory.load(file), TestSettings.SELF, warnings::add);
+    return GatewaySettings.read(ConfigFactory.load(file), TestSettings.SELF);
   }
 
   @ParameterizedTest
-  @CsvSource({"0.5, 1", "1e-3, 1", "2.9, 2", "-0.5, 0", "NaN, 0"})
-  void aFractionIsRoundedWithAWarningAndTurnsNoLimitOff(String given, int used) {
-    // A system property or a property of Spring is always a text.
-    for (String quote : List.of("", "\""))
-      assertThat(read("gateway.client-rate = " + quote + given + quote).limits().rate().perSecond())
-          .isEqualTo(used);
-    String warning =
-        "folkmoot.gateway.client-rate = " + given + " is not a whole number: the node uses " + used;
-    assertThat(warnings).containsExactly(warning, warning);
-  }
-
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      textBlock =
-          """
-          gateway.server.event-loops = 2.5   | is not a whole number: the node uses 2
-          gateway.max-value-bytes = 1.5      | is not a whole number of bytes: the node uses 1
-          participants.a.max-in-flight = 7.5 | is not a whole number: the node uses 7
-          """)
-  void eachBlockWarnsOfAFractionOnce(String line, String warning) {
-    read(line + ", participants.a.url = \"http://a\"");
-    assertThat(warnings).containsExactly("folkmoot." + line + " " + warning);
+  @ValueSource(
+      strings = {
+        "gateway.client-rate = 0.5",
+        "gateway.client-rate = \"1e-3\"",
+        "gateway.client-rate = -0.5",
+        "gateway.client-rate = NaN",
+        "gateway.server.event-loops = 2.5",
+        "gateway.max-value-bytes = 1.5",
+        "participants.a.max-in-flight = 7.5"
+      })
+  void aFractionIsRefused(String line) {
+    assertThatThrownBy(() -> read(line + ", participants.a.url = \"http://a\""))
+        .isInstanceOf(RefusedSetting.class)
+        .hasMessageContainingAll(
+            "folkmoot." + line.substring(0, line.indexOf(' ')), "whole number");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"1000", "1000.0", "1e3", "\"+1000\"", "\" 1000 \""})
   void aWholeNumberMayBeWrittenInManyWays(String given) {
     assertThat(read("gateway.client-rate = " + given).limits().rate().perSecond()).isEqualTo(1000);
-    assertThat(warnings).isEmpty();
   }
 
   @Test
   void aSizeWithAUnitMayHaveAFraction() {
     assertThat(read("gateway.max-value-bytes = 0.5 MiB").limits().maxValueBytes())
         .isEqualTo(1 << 19);
-    assertThat(warnings).isEmpty();
   }
 
   @ParameterizedTest

@@ -12,8 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ParticipantSettingsTest {
   private static SortedMap<String, ParticipantSettings> read(String block) {
     return ParticipantSettings.readAll(
-        ConfigFactory.parseString("folkmoot.participants {" + block.replace('`', '"') + "}"),
-        warning -> {});
+        ConfigFactory.parseString("folkmoot.participants {" + block.replace('`', '"') + "}"));
   }
 
   @Test

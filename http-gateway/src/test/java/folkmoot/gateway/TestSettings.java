@@ -16,15 +16,14 @@ public final class TestSettings {
 
   /** {@code lines} are keys below {@code folkmoot.gateway}, in HOCON. */
   public static GatewaySettings with(String... lines) {
-    return GatewaySettings.read(config(lines), SELF, warning -> {});
+    return GatewaySettings.read(config(lines), SELF);
   }
 
   /** The same for a node that is on a network, as its settings allow. */
   public static GatewaySettings onNetwork() {
     return GatewaySettings.read(
         config(),
-        new GatewaySettings.Identity("node-1", "eu-west-1", "dc1", Exposure.ALLOWED_NETWORK),
-        warning -> {});
+        new GatewaySettings.Identity("node-1", "eu-west-1", "dc1", Exposure.ALLOWED_NETWORK));
   }
 
   static Config config(String... lines) {

@@ -12,27 +12,19 @@ import java.net.ServerSocket;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Makes the configuration of an embedded node, without that of the application and its environment.
  */
 final class EmbeddedConfig {
-  private static final Logger LOG = LoggerFactory.getLogger(EmbeddedConfig.class);
   private static final Config DEFAULTS =
       ConfigFactory.parseMap(
           Map.of(
-              "folkmoot.insecure",
-              false,
-              "pekko.jvm-exit-on-fatal-error",
-              false,
-              Routine.QUIET,
-              List.of(Routine.STEP.name())));
+              "pekko.jvm-exit-on-fatal-error", false, Routine.QUIET, List.of(Routine.STEP.name())));
 
   private EmbeddedConfig() {}
 
-  /** Lets the values of the builder win over its further settings. */
+  /** Joins the values of the builder with its further settings. */
   static Config of(Config built, Config settings) {
     Config references =
         ConfigFactory.parseResources(EmbeddedConfig.class.getClassLoader(), "reference.conf");
@@ -43,7 +35,13 @@ final class EmbeddedConfig {
             .withFallback(DEFAULTS)
             .withFallback(references)
             .resolve(ConfigResolveOptions.noSystem());
-    UnusedSettings.ofEmbedded(built, settings, references).forEach(LOG::warn);
+    // The settings may refer to the values of the builder.
+    Config given =
+        settings
+            .withFallback(built)
+            .withFallback(references)
+            .resolve(ConfigResolveOptions.noSystem());
+    UnusedSettings.requireUsedIfEmbedded(given, built);
     boolean isAlone =
         Stream.of("peers", "join", "http-port")
             .allMatch(key -> config.getString("folkmoot." + key).isBlank());

@@ -215,7 +215,7 @@ public final class EmbeddedNode implements AutoCloseable {
         failed.cause().orElse(null));
   }
 
-  /** Describes a node. Its methods win over {@link #settings}. */
+  /** Describes a node. */
   public static final class Builder {
     private final TreeMap<String, Object> given = new TreeMap<>();
     private final TreeMap<String, EntityCode<?, ?, ?>> entities = new TreeMap<>();
@@ -275,8 +275,8 @@ public final class EmbeddedNode implements AutoCloseable {
     }
 
     /**
-     * Adds settings with the keys of {@code reference.conf}, such as {@code folkmoot.host}. The log
-     * names those that the node does not use.
+     * Adds settings with the keys of {@code reference.conf}, such as {@code folkmoot.host}. The
+     * start fails if one cannot take effect, or contradicts another method of this builder.
      */
     public Builder settings(Config more) {
       settings = more.withFallback(settings);

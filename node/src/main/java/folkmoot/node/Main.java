@@ -5,6 +5,7 @@ import com.typesafe.config.Config;
 import folkmoot.node.logs.LogSetup;
 import folkmoot.node.logs.StandardStreams;
 import folkmoot.node.settings.CheckedSettings;
+import folkmoot.node.settings.Misspellings;
 import folkmoot.node.settings.NodeSettings;
 import folkmoot.node.settings.TlsSettings;
 import folkmoot.protocol.ShortenedException;
@@ -54,6 +55,7 @@ public final class Main {
 
   private static int run(Signal signal) {
     try {
+      Misspellings.refuseIn(System.getenv());
       Config config = CheckedSettings.load();
       NodeSettings settings = NodeSettings.read(config);
       LogSetup.apply(

@@ -22,8 +22,10 @@ import folkmoot.protocol.client.CatalogReply;
 import folkmoot.protocol.client.CatalogRequest;
 import folkmoot.protocol.client.FaultRequest;
 import folkmoot.protocol.client.WatchRequest;
+import folkmoot.protocol.membership.Hello;
 import folkmoot.protocol.membership.InitialMembers;
 import folkmoot.protocol.membership.NodeRoster;
+import folkmoot.protocol.membership.Speaks;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -95,7 +97,8 @@ final class Node {
     this.environment = environment;
     this.starting = new UnavailableEngine(environment.self(), "the node is starting");
     this.actors = new ServerActors(context, environment, () -> starting);
-    this.peers = new PeerListener(context, environment.node().where(), actors);
+    this.peers =
+        new PeerListener(context, environment.node().where(), actors, environment.tokens());
     this.shutdown = new NodeShutdown(context, actors.node.engines, handles.ending());
     handles.entities().complete(actors.entities());
     handles.gateway().complete(backends());
@@ -213,7 +216,12 @@ final class Node {
           starting = new UnavailableEngine(environment.self(), waiting.reason());
       case Bootstrap.Founded founded -> belongTo(founded.founding());
       case Bootstrap.Joined joined -> belongTo(joined.founding());
-      case Bootstrap.PeerSeen seen -> peers.onPeerSeen(seen.hello(), seen.speaks());
+      case Bootstrap.PeerSeen(Hello hello, Speaks speaks, _) -> {
+        boolean isInCluster = hello.founding().isPresent();
+        if (environment.tokens().refusesAfter(hello.self().nodeId(), speaks, isInCluster))
+          return shutdown.end(new ExitReason.WrongDisk(TokenCheck.REFUSAL));
+        peers.onPeerSeen(hello, speaks);
+      }
       case Bootstrap.PeerRefused refused -> peers.onPeerRefused(refused.hello(), refused.speaks());
       case Bootstrap.MemberTooOld old -> {
         if (!actors.node.keyspaces.has(Format.OLDEST))

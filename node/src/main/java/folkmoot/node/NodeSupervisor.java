@@ -3,7 +3,6 @@ package folkmoot.node;
 import com.typesafe.config.Config;
 import folkmoot.node.plugin.Plugins;
 import folkmoot.node.settings.NodeSettings;
-import folkmoot.protocol.raft.RaftRules;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -21,7 +20,7 @@ public final class NodeSupervisor {
 
   /** Starts the node once. */
   interface Starter {
-    RunningNode start() throws IOException;
+    RunningNode start(boolean isRestart) throws IOException;
   }
 
   private final Config config;
@@ -29,6 +28,7 @@ public final class NodeSupervisor {
   private final Consumer<RunningNode> onStart;
   private volatile CompletableFuture<ExitReason> ending = new CompletableFuture<>();
   private volatile boolean isStopped;
+  private boolean hasRunInCluster;
 
   /**
    * Creates a supervisor that has not started its node yet.
@@ -39,12 +39,14 @@ public final class NodeSupervisor {
   public NodeSupervisor(
       Config config, UnaryOperator<Plugins> addOwn, Consumer<RunningNode> onStart) {
     this(
+        isRestart ->
+            RunningNode.start(
+                config, NodeRules.STANDARD, addOwn.apply(Plugins.find(config)), isRestart),
         config,
-        () -> RunningNode.start(config, RaftRules.paper(), addOwn.apply(Plugins.find(config))),
         onStart);
   }
 
-  NodeSupervisor(Config config, Starter starter, Consumer<RunningNode> onStart) {
+  NodeSupervisor(Starter starter, Config config, Consumer<RunningNode> onStart) {
     this.config = config;
     this.starter = starter;
     this.onStart = onStart;
@@ -69,7 +71,10 @@ public final class NodeSupervisor {
       ExitReason how = runOnce();
       switch (how) {
         case ExitReason.RestartEmpty empty -> startEmpty(settings.dataDir(), empty.reason());
-        case ExitReason.RestartJoining joining -> startJoining(settings, joining.addresses());
+        case ExitReason.RestartJoining joining -> {
+          hasRunInCluster = false;
+          startJoining(settings, joining.addresses());
+        }
         case ExitReason.StateDamaged damaged -> {
           Set<String> toRebuild = damaged.toRebuild().get();
           // A tolerant start has not helped.
@@ -93,7 +98,8 @@ public final class NodeSupervisor {
 
   private ExitReason runOnce() throws IOException {
     try {
-      RunningNode node = starter.start();
+      RunningNode node = starter.start(hasRunInCluster);
+      hasRunInCluster = true;
       ending = node.ending();
       if (isStopped) stop();
       onStart.accept(node);

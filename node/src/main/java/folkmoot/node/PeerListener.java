@@ -29,11 +29,17 @@ final class PeerListener {
   private final ServerActors actors;
   private final String self;
   private final PeerTable peers;
+  private final TokenCheck tokens;
 
   private volatile List<String> urls = List.of();
   private volatile Optional<String> notMember = Optional.empty();
 
-  PeerListener(ActorContext<Node.Command> context, NodeAddresses where, ServerActors actors) {
+  PeerListener(
+      ActorContext<Node.Command> context,
+      NodeAddresses where,
+      ServerActors actors,
+      TokenCheck tokens) {
+    this.tokens = tokens;
     this.self = where.nodeId();
     this.peers = new PeerTable(where);
     this.context = context;
@@ -62,6 +68,7 @@ final class PeerListener {
             : Optional.of(self + " is no member yet; " + Admission.howToAdd(self));
 
     peers.setRoster(roster);
+    tokens.onMembers(roster);
     actors.tellMembership(new Membership.MembersChanged(roster));
     tellEntries();
   }
@@ -69,6 +76,7 @@ final class PeerListener {
   void onPeerGone(String nodeId) {
     context.getLog().info("forgets {}", nodeId);
     peers.forget(nodeId);
+    tokens.onPeerGone(nodeId);
     actors.node.onPeerGone(nodeId);
     actors.connections.tell(new ProcessMonitor.Forget(nodeId));
     actors.tellMembership(new Membership.PeerGone(nodeId));

@@ -39,8 +39,6 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -136,17 +134,22 @@ public final class RunningNode {
    */
   public static RunningNode start(Config config, RaftRules rules, Plugins plugins)
       throws IOException {
-    return start(config, NodeRules.STANDARD.with(rules), plugins);
+    return start(config, NodeRules.STANDARD.with(rules), plugins, false);
   }
 
-  static RunningNode start(Config config, NodeRules rules, Plugins plugins) throws IOException {
+  /**
+   * @param isRestart true if the node has run in this cluster, and only starts again by itself
+   */
+  static RunningNode start(Config config, NodeRules rules, Plugins plugins, boolean isRestart)
+      throws IOException {
     try (Progress progress = progress("checks its settings")) {
-      return start(config, rules, plugins, progress);
+      return start(config, rules, plugins, isRestart, progress);
     }
   }
 
   private static RunningNode start(
-      Config config, NodeRules rules, Plugins plugins, Progress progress) throws IOException {
+      Config config, NodeRules rules, Plugins plugins, boolean isRestart, Progress progress)
+      throws IOException {
     NodeSettings settings = NodeSettings.read(config);
     Resources resources = Resources.read(config);
     Config complete = ActorSystemConfig.of(config, settings);
@@ -155,13 +158,12 @@ public final class RunningNode {
             settings,
             complete.getString("folkmoot.gateway.interface"),
             !complete.getString("folkmoot.gateway.access.file").isBlank());
-    List<String> warnings = new ArrayList<>();
     GatewaySettings gateway =
         GatewaySettings.read(
             complete,
             new GatewaySettings.Identity(
-                settings.where().nodeId(), settings.region(), settings.datacenter(), exposure),
-            warnings::add);
+                settings.where().nodeId(), settings.region(), settings.datacenter(), exposure));
+    UnusedSettings.requireUsed(config, complete);
     gateway.access().ifPresent(access -> AccessFile.requireUsable(access.file()));
     requireFree(gateway.address().host(), gateway.address().port());
     requireFree(settings.where().bindHost(), settings.where().remotePort());
@@ -180,9 +182,6 @@ public final class RunningNode {
           DataDirectory.open(
               settings.dataDir(), settings.where().nodeId(), resources.store(), meters);
       isAccepted = true;
-      warnings.forEach(LOG::warn);
-      settings.where().doubtAboutPeers().ifPresent(LOG::warn);
-      UnusedSettings.of(config, complete).forEach(LOG::warn);
       LOG.info(
           "the node has {}, {}",
           resources,
@@ -202,7 +201,11 @@ public final class RunningNode {
               Clock.system(),
               new SecureRandom(),
               new FaultyMember(new PreciseTimer("late-messages")),
-              archive.map(threads -> threads.start(settings.archive())));
+              archive.map(threads -> threads.start(settings.archive())),
+              new TokenCheck(
+                  settings.where().nodeId(),
+                  gateway.access().isPresent(),
+                  settings.insecure() || isRestart));
       progress.step("starts its actor system");
       system =
           ActorSystem.create(

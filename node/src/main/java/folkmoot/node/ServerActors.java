@@ -212,7 +212,7 @@ final class ServerActors implements NodeActors.Guardian {
                 entities().table()::ownDetails,
                 speaks ->
                     node.peers
-                        .withOwnHold(speaks)
+                        .withOwnHold(environment.tokens().addTo(speaks))
                         .withDisk(node.diskUse())
                         .withFitness(node.fitness()),
                 environment.repairOffer()),

@@ -68,7 +68,8 @@ record ServerEnvironment(
     Clock clock,
     RandomGenerator random,
     FaultyMember faultyMember,
-    Optional<Archive.Setup> archive)
+    Optional<Archive.Setup> archive,
+    TokenCheck tokens)
     implements NodeEnvironment {
   @Override
   public NodeLocation location() {

@@ -3,9 +3,6 @@ package folkmoot.embedded;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import java.io.IOException;
@@ -18,7 +15,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.slf4j.LoggerFactory;
 
 class EmbeddedConfigTest {
   @Test
@@ -39,21 +35,6 @@ class EmbeddedConfigTest {
         .hasMessageContainingAll("join", "a:1", "b:1");
   }
 
-  @Test
-  void settingsThatAreNotUsedAreNamed(@TempDir Path folder) {
-    String settings =
-        """
-        folkmoot { data-dir = elsewhere, engines.own.size = 1 }
-        folkmoot.participants.pay.url = "http://127.0.0.1:1"
-        gateway.default-timeout = 1s
-        application.name = shop
-        """;
-    assertThat(warnings(folder, settings))
-        .containsExactlyInAnyOrder(
-            "the setting folkmoot.data-dir is not used: the builder has another value",
-            "the setting gateway.default-timeout is not used: it lacks the prefix folkmoot");
-  }
-
   @ParameterizedTest
   @ValueSource(strings = {"gateway.acess.file", "raft.disk-patience", "participant.pay.url"})
   void anUnknownKeyStopsTheStart(String key, @TempDir Path folder) {
@@ -64,44 +45,39 @@ class EmbeddedConfigTest {
   }
 
   @Test
-  void settingsThatPekkoReadsGetNoWarning(@TempDir Path folder) {
+  void settingsOfOthersAreLeftAlone(@TempDir Path folder) {
     String settings =
         """
         folkmoot.pekko.new-keyspace.partitions = 2
         folkmoot.journal-dispatcher.shutdown-timeout = 2s
+        folkmoot.engines.own.size = 1
         pekko.own = 1
         own-dispatcher.throughput = 1
+        application.name = shop
+        region = eu
+        folkmoot.region = ${region}
         """;
-    assertThat(warnings(folder, settings)).isEmpty();
+    assertThatThrownBy(() -> start(folder, settings)).hasMessageContaining("allowed are letters");
   }
 
   @ParameterizedTest
   @CsvSource({
     "folkmoot.log-format, json, the application sets up the log",
-    "participants.pay.url, a, it lacks the prefix folkmoot",
-    "engines.own.size, 1, it lacks the prefix folkmoot"
+    "folkmoot.data-dir, elsewhere, the builder has another value",
+    "gateway.access.file, a, its prefix is not folkmoot",
+    "folkmot.gateway.access.file, a, its prefix is not folkmoot",
+    "participants.pay.url, a, its prefix is not folkmoot",
+    "engines.own.size, 1, its prefix is not folkmoot"
   })
-  void aSettingThatCannotReachAnEmbeddedNodeIsNamed(
+  void aSettingThatCannotReachAnEmbeddedNodeIsRefused(
       String key, String value, String reason, @TempDir Path folder) {
-    assertThat(warnings(folder, key + " = " + value))
-        .containsExactly("the setting " + key + " is not used: " + reason);
+    assertThatThrownBy(() -> start(folder, key + " = " + value))
+        .hasMessageStartingWith(key + " has no effect: " + reason);
   }
 
-  /** Returns the log of a node that also gets the whole configuration of its application. */
-  private static List<String> warnings(Path folder, String settings) {
-    Logger logger = (Logger) LoggerFactory.getLogger(EmbeddedConfig.class);
-    ListAppender<ILoggingEvent> lines = new ListAppender<>();
-    lines.start();
-    logger.addAppender(lines);
-    try {
-      // The id keeps the node from starting.
-      Config given = ConfigFactory.parseString(settings + "\nfolkmoot.node-id = a b");
-      assertThatThrownBy(
-              EmbeddedNode.builder(folder).settings(ConfigFactory.load()).settings(given)::start)
-          .hasMessageContaining("allowed are letters");
-    } finally {
-      logger.detachAppender(lines);
-    }
-    return lines.list.stream().map(ILoggingEvent::getFormattedMessage).toList();
+  /** The node also gets the whole configuration of its application. Its id is refused last. */
+  private static void start(Path folder, String settings) {
+    Config given = ConfigFactory.parseString(settings + "\nfolkmoot.node-id = a b");
+    EmbeddedNode.builder(folder).settings(ConfigFactory.load()).settings(given).start().close();
   }
 }

@@ -8,8 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import folkmoot.client.Change;
 import folkmoot.client.KeyspaceClient;
+import folkmoot.node.FreePorts;
 import folkmoot.node.Poll;
 import java.io.File;
 import java.io.IOException;
@@ -25,6 +28,8 @@ import java.util.Set;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.eventstream.EventStream;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -237,22 +242,57 @@ class EmbeddedNodeTest {
     }
   }
 
-  @Test
-  void aFractionGetsAWarningAndAnOldNameNone(@TempDir Path data) {
-    Logger logger = (Logger) LoggerFactory.getLogger("folkmoot");
-    ListAppender<ILoggingEvent> lines = new ListAppender<>();
-    lines.start();
-    logger.addAppender(lines);
-    try {
-      Nodes.builder(data, "folkmoot { gateway.client-rate = 0.5 }").start().close();
-    } finally {
-      logger.detachAppender(lines);
-    }
+  @ParameterizedTest
+  @ValueSource(strings = {"gateway.client-rate = 0.5", "archive.keep = 30d", "gateway.port = 1"})
+  void aSettingThatCannotTakeEffectStopsTheStartBeforeAnythingIsWritten(String line) {
+    assertThatThrownBy(() -> Nodes.builder(folder, "folkmoot." + line).start().close())
+        .hasMessageContaining("folkmoot." + line.substring(0, line.indexOf(' ')));
+    assertThat(folder).isEmptyDirectory();
+  }
 
-    assertThat(List.copyOf(lines.list))
-        .extracting(ILoggingEvent::getFormattedMessage)
-        .filteredOn(line -> line.contains("client-rate"))
-        .containsExactly(
-            "folkmoot.gateway.client-rate = 0.5 is not a whole number: the node uses 1");
+  @Test
+  void aNodeClosesItsFoldersAndOlderOnesButNoneThatAllUsersShare() throws IOException {
+    Path data = folder.resolve("data");
+    Nodes.builder(data, "").start().close();
+    List<Path> all = Stream.of("", "journal", "state", "crdt").map(data::resolve).toList();
+    assertThat(all).map(EmbeddedNodeTest::mode).containsOnly("700");
+
+    for (Path each : all) Files.setAttribute(each, "unix:mode", 0755);
+    Nodes.builder(data, "").start().close();
+    assertThat(all).map(EmbeddedNodeTest::mode).containsOnly("700");
+
+    for (Path each : all) Files.setAttribute(each, "unix:mode", each == all.get(0) ? 01777 : 0755);
+    Nodes.builder(data, "").start().close();
+    assertThat(all).map(EmbeddedNodeTest::mode).containsExactly("1777", "700", "700", "700");
+  }
+
+  private static String mode(Path file) throws IOException {
+    return Integer.toOctalString((int) Files.getAttribute(file, "unix:mode") & 07777);
+  }
+
+  @Test
+  void aNodeWithoutTokensDoesNotStartBesideMembersThatAllHaveThem() throws IOException {
+    int port = FreePorts.row(2);
+    String tokens =
+        "folkmoot.gateway.access.file = \"" + Files.createFile(folder.resolve("access")) + "\"";
+    IntFunction<EmbeddedNode.Builder> member =
+        number ->
+            Nodes.builder(folder.resolve("n" + number), number == 0 ? tokens : "")
+                .nodeId("n" + number)
+                .ports(port + number, port + number + FreePorts.REMOTE_OFFSET)
+                .peers("127.0.0.1:" + port, "127.0.0.1:" + (port + 1));
+    try (EmbeddedNode guarded = member.apply(0).start()) {
+      // It is refused as a founder, and then as a member.
+      for (int start = 0; start < 2; start++)
+        try (EmbeddedNode open = member.apply(1).start()) {
+          assertThatThrownBy(() -> within(open.ready()))
+              .hasMessageContainingAll("ACCESS_FILE", "INSECURE=true");
+        }
+      Config allowed = ConfigFactory.parseString("folkmoot.insecure = true");
+      try (EmbeddedNode open = member.apply(1).settings(allowed).start()) {
+        within(open.ready());
+        within(guarded.ready());
+      }
+    }
   }
 }

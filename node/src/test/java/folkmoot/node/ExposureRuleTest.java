@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Which starts are refused, and which are reported. */
+/** Which starts are refused. */
 class ExposureRuleTest {
   private static Exposure exposure(String http, String bindHost, String insecure)
       throws IOException {
@@ -28,8 +28,6 @@ class ExposureRuleTest {
   @CsvSource({
     "127.0.0.1, 127.0.0.1, false, LOOPBACK",
     "localhost, 127.0.0.2, '', LOOPBACK",
-    "0.0.0.0, 127.0.0.1, '', NETWORK",
-    "127.0.0.1, 0.0.0.0, '', NETWORK",
     "0.0.0.0, 0.0.0.0, true, ALLOWED_NETWORK",
     "192.0.2.1, 127.0.0.1, true, ALLOWED_NETWORK",
   })
@@ -40,7 +38,7 @@ class ExposureRuleTest {
 
   @Test
   void oneOpenPortIsEnoughToRefuseTheStart() {
-    assertThatThrownBy(() -> exposure("0.0.0.0", "127.0.0.1", "false"))
+    assertThatThrownBy(() -> exposure("0.0.0.0", "127.0.0.1", ""))
         .isInstanceOf(IOException.class)
         .hasMessageContainingAll("HTTP on 0.0.0.0:4000", "INSECURE=true", "HOST");
     assertThatThrownBy(() -> exposure("127.0.0.1", "0.0.0.0", "false"))

@@ -118,11 +118,13 @@ public final class InProcessNode {
             .withFallback(REFERENCE)
             .resolve(ConfigResolveOptions.noSystem());
     NodeSupervisor.Starter starter =
-        () -> RunningNode.start(config, rules, Plugins.of(config, engines, Assertions::fail));
+        isRestart ->
+            RunningNode.start(
+                config, rules, Plugins.of(config, engines, Assertions::fail), isRestart);
     isCrashed = false;
     running = null;
     firstStart = new CompletableFuture<>();
-    supervisor = new NodeSupervisor(config, starter, this::onStart);
+    supervisor = new NodeSupervisor(starter, config, this::onStart);
     end = CompletableFuture.supplyAsync(this::run, task -> new Thread(task, id()).start());
     return this;
   }

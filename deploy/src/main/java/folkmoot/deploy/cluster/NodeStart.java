@@ -129,9 +129,7 @@ public final class NodeStart {
     String users = builder.environment().getOrDefault("MOOT_NODE_OPTS", "");
     List<String> command = new ArrayList<>(builder.command());
     command.addAll(List.of("/bin/sh", "-c", script.toString(), "moot"));
-    // Who opens these nodes to a network by their options gets a warning, not a refusal.
-    String insecure = builder.environment().getOrDefault("INSECURE", "");
-    List<String> options = new ArrayList<>(List.of("-Dfolkmoot.insecure=" + insecure));
+    List<String> options = new ArrayList<>();
     options.add("-Dfolkmoot.entities.example-jar=" + installation.exampleBank());
     options.addAll(defaults);
     options.addAll(JvmOptions.words(users));

@@ -124,7 +124,7 @@ public final class Commands {
     line.setExpandAtFiles(false); // a value may begin with @
     line.setExecutionStrategy(parsed -> {
       requireNamesInLists(parsed);
-      UnusedOptions.of(parsed).forEach(terminal::complain);
+      UnusedOptions.refuseIn(parsed);
       return new CommandLine.RunLast().execute(parsed);
     });
     line.setParameterExceptionHandler(

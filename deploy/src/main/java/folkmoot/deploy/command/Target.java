@@ -14,7 +14,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import picocli.CommandLine.Option;
 
 /**
@@ -81,10 +80,13 @@ final class Target {
                           + Terminal.plain(Urls.withoutSecret(urls))
                           + ": http://HOST:PORT or https://HOST:PORT is allowed, or several with commas, but "
                           + (urls.contains(",") ? "in URL " + (nodes.size() + 1) + ", " : "")
-                          + Urls.fault(each.strip(), Set.of())));
+                          + Urls.fault(each.strip(), false)));
       CredentialFiles.check(endpoint);
       nodes.add(ClusterNode.remote(each.strip(), endpoint));
     }
+    if (variable(dependencies, "MOOT_CA").isPresent() && !urls.contains("https://"))
+      throw Failure.usage(
+          "MOOT_CA has no effect, since " + source() + " has no TLS: use https://, or unset it");
     return nodes;
   }
 

@@ -1,31 +1,23 @@
 package folkmoot.deploy.command;
 
 import folkmoot.deploy.terminal.Terminal;
-import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
-/**
- * Finds the options of a command line that have no effect. They get a warning and no refusal, since
- * scripts that have them work.
- */
+/** Refuses an option that would have no effect with the others. */
 final class UnusedOptions {
   private final ParseResult parsed;
-  private final List<String> warnings = new ArrayList<>();
 
   private UnusedOptions(ParseResult parsed) {
     this.parsed = parsed;
   }
 
-  /** Returns a warning for each of them. */
-  static List<String> of(ParseResult parsed) {
-    if (parsed.hasSubcommand()) return of(parsed.subcommand());
-    UnusedOptions unused = new UnusedOptions(parsed);
+  static void refuseIn(ParseResult line) {
+    UnusedOptions unused = new UnusedOptions(line.asCommandLineList().getLast().getParseResult());
     unused.findInCombinations();
     unused.findRepeated();
-    return unused.warnings;
   }
 
   private void findInCombinations() {
@@ -45,11 +37,11 @@ final class UnusedOptions {
       }
       case "runbook" -> {
         if (parsed.matchedPositionals().isEmpty())
-          warn("without the name of a runbook", "--keyspace", "--deep", "--node", "--url");
+          refuse("without the name of a runbook", "--keyspace", "--deep", "--node", "--url");
       }
       case "byzantine" -> {
         if (parsed.matchedOptionValue("--mode", "").equals("none"))
-          warn("with --mode none", "--for", "--node");
+          refuse("with --mode none", "--for", "--node");
       }
       default -> {}
     }
@@ -59,10 +51,10 @@ final class UnusedOptions {
     with("--history", "--keyspace", "--workload", "--seconds", "--clients", "--keys");
     with("--history", "--pause", "--timeout", "--levels", "--seed");
     if (!parsed.hasMatchedOption("--nemesis"))
-      warn("without --nemesis", "--fault-interval", "--fault-duration");
+      refuse("without --nemesis", "--fault-interval", "--fault-duration");
     if (!parsed.hasMatchedOption("--history")
         && !parsed.matchedOptionValue("--workload", "keys").equals("keys"))
-      warn("with this --workload", "--max-staleness", "--patience");
+      refuse("with this --workload", "--max-staleness", "--patience");
   }
 
   /** Picocli refuses every other option that is given twice. */
@@ -71,17 +63,21 @@ final class UnusedOptions {
     Set<String> settings = new HashSet<>();
     for (String pair : parsed.matchedOption("--set").originalStringValues()) {
       String name = Terminal.plain(pair.split("=", 2)[0]);
-      if (!settings.add(name))
-        warnings.add("--set " + name + " is given twice: only the last value is used");
+      if (!settings.add(name)) throw refusal("--set " + name + " is given twice: keep one value");
     }
   }
 
   private void with(String cause, String... options) {
-    if (parsed.hasMatchedOption(cause)) warn("with " + cause, options);
+    if (parsed.hasMatchedOption(cause)) refuse("with " + cause, options);
   }
 
-  private void warn(String when, String... options) {
+  private void refuse(String when, String... options) {
     for (String option : options)
-      if (parsed.hasMatchedOption(option)) warnings.add(option + " has no effect " + when);
+      if (parsed.hasMatchedOption(option))
+        throw refusal(option + " has no effect " + when + ": leave it out");
+  }
+
+  private ParameterException refusal(String reason) {
+    return new ParameterException(parsed.commandSpec().commandLine(), reason);
   }
 }

@@ -126,7 +126,9 @@ class HttpsTest {
         shell().export("MOOT_URL", "https://localhost:" + node.httpPort()),
         5,
         "matching localhost");
-    refused(shell().export("MOOT_URL", "http://127.0.0.1:" + node.httpPort()), 2, "use https://");
+    Shell plain = shell().export("MOOT_URL", "http://127.0.0.1:" + node.httpPort());
+    refused(plain, 2, "MOOT_CA has no effect");
+    refused(plain.export("MOOT_CA", ""), 2, "use https://");
     refused(shell().export("MOOT_URL", "127.0.0.1"), 2, "MOOT_URL 127.0.0.1:");
 
     Path wide =

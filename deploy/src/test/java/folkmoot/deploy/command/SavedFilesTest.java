@@ -22,10 +22,15 @@ import folkmoot.node.tls.PemFile;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -193,6 +198,29 @@ class SavedFilesTest {
     assertThat(settings(main).getInt("c")).isEqualTo(4);
     Files.writeString(other, "c=5\n", UTF_16LE);
     assertThatThrownBy(() -> settings(main)).hasMessageContainingAll(other.toString(), "UTF-8");
+  }
+
+  /** The library merges all resources of one name, and forgets where they are. */
+  @ParameterizedTest
+  @ValueSource(strings = {"application.conf", "part.conf", "reference.conf"})
+  void eachResourceOfOneNameIsChecked(String name) throws IOException {
+    Path first = Files.createDirectory(folder.resolve("first one"));
+    Files.writeString(first.resolve("application.conf"), "include classpath(\"part\")\n");
+    Files.writeString(first.resolve("part.conf"), "c = 3\n");
+    Path jar = folder.resolve("second.jar");
+    try (FileSystem second = FileSystems.newFileSystem(jar, Map.of("create", true))) {
+      SavedForm.CR.write(second.getPath(name), SETTINGS);
+    }
+    Thread thread = Thread.currentThread();
+    ClassLoader before = thread.getContextClassLoader();
+    URL[] path = {first.toUri().toURL(), jar.toUri().toURL()};
+    try (URLClassLoader loader = new URLClassLoader(path, before)) {
+      thread.setContextClassLoader(loader);
+      assertThatThrownBy(CheckedSettings::load)
+          .hasMessageContainingAll("second.jar!/" + name, "with LF");
+    } finally {
+      thread.setContextClassLoader(before);
+    }
   }
 
   @Test

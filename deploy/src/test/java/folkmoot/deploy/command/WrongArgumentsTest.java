@@ -59,9 +59,9 @@ class WrongArgumentsTest extends TwoStubs {
           byzantine n1 --mode none --for 5s                | --for has no effect with --mode none
           keyspace create a --set b=1 --set b=2            | --set b is given twice
           """)
-  void anOptionWithoutEffectIsNamed(String line, String warning) {
-    run(line);
-    assertThat(shell.err()).contains(warning);
+  void anOptionWithoutEffectIsRefused(String line, String complaint) {
+    assertThat(run(line)).isEqualTo(2);
+    assertThat(shell.err()).contains(complaint).hasLineCount(1);
   }
 
   @ParameterizedTest

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import folkmoot.deploy.SavedForm;
 import folkmoot.node.settings.Resources;
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.nio.charset.StandardCharsets;
@@ -47,6 +48,7 @@ class LaunchersTest {
 
   @TempDir Path folder;
   private Path home;
+  private Redirect input = Redirect.PIPE;
 
   @BeforeEach
   void layOut() throws IOException {
@@ -369,25 +371,12 @@ class LaunchersTest {
   }
 
   @Test
-  void aNameThatIsCloseToASettingGetsAWarning() throws IOException {
-    String lines = "ARCHIV=a\nPEER=b\nDATA_DRI=c\nFOLKMOOT_PORT=1\nSMTP_HOST=d\nHOST=e\n";
-    Path file = Files.writeString(folder.resolve("env"), lines);
-    assertThat(environmentFrom(file, Map.of("PEER", "b")))
-        .contains("ARCHIV=a", "SMTP_HOST=d")
-        .filteredOn(line -> line.startsWith("folkmoot: "))
-        .map(line -> line.substring(line.indexOf(", line ") + 2))
-        .containsExactly(
-            "line 1: ARCHIV is no setting of a node; the nearest one is ARCHIVE",
-            "line 2: PEER is no setting of a node; the nearest one is PEERS",
-            "line 3: DATA_DRI is no setting of a node; the nearest one is DATA_DIR",
-            "line 4: FOLKMOOT_PORT is no setting of a node; the nearest one is PORT");
-  }
-
-  @Test
-  void aSpaceThatSeparatesNoOptionsGetsAWarning() throws IOException {
+  void aSpaceThatSeparatesNoOptionsStopsTheStart() throws IOException {
     Path file = Files.writeString(folder.resolve("env"), "\nJAVA_OPTS=-Da=1\u00a0-Db=2\n");
     assertThat(environmentFrom(file, Map.of()))
-        .anyMatch(line -> line.contains("line 2: JAVA_OPTS has the character U+00A0"));
+        .singleElement()
+        .asString()
+        .contains("JAVA_OPTS has the character U+00A0");
     Files.writeString(file, "JAVA_OPTS=-Da=1\u00a0km -Db=2\n");
     assertThat(environmentFrom(file, Map.of())).noneMatch(line -> line.contains("U+"));
   }
@@ -430,6 +419,27 @@ class LaunchersTest {
         .doesNotContain("hidden");
   }
 
+  /** systemd has put the line into the environment. Only root may be able to open the file. */
+  @ParameterizedTest
+  @ValueSource(strings = {"env", "unreadable"})
+  void aCommentBehindAValueIsRefusedUnderSystemd(String name) throws IOException {
+    Files.writeString(folder.resolve("env"), "DATA_DIR=/data # hidden\n");
+    Path file = Path.of("-" + folder.resolve(name));
+    assertThat(environmentFrom(file, Map.of("DATA_DIR", "/data # hidden")))
+        .singleElement()
+        .asString()
+        .contains("put a comment on a line of its own")
+        .doesNotContain("hidden");
+  }
+
+  @Test
+  void theUnitPassesAFileThatOnlyRootMayOpen() throws IOException {
+    assertThat(Files.readAllLines(SOURCES.resolve("share/folkmoot.service")))
+        .contains("StandardInput=file:/etc/folkmoot.env");
+    input = Redirect.from(Files.writeString(folder.resolve("env"), "\uFEFFA1='a #b'\n").toFile());
+    assertThat(environmentFrom(Path.of("-/nowhere"), Map.of())).contains("A1=a #b");
+  }
+
   @Test
   void valuesMayLookLikeSettingsAndComments() throws IOException {
     Path file = Files.writeString(folder.resolve("env"), "PEERS=A=a:1,\\\nB=b:1\nSECRET=#1\n");
@@ -440,9 +450,9 @@ class LaunchersTest {
   void onlyAnEnvironmentFileThatIsNamedIsRead() throws IOException {
     Files.writeString(Files.createDirectory(home.resolve("etc")).resolve("folkmoot.env"), "A1=1\n");
     assertThat(environmentFrom(Path.of(""), Map.of()))
-        .contains("INSECURE=false")
+        .contains("MALLOC_ARENA_MAX=2")
         .doesNotContain("A1=1");
-    assertThat(environmentFrom(Path.of("-/nowhere"), Map.of())).contains("INSECURE=false");
+    assertThat(environmentFrom(Path.of("-/nowhere"), Map.of())).contains("MALLOC_ARENA_MAX=2");
     assertThat(environmentFrom(Path.of("/nowhere"), Map.of()))
         .containsExactly("folkmoot: FOLKMOOT_ENV_FILE /nowhere is no file that this user can read");
   }
@@ -489,7 +499,7 @@ class LaunchersTest {
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
     builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
     builder.environment().putAll(environment);
-    byte[] output = builder.start().getInputStream().readAllBytes();
+    byte[] output = builder.redirectInput(input).start().getInputStream().readAllBytes();
     return new String(output, StandardCharsets.UTF_8).lines().toList();
   }
 }

@@ -2,9 +2,10 @@ package folkmoot.deploy.distribution;
 
 import static folkmoot.deploy.distribution.DistributionFiles.FOLDER;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import folkmoot.node.settings.Misspellings;
 import folkmoot.node.settings.NodeSettings;
-import folkmoot.node.settings.OpenNetwork;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,7 +38,12 @@ class ServerFilesTest {
     assertThat(found.keySet()).isEqualTo(expected);
     NodeSettings settings = DistributionFiles.settings(found);
     assertThat(settings.where().nodes()).isEqualTo(3);
-    assertThat(settings.openNetwork()).isEqualTo(OpenNetwork.ALLOWED);
+    assertThat(settings.insecure()).isTrue();
+    // Any Java on the path will do, and many machines have names like JAVA_HOME for others.
+    found.remove("JAVA_HOME");
+    for (String name : found.keySet())
+      assertThatThrownBy(() -> Misspellings.refuseIn(Map.of("FOLKMOOT_" + name, "")))
+          .hasMessageContaining("mean " + name);
   }
 
   @Test

@@ -322,7 +322,8 @@ class AccessIT {
   @Order(Integer.MAX_VALUE - 1)
   void anAlertNamesASpareWithoutAnAccessFile() throws Exception {
     Map<String, String> unguarded = settings("JOIN", "127.0.0.1:" + node.port());
-    unguarded.putAll(Map.of("ACCESS_FILE", "", "SPARE_AFTER", "1h"));
+    unguarded.putAll(Map.of("ACCESS_FILE", "", "SPARE_AFTER", "1h", "INSECURE", "true"));
+    unguarded.put("folkmoot.gateway.access.reload", "1 s");
     InProcessNode spare = nodes.get(2).start(unguarded);
     try {
       String firing = "(?s).*\"less_guarded\",\"state\":\"firing\"[^}]*node-3.*";

@@ -80,6 +80,7 @@ class BackupIT {
   }
 
   private static String[] withUrls(String... words) {
+    if (List.of(words).contains("--check")) return words;
     String urls =
         nodes.stream().map(node -> GrowingData.url(node.port())).collect(Collectors.joining(","));
     return Stream.concat(Stream.of(words), Stream.of("--url", urls)).toArray(String[]::new);

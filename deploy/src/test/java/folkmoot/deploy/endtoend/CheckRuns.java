@@ -160,14 +160,10 @@ final class CheckRuns {
 
   /** {@code moot check} with frequent faults. */
   static Said check(LocalClusterExtension ground, Path folder, String... words) {
-    String[] line = new String[words.length + 5];
-    System.arraycopy(
-        new String[] {"check", "--json", "--out", folder.toString(), "--fault-interval=700"},
-        0,
-        line,
-        0,
-        5);
-    System.arraycopy(words, 0, line, 5, words.length);
-    return ground.moot(line);
+    List<String> line = new ArrayList<>(List.of("check", "--json", "--out", folder.toString()));
+    line.addAll(List.of(words));
+    if (line.stream().anyMatch(word -> word.startsWith("--nemesis")))
+      line.add("--fault-interval=700");
+    return ground.moot(line.toArray(String[]::new));
   }
 }

@@ -60,6 +60,7 @@ class NodeExitIT {
         "PORT         | 60000                   | PORT is above 55535",
         "NODE_ID      | a node                  | letters, digits",
         "HOST         | 0.0.0.0                 | BIND_HOST is where this one listens",
+        "ACCES_FILE   | access                  | if you mean ACCESS_FILE",
         "PEERS        | nonsense                | http://host:port",
         "PEERS        | a=127.0.0.1:1,b=127.0.0.1:1 | named twice",
         "WRITE_QUORUM | 0                       | from 1 to 3",
@@ -94,7 +95,7 @@ class NodeExitIT {
   }
 
   @Test
-  void theLauncherDoesNotOpenANodeToANetworkUnlessThatIsAllowed() {
+  void aNodeDoesNotListenOnANetworkUnlessThatIsAllowed() {
     RawNode node = new RawNode(ground, 1);
     node.wipe();
     Map<String, String> open = Map.of("PEERS", "", "BIND_HOST", "0.0.0.0");
@@ -109,8 +110,7 @@ class NodeExitIT {
     requireReady(node, "none");
     assertThat(node.log()).doesNotContain("WARN", "INSECURE");
 
-    node.startMain(open);
-    requireReady(node, "none");
+    assertThat(node.startMain(open).exitCode()).as(node.log()).isEqualTo(2);
     assertThat(node.log()).containsOnlyOnce("INSECURE=true");
 
     node.start(Map.of("PEERS", ""));
@@ -203,7 +203,7 @@ class NodeExitIT {
     Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
     socket.setSoTimeout((int) PATIENCE.toMillis());
     String head =
-        "PUT /key/under-way HTTP/1.1\r\nHost: x\r\nContent-Length: 5\r\nExpect: 100-continue\r\n\r\n";
+        "PUT /key/under-way HTTP/1.1\r\nHost: localhost\r\nContent-Length: 5\r\nExpect: 100-continue\r\n\r\n";
     socket.getOutputStream().write(head.getBytes(StandardCharsets.US_ASCII));
     // The interim answer proves that the node has read the head.
     StringBuilder interim = new StringBuilder();

@@ -72,7 +72,7 @@ class RepairIT {
   void onlyASpareTakesThePlaceOfAPbftMember() {
     List<InProcessNode> five = ground.inThisJvm(5);
     String join = "127.0.0.1:" + ports.get(1);
-    InProcessNode fourth = five.get(3).start(Map.of("JOIN", join));
+    InProcessNode fourth = five.get(3).start(Map.of("PEERS", "", "JOIN", join));
     fourth.awaitStart();
     moot("node", "add", fourth.id());
     createAndWrite("pbft");
@@ -92,11 +92,11 @@ class RepairIT {
 
     // The fifth node is in another region at first, so it stays a spare.
     InProcessNode spare =
-        five.get(4).start(Map.of("JOIN", join, "SPARE_AFTER", "30s")).awaitReady();
+        five.get(4).start(Map.of("PEERS", "", "JOIN", join, "SPARE_AFTER", "30s")).awaitReady();
     assertThat(Http.put(spare.port(), "/key/forwarded?timeout=30000", "1").status()).isEqualTo(200);
     Poll.untilAsserted(() -> assertThat(moot("node", "list")).containsPattern("node-5 +spare"));
     spare.stop();
-    spare.start(Map.of("JOIN", join, "SPARE_AFTER", "30s", "REGION", "us-east-1"));
+    spare.start(Map.of("PEERS", "", "JOIN", join, "SPARE_AFTER", "30s", "REGION", "us-east-1"));
     countUntil(
         "the lost node is removed",
         () ->

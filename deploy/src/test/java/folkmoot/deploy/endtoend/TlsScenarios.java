@@ -72,6 +72,8 @@ abstract class TlsScenarios {
         Map.of(
             "TLS_DIR",
             ground.file("foreign").toString(),
+            "PEERS",
+            "",
             "JOIN",
             "https://127.0.0.1:" + ground.port(1)));
     Poll.until(node::log, () -> node.log().contains("not signed by a CA in ca.crt"));

@@ -91,7 +91,6 @@ public interface FolkmootClient extends AutoCloseable {
   /** Describes a client of remote nodes. */
   final class Builder {
     private final List<URI> urls;
-    private final boolean hasUserInUrl;
     private Supplier<String> token = () -> "";
     private final List<String> tokenSources = new ArrayList<>();
     private Optional<Path> ca = Optional.empty();
@@ -102,7 +101,6 @@ public interface FolkmootClient extends AutoCloseable {
     private Builder(String... urls) {
       if (urls.length == 0) throw new IllegalArgumentException("a client needs the URL of a node");
       this.urls = Stream.of(urls).map(HttpNodes::parseUrl).toList();
-      this.hasUserInUrl = Stream.of(urls).anyMatch(url -> url.matches("[^/]*//[^/]*@.*"));
     }
 
     /** Sets the text of an access token. */
@@ -157,23 +155,21 @@ public interface FolkmootClient extends AutoCloseable {
     /**
      * Makes the client. It connects with its first call.
      *
-     * @throws IllegalArgumentException if the timeout is not allowed, or the file of the CA cannot
-     *     be used
+     * @throws IllegalArgumentException if the timeout is not allowed, the file of the CA cannot be
+     *     used, or a value would have no effect
      */
     public FolkmootClient build() {
       Clients.requireJackson();
-      warnOfUnusedValues();
+      refuseUnusedValues();
       return build(new Threads(executor));
     }
 
-    /** These get no refusal, since a program may have one configuration for all stages. */
-    private void warnOfUnusedValues() {
+    private void refuseUnusedValues() {
       if (tokenSources.contains("token") && tokenSources.contains("tokenFile"))
-        Log.warn("The client has token and tokenFile, and uses only " + tokenSources.getLast());
+        throw new IllegalArgumentException("the client has token and tokenFile: give it only one");
       if (ca.isPresent() && urls.stream().noneMatch(url -> url.getScheme().equals("https")))
-        Log.warn("The client does not use its ca, since no URL begins with https://");
-      if (hasUserInUrl)
-        Log.warn("The client does not send the user name and password of a URL: give it a token");
+        throw new IllegalArgumentException(
+            "the ca has no effect, since no URL begins with https://: change them, or leave it out");
     }
 
     FolkmootClient build(Threads threads) {

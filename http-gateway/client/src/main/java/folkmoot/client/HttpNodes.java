@@ -65,17 +65,18 @@ final class HttpNodes implements Transport {
     boolean isHttp = "http".equals(parsed.getScheme()) || "https".equals(parsed.getScheme());
     if (!isHttp
         || Urls.host(parsed) == null
+        || parsed.getRawAuthority().contains("@")
         || Urls.port(parsed) > 65_535
         || parsed.getRawQuery() != null
         || parsed.getRawFragment() != null) throw notAllowed(url);
-    return URI.create(parsed.toASCIIString().replaceFirst("^(https?://)[^/]*@", "$1"));
+    return URI.create(parsed.toASCIIString());
   }
 
   private static IllegalArgumentException notAllowed(String url) {
     return new IllegalArgumentException(
         Urls.withoutSecret(url)
             + " is not allowed: a node is http://HOST:PORT or https://HOST:PORT, but "
-            + Urls.fault(url.strip(), Set.of(Urls.Part.values())));
+            + Urls.fault(url.strip(), true));
   }
 
   @Override

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,29 +32,18 @@ class GivenValuesTest {
   }
 
   @Test
-  void credentialsThatAreNotUsedAreNamed(@TempDir Path folder) throws IOException {
+  void credentialsThatWouldNotBeUsedAreRefused(@TempDir Path folder) throws IOException {
     Path file = Files.writeString(folder.resolve("token"), "hidden");
 
-    assertThat(warnings(FolkmootClient.builder(URL).token("hidden").tokenFile(file)))
-        .containsExactly("The client has token and tokenFile, and uses only tokenFile");
-    assertThat(warnings(FolkmootClient.builder(URL).tokenFile(file).token("hidden")))
-        .containsExactly("The client has token and tokenFile, and uses only token");
-    assertThat(warnings(FolkmootClient.builder("http://ann:hidden@127.0.0.1:1")).toString())
-        .contains("password")
-        .doesNotContain("hidden");
-    assertThat(warnings(FolkmootClient.builder(URL).token("").tokenFile(file))).isEmpty();
-  }
-
-  @Test
-  void aCaWithoutHttpsIsNamed(@TempDir Path folder) {
-    FolkmootClient.Builder builder = FolkmootClient.builder(URL).ca(folder.resolve("missing"));
-
-    assertThat(
-            Warnings.of(() -> assertThatThrownBy(builder::build).hasMessageContaining("missing")))
-        .containsExactly("The client does not use its ca, since no URL begins with https://");
-  }
-
-  private static List<String> warnings(FolkmootClient.Builder builder) {
-    return Warnings.of(() -> builder.build().close());
+    assertThatThrownBy(FolkmootClient.builder(URL).token("hidden").tokenFile(file)::build)
+        .hasMessageContaining("token and tokenFile");
+    assertThatThrownBy(FolkmootClient.builder(URL).tokenFile(file).token("hidden")::build)
+        .hasMessageContaining("token and tokenFile");
+    assertThatThrownBy(() -> FolkmootClient.builder("http://ann:hidden@127.0.0.1:1"))
+        .hasMessageContaining("password")
+        .hasMessageNotContaining("hidden");
+    assertThatThrownBy(FolkmootClient.builder(URL).ca(file)::build)
+        .hasMessageContaining("no URL begins with https://");
+    FolkmootClient.builder(URL).token("").tokenFile(file).build().close();
   }
 }

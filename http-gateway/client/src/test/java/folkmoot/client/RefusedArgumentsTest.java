@@ -19,7 +19,7 @@ class RefusedArgumentsTest {
     "http://a:1?token=hidden,       it has a query",
     "http://a:1#top,                it has a fragment",
     "http://a:1/b c,                character 13",
-    "http://me:hidden%@a:1,         character 17",
+    "http://me:hidden%@a:1,         user name or password",
     "http://me:hidden/x@a:1,        user name or password"
   })
   void aUrl(String url, String words) {

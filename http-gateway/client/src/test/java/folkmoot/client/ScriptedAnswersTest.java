@@ -199,10 +199,12 @@ class ScriptedAnswersTest {
 
   @Test
   void noErrorHasThePasswordOfAUrl() {
-    assertThat(HttpNodes.parseUrl("http://ann:secret@127.0.0.1:1/a%20b"))
-        .hasToString("http://127.0.0.1:1/a%20b");
     for (String url :
-        List.of("ftp://ann:secret@host", "http://ann:secret @host", "ann:secret@host"))
+        List.of(
+            "http://ann:secret@host",
+            "ftp://ann:secret@host",
+            "http://ann:secret @host",
+            "ann:secret@host"))
       assertThatThrownBy(() -> FolkmootClient.builder(url))
           .hasMessageContaining("@host")
           .hasMessageNotContaining("secret")

@@ -46,7 +46,7 @@ public final class FolkmootLease extends Lease {
   public FolkmootLease(LeaseSettings settings, ExtendedActorSystem system) {
     this.settings = settings;
     this.system = system;
-    this.config = PluginSettings.announced(system, settings.leaseConfig(), "lease");
+    this.config = PluginSettings.ofLease(system, settings.leaseConfig());
     // The client of a FolkmootSetup outlives the actor system.
     system.registerOnTermination(() -> {
       hasEnded = true;

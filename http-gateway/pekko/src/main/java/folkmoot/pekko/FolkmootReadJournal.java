@@ -68,7 +68,7 @@ public final class FolkmootReadJournal
     this.persistence = Persistence.get(system);
     this.codec = new EventCodec(SerializationExtension.get(system));
     this.finder = () -> JournalOfQuery.find(system, config, id);
-    this.scope = PartitionQueries.scopeOf(config, system.log()::warning);
+    this.scope = PartitionQueries.scopeOf(config);
   }
 
   private synchronized CompletableFuture<JournalOfQuery> journal() {

@@ -56,8 +56,7 @@ public final class FolkmootStateStore<A>
     this.serialization = SerializationExtension.get(system);
     this.connection = Connections.of(system).keyspace(settings);
     this.states = new States(connection);
-    this.queries =
-        new PartitionQueries(connection, PartitionQueries.scopeOf(settings, system.log()::warning));
+    this.queries = new PartitionQueries(connection, PartitionQueries.scopeOf(settings));
   }
 
   States states() {

@@ -45,13 +45,12 @@ public final class Journal extends AsyncWriteJournal {
   public Journal(Config config, String id) {
     this.connection = Connections.of(system).keyspace(PluginSettings.announced(system, config, id));
     this.maxWriteBytes = config.getBytes("max-write-size");
-    Connections.of(system).journal(id).complete(config);
     if (!config.getString("plugin-dispatcher").equals(SINGLE_THREAD)
         && config.hasPath(ORDER)
         && !config.getBoolean(ORDER))
-      system
-          .log()
-          .warning("The journal {} has its own plugin-dispatcher, and so needs {} = on", id, ORDER);
+      throw new IllegalArgumentException(
+          "The journal " + id + " has its own plugin-dispatcher, and so needs " + ORDER + " = on");
+    Connections.of(system).journal(id).complete(config);
   }
 
   @Override

@@ -44,6 +44,11 @@ record JournalOfQuery(Connection connection, EventAdapters adapters) {
 
   private static String journalId(ActorSystem system, Config query, String queryId) {
     if (!query.getString("journal").isEmpty()) return query.getString("journal");
+    if (PluginSettings.hasUnseenBlock(system, queryId))
+      throw new IllegalArgumentException(
+          "The query "
+              + queryId
+              + " gets its settings at run time, and so cannot see the block around it: name a journal in its setting journal");
     Optional<String> copy = PluginSettings.copyAround(system, queryId);
     if (copy.isEmpty() && PluginSettings.parentOf(queryId).isPresent())
       system

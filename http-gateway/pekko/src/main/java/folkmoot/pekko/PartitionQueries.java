@@ -6,7 +6,6 @@ import folkmoot.client.StoredEvent;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -24,11 +23,9 @@ record PartitionQueries(Connection connection, Optional<UnaryOperator<EventFilte
   private static final Pattern SLICES = Pattern.compile("([0-9]{1,4})-([0-9]{1,4})");
 
   /** Reads the settings {@code partition} and {@code slices} of a plug-in. */
-  static Optional<UnaryOperator<EventFilter>> scopeOf(Config settings, Consumer<String> warnings) {
+  static Optional<UnaryOperator<EventFilter>> scopeOf(Config settings) {
     int partition =
-        settings.hasPath("partition")
-            ? PluginSettings.wholeNumber(settings, "partition", warnings)
-            : -1;
+        settings.hasPath("partition") ? PluginSettings.wholeNumber(settings, "partition") : -1;
     String slices = settings.hasPath("slices") ? settings.getString("slices") : "";
     if (slices.isEmpty())
       return partition < 0 ? Optional.empty() : Optional.of(filter -> filter.partition(partition));

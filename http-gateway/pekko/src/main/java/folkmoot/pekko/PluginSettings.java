@@ -3,11 +3,11 @@ package folkmoot.pekko;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigUtil;
+import com.typesafe.config.ConfigValue;
+import com.typesafe.config.ConfigValueFactory;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.ActorSystem;
 
@@ -18,15 +18,28 @@ final class PluginSettings {
   private static final Set<String> SHARED =
       Set.of("urls", "token-file", "ca-file", "timeout", "keyspace", "warn-of-earlier-data");
 
+  private static final ConfigValue LEASE =
+      ConfigValueFactory.fromAnyRef(FolkmootLease.class.getName());
+
   private PluginSettings() {}
 
-  /** Returns the settings of a plug-in, and warns of what its user may not expect. */
+  /** Returns the settings of a plug-in, refuses those without effect, and warns of older data. */
   static Config announced(ActorSystem system, Config own, String id) {
     String around = copyAround(system, id).orElse(ROOT);
     Config settings = withNewKeyspaceOf(system, around + ".journal", of(system, own, id));
     List<String> unknown = unknown(system.settings().config().getConfig(around));
     if (!unknown.isEmpty())
-      system.log().warning("No plug-in of Folkmoot reads the settings {} of {}", unknown, around);
+      throw new IllegalArgumentException(
+          "No plug-in of Folkmoot reads the settings "
+              + unknown
+              + " of "
+              + around
+              + ": correct or remove them");
+    if (hasUnseenBlock(system, id) && !namesKeyspace(own) && !own.hasPath("urls"))
+      throw new IllegalArgumentException(
+          "The plug-in "
+              + id
+              + " gets its settings at run time, and so cannot see the block around it: put keyspace, and any other urls, into its own block");
     if (!settings.getBoolean("warn-of-earlier-data")) return settings;
     Config defaults = system.settings().config().getConfig(ROOT);
     String earlier = withoutEmptyKeyspace(own).withFallback(defaults).getString("keyspace");
@@ -64,25 +77,54 @@ final class PluginSettings {
     return isShared ? settings.withFallback(journal.withOnlyPath("new-keyspace")) : settings;
   }
 
+  static int wholeNumber(Config settings, String key) {
+    int number = settings.getInt(key);
+    if (settings.getDouble(key) == number) return number;
+    throw new IllegalArgumentException(
+        "The setting " + key + " is " + settings.getString(key) + ": allowed is a whole number");
+  }
+
   /**
-   * Reads a whole number. A fraction is dropped with a warning, and not refused, since applications
-   * that have one work.
+   * Returns the settings of a lease. Pekko does not tell it the path of its block, so it cannot
+   * take the URLs of the block around it.
    */
-  static int wholeNumber(Config settings, String key, Consumer<String> warnings) {
-    int used = settings.getInt(key);
-    if (settings.getDouble(key) != used)
-      warnings.accept(
-          String.format(
-              Locale.ROOT,
-              "The setting %s = %s is not a whole number: the plug-in uses %d",
-              key,
-              settings.getString(key),
-              used));
-    return used;
+  static Config ofLease(ActorSystem system, Config own) {
+    Config all = system.settings().config();
+    Optional<String> other =
+        own.hasPath("urls")
+            ? Optional.empty()
+            : leasesBesideOtherUrls(all.root(), all.getValue(ROOT + ".urls")).findFirst();
+    if (other.isEmpty()) return announced(system, own, "lease");
+    throw new IllegalArgumentException(
+        "The lease "
+            + other.get()
+            + " would not use the urls of the block around it, but those of folkmoot.pekko: put urls"
+            + " into the block of the lease itself");
+  }
+
+  /** Returns the paths of leases without URLs whose surrounding block has others than the usual. */
+  private static Stream<String> leasesBesideOtherUrls(ConfigObject block, ConfigValue usual) {
+    boolean hasOtherUrls = block.containsKey("urls") && !usual.equals(block.get("urls"));
+    return block.entrySet().stream()
+        .flatMap(entry -> {
+          if (!(entry.getValue() instanceof ConfigObject inner)) return Stream.empty();
+          return hasOtherUrls
+                  && LEASE.equals(inner.get("lease-class"))
+                  && !inner.containsKey("urls")
+              ? Stream.of(entry.getKey())
+              : leasesBesideOtherUrls(inner, usual).map(path -> entry.getKey() + "." + path);
+        });
+  }
+
+  /** Tells whether a plug-in is given at run time, inside a block that it cannot see. */
+  static boolean hasUnseenBlock(ActorSystem system, String id) {
+    return parentOf(id).isPresent()
+        && copyAround(system, id).isEmpty()
+        && !system.settings().config().hasPath(id);
   }
 
   /** Returns the unknown settings of a shared block. Any block inside it may be of a plug-in. */
-  static List<String> unknown(Config shared) {
+  private static List<String> unknown(Config shared) {
     return shared.root().keySet().stream()
         .filter(key -> !SHARED.contains(key) && !(shared.root().get(key) instanceof ConfigObject))
         .sorted()

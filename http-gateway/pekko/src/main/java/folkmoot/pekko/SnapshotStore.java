@@ -32,8 +32,7 @@ public final class SnapshotStore extends org.apache.pekko.persistence.snapshot.j
     this.connection =
         Connections.of(context().system())
             .keyspace(PluginSettings.announced(context().system(), config, id));
-    this.maxKept =
-        PluginSettings.wholeNumber(config, "max-snapshots", context().system().log()::warning);
+    this.maxKept = PluginSettings.wholeNumber(config, "max-snapshots");
     this.maxBytes = config.getBytes("max-size");
     if (maxKept < 1 || maxKept > 1000)
       throw new IllegalArgumentException("max-snapshots is " + maxKept + ": allowed is 1 to 1000");

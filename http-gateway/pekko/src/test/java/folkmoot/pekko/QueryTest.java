@@ -295,8 +295,7 @@ folkmoot.pekko.journal.event-adapter-bindings { "java.lang.Integer" = twice }
   @ValueSource(
       strings = {"slices = 7", "slices = 9-1", "slices = 0-1024", "slices = 0-1, partition = 0"})
   void wrongSlicesAreRefused(String settings) {
-    assertThatThrownBy(
-            () -> PartitionQueries.scopeOf(ConfigFactory.parseString(settings), warning -> {}))
+    assertThatThrownBy(() -> PartitionQueries.scopeOf(ConfigFactory.parseString(settings)))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("slices");
   }

@@ -3,6 +3,7 @@ package folkmoot.pekko;
 import static folkmoot.pekko.Fixture.all;
 import static folkmoot.pekko.Fixture.within;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
@@ -10,9 +11,10 @@ import com.typesafe.config.ConfigUtil;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.coordination.lease.javadsl.Lease;
+import org.apache.pekko.coordination.lease.javadsl.LeaseProvider;
 import org.apache.pekko.persistence.Persistence;
 import org.apache.pekko.persistence.query.EventEnvelope;
 import org.apache.pekko.persistence.query.PersistenceQuery;
@@ -35,6 +37,7 @@ class SettingsTest {
           own = ${folkmoot.pekko.journal} { keyspace = own }
           wide = ${folkmoot.pekko} { keyspace = wide, journal.new-keyspace.partitions = 2 }
           elsewhere = ${folkmoot.pekko.journal} { urls = ["http://127.0.0.1:%d/nowhere"] }
+          wrong = ${folkmoot.pekko} { url = other, max-snapshots = 3, own.class = Mine }
           app { keyspace = "of another database", journal = ${folkmoot.pekko.journal} }
           """
               .formatted(Fixture.NODE.httpPort()));
@@ -127,21 +130,48 @@ class SettingsTest {
   }
 
   @Test
-  void aFractionIsNamedWithTheNumberThatIsUsed() {
-    List<String> warnings = new ArrayList<>();
-    for (String given : List.of("1", "1.5"))
-      PartitionQueries.scopeOf(ConfigFactory.parseString("partition = " + given), warnings::add);
-
-    assertThat(warnings)
-        .containsExactly("The setting partition = 1.5 is not a whole number: the plug-in uses 1");
+  void aFractionIsRefused() {
+    assertThatThrownBy(() -> PartitionQueries.scopeOf(ConfigFactory.parseString("partition = 1.5")))
+        .hasMessage("The setting partition is 1.5: allowed is a whole number");
   }
 
   @Test
-  void aSettingThatNoPluginReadsIsNamed() {
-    Config block =
-        ConfigFactory.parseString("url = other, max-snapshots = 3, own.class = Mine")
-            .withFallback(system.settings().config().getConfig(PluginSettings.ROOT));
+  void aSettingThatNoPluginReadsIsRefused() {
+    assertThatThrownBy(() -> Fixture.states(system, "wrong.state"))
+        .hasStackTraceContaining("reads the settings [max-snapshots, url] of wrong");
+  }
 
-    assertThat(PluginSettings.unknown(block)).containsExactly("max-snapshots", "url");
+  @Test
+  void aPluginIsRefusedInsideABlockThatItCannotSee() {
+    Config late =
+        ConfigFactory.parseString("late = ${folkmoot.pekko} { keyspace = late }")
+            .withFallback(system.settings().config())
+            .resolve();
+    assertThatThrownBy(() -> events("late.query", late, "a"))
+        .hasStackTraceContaining("name a journal");
+    assertThatThrownBy(
+            () -> PluginSettings.announced(system, late.getConfig("late.journal"), "late.journal"))
+        .hasMessageContaining("put keyspace");
+  }
+
+  @Test
+  void aLeaseInsideABlockWithOtherUrlsNeedsItsOwn() {
+    String urls = "urls = [\"http://127.0.0.1:%d/\"]".formatted(Fixture.NODE.httpPort());
+    ActorSystem two =
+        Fixture.application(
+            "first",
+            """
+            archive = ${folkmoot.pekko} { %1$s }
+            named = ${folkmoot.pekko} { %1$s, lease.%1$s }
+            """
+                .formatted(urls));
+    try {
+      assertThatThrownBy(() -> LeaseProvider.get(two).getLease("a", "archive.lease", "me"))
+          .hasStackTraceContaining("The lease archive.lease would not use the urls");
+      Lease lease = LeaseProvider.get(two).getLease("a", "named.lease", "me");
+      assertThat(within(lease.acquire())).isTrue();
+    } finally {
+      Fixture.stop(two);
+    }
   }
 }

@@ -10,7 +10,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.util.FileSystemUtils;
@@ -37,8 +40,8 @@ record Connection(
           "host",
           "bind-host",
           "gateway.interface",
-          "tls.dir",
-          "archive.target");
+          "tls",
+          "archive");
 
   /** Uses a client of the application. */
   static Connection over(FolkmootClient client, FolkmootProperties properties) {
@@ -54,10 +57,11 @@ record Connection(
 
   static Connection remote(
       FolkmootProperties properties, List<FolkmootClientBuilderCustomizer> customizers) {
-    if (!properties.node().getConfig("folkmoot").isEmpty())
-      LOG.warn(
-          "folkmoot.urls is set, so there is no node that would use these properties: {}",
-          properties.node().getObject("folkmoot").keySet());
+    refuse(
+        properties.node().getConfig("folkmoot").entrySet().stream()
+            .filter(setting -> !setting.getValue().unwrapped().toString().isBlank())
+            .map(Map.Entry::getKey),
+        "folkmoot.urls is set, so there is no node that would use these properties");
     FolkmootClient.Builder builder =
         FolkmootClient.builder(properties.list("urls").toArray(String[]::new));
     properties.text("token").ifPresent(builder::token);
@@ -75,6 +79,10 @@ record Connection(
       throw new IllegalArgumentException(
           "folkmoot.data-dir is missing: name a folder for the data of the node, or a"
               + " cluster in folkmoot.urls, or set folkmoot.temporary=true in a test");
+    if (!properties.isTemporary())
+      refuse(
+          Stream.of("token", "token-file", "ca").filter(key -> properties.text(key).isPresent()),
+          "only a client with folkmoot.urls uses these properties, and they do not protect a node");
     Config settings = properties.node();
     for (String key : properties.isTemporary() ? ADDRESSES : List.of("data-dir"))
       settings = settings.withoutPath(FolkmootProperties.PREFIX + key);
@@ -93,6 +101,13 @@ record Connection(
       if (temporary.isPresent()) FileSystemUtils.deleteRecursively(temporary.get());
       throw refused;
     }
+  }
+
+  private static void refuse(Stream<String> keys, String reason) {
+    String all =
+        keys.sorted().map(FolkmootProperties.PREFIX::concat).collect(Collectors.joining(", "));
+    if (!all.isEmpty())
+      throw new IllegalArgumentException(reason + ": remove " + all + ", or set them to nothing");
   }
 
   private static Connection of(EmbeddedNode node, boolean isOwned, Optional<Path> temporary)

@@ -171,6 +171,18 @@ class BeansTest {
   }
 
   @Test
+  void propertiesOfANodeAndOfAClientDoNotGoTogether() {
+    String urls = "folkmoot.urls=" + URL;
+    assertThatThrownBy(() -> start(beans -> {}, urls, "folkmoot.archive.target=s3://bucket"))
+        .rootCause()
+        .hasMessageContainingAll("there is no node", "folkmoot.archive.target");
+    assertThatThrownBy(() -> start(beans -> {}, "folkmoot.data-dir=none", "folkmoot.token=a"))
+        .rootCause()
+        .hasMessageContainingAll("do not protect a node", "folkmoot.token");
+    start(beans -> {}, urls, "folkmoot.data-dir=").close();
+  }
+
+  @Test
   void customizersComeAfterTheProperties() {
     FolkmootClientBuilderCustomizer patient = builder -> builder.timeout(Duration.ofSeconds(1));
     // The client would refuse the timeout of the property.
@@ -279,7 +291,7 @@ class BeansTest {
   void configpropsShowsThePropertiesButNoSecret() {
     try (var context =
         start(
-            beans -> {},
+            beans -> add(beans, "own", FolkmootClient.class, FolkmootClient.builder(URL).build()),
             "folkmoot.urls[0]=" + URL.replace("//", "//me:s3cret@"),
             "folkmoot.token=s3cret",
             "folkmoot.raft.heartbeat-interval=PT1S",

@@ -342,7 +342,7 @@ class StarterTest {
   void aNodeKeepsAnArchiveUnlessItIsTemporary() throws IOException {
     Path target = Files.createDirectory(folder.resolve("archive"));
     String property = "archive.target=file:" + target;
-    try (var context = run(Empty.class, property, "temporary=true")) {
+    try (var context = run(Empty.class, property, "archive.keep=30d", "temporary=true")) {
       assertThat(archive(context)).contains("\"enabled\":false");
     }
     try (var context =

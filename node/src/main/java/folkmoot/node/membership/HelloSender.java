@@ -132,6 +132,7 @@ final class HelloSender {
                 Optional.empty(),
                 Optional.of(settings.repair()),
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty()));
   }
 

@@ -16,10 +16,13 @@ import com.typesafe.config.ConfigParseable;
 import com.typesafe.config.ConfigSyntax;
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
+import java.util.Enumeration;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -46,11 +49,17 @@ public final class CheckedSettings {
   public static Config load(Function<ConfigParseOptions, Config> parser) {
     Config config;
     try {
-      ConfigParseOptions options = ConfigParseOptions.defaults().setIncluder(new Includes(null));
+      ClassLoader resources = new CheckedResources();
+      // The library reads these by its usual loader, for which it keeps them.
+      resources.getResources("reference.conf");
+      ConfigParseOptions options =
+          ConfigParseOptions.defaults().setIncluder(new Includes(null)).setClassLoader(resources);
       config = ConfigFactory.load(checked(parser.apply(options).root()).toConfig());
     } catch (ConfigException.Parse wrong) {
       if (wrong.origin() != null) checkedText(wrong.origin());
       throw wrong;
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
     }
     for (var setting : config.entrySet())
       if (setting.getValue().render().contains("\uFFFD")
@@ -74,13 +83,34 @@ public final class CheckedSettings {
     String file = origin.filename();
     if (file == null || !Files.isRegularFile(Path.of(file))) return "";
     try {
-      String text = new String(Files.readAllBytes(Path.of(file)), UTF_8);
-      if (!MISREAD.matcher(text).find()) return text;
+      return checkedText(file, Files.readAllBytes(Path.of(file)));
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
     }
+  }
+
+  private static String checkedText(String source, byte[] content) {
+    String text = new String(content, UTF_8);
+    if (!MISREAD.matcher(text).find()) return text;
     throw new IllegalArgumentException(
-        file + " has another encoding or other line ends: save it as UTF-8, with LF or CRLF");
+        source + " has another encoding or other line ends: save it as UTF-8, with LF or CRLF");
+  }
+
+  /** Checks each resource of a name before the library merges them, also one in a jar. */
+  private static final class CheckedResources extends ClassLoader {
+    CheckedResources() {
+      super(Thread.currentThread().getContextClassLoader());
+    }
+
+    @Override
+    public Enumeration<URL> getResources(String name) throws IOException {
+      List<URL> all = Collections.list(super.getResources(name));
+      for (URL each : all)
+        try (InputStream content = each.openStream()) {
+          checkedText(each.toString(), content.readAllBytes());
+        }
+      return Collections.enumeration(all);
+    }
   }
 
   /**

@@ -84,23 +84,6 @@ public record NodeAddresses(
     return ids;
   }
 
-  /**
-   * Returns a warning if a peer has the host and the HTTP port of this node, and so never answers.
-   */
-  public Optional<String> doubtAboutPeers() {
-    return peers.stream()
-        .filter(peer -> peer.host().equals(host) && peer.httpPort() == httpPort)
-        .findFirst()
-        .map(peer ->
-            String.format(
-                Locale.ROOT,
-                "the peer %1$s:%2$d seems to be this node, but is expected at %3$s, so this node would wait for itself: write %1$s:%2$d/%4$d, with the remote port",
-                host,
-                httpPort,
-                peer.address(),
-                remotePort));
-  }
-
   /** How many nodes are configured, this one included. */
   public int nodes() {
     return peers.size() + 1;
@@ -129,6 +112,16 @@ public record NodeAddresses(
     peers.removeIf(peer -> peer.address().equals(Peer.address(host, remotePort)));
     if (join.isGiven() && peers.isEmpty())
       throw join.refused("it must name another node than this one");
+    for (Peer peer : peers)
+      if (peer.host().equals(host) && peer.httpPort() == httpPort)
+        throw peersSetting.refused(
+            String.format(
+                Locale.ROOT,
+                "%1$s:%2$d is this node, but is expected at %3$s, so the node would wait for itself: write %1$s:%2$d/%4$d, with the remote port",
+                host,
+                httpPort,
+                peer.address(),
+                remotePort));
     refuseDoubles(peers, peersSetting);
     String nodeId = nodeId(folkmoot, peers, join.isGiven() ? "JOIN" : "PEERS");
     refuseOwnId(nodeId, entries, Peer.address(host, remotePort), peersSetting);

@@ -41,7 +41,7 @@ import java.util.Optional;
  * @param monitor the thresholds of alerts; empty if the monitor is turned off
  * @param faults whether this node has a fault lab
  * @param eventLoop whether actors run on the thread of the HTTP sockets
- * @param openNetwork whether it may listen on a network
+ * @param insecure whether it may run without TLS or tokens where it otherwise needs them
  * @param logFormat how lines of the log are written
  * @param maxFormat the format at which this node holds its cluster
  * @param avoidsLeading whether it leaves the leadership of Raft groups to the others
@@ -64,7 +64,7 @@ public record NodeSettings(
     Optional<Thresholds> monitor,
     boolean faults,
     boolean eventLoop,
-    OpenNetwork openNetwork,
+    boolean insecure,
     LogFormat logFormat,
     Optional<Integer> maxFormat,
     boolean avoidsLeading,
@@ -112,7 +112,7 @@ public record NodeSettings(
         monitor(folkmoot),
         Setting.of(folkmoot, "faults.enabled", "FAULTS_ENABLED").flag(),
         eventLoop(Setting.of(folkmoot, "event-loop")),
-        OpenNetwork.of(Setting.of(folkmoot, "insecure", "INSECURE")),
+        Setting.of(folkmoot, "insecure", "INSECURE").flag(),
         logFormat(folkmoot),
         maxFormat(Setting.of(folkmoot, "max-format", "MAX_FORMAT")),
         Setting.of(folkmoot, "avoid-leading", "AVOID_LEADING").flag(),

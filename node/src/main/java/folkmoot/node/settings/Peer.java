@@ -4,7 +4,6 @@ import folkmoot.client.transport.Urls;
 import folkmoot.gateway.Setting;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -57,7 +56,7 @@ public record Peer(Optional<String> id, String host, int httpPort, int remotePor
   private static String fault(String entry) {
     String address = entry.substring(entry.indexOf('=') + 1);
     if (address.matches("(https?://)?(\\[[^\\]]*]|[^:/]+):?/?")) return "it has no port";
-    return Urls.fault(address.contains("://") ? address : "http://" + address, Set.of());
+    return Urls.fault(address.contains("://") ? address : "http://" + address, false);
   }
 
   private static String host(String host, String entry, Setting peers) {

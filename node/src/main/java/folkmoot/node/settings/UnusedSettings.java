@@ -4,16 +4,17 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigResolveOptions;
 import com.typesafe.config.ConfigValue;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
- * This class finds the settings that are given and have no effect. An unknown key stops the start,
- * since it may be a misspelled one that protects the node. The others get a warning. Both name the
- * key and not the value, which may be secret.
+ * Refuses the settings that are given and would have no effect, since such a one may be meant to
+ * protect the node or its data. Each method throws an {@link IllegalArgumentException} that names
+ * the keys and not their values, which may be secret.
  */
 public final class UnusedSettings {
   private static final String PREFIX = "folkmoot.";
@@ -29,17 +30,16 @@ public final class UnusedSettings {
           .resolve(ConfigResolveOptions.noSystem());
 
   private final Config given;
-  private final Config defaults;
+  private final Config defaults = DEFAULTS.getConfig("folkmoot");
 
-  /** Both have the whole configuration. The other methods take keys without the prefix. */
-  private UnusedSettings(Config given, Config defaults) {
+  /** Takes the whole configuration. The other methods take keys without the prefix. */
+  private UnusedSettings(Config given) {
     this.given = given.getConfig("folkmoot");
-    this.defaults = defaults.getConfig("folkmoot");
   }
 
-  /** Throws an {@link IllegalArgumentException} that names all unknown keys of the node's block. */
+  /** Refuses unknown keys in the node's block, and keys of a node outside of it. */
   static void requireKnown(Config config) {
-    UnusedSettings settings = new UnusedSettings(config, DEFAULTS);
+    UnusedSettings settings = new UnusedSettings(config);
     List<String> unknown =
         keys(settings.given).stream()
             .filter(key -> !settings.exists(key) && !OF_PEKKO.matcher(key).matches())
@@ -50,50 +50,42 @@ public final class UnusedSettings {
           String.join(", ", unknown)
               + ": a node has no such setting; docs/configuration.md lists the keys, and"
               + " docs/changelog.md the renamed ones");
+    refuse(config, path -> settings.reasonIfOutside(path, config));
   }
 
   /**
-   * Returns the warnings that any node logs when it starts.
+   * Refuses the keys that other settings leave without effect.
    *
    * @param ofActorSystem the configuration with all that the node has set itself
    */
-  public static List<String> of(Config config, Config ofActorSystem) {
-    UnusedSettings settings = new UnusedSettings(config, DEFAULTS);
+  public static void requireUsed(Config config, Config ofActorSystem) {
+    UnusedSettings settings = new UnusedSettings(config);
     Config inUse = ofActorSystem.getConfig("folkmoot");
-    List<String> warnings = new ArrayList<>();
-    for (String key : keys(settings.given))
-      settings
-          .reason(key, inUse)
-          .ifPresent(why -> warnings.add(PREFIX + key + " has no effect: " + why));
-    return warnings;
+    refuseInBlock(config, key -> settings.reason(key, inUse));
   }
 
   /**
-   * Returns the further warnings of an embedded node. It logs them before it starts, since a key
-   * without its prefix may be why it does not.
+   * Refuses the keys that have no effect only because the node is embedded.
    *
-   * @param built the values of the builder, which win over the {@code settings}
-   * @param references all files named {@code reference.conf}, not yet resolved
+   * @param given the further settings of the builder, resolved
+   * @param built the values of the builder's methods
    */
-  public static List<String> ofEmbedded(Config built, Config settings, Config references) {
-    // The settings may refer to the values of the builder.
-    Config given =
-        settings
-            .withFallback(built)
-            .withFallback(references)
-            .resolve(ConfigResolveOptions.noSystem());
-    Config defaults = references.resolve(ConfigResolveOptions.noSystem());
-    UnusedSettings unused = new UnusedSettings(given, defaults);
-    List<String> warnings = new ArrayList<>();
-    for (String path : keys(given)) {
-      Optional<String> reason = Optional.empty();
-      if (path.startsWith(PREFIX))
-        reason = unused.reasonIfEmbedded(path.substring(PREFIX.length()), built);
-      else if (!defaults.hasPath(path) && unused.exists(path))
-        reason = Optional.of("it lacks the prefix folkmoot");
-      reason.ifPresent(why -> warnings.add("the setting " + path + " is not used: " + why));
-    }
-    return warnings;
+  public static void requireUsedIfEmbedded(Config given, Config built) {
+    UnusedSettings settings = new UnusedSettings(given);
+    refuseInBlock(given, key -> settings.reasonIfEmbedded(key, built.getConfig("folkmoot")));
+  }
+
+  private static void refuseInBlock(Config config, Function<String, Optional<String>> reason) {
+    refuse(config.withOnlyPath("folkmoot"), path -> reason.apply(path.substring(PREFIX.length())));
+  }
+
+  private static void refuse(Config config, Function<String, Optional<String>> reason) {
+    String all =
+        keys(config).stream()
+            .flatMap(
+                path -> reason.apply(path).map(why -> path + " has no effect: " + why).stream())
+            .collect(Collectors.joining("; "));
+    if (!all.isEmpty()) throw new IllegalArgumentException(all);
   }
 
   private static List<String> keys(Config config) {
@@ -105,29 +97,46 @@ public final class UnusedSettings {
     return defaults.hasPath(key) || OPEN.matcher(key).matches();
   }
 
+  /** A value outside the block takes effect if the block refers to it. */
+  private Optional<String> reasonIfOutside(String path, Config config) {
+    if (path.startsWith(PREFIX) || DEFAULTS.hasPath(path)) return Optional.empty();
+    String[] parts = path.split("\\.", 2);
+    String key = parts.length == 2 && Misspellings.areClose(parts[0], "folkmoot") ? parts[1] : path;
+    if (OF_PEKKO.matcher(key).matches() || !exists(key)) return Optional.empty();
+    return given.hasPath(key) && text(given.getValue(key)).equals(text(config.getValue(path)))
+        ? Optional.empty()
+        : Optional.of("its prefix is not folkmoot, so add that, or keep the key from the node");
+  }
+
   private Optional<String> reasonIfEmbedded(String key, Config built) {
-    if (OF_PEKKO.matcher(key).matches()) return Optional.empty();
-    if (built.hasPath(PREFIX + key) && isSet(key) && differs(key, built.getConfig("folkmoot")))
-      return Optional.of("the builder has another value");
-    return key.equals("log-format") && isSet(key)
-        ? Optional.of("the application sets up the log")
+    if (!isSet(key)) return Optional.empty();
+    if (built.hasPath(key) && differs(key, built))
+      return Optional.of("the builder has another value, so remove one of them");
+    return key.equals("log-format")
+        ? Optional.of("the application sets up the log, so remove it")
         : Optional.empty();
   }
 
   private Optional<String> reason(String key, Config inUse) {
     if (OPEN.matcher(key).matches()) return Optional.empty();
     if (OF_PEKKO.matcher(key).matches())
-      return differs(key, inUse) ? Optional.of("the node sets it itself") : Optional.empty();
+      return differs(key, inUse)
+          ? Optional.of("the node sets it itself, so remove it")
+          : Optional.empty();
     if (!isSet(key)) return Optional.empty();
     if (source(key).isPresent())
-      return source(key).map(name -> "the node takes it from folkmoot." + name);
+      return source(key)
+          .filter(name -> differs(key, inUse))
+          .map(name -> "set folkmoot." + name + " in its place");
     if (switchOf(key).isPresent())
-      return switchOf(key).filter(name -> !isSet(name)).map(name -> "it needs folkmoot." + name);
+      return switchOf(key)
+          .filter(name -> !isSet(name))
+          .map(name -> "also set folkmoot." + name + ", or remove it");
     if (key.equals("peers") && isSet("join"))
-      return Optional.of("JOIN (folkmoot.join) is used instead");
+      return Optional.of("JOIN (folkmoot.join) replaces PEERS, so remove one of them");
     boolean isThreshold = key.startsWith("monitor.") && !key.equals("monitor.enabled");
     return isThreshold && isSet("monitor.enabled")
-        ? Optional.of("folkmoot.monitor.enabled is false")
+        ? Optional.of("folkmoot.monitor.enabled is false, so remove one of them")
         : Optional.empty();
   }
 

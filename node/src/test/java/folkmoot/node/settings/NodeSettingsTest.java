@@ -115,7 +115,7 @@ class NodeSettingsTest {
                         100)),
                 false,
                 Runtime.getRuntime().availableProcessors() <= 2,
-                OpenNetwork.WARNED,
+                false,
                 LogFormat.TEXT,
                 Optional.empty(),
                 false,
@@ -195,9 +195,9 @@ class NodeSettingsTest {
         good("FAULTS_ENABLED", "true", s -> s.faults(), true),
         good("FAULTS_ENABLED", "false", s -> s.faults(), false),
         good("FAULTS_ENABLED", " ", s -> s.faults(), false),
-        good("INSECURE", "true", s -> s.openNetwork(), OpenNetwork.ALLOWED),
-        good("INSECURE", "false", s -> s.openNetwork(), OpenNetwork.REFUSED),
-        good("INSECURE", " ", s -> s.openNetwork(), OpenNetwork.WARNED),
+        good("INSECURE", "true", s -> s.insecure(), true),
+        good("INSECURE", "false", s -> s.insecure(), false),
+        good("INSECURE", " ", s -> s.insecure(), false),
         good("DATA_DIR", "/var/lib/moot 1", s -> s.dataDir(), Path.of("/var/lib/moot 1")),
         good(
             "folkmoot.membership.hello-interval",
@@ -527,23 +527,21 @@ class NodeSettingsTest {
   }
 
   @Test
-  void joinReplacesPeersAndDoesNotLimitTheQuorums() {
+  void joinDoesNotLimitTheQuorums() {
     NodeSettings joining =
         settings(
-            "NODE_ID",
-            "n6",
-            "PEERS",
-            TWO_PEERS,
-            "JOIN",
-            "127.0.0.1:4005",
-            "WRITE_QUORUM",
-            "4",
-            "READ_QUORUM",
-            "5");
+            "NODE_ID", "n6", "JOIN", "127.0.0.1:4005", "WRITE_QUORUM", "4", "READ_QUORUM", "5");
     assertThat(joining.where().joins()).isTrue();
     assertThat(joining.where().addresses()).containsExactly("127.0.0.1:14000", "127.0.0.1:14005");
     assertThat(joining.writeQuorum()).isEqualTo("4");
     assertThat(joining.readQuorum()).isEqualTo("5");
+  }
+
+  @Test
+  void aPeerThatIsThisNodeWithAnotherRemotePortIsRefused() {
+    assertThatThrownBy(
+            () -> settings("NODE_ID", "a", "REMOTE_PORT", "5000", "PEERS", "127.0.0.1:4000"))
+        .hasMessageContainingAll("would wait for itself", "write 127.0.0.1:4000/5000");
   }
 
   @Test

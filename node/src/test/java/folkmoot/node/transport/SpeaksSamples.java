@@ -44,6 +44,7 @@ public final class SpeaksSamples {
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
+        Optional.empty(),
         Optional.empty());
   }
 }

@@ -137,7 +137,8 @@ final class WireSamples {
             Optional.of(
                 new DiskUse(1 << 20, 3 << 20, true, new TreeSet<>(List.of("k.1.0")))
                     .with(new DiskUse.Delay(true))),
-            Optional.of(2)));
+            Optional.of(2),
+            Optional.of(List.of("n3"))));
     all.add(new RaftMessage.TimeoutNow("default", 3, N1, Optional.of(1)));
     operations().forEach(it -> all.add(request(it)));
     faults().forEach(all::add);

@@ -31,6 +31,8 @@ import java.util.regex.Pattern;
  * @param repair says whose place the sender offers to take
  * @param disk says how much room the sender has
  * @param fitnessRank says how fit the sender is to lead, see {@link Fitness#rank}
+ * @param withoutTokens is present if the sender has an access file, and names the members that it
+ *     has heard without one
  */
 public record Speaks(
     String diskId,
@@ -48,7 +50,8 @@ public record Speaks(
     Optional<Boolean> avoidsLeading,
     Optional<RepairOffer> repair,
     Optional<DiskUse> disk,
-    Optional<Integer> fitnessRank)
+    Optional<Integer> fitnessRank,
+    Optional<List<String>> withoutTokens)
     implements WireMessage {
   /** The channel on which a node expects it. */
   public static final String CHANNEL = "speaks";
@@ -97,7 +100,8 @@ public record Speaks(
         avoidsLeading,
         repair,
         disk,
-        fitnessRank);
+        fitnessRank,
+        withoutTokens);
   }
 
   /** Returns this as a node says it that holds the format. */
@@ -118,7 +122,8 @@ public record Speaks(
         avoidsLeading,
         repair,
         disk,
-        fitnessRank);
+        fitnessRank,
+        withoutTokens);
   }
 
   public Speaks withDisk(DiskUse use) {
@@ -138,7 +143,8 @@ public record Speaks(
         avoidsLeading,
         repair,
         Optional.of(use),
-        fitnessRank);
+        fitnessRank,
+        withoutTokens);
   }
 
   /** Returns this with the fitness of the sender. */
@@ -159,7 +165,30 @@ public record Speaks(
         Optional.of(fitness != Fitness.WELL),
         repair,
         disk,
-        Optional.of(fitness.rank()));
+        Optional.of(fitness.rank()),
+        withoutTokens);
+  }
+
+  /** Returns this as a node says it that has an access file, while these members have none. */
+  public Speaks withTokens(List<String> others) {
+    return new Speaks(
+        diskId,
+        incarnation,
+        level,
+        release,
+        publicKey,
+        httpPort,
+        startId,
+        heard,
+        plugins,
+        entities,
+        hold,
+        entityDetails,
+        avoidsLeading,
+        repair,
+        disk,
+        fitnessRank,
+        Optional.of(others));
   }
 
   /** Returns how fit the sender is to lead, as far as its release says that. */

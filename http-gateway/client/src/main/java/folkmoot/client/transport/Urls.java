@@ -2,7 +2,6 @@ package folkmoot.client.transport;
 
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -16,12 +15,6 @@ public final class Urls {
               + "(?<path>/[^?#]*)?(?<query>\\?[^#]*)?(?<fragment>#.*)?");
   private static final Pattern UNESCAPED =
       Pattern.compile("[^!-~]|[\"<>\\\\^`{|}]|%(?!\\p{XDigit}{2})");
-
-  /** A part that only some URLs may have. */
-  public enum Part {
-    USER,
-    PATH
-  }
 
   private Urls() {}
 
@@ -51,13 +44,12 @@ public final class Urls {
   }
 
   /** Names the first wrong part of a URL that was refused, and repeats nothing of it. */
-  public static String fault(String url, Set<Part> allowed) {
+  public static String fault(String url, boolean mayHavePath) {
     if (url.isEmpty()) return "it is empty";
     Matcher parts = PARTS.matcher(url);
     if (!parts.matches()) return "it does not begin with http:// or https://";
     if (url.matches("(?s).*[,; ]https?://.*")) return "it has several URLs";
-    if (parts.group("user") != null && !allowed.contains(Part.USER))
-      return "it has a user name or password";
+    if (parts.group("user") != null) return "it has a user name or password";
     if (parts.group("host").isEmpty()) return "it has no host";
     if (parts.group("port") != null && !isPort(parts.group("port")))
       return url.indexOf('@', parts.end("port")) < 0
@@ -65,9 +57,8 @@ public final class Urls {
           : "its user name or password has a /, ? or #";
     if (parts.group("query") != null) return "it has a query";
     if (parts.group("fragment") != null) return "it has a fragment";
-    if (parts.group("path") != null
-        && !parts.group("path").equals("/")
-        && !allowed.contains(Part.PATH)) return "it has a path";
+    if (parts.group("path") != null && !parts.group("path").equals("/") && !mayHavePath)
+      return "it has a path";
     if (!isHost(parts.group("host")))
       return "its host is neither an IP address nor a name of letters, digits, '-', '_' and '.'";
     Matcher unescaped = UNESCAPED.matcher(url);

@@ -139,6 +139,7 @@ final class SimulatedNode implements NodeActors.Guardian {
             Optional.of(environment.avoidsLeading()),
             Optional.of(environment.repairOffer()),
             Optional.of(actors.diskUse()).filter(any -> cluster.announcesRoom),
+            Optional.empty(),
             Optional.empty());
     Speaks unpinned = plain.withFitness(actors.fitness());
     return environment
