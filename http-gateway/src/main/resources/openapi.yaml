@@ -7,9 +7,10 @@ info:
     that can. Every answer bears X-Request-Id, X-Served-By and Access-Control-Allow-Origin.
 
 
-    A browser names the Origin of a web page's requests. The operations under /v1/faults, /v1/sagas and /v1/cluster are for pages of the
-    nodes' own hosts, and for origins that the setting `folkmoot.gateway.write-origins` names; other pages get 403. Every page
-    may write data, unless that setting names an origin: then other pages get 403 for this, too.
+    A browser names the Origin of a web page's requests. A node without tokens serves only pages of the nodes' own hosts, and origins
+    that the setting `folkmoot.gateway.write-origins` names; other pages get 403 `origin_not_allowed` on every route. On the loopback address,
+    so does a request whose Host is none of these. With tokens, other pages may read, and write unless that setting names an origin,
+    but get 403 for the operations under /v1/faults, /v1/sagas and /v1/cluster.
 
 
     Bodies are JSON in UTF-8; UTF-16, UTF-32 and a byte order mark are understood, and stored as UTF-8 without one. The

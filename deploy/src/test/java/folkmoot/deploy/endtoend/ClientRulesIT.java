@@ -418,8 +418,8 @@ class ClientRulesIT {
         .send("connect", nodes.urls().replace("http://", ""), "default", "1", "true", "", "")
         .expect("invalid");
     client.send("connect", nodes.urls(), "default", "1", "true", "two words", "").expect("invalid");
-    client.send("connect", nodes.urls(), "default", "1", "true", "", "no.crt").expect("invalid");
     // A driver prints an error that has the word "secret".
+    client.send("connect", nodes.urls(), "default", "1", "true", "", "secret").expect("invalid");
     client
         .send("connect", "http://ann:secret@127.0.0.1:1", "default", "1", "true", "", "")
         .expect("invalid");
