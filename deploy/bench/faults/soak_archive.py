@@ -21,6 +21,7 @@ MARKS = [f"mark-{number}" for number in range(8)]
 # An archiver that was replaced may still date a point until its last read times out.
 OVERLAP_SECONDS = 3
 COMPARED = {"shop": ["keys"], "bulk": ["keys"], "bank": ["entities/bank-account", "entities/jobs", "entities/tickers"]}
+NOT_RAFT = "copies,sums"
 
 
 def seconds_of(point: str) -> float:
@@ -86,7 +87,7 @@ class Archive:
         return met
 
     def replay(self, point: str) -> bool:
-        words = ("backup", str(self.file), "--archive", self.target, "--at", point, "--json")
+        words = ("backup", str(self.file), "--archive", self.target, "--at", point, "--without", NOT_RAFT, "--json")
         return bool(moot(self.cluster, self.failures, *words))
 
     def has_all_before(self, moment: float) -> bool:

@@ -44,6 +44,15 @@ public final class MvRegister extends DottedValue<MvRegister, String> {
     return changed(state().write(by, value, replaced -> true));
   }
 
+  /**
+   * Writes beside all that is seen here, as a concurrent write would. A restore needs that.
+   *
+   * @param by who writes; only this replica itself may use its name
+   */
+  public MvRegister add(ReplicaId by, String value) {
+    return changed(state().write(by, value, value::equals));
+  }
+
   /** What no write has replaced: sorted, each once; of more than one, none had seen another. */
   public List<String> values() {
     return List.copyOf(state().elements());

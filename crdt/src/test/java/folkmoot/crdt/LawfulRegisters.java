@@ -92,12 +92,13 @@ final class LawfulRegisters {
 
     @Override
     public Call operation(SplittableRandom chance) {
-      return new Call("set", "abc".substring(chance.nextInt(3)), 0);
+      return new Call(
+          chance.nextInt(4) == 0 ? "add" : "set", "abc".substring(chance.nextInt(3)), 0);
     }
 
     @Override
     public MvRegister apply(MvRegister register, ReplicaId by, Call call) {
-      return register.set(by, call.on());
+      return call.name().equals("add") ? register.add(by, call.on()) : register.set(by, call.on());
     }
 
     @Override
@@ -110,14 +111,21 @@ final class LawfulRegisters {
       return register.values();
     }
 
-    /** The writes that no other had seen. */
+    /** The writes that no other has replaced. */
     @Override
     public Object expected(List<Event<Call>> seen) {
       TreeSet<String> values = new TreeSet<>();
       for (Event<Call> write : seen) {
-        if (seen.stream().noneMatch(other -> other.saw(write))) values.add(write.operation().on());
+        if (seen.stream().noneMatch(other -> replaces(other, write)))
+          values.add(write.operation().on());
       }
       return List.copyOf(values);
+    }
+
+    private static boolean replaces(Event<Call> later, Event<Call> write) {
+      Call call = later.operation();
+      return later.saw(write)
+          && (call.name().equals("set") || call.on().equals(write.operation().on()));
     }
   }
 }

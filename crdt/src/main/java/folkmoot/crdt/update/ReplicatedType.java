@@ -76,7 +76,7 @@ public final class ReplicatedType<T extends AbstractDeltaReplicatedData<T, T> & 
           "mv_register",
           MvRegister.EMPTY,
           MvRegister.CODEC,
-          List.of("set"),
+          List.of("set", "add"),
           UpdateFunctions::mvRegister,
           register -> new Shown.Values(register.values()));
 

@@ -117,6 +117,9 @@ final class UpdateFunctions {
     if (update instanceof Update.Set set) {
       return fitting(MvRegister.CODEC, value.set(at.by(), set.value()), at);
     }
+    if (update instanceof Update.Add add) {
+      return fitting(MvRegister.CODEC, value.add(at.by(), add.value()), at);
+    }
     return Optional.empty();
   }
 

@@ -185,7 +185,7 @@ class IncidentsIT {
     // A consumer writes to the keyspace, so none may run before the restore has ended.
     for (int member = 0; member < 3; member++) instances.start(member, JAR, MEMBER, paying);
     instances.awaitReady(0, 1, 2);
-    moot("restore", "last.zip", "--paused");
+    moot("restore", "last.zip");
     Set<String> lost = new TreeSet<>(provider.charged());
     orders().forEach(order -> lost.remove(order.key()));
     Map<String, Integer> requests = new TreeMap<>();
@@ -195,11 +195,10 @@ class IncidentsIT {
       requests.put(id, provider.keys(id).size());
     }
     moot("entity", "resume", "shop");
-    requests.forEach(
-        (id, before) -> {
-          result(id);
-          assertTrue(before > 0 && provider.keys(id).size() > before, "both clusters charge " + id);
-        });
+    requests.forEach((id, before) -> {
+      result(id);
+      assertTrue(before > 0 && provider.keys(id).size() > before, "both clusters charge " + id);
+    });
     return lost;
   }
 

@@ -100,9 +100,14 @@ public final class ArchivedPoints {
     }
   }
 
-  /** Deletes the other histories, and returns their points. */
-  public List<PointName> endFork() {
+  /**
+   * Deletes the other histories, and returns their points.
+   *
+   * @param before gets these points before anything is deleted
+   */
+  public List<PointName> endFork(Consumer<List<PointName>> before) {
     try {
+      before.accept(reader.pointsOfStoppedCopies(Instant.now()));
       return reader.endFork(Instant.now());
     } catch (IOException failed) {
       throw failure(failed);
@@ -131,7 +136,7 @@ public final class ArchivedPoints {
         BackupWriter writer = new BackupWriter(file, options.compresses())) {
       Optional<ArchivePoint> point = reader.choose(upTo, options.keyspaces(), warnings::add);
       if (point.isEmpty()) throw OpenArchive.nothing("point", upTo).because(warnings);
-      replay(point.get(), options.keyspaces(), stores.with(StateRules.paper()), writer);
+      replay(point.get(), options, stores.with(StateRules.paper()), writer);
     } catch (IOException failed) {
       throw failure(failed);
     } catch (UncheckedIOException failed) {
@@ -145,12 +150,15 @@ public final class ArchivedPoints {
   }
 
   private void replay(
-      ArchivePoint point, List<String> chosen, StateStores stores, BackupWriter writer)
+      ArchivePoint point, Backup.Options options, StateStores stores, BackupWriter writer)
       throws IOException {
+    List<String> chosen = options.keyspaces();
     Map<String, Keyspace> wanted = new TreeMap<>(point.catalog().keyspaces());
     if (!chosen.isEmpty()) wanted.keySet().retainAll(chosen);
     List<String> leftOut =
-        wanted.keySet().stream().filter(name -> !point.whole().contains(name)).toList();
+        wanted.keySet().stream()
+            .filter(name -> !point.whole().contains(name) || options.without().contains(name))
+            .toList();
     leftOut.forEach(wanted::remove);
     Consumer<String> progress = detail -> terminal.progress("replaying the log", detail);
     var dependencies =
@@ -162,7 +170,7 @@ public final class ArchivedPoints {
       if (chosen.isEmpty() && point.catalog().find(Keyspace.SERVICES).isEmpty())
         backup.addUnusedServices();
       for (Keyspace keyspace : wanted.values()) backup.add(keyspace, ExportKind.SNAPSHOT);
-      backup.finish(point.name().time(), leftOut);
+      backup.finish(point.name().time(), leftOut, options);
     }
   }
 }

@@ -8,10 +8,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import folkmoot.deploy.client.HttpAnswer;
 import folkmoot.deploy.terminal.Failure;
 import folkmoot.deploy.terminal.Terminal;
+import folkmoot.gateway.json.BackupLine;
 import folkmoot.gateway.json.ByteSearch;
 import folkmoot.protocol.backup.ExportKind;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceContent;
+import folkmoot.protocol.lock.LockRule;
 import folkmoot.protocol.stream.StreamKeys;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -30,6 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Writes the keyspaces of a running cluster to a file, one partition after the other. The
@@ -37,15 +40,22 @@ import java.util.TreeSet;
  */
 public final class Backup {
   private static final int ATTEMPTS = 3;
-  private static final byte[] RANGE = ("{\"key\":\"" + StreamKeys.SKIPPED).getBytes(UTF_8);
+
+  /** The records that may need a newer format of the file begin with these bytes. */
+  private static final List<byte[]> NEWER_RECORDS =
+      Stream.of(StreamKeys.SKIPPED, LockRule.GENERATION)
+          .map(key -> ("{\"key\":\"" + key).getBytes(UTF_8))
+          .toList();
 
   /**
    * Says what a backup is to be like.
    *
    * @param keyspaces their names; none stands for all
+   * @param without the keyspaces that the user leaves out
+   * @param cuts each keyspace with several logs must be read from a cut
    */
   public record Options(
-      List<String> keyspaces, boolean compresses, boolean cuts, boolean isStrict) {}
+      List<String> keyspaces, List<String> without, boolean compresses, boolean cuts) {}
 
   private final Gaps gaps = new Gaps();
   private final ClusterAccess cluster;
@@ -60,8 +70,6 @@ public final class Backup {
 
   /** The file has a part of the partition that is being read. */
   private boolean hasPart;
-
-  private boolean hasRanges;
 
   /** A partition must be read again, but the file has a part of it. */
   private static final class NeedsSpool extends RuntimeException {
@@ -113,8 +121,7 @@ public final class Backup {
       Terminal terminal)
       throws IOException {
     try (BackupWriter writer = new BackupWriter(file, options.compresses())) {
-      Manifest read = new Backup(cluster, writer, spool, terminal).all(options);
-      Manifest manifest = options.isStrict() ? read.strict(options.cuts()) : read;
+      Manifest manifest = new Backup(cluster, writer, spool, terminal).all(options);
       writer.finish(manifest);
       return manifest;
     } catch (UncheckedIOException failed) {
@@ -144,6 +151,10 @@ public final class Backup {
     List<Manifest.Entry> keyspaces = new ArrayList<>();
     List<String> leftOut = new ArrayList<>();
     for (String name : names) {
+      if (options.without().contains(name)) {
+        leftOut.add(name);
+        continue;
+      }
       Optional<Manifest.Entry> entry =
           options.cuts() && hasSeveralPartitions(name)
               ? fromCut(name)
@@ -152,23 +163,14 @@ public final class Backup {
         throw Failure.usage("--keyspace " + name + ": its strategy has no export");
       entry.ifPresentOrElse(keyspaces::add, () -> leftOut.add(name));
     }
-    return gaps.manifest(began, keyspaces, leftOut, pinsOf(keyspaces), hasRanges);
+    return gaps.manifest(began, keyspaces, leftOut, pinsOf(keyspaces), options);
   }
 
   private List<Manifest.Pin> pinsOf(List<Manifest.Entry> keyspaces) {
     List<Manifest.Pin> pins = new ArrayList<>();
-    for (Manifest.Entry keyspace : keyspaces) {
-      if (keyspace.content() != KeyspaceContent.ENTITIES) continue;
-      String name = keyspace.name();
-      HttpAnswer answer = cluster.get(name, ClusterAccess.path(name) + "/entity-types");
-      for (JsonNode type : answer.json().path("types")) {
-        if (!type.hasNonNull("pin")) continue;
-        List<Integer> except = new ArrayList<>();
-        type.at("/pin/except").forEach(partition -> except.add(partition.asInt()));
-        int version = type.at("/pin/version").asInt();
-        pins.add(new Manifest.Pin(name, type.path("name").asText(), version, except));
-      }
-    }
+    for (Manifest.Entry keyspace : keyspaces)
+      if (keyspace.content() == KeyspaceContent.ENTITIES)
+        pins.addAll(new VersionPins(cluster, keyspace.name()).read());
     return pins;
   }
 
@@ -278,9 +280,10 @@ public final class Backup {
         for (String gap : export.gaps()) gaps.add(name, partition, gap);
         boolean hasPositions = export.entry(0).hasPositions();
         for (int at = 0; at < lines.length; records++) {
-          int end = Math.min(at + RANGE.length, lines.length);
-          hasRanges |= hasPositions && Arrays.equals(lines, at, end, RANGE, 0, RANGE.length);
-          at = ByteSearch.lineFeed(lines, at, lines.length) + 1;
+          int end = ByteSearch.lineFeed(lines, at, lines.length);
+          if (hasPositions && mayBeNewer(lines, at, end))
+            gaps.noteFormatOf(BackupLine.read(Arrays.copyOfRange(lines, at, end)));
+          at = end + 1;
         }
         terminal.progress(
             "reading " + name, "partition " + partition + ": " + records + " records");
@@ -292,7 +295,14 @@ public final class Backup {
     }
   }
 
-  /** Locks may be taken after the backup, so its restore must raise the generation all the same. */
+  private static boolean mayBeNewer(byte[] lines, int from, int to) {
+    for (byte[] start : NEWER_RECORDS)
+      if (Arrays.equals(lines, from, Math.min(from + start.length, to), start, 0, start.length))
+        return true;
+    return false;
+  }
+
+  /** Locks may be taken after the backup, so its restore must raise the tokens all the same. */
   static Manifest.Entry unusedServices() {
     ObjectNode settings =
         JsonNodeFactory.instance.objectNode().put("strategy", "raft").put("partitions", 1);

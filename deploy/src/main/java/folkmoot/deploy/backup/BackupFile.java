@@ -91,13 +91,13 @@ public final class BackupFile implements Closeable {
   private Manifest readManifest(String name) throws IOException {
     JsonNode json = JSON.readTree(stream(Manifest.FILE).readNBytes(LARGEST_MANIFEST));
     int format = json.path("format").asInt();
-    if (format < Manifest.FORMAT || format > Manifest.FORMAT_WITH_POSITIONS)
+    if (format < Manifest.FORMAT || format > Manifest.FORMAT_WITH_OFFSET)
       throw Failure.usage(
           name
               + " has format "
               + format
               + ", and this release reads formats up to "
-              + Manifest.FORMAT_WITH_POSITIONS
+              + Manifest.FORMAT_WITH_OFFSET
               + ": use the release that made it, or a later one");
     for (String list : List.of("gaps", "pins"))
       if (!json.has(list)) ((ObjectNode) json).putArray(list);

@@ -11,7 +11,6 @@ import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.catalog.KeyspaceContent;
 import folkmoot.protocol.catalog.KeyspaceSettings;
 import folkmoot.protocol.catalog.VersionPin;
-import folkmoot.protocol.stream.StreamKeys;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -38,7 +37,6 @@ final class CatalogBackup {
   private final boolean isConsistent;
   private final BackupWriter writer;
   private final Terminal terminal;
-  private boolean hasRanges;
 
   /** A source is consistent if it has all that a keyspace had committed at one instant. */
   CatalogBackup(Source source, boolean isConsistent, BackupWriter writer, Terminal terminal) {
@@ -53,8 +51,8 @@ final class CatalogBackup {
     entries.add(Backup.unusedServices());
   }
 
-  void finish(Instant createdAt, List<String> leftOut) throws IOException {
-    writer.finish(gaps.manifest(createdAt.toString(), entries, leftOut, pins, hasRanges));
+  void finish(Instant createdAt, List<String> leftOut, Backup.Options options) throws IOException {
+    writer.finish(gaps.manifest(createdAt.toString(), entries, leftOut, pins, options));
   }
 
   void add(Keyspace keyspace, ExportKind kind) throws IOException {
@@ -90,7 +88,7 @@ final class CatalogBackup {
               if (record.type().equals(BackupRecord.GAP)) {
                 gaps.add(keyspace.name(), partition, record.key());
               } else {
-                hasRanges |= record.key().startsWith(StreamKeys.SKIPPED) && hasPositions(keyspace);
+                if (hasPositions(keyspace)) gaps.noteFormatOf(record);
                 writeLine(record, lines);
                 records.incrementAndGet();
               }

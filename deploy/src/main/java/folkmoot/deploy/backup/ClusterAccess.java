@@ -12,6 +12,7 @@ import folkmoot.deploy.cluster.ClusterNode;
 import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Failure;
 import folkmoot.deploy.terminal.Terminal;
+import folkmoot.protocol.Format;
 import java.io.Closeable;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -235,9 +236,8 @@ public final class ClusterAccess implements Closeable {
     return json("the cluster", "/v1/cluster").path("clusterId").asText();
   }
 
-  /** Is also true for a name that is hidden from the token. */
-  boolean mayHave(String keyspace) {
-    return get(keyspace, path(keyspace)).status() != 404;
+  boolean has(Format format) {
+    return json("the format", "/status").at("/format/inUse").asInt() >= format.level();
   }
 
   /** Returns the nodes that can get copies. */
@@ -256,16 +256,20 @@ public final class ClusterAccess implements Closeable {
     return ids;
   }
 
-  private JsonNode json(String about, String path) {
+  JsonNode json(String about, String path) {
     return requireOk(about, get(about, path)).json();
   }
 
   void create(String name, ObjectNode settings) {
     byte[] body = settings.deepCopy().put("name", name).toString().getBytes(UTF_8);
+    HttpAnswer answer = write(name, "POST", "/v1/keyspaces", body);
+    if (!isError(answer, "keyspace_exists")) requireOk(name, answer);
+  }
+
+  /** Sends a write that may be repeated, until its outcome is known. */
+  HttpAnswer write(String about, String method, String path, byte[] body) {
     try (RetryingClient client = newClient()) {
-      HttpAnswer answer =
-          repeating(() -> written(name, client.deliver("POST", "/v1/keyspaces", body)));
-      if (!isError(answer, "keyspace_exists")) requireOk(name, answer);
+      return repeating(() -> written(about, client.deliver(method, path, body)));
     }
   }
 

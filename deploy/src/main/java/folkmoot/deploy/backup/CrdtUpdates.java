@@ -55,13 +55,6 @@ final class CrdtUpdates {
         plan.updates.stream().map(update -> wanted.withValue(update.toBytes())).toList());
   }
 
-  /** Tells whether a key has concurrent values or types. Updates can bring back only the first. */
-  static boolean hasConflict(List<BackupRecord> key) {
-    return key.size() > 1
-        || key.get(0).type().equals("mv_register")
-            && JsonParts.items(key.get(0).value()).size() > 1;
-  }
-
   /** Returns false if the present value is not on the way to the wanted one. */
   private boolean plan() {
     if (present.isPresent() && Arrays.equals(present.get(), wanted)) return true;
@@ -70,7 +63,7 @@ final class CrdtUpdates {
       case "g_set", "or_set" -> set();
       case "or_map" -> map();
       case "text" -> text();
-      case "mv_register" -> firstValue();
+      case "mv_register" -> concurrentValues();
       case "lww_register" -> {
         add("set").raw("value", wanted);
         yield present.isEmpty();
@@ -113,11 +106,12 @@ final class CrdtUpdates {
     return true;
   }
 
-  private boolean firstValue() {
-    List<ByteBuffer> first = elements(wanted).subList(0, 1);
-    if (present.isPresent()) return elements(present.get()).equals(first);
-    add("set").raw("value", first.get(0).array());
-    return true;
+  private boolean concurrentValues() {
+    Set<ByteBuffer> others = new HashSet<>(present.map(CrdtUpdates::elements).orElse(List.of()));
+    for (ByteBuffer value : elements(wanted))
+      if (!others.remove(value))
+        add(present.isEmpty() && updates.isEmpty() ? "set" : "add").raw("value", value.array());
+    return others.isEmpty();
   }
 
   private boolean set() {

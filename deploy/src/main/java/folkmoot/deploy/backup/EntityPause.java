@@ -2,7 +2,6 @@ package folkmoot.deploy.backup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import folkmoot.deploy.client.RetryingClient;
 import folkmoot.protocol.backup.BackupRecord;
 import folkmoot.protocol.backup.ExportKind;
 import folkmoot.protocol.entity.EntityKeys;
@@ -47,12 +46,7 @@ record EntityPause(ClusterAccess cluster, String keyspace, int partitions, Strin
   }
 
   void resume() {
-    try (RetryingClient client = cluster.newClient()) {
-      ClusterAccess.requireOk(
-          keyspace,
-          ClusterAccess.repeating(() ->
-              ClusterAccess.written(keyspace, client.deliver("DELETE", route(), new byte[0]))));
-    }
+    ClusterAccess.requireOk(keyspace, cluster.write(keyspace, "DELETE", route(), new byte[0]));
   }
 
   private String route() {

@@ -25,19 +25,14 @@ import java.util.TreeSet;
 public final class FolderBackup {
   private FolderBackup() {}
 
-  /**
-   * Makes a backup, and reads it back.
-   *
-   * @param chosen the names of keyspaces; none stands for all
-   */
-  public static Manifest write(
-      Path dataDir, List<String> chosen, Path file, boolean compresses, Terminal terminal)
+  /** Makes a backup, and reads it back. */
+  public static Manifest write(Path dataDir, Backup.Options options, Path file, Terminal terminal)
       throws IOException {
     Path scratch = Files.createTempDirectory(file.toAbsolutePath().getParent(), "moot-");
     try (StoppedNode node = reading(dataDir, () -> new StoppedNode(dataDir, scratch));
-        BackupWriter writer = new BackupWriter(file, compresses)) {
+        BackupWriter writer = new BackupWriter(file, options.compresses())) {
       Catalog catalog = reading(dataDir, node::catalog);
-      all(catalog, chosen, new CatalogBackup(node::export, false, writer, terminal));
+      all(catalog, options, new CatalogBackup(node::export, false, writer, terminal));
     } catch (UncheckedIOException failed) {
       throw failed.getCause();
     } catch (StoreFailedException failed) {
@@ -61,8 +56,9 @@ public final class FolderBackup {
     }
   }
 
-  private static void all(Catalog catalog, List<String> chosen, CatalogBackup backup)
+  private static void all(Catalog catalog, Backup.Options options, CatalogBackup backup)
       throws IOException {
+    List<String> chosen = options.keyspaces();
     Instant began = Instant.ofEpochMilli(System.currentTimeMillis());
     SortedSet<String> names = new TreeSet<>(chosen);
     if (chosen.isEmpty()) {
@@ -74,13 +70,14 @@ public final class FolderBackup {
       Optional<Keyspace> keyspace = Optional.ofNullable(catalog.keyspaces().get(name));
       Optional<ExportKind> kind =
           keyspace.flatMap(StoppedNode::typeOf).flatMap(EngineType::exportKind);
-      if (kind.isPresent()) backup.add(keyspace.get(), kind.get());
+      if (options.without().contains(name)) leftOut.add(name);
+      else if (kind.isPresent()) backup.add(keyspace.get(), kind.get());
       else if (name.equals(Keyspace.SERVICES)) backup.addUnusedServices();
       else if (chosen.isEmpty()) leftOut.add(name);
       else
         throw Failure.usage(
             "--keyspace " + name + ": the folder has no such keyspace, or it has no export");
     }
-    backup.finish(began, leftOut);
+    backup.finish(began, leftOut, options);
   }
 }

@@ -6,18 +6,22 @@ import folkmoot.protocol.backup.ExportKind;
 import folkmoot.protocol.catalog.KeyspaceContent;
 import folkmoot.protocol.catalog.Partitioning;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Lists the content of a backup.
  *
  * @param createdAt when the backup began, in ISO 8601
- * @param leftOut the keyspaces whose strategies have no export, or that were not archived yet
- * @param gaps has a sentence for each part that was damaged
- * @param pins the version pins of entity types, which a restore does not set
+ * @param leftOut the keyspaces that it lacks. Each is also a gap, unless the user has named it
+ * @param gaps has a sentence for each part that is missing against the will of the user
+ * @param pins the version pins of entity types
  */
 public record Manifest(
     int format,
@@ -34,7 +38,13 @@ public record Manifest(
   /** A backup needs this format if it has splits of streams, skipped ranges or pins. */
   static final int FORMAT_WITH_POSITIONS = 3;
 
+  /** A backup needs this format if its services have an offset of fencing tokens. */
+  static final int FORMAT_WITH_OFFSET = 4;
+
   static final String FILE = "manifest.json";
+
+  /** All releases begin the sentence of a gap in this way. */
+  private static final Pattern KEYSPACE_OF_GAP = Pattern.compile("(?:partition \\d+ of )?(\\S*)");
 
   /**
    * Describes one keyspace.
@@ -67,6 +77,25 @@ public record Manifest(
       return partitions.get(partitioning.partitionOf(key, partitions.size())).group();
     }
 
+    /** Returns a sentence if some of its copies were not read. */
+    Optional<String> absentCopies() {
+      Set<String> absent = new TreeSet<>();
+      partitions.forEach(part -> absent.addAll(part.absent()));
+      if (absent.isEmpty()) return Optional.empty();
+      return Optional.of(
+          name
+              + " was read without "
+              + String.join(", ", absent)
+              + ": writes that were only there are missing");
+    }
+
+    /** Returns a sentence if its partitions were read at different times. */
+    Optional<String> missingCut() {
+      if (kind != ExportKind.SNAPSHOT || partitions.size() < 2 || consistent)
+        return Optional.empty();
+      return Optional.of(name + " is not of one instant: its partitions were read without a cut");
+    }
+
     public long records() {
       return partitions.stream().mapToLong(Part::records).sum();
     }
@@ -91,79 +120,40 @@ public record Manifest(
   }
 
   /** Names the version to which an entity type was pinned, and the partitions that were exempt. */
-  public record Pin(String keyspace, String type, int version, List<Integer> except) {
-    String warning(String restoredName) {
-      String command = "moot entity pin " + restoredName + " " + type + " " + version;
-      if (!except.isEmpty())
-        command += " --except " + String.join(",", except.stream().map(String::valueOf).toList());
-      return "a restore sets no version pins: restore with --paused, and run `" + command + "`";
-    }
-  }
+  public record Pin(String keyspace, String type, int version, List<Integer> except) {}
 
   static String fileOf(String keyspace, int partition) {
     return keyspace + "/" + partition + ".jsonl";
   }
 
-  /**
-   * Returns a sentence for each thing that the backup may lack.
-   *
-   * @param restored the keyspaces whose pins matter, by their names after the restore
-   */
-  public List<String> warnings(Map<String, Entry> restored) {
-    List<String> warnings = new ArrayList<>(gaps);
-    leftOut.forEach(name ->
-        warnings.add(
-            name
-                + " is left out: this kind of backup does not cover its strategy, or it was not archived yet"));
-    doubts(true).stream().filter(doubt -> !gaps.contains(doubt)).forEach(warnings::add);
-    restored.forEach((name, original) -> {
-      for (Pin pin : pins)
-        if (original.name().equals(pin.keyspace())) warnings.add(pin.warning(name));
-    });
-    return warnings;
+  List<Pin> pinsOf(Entry keyspace) {
+    return pins.stream().filter(pin -> pin.keyspace().equals(keyspace.name())).toList();
   }
 
-  /** Tells whether a keyspace was read without one of its copies. */
-  public boolean lacksCopies() {
-    return !doubts(false).isEmpty();
+  /** Returns all gaps. Releases up to 1.1.0 have not always listed absent copies among them. */
+  public List<String> allGaps() {
+    Set<String> all = new LinkedHashSet<>(gaps);
+    keyspaces.forEach(keyspace -> keyspace.absentCopies().ifPresent(all::add));
+    return List.copyOf(all);
   }
 
-  /** Tells whether a keyspace was read without one of its copies, or without a cut. */
-  public boolean hasDoubts() {
-    return !doubts(true).isEmpty();
+  public List<String> gapsOf(Collection<Entry> chosen) {
+    Set<String> names = chosen.stream().map(Entry::name).collect(Collectors.toSet());
+    return allGaps().stream().filter(gap -> names.contains(keyspaceOf(gap))).toList();
   }
 
-  /** Returns this with a gap for each keyspace that may lack data. */
-  Manifest strict(boolean wantsCuts) {
-    List<String> all = new ArrayList<>(gaps);
-    all.addAll(doubts(wantsCuts));
-    return new Manifest(
-        all.isEmpty() ? format : Math.max(format, FORMAT_WITH_GAPS),
-        createdAt,
-        keyspaces,
-        leftOut,
-        all,
-        pins);
+  private static String keyspaceOf(String gap) {
+    return KEYSPACE_OF_GAP.matcher(gap).results().findFirst().orElseThrow().group(1);
   }
 
-  private List<String> doubts(boolean wantsCuts) {
-    List<String> doubts = new ArrayList<>();
-    for (Entry keyspace : keyspaces) {
-      if (wantsCuts
-          && keyspace.kind() == ExportKind.SNAPSHOT
-          && keyspace.partitions().size() > 1
-          && !keyspace.consistent())
-        doubts.add(
-            keyspace.name() + " is not of one instant: its partitions were read without a cut");
-      Set<String> absent = new TreeSet<>();
-      keyspace.partitions().forEach(part -> absent.addAll(part.absent()));
-      if (!absent.isEmpty())
-        doubts.add(
-            keyspace.name()
-                + " was read without "
-                + String.join(", ", absent)
-                + ": writes that were only there are missing");
-    }
-    return doubts;
+  /** Returns a sentence for each thing that the backup lacks without being a gap. */
+  public List<String> notes() {
+    Set<String> withGaps = gaps.stream().map(Manifest::keyspaceOf).collect(Collectors.toSet());
+    List<String> notes = new ArrayList<>();
+    for (String name : leftOut)
+      if (!withGaps.contains(name)) notes.add(name + " is not in this backup");
+    for (Entry keyspace : keyspaces)
+      if (!withGaps.contains(keyspace.name())) keyspace.missingCut().ifPresent(notes::add);
+    return notes;
   }
 }

@@ -1,7 +1,5 @@
 package folkmoot.deploy.backup;
 
-import folkmoot.deploy.client.HttpAnswer;
-import folkmoot.deploy.client.RetryingClient;
 import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Failure;
 import folkmoot.deploy.terminal.Terminal;
@@ -80,12 +78,7 @@ record PartitionRestore(
   /** Sends an import without records, such as {@code versions=new}. */
   static void renew(ClusterAccess cluster, String keyspace, int partition, String what) {
     String path = ClusterAccess.path(keyspace) + "/import?" + what + "&partition=" + partition;
-    try (RetryingClient client = cluster.newClient()) {
-      HttpAnswer answer =
-          ClusterAccess.repeating(
-              () -> ClusterAccess.written(keyspace, client.deliver("POST", path, new byte[0])));
-      ClusterAccess.requireOk(keyspace, answer);
-    }
+    ClusterAccess.requireOk(keyspace, cluster.write(keyspace, "POST", path, new byte[0]));
   }
 
   private Set<String> write(Terminal terminal) {

@@ -24,7 +24,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -35,7 +34,7 @@ public final class Restore implements AutoCloseable {
   private final BackupFile file;
   private final Path temporaryFolder;
   private final Terminal terminal;
-  private final PauseChoice pauseChoice;
+  private final boolean resumes;
 
   /** By their names in the cluster, without the services. */
   private final SortedMap<String, Manifest.Entry> keyspaces;
@@ -51,8 +50,8 @@ public final class Restore implements AutoCloseable {
   /** The keyspaces of entities that an interrupted restore has loaded whole. */
   private final SortedSet<String> loaded = new TreeSet<>();
 
-  /** The keyspaces of entities that stay paused when the restore has ended. */
-  private final SortedSet<String> suspended = new TreeSet<>();
+  /** The version pins that are still to be set, by the names of their keyspaces in the cluster. */
+  private final Map<String, List<Manifest.Pin>> pins = new HashMap<>();
 
   private final List<String> warnings = new ArrayList<>();
 
@@ -60,46 +59,44 @@ public final class Restore implements AutoCloseable {
    * Checks that the cluster can take these keyspaces, and changes nothing.
    *
    * @param chosen by their names in the cluster
+   * @param resumes entities and sagas may go on at once; otherwise they stay paused
    * @throws Failure if it cannot
    */
   public Restore(
       ClusterAccess cluster,
       BackupFile file,
       SortedMap<String, Manifest.Entry> chosen,
-      PauseChoice pauseChoice,
+      boolean resumes,
       Path temporaryFolder,
       Terminal terminal) {
     this.cluster = cluster;
     this.file = file;
     this.temporaryFolder = temporaryFolder;
     this.terminal = terminal;
-    this.pauseChoice = pauseChoice;
+    this.resumes = resumes;
     this.keyspaces = new TreeMap<>(chosen);
     terminal.progress("checking the cluster", "");
     this.streams = new TreeMap<>(chosen);
     streams.values().removeIf(entry -> !entry.hasPositions());
     this.services =
         Optional.ofNullable(keyspaces.remove(Keyspace.SERVICES))
-            .map(entry -> new ServicesRestore(cluster, file, entry, choice(chosen)));
+            .map(entry -> new ServicesRestore(cluster, file, entry, choice(chosen), resumes));
     keyspaces.forEach((name, entry) -> {
       if (entry.content() == KeyspaceContent.ENTITIES)
         pauses.put(
             name, new EntityPause(cluster, name, entry.partitions().size(), file.checksum()));
     });
     if (!areOnlySagasLeft()) plan();
-    pauses.keySet().forEach(this::planPause);
-    pauses.keySet().forEach(this::warnOfEffects);
+    pauses.keySet().forEach(this::warnOfConsumers);
     services.flatMap(ServicesRestore::consumersThatGoBack).ifPresent(warnings::add);
   }
 
-  private void warnOfEffects(String name) {
+  private void warnOfConsumers(String name) {
     Manifest.Entry entry = keyspaces.get(name);
-    RestoreEffects effects = new RestoreEffects();
+    RewoundConsumers consumers = new RewoundConsumers();
     for (int partition = 0; partition < entry.partitions().size(); partition++)
-      file.records(entry, partition).forEach(effects::addOfEntities);
-    if (pauseChoice == PauseChoice.AUTOMATIC && !suspended.contains(name))
-      effects.work(name).ifPresent(warnings::add);
-    effects.consumers(name).ifPresent(warnings::add);
+      file.records(entry, partition).forEach(consumers::addOfEntities);
+    consumers.warning(name).ifPresent(warnings::add);
   }
 
   /** An application that starts on empty disks writes these, and they stand for nothing yet. */
@@ -108,17 +105,6 @@ public final class Restore implements AutoCloseable {
     return kind == KeyKind.FEED
         || kind == KeyKind.MIGRATIONS
         || (kind == KeyKind.CONSUMER && Counters.decode(record.value()) == 0);
-  }
-
-  private void planPause(String name) {
-    Manifest.Entry entry = keyspaces.get(name);
-    if (pauseChoice == PauseChoice.RESUMED) return;
-    boolean mustPause =
-        pauseChoice == PauseChoice.PAUSED
-            || pauses.get(name).isSuspended()
-            || has(entry, record -> record.key().equals(EntityKeys.SUSPENDED));
-    boolean isCopy = !name.equals(entry.name()) && cluster.mayHave(entry.name());
-    if (mustPause || isCopy) suspended.add(name);
   }
 
   /** A pause is neither copied nor compared, since all partitions must get it or none. */
@@ -151,26 +137,23 @@ public final class Restore implements AutoCloseable {
     SortedMap<String, JsonNode> existing = cluster.keyspaces();
     List<String> nodes = cluster.members();
     keyspaces.forEach((name, entry) -> {
+      List<Manifest.Pin> pinned = file.manifest().pinsOf(entry);
       if (existing.containsKey(name)) {
         FittedSettings.requireCompatible(name, entry.settings(), existing.get(name));
         FittedSettings.nameDifferences(name, entry.settings(), existing.get(name), warnings::add);
+        pins.put(
+            name,
+            new VersionPins(cluster, name).missing(pinned, existing.get(name), warnings::add));
         repartition(name, entry, existing.get(name));
         if (pauses.containsKey(name) && pauses.get(name).isReleasing()) loaded.add(name);
         else partitions(name).forEach(PartitionRestore::requireNothingElse);
       } else {
         toCreate.put(name, FittedSettings.of(name, entry.settings(), nodes, warnings::add));
+        pins.put(name, pinned);
       }
-      if (entry.kind() == ExportKind.CRDT) warnOfConflicts(name, entry);
       if (pauses.containsKey(name) && !loaded.contains(name)) requireRightToCall(name, entry);
     });
-    services.ifPresent(all -> {
-      all.idleRecords(groups()).requireNothingElse();
-      if (all.unfinishedSagas() > 0)
-        warnings.add(
-            "unfinished sagas: "
-                + all.unfinishedSagas()
-                + "; those that are not stuck are compensated, which calls their participants");
-    });
+    services.ifPresent(all -> all.idleRecords(groups()).requireNothingElse());
   }
 
   /** Otherwise the import of a call would be refused when a part of the backup is written. */
@@ -206,23 +189,6 @@ public final class Restore implements AutoCloseable {
     repartitioned.values().forEach(Repartitioned::close);
   }
 
-  private void warnOfConflicts(String name, Manifest.Entry entry) {
-    AtomicLong keys = new AtomicLong();
-    RecordPair.join(
-        file.records(entry, 0),
-        () -> null,
-        entry.kind(),
-        key -> {
-          if (CrdtUpdates.hasConflict(key.wanted())) keys.incrementAndGet();
-        });
-    if (keys.get() > 0)
-      warnings.add(
-          name
-              + " has keys with concurrent register values or types: "
-              + keys
-              + "; each gets the first, and the file has all");
-  }
-
   /** Returns a sentence for each thing that will differ from the backup. */
   public List<String> warnings() {
     return List.copyOf(warnings);
@@ -230,23 +196,35 @@ public final class Restore implements AutoCloseable {
 
   /** Returns the keyspaces that the restore leaves paused. */
   public List<String> paused() {
-    return List.copyOf(suspended);
+    return resumes ? List.of() : List.copyOf(pauses.keySet());
+  }
+
+  /** Returns how many sagas the restore leaves paused. */
+  public long pausedSagas() {
+    return services.map(ServicesRestore::pausedSagas).orElse(0L);
+  }
+
+  /** Tells whether the format of the cluster is too old to rule out repeated fencing tokens. */
+  public boolean mayRepeatTokens() {
+    return services.filter(ServicesRestore::mayRepeatTokens).isPresent();
   }
 
   /**
+   * Returns the keys that exceed the limits of the cluster, and so are incomplete.
+   *
    * @param aboveToken new fencing tokens exceed this one, too
    */
-  public void run(long aboveToken, boolean keepsPositions) {
+  public List<String> run(long aboveToken, boolean keepsPositions) {
     List<String> tooLarge = new ArrayList<>();
     try {
       // An interrupted restore may have released some partitions without a pause.
-      for (String name : suspended)
+      for (String name : paused())
         if (areOnlySagasLeft() || loaded.contains(name)) pauses.get(name).suspend();
       // The services keep their versions, which are parts of fencing tokens.
       if (services.isPresent()) PartitionRestore.renew(cluster, Keyspace.SERVICES, 0, "stamps=new");
-      services.ifPresent(all -> all.raiseGeneration(aboveToken));
+      services.ifPresent(all -> all.raiseTokens(aboveToken));
       if (!areOnlySagasLeft()) loadUnlessSplit(tooLarge, keepsPositions);
-      if (pauseChoice == PauseChoice.RESUMED)
+      if (resumes)
         pauses.values().stream().filter(EntityPause::isSuspended).forEach(EntityPause::resume);
       pauses.values().forEach(EntityPause::release);
       services.ifPresent(ServicesRestore::startSagas);
@@ -256,11 +234,7 @@ public final class Restore implements AutoCloseable {
       throw Failure.of(
           ExitCode.UNKNOWN_OUTCOME, failure.getMessage() + "; repeat the command to go on");
     }
-    if (!tooLarge.isEmpty())
-      throw Failure.of(
-              ExitCode.VIOLATION,
-              "these keys exceed the limits of the cluster and are incomplete; all others are restored")
-          .because(tooLarge);
+    return tooLarge;
   }
 
   /** Each request names a partition by its number, to which a split gives another meaning. */
@@ -293,8 +267,9 @@ public final class Restore implements AutoCloseable {
       if (loaded.contains(name)) continue;
       if (toCreate.containsKey(name)) cluster.create(name, toCreate.remove(name));
       // It comes first, so that a repeated restore finds the pause.
-      if (suspended.contains(name)) pauses.get(name).suspend();
+      if (!resumes && pauses.containsKey(name)) pauses.get(name).suspend();
       if (pauses.containsKey(name)) pauses.get(name).pause();
+      pins.get(name).forEach(new VersionPins(cluster, name)::set);
       Manifest.Entry entry = keyspaces.get(name);
       boolean isStaged = false;
       for (PartitionRestore partition : partitions(name)) {

@@ -16,6 +16,7 @@ import folkmoot.protocol.saga.SagaStep;
 import folkmoot.protocol.saga.SagaStore;
 import folkmoot.protocol.stream.StreamKeys;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -25,8 +26,9 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
- * Restores {@code _services} in three steps: the generation, the records that start nothing, and
- * the unfinished sagas. These run at once and change keyspaces, so they come after all comparisons.
+ * Restores {@code _services} in three steps: the base of the fencing tokens, the records that start
+ * nothing, and the unfinished sagas. These may run at once and change keyspaces, so they come after
+ * all comparisons.
  */
 final class ServicesRestore {
   /** Names the restore while its unfinished sagas are written. */
@@ -40,42 +42,65 @@ final class ServicesRestore {
       Pattern.compile(
           LockRule.key("feed:([^:]+:[a-z0-9-]+:[A-Za-z0-9_-]+|[0-9a-f-]{36})(:v[0-9]+)?"));
 
-  private final RestoreEffects effects = new RestoreEffects();
+  private final RewoundConsumers consumers = new RewoundConsumers();
   private final ClusterAccess cluster;
   private final Supplier<Records> backup;
   private final StepRedirection redirection;
   private final byte[] marker;
-  private long backupGeneration;
-  private long presentGeneration;
-  private int unfinished;
+  private final TokenRestore tokens;
+
+  /** Holds the unfinished sagas by their ids, as they are written. */
+  private final Map<String, Saga> unfinished = new HashMap<>();
+
   private boolean areSagasBegun;
 
   /**
    * Reads how far the cluster is, and changes nothing.
    *
    * @param choice tells this restore from those of other keyspaces of the file
+   * @param resumes sagas may call their participants at once
    */
-  ServicesRestore(ClusterAccess cluster, BackupFile file, Manifest.Entry services, String choice) {
+  ServicesRestore(
+      ClusterAccess cluster,
+      BackupFile file,
+      Manifest.Entry services,
+      String choice,
+      boolean resumes) {
     this.cluster = cluster;
     this.backup = () -> file.records(services, 0);
     this.redirection = new StepRedirection(file);
     this.marker = (file.checksum() + choice).getBytes(UTF_8);
+    this.tokens = new TokenRestore(cluster, file.manifest(), services);
     backup.get().forEach(this::noteStored);
+    if (!resumes && !unfinished.isEmpty()) backup.get().forEach(this::pauseIfItCalls);
     ClusterAccess.repeat(() -> present().forEach(this::notePresent));
   }
 
   private void noteStored(BackupRecord record) {
-    effects.addOfServices(record);
-    if (record.key().equals(LockRule.GENERATION))
-      backupGeneration = Counters.decode(record.value());
+    consumers.addOfServices(record);
+    tokens.noteStored(record);
     if (!isUnfinished(record)) return;
-    unfinished++;
-    redirection.noteUnfinished(SagaCodec.saga(record.value()));
+    Saga saga = SagaCodec.saga(record.value());
+    unfinished.put(idOf(record), RestoreRule.saga(saga));
+    redirection.noteUnfinished(saga);
+  }
+
+  private static String idOf(BackupRecord saga) {
+    return saga.key().substring(SagaStore.SAGAS.length());
+  }
+
+  private void pauseIfItCalls(BackupRecord steps) {
+    if (!steps.key().startsWith(SagaStore.STEPS)) return;
+    unfinished.computeIfPresent(
+        steps.key().substring(SagaStore.STEPS.length()),
+        (id, saga) ->
+            RestoreRule.callsParticipant(saga, SagaCodec.steps(steps.value()))
+                ? RestoreRule.paused(saga)
+                : saga);
   }
 
   private void notePresent(BackupRecord record) {
-    if (record.key().equals(LockRule.GENERATION))
-      presentGeneration = Counters.decode(record.value());
+    tokens.notePresent(record);
     if (record.key().equals(RESTORING)) areSagasBegun = Arrays.equals(record.value(), marker);
   }
 
@@ -84,21 +109,23 @@ final class ServicesRestore {
   }
 
   Optional<String> consumersThatGoBack() {
-    return effects.consumers(Keyspace.SERVICES);
+    return consumers.warning(Keyspace.SERVICES);
   }
 
-  int unfinishedSagas() {
-    return unfinished;
+  long pausedSagas() {
+    return unfinished.values().stream()
+        .filter(saga -> saga.lastError().equals(RestoreRule.PAUSED))
+        .count();
+  }
+
+  boolean mayRepeatTokens() {
+    return tokens.mayRepeat();
   }
 
   /** Tells whether an unfinished saga has a step in this keyspace of the backup. */
   boolean hasUnfinishedSagasIn(String keyspace) {
     Set<String> steps = new HashSet<>();
-    backup
-        .get()
-        .filter(ServicesRestore::isUnfinished)
-        .forEach(
-            saga -> steps.add(SagaStore.STEPS + saga.key().substring(SagaStore.SAGAS.length())));
+    unfinished.keySet().forEach(id -> steps.add(SagaStore.STEPS + id));
     return backup
             .get()
             .filter(record ->
@@ -116,9 +143,8 @@ final class ServicesRestore {
     return areSagasBegun;
   }
 
-  void raiseGeneration(long aboveToken) {
-    long generation = RestoreRule.generationAfter(backupGeneration, aboveToken);
-    if (generation > presentGeneration) put(LockRule.GENERATION, Counters.encode(generation));
+  void raiseTokens(long aboveToken) {
+    tokens.raised(aboveToken).ifPresent(base -> put(base.key(), base.value()));
   }
 
   /**
@@ -168,7 +194,7 @@ final class ServicesRestore {
   }
 
   void startSagas() {
-    if (unfinished == 0) return;
+    if (unfinished.isEmpty()) return;
     put(RESTORING, marker);
     ClusterAccess.repeat(this::writeAbsentSagas);
     put(RESTORING, "null".getBytes(UTF_8));
@@ -182,7 +208,7 @@ final class ServicesRestore {
           ExportKind.SNAPSHOT,
           key -> {
             if (!key.present().isEmpty()) return;
-            Saga saga = RestoreRule.saga(SagaCodec.saga(key.wanted().get(0).value()));
+            Saga saga = unfinished.get(idOf(key.wanted().get(0)));
             byte[] record = SagaCodec.encode(saga);
             // The coordinator expects both at the same version.
             writer.write(

@@ -23,10 +23,12 @@ import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -44,11 +46,24 @@ public final class StoredBackups {
   /** An empty file with this ending stands beside each backup, and so shows its loss. */
   private static final String STORED = ".stored";
 
+  /** An empty file with this ending marks a backup from the time of a fork that has ended. */
+  private static final String OF_FORK = ".fork";
+
   /** A point that is older than a backup by more than this shows that the points had stopped. */
   private static final Duration LONGEST_LAG = Duration.ofMinutes(3);
 
-  /** Describes a backup, with the time at which it began. */
-  public record Stored(ArchiveTarget.Listed file, int number, Instant time, boolean hasGaps) {
+  /**
+   * Describes a backup, with the time at which it began.
+   *
+   * @param isOfFork a copy of the cluster may have stored it
+   */
+  public record Stored(
+      ArchiveTarget.Listed file, int number, Instant time, boolean hasGaps, boolean isOfFork) {
+    /** Tells whether it has all data of the right cluster. */
+    public boolean isWhole() {
+      return !hasGaps && !isOfFork && !isMissing();
+    }
+
     public boolean isMissing() {
       return file.bytes() < 0;
     }
@@ -71,8 +86,23 @@ public final class StoredBackups {
   /** Returns the newest first. Files with other names are left alone. */
   public List<Stored> list() {
     SortedMap<String, Stored> all = new TreeMap<>(Comparator.reverseOrder());
-    OpenArchive.asking(() -> target.list(prefix, file -> add(file, all)));
-    return List.copyOf(all.values());
+    Set<String> names = new HashSet<>();
+    OpenArchive.asking(() ->
+        target.list(
+            prefix,
+            file -> {
+              names.add(file.name());
+              add(file, all);
+            }));
+    return all.values().stream()
+        .map(one ->
+            new Stored(
+                one.file(),
+                one.number(),
+                one.time(),
+                one.hasGaps(),
+                names.contains(one.file().name() + OF_FORK)))
+        .toList();
   }
 
   private void add(ArchiveTarget.Listed file, SortedMap<String, Stored> all) {
@@ -89,7 +119,8 @@ public final class StoredBackups {
     try {
       Instant time = TIME.parse(name.group(2), Instant::from);
       int number = Integer.parseInt(name.group(1));
-      return Optional.of(new Stored(file, number, time, name.group(3) != null));
+      return Optional.of(
+          new Stored(file, number, time, name.group(3) != null, /* isOfFork= */ false));
     } catch (DateTimeParseException foreign) {
       return Optional.empty();
     }
@@ -99,7 +130,7 @@ public final class StoredBackups {
   public String store(Path file, Manifest manifest) throws IOException {
     int number = list().stream().mapToInt(Stored::number).max().orElse(0) + 1;
     String time = TIME.format(Instant.parse(manifest.createdAt()));
-    String gaps = manifest.gaps().isEmpty() && !manifest.lacksCopies() ? "" : "-gaps";
+    String gaps = manifest.gaps().isEmpty() ? "" : "-gaps";
     String name = String.format(Locale.ROOT, "%s%09d-%s%s.zip", prefix, number, time, gaps);
     long bytes = Files.size(file);
     OpenArchive.asking(() ->
@@ -134,21 +165,31 @@ public final class StoredBackups {
     }
   }
 
+  /** Marks the backups since a time as those of a fork, and returns them. */
+  public List<Stored> markFork(Instant began) {
+    List<Stored> since = list().stream().filter(one -> !one.time().isBefore(began)).toList();
+    for (Stored one : since)
+      if (!one.isOfFork())
+        OpenArchive.asking(() -> target.put(one.file().name() + OF_FORK, new byte[0]));
+    return since;
+  }
+
+  private Optional<Stored> lastWhole(Optional<Instant> upTo) {
+    return list().stream()
+        .filter(one -> one.isWhole() && !one.time().isAfter(upTo.orElse(Instant.MAX)))
+        .findFirst();
+  }
+
   /** Returns the last whole backup up to a time, if that is much newer than a point. */
   public Optional<Stored> newerThan(Instant point, Optional<Instant> upTo) {
-    return list().stream()
-        .filter(one ->
-            !one.hasGaps() && !one.isMissing() && !one.time().isAfter(upTo.orElse(Instant.MAX)))
-        .findFirst()
-        .filter(one -> one.time().isAfter(point.plus(LONGEST_LAG)));
+    return lastWhole(upTo).filter(one -> one.time().isAfter(point.plus(LONGEST_LAG)));
   }
 
   /** Deletes what is too old by its name and also by the target's clock, and returns the names. */
   public List<String> deleteExpired(String newName, Duration keep) {
     List<Stored> all =
         list().stream().dropWhile(one -> !one.file().name().equals(newName)).toList();
-    Stored spared =
-        all.stream().filter(one -> !one.hasGaps() && !one.isMissing()).findFirst().orElse(null);
+    Stored spared = all.stream().filter(Stored::isWhole).findFirst().orElse(null);
     List<String> deleted = new ArrayList<>();
     for (Stored one : all) {
       long byName = Duration.between(one.time(), all.get(0).time()).abs().toMillis();
@@ -156,27 +197,42 @@ public final class StoredBackups {
       if (one.equals(spared) || Math.min(byName, byTarget) <= keep.toMillis()) continue;
       OpenArchive.asking(() -> target.delete(one.file().name() + STORED));
       OpenArchive.asking(() -> target.delete(one.file().name()));
+      if (one.isOfFork()) OpenArchive.asking(() -> target.delete(one.file().name() + OF_FORK));
       deleted.add(one.file().name());
     }
     return deleted;
   }
 
-  /** Fetches the last backup that began up to a time. */
+  /** Fetches the last backup that began up to a time. In a fork, only the user can choose one. */
   public Manifest fetch(Optional<Instant> upTo, Path into, List<String> warnings)
       throws IOException {
-    signOfFork()
-        .ifPresent(
-            sign -> warnings.add(sign + ", so the backup may be that of a copy of the cluster"));
     Instant limit = upTo.orElse(Instant.MAX);
-    for (Stored one : list()) {
-      if (one.time().isAfter(limit)) continue;
-      Instant stored = Instant.ofEpochMilli(one.file().modifiedMillis());
-      if (stored.isAfter(limit))
-        warnings.add(
-            "the backup was stored at " + stored + ", so it may have writes from after " + limit);
-      return fetch(one, into);
+    Stored last =
+        list().stream()
+            .filter(one -> !one.time().isAfter(limit))
+            .findFirst()
+            .orElseThrow(() -> OpenArchive.nothing("stored backup", upTo));
+    Optional<String> fork = last.isOfFork() ? Optional.of("the archive was forked") : signOfFork();
+    if (fork.isPresent()) {
+      String doubt =
+          fork.get()
+              + ", so the backup of "
+              + last.time()
+              + " may be that of a copy of the cluster";
+      if (upTo.isEmpty())
+        throw Failure.usage(
+            doubt
+                + ": choose a backup with --at, from the times that `moot archive TARGET --stored` lists");
+      warnings.add(doubt);
     }
-    throw OpenArchive.nothing("stored backup", upTo);
+    Instant stored = Instant.ofEpochMilli(last.file().modifiedMillis());
+    if (stored.isAfter(limit))
+      warnings.add(
+          "the backup was stored at " + stored + ", so it may have writes from after " + limit);
+    if (last.hasGaps())
+      lastWhole(upTo)
+          .ifPresent(whole -> warnings.add("the last backup without gaps is --at " + whole.time()));
+    return fetch(last, into);
   }
 
   /** Fetches a backup, and checks all its records. */

@@ -95,6 +95,7 @@ final class ArchiveCommand extends MootCommand {
         chosen = Optional.empty();
       }
       if (!isOnlyStored) addPoints(new ArchivedPoints(archive, id, chosen, terminal));
+      if (isOnlyStored && limit.isPresent()) requireNoFork(backups);
       BackupFileCommand.warn(warnings, terminal);
       warnings.forEach(result.putArray("warnings")::add);
       addBackups(backups);
@@ -114,18 +115,28 @@ final class ArchiveCommand extends MootCommand {
     return ExitCode.OK;
   }
 
+  private static void requireNoFork(StoredBackups backups) {
+    Optional<String> fork = backups.signOfFork();
+    if (fork.isPresent())
+      throw Failure.usage(
+          fork.get()
+              + ", so --max-age cannot tell the backups of this cluster from those of a copy");
+  }
+
   /** A scheduled backup does not say which side has written it, so only the user can decide. */
   private void endFork(ArchivedPoints points, StoredBackups backups, Terminal terminal) {
-    List<PointName> deleted = points.endFork();
+    List<PointName> deleted = points.endFork(foreign -> markBackups(foreign, backups));
     result.put("deletedPoints", deleted.size());
     terminal.say("the fork has ended; points of other histories deleted: " + deleted.size());
+  }
+
+  private void markBackups(List<PointName> foreign, StoredBackups backups) {
     Instant began =
-        deleted.stream().map(PointName::time).min(Instant::compareTo).orElse(Instant.MAX);
-    for (StoredBackups.Stored one : backups.list())
-      if (!one.time().isBefore(began))
-        warnings.add(
-            one.file().name()
-                + " may be a backup of the other cluster: delete it, or take a newer one");
+        foreign.stream().map(PointName::time).min(Instant::compareTo).orElse(Instant.MAX);
+    for (StoredBackups.Stored one : backups.markFork(began))
+      warnings.add(
+          one.file().name()
+              + " may be a backup of the other cluster, so only --at fetches it: take a newer one");
   }
 
   private void addPoints(ArchivedPoints points) {
@@ -158,17 +169,22 @@ final class ArchiveCommand extends MootCommand {
   private void addBackups(StoredBackups backups) throws IOException {
     ArrayNode listed = result.putArray("backups");
     List<StoredBackups.Stored> all = backups.list();
-    all.stream().filter(one -> !one.hasGaps()).limit(1).forEach(one -> latest.add(one.time()));
+    all.stream()
+        .filter(StoredBackups.Stored::isWhole)
+        .limit(1)
+        .forEach(one -> latest.add(one.time()));
     for (StoredBackups.Stored one : all) {
       if (checks || one.isMissing()) check(backups, one);
       table.row(
           "backup",
           one.time(),
           "",
-          one.file().bytes() + (one.hasGaps() ? " bytes, with gaps" : " bytes"));
+          one.file().bytes()
+              + (one.hasGaps() ? " bytes, with gaps" : " bytes")
+              + (one.isOfFork() ? ", perhaps of a copy" : ""));
       ObjectNode row = listed.addObject().put("createdAt", one.time().toString());
       row.put("file", one.file().name()).put("bytes", one.file().bytes());
-      row.put("hasGaps", one.hasGaps());
+      row.put("hasGaps", one.hasGaps()).put("ofFork", one.isOfFork());
     }
   }
 }

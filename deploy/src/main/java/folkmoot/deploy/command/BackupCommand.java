@@ -13,6 +13,7 @@ import folkmoot.deploy.terminal.Failure;
 import folkmoot.deploy.terminal.FileProblem;
 import folkmoot.deploy.terminal.Terminal;
 import folkmoot.node.journal.DurableFiles;
+import folkmoot.protocol.catalog.Keyspace;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,6 +46,13 @@ final class BackupCommand extends BackupFileCommand {
       description = "Only these keyspaces; _services names the services (all).")
   List<String> keyspaces = List.of();
 
+  @Option(
+      names = "--without",
+      split = ",",
+      paramLabel = "NAME",
+      description = "Leaves these keyspaces out, and counts them as no gaps (none).")
+  List<String> without = List.of();
+
   @Option(names = "--compress", description = "Compresses the file, which takes much longer.")
   boolean compresses;
 
@@ -52,12 +60,6 @@ final class BackupCommand extends BackupFileCommand {
       names = "--no-cut",
       description = "Pauses no writes; the partitions are then not of one instant.")
   boolean hasNoCut;
-
-  @Option(
-      names = "--strict",
-      description =
-          "Counts a copy that does not answer, or a missing cut, as a gap: keeps the file, and ends with 7.")
-  boolean isStrict;
 
   @Option(
       names = "--data-dir",
@@ -104,7 +106,9 @@ final class BackupCommand extends BackupFileCommand {
 
   @Override
   ExitCode run(Terminal terminal) {
-    keyspaces.forEach(BackupFileCommand::requireName);
+    keyspaces.forEach(name -> requireName("--keyspace", name));
+    without.forEach(name -> requireName("--without", name));
+    requireOneViewOfGaps();
     requireFittingOptions();
     try {
       if (to != null) return store(terminal);
@@ -123,9 +127,14 @@ final class BackupCommand extends BackupFileCommand {
     if ((file == null) == (to == null)) throw Failure.usage("name either FILE or --to TARGET");
     if (Stream.of(to, archive, dataDir).filter(Objects::nonNull).count() > 1)
       throw Failure.usage("--to, --archive and --data-dir: only one of them is allowed");
-    if (isStrict && (archive != null || dataDir != null))
+    if (!keyspaces.isEmpty() && !without.isEmpty())
+      throw Failure.usage("--keyspace, --without: one or the other");
+    // Only a token that may read the services is sure to see all keyspaces.
+    if (without.contains(Keyspace.SERVICES))
+      throw Failure.usage("--without _services is not allowed: name the others in --keyspace");
+    if (!without.isEmpty() && fetchesStored)
       throw Failure.usage(
-          "--strict is for the backup of a running cluster, not for --archive or --data-dir");
+          "--without: --stored fetches a file as it is, so choose keyspaces in `moot restore`");
     if (keep != null && to == null) throw Failure.usage("--keep needs --to TARGET");
     if (archive == null && (at != null || fetchesStored || clusterId != null))
       throw Failure.usage("--at, --stored and --cluster need --archive TARGET");
@@ -212,22 +221,29 @@ final class BackupCommand extends BackupFileCommand {
     try {
       Manifest manifest = read(part, terminal);
       long bytes = Files.size(part);
-      String written = publish(part, !manifest.gaps().isEmpty());
+      String written = publish(part, isRefused(manifest));
       return finish(manifest, object().put("bytes", bytes).put("file", written), terminal);
     } finally {
       Files.deleteIfExists(part);
     }
   }
 
+  private boolean isRefused(Manifest manifest) {
+    return !allowsGaps && !manifest.allGaps().isEmpty();
+  }
+
   private ExitCode finish(Manifest manifest, ObjectNode written, Terminal terminal) {
-    warnings.addAll(manifest.warnings(byName(manifest)));
+    warnings.addAll(manifest.allGaps());
+    warnings.addAll(manifest.notes());
     warn(warnings, terminal);
     terminal.result(summary(manifest, byName(manifest), warnings, terminal).setAll(written));
     if (archive != null) terminal.say("as of " + Terminal.plain(manifest.createdAt()));
     terminal.say("wrote and checked " + written.get("bytes") + " bytes");
-    if (manifest.gaps().isEmpty()) return ExitCode.OK;
+    if (!isRefused(manifest)) return ExitCode.OK;
     terminal.complain(
-        "the backup has gaps, and was written to " + Terminal.plain(written.get("file").asText()));
+        "the backup has gaps, and was written to "
+            + Terminal.plain(written.get("file").asText())
+            + ": remove their causes and repeat the command, or pass --allow-gaps");
     return ExitCode.VIOLATION;
   }
 
@@ -237,11 +253,9 @@ final class BackupCommand extends BackupFileCommand {
       String id = target.choose(clusterId);
       StoredBackups backups = new StoredBackups(target, id, terminal);
       if (fetchesStored) return backups.fetch(upTo, into, warnings);
-      Backup.Options options =
-          new Backup.Options(keyspaces, compresses, /* cuts= */ false, /* isStrict= */ false);
       Manifest point =
           new ArchivedPoints(target, id, Optional.ofNullable(history), terminal)
-              .write(upTo, options, into, warnings);
+              .write(upTo, options(), into, warnings);
       backups
           .newerThan(Instant.parse(point.createdAt()), upTo)
           .ifPresent(newer ->
@@ -259,15 +273,20 @@ final class BackupCommand extends BackupFileCommand {
 
   private Manifest read(Path into, Terminal terminal) throws IOException {
     if (archive != null) return readArchive(time(), into, terminal);
-    if (dataDir != null) return FolderBackup.write(dataDir, keyspaces, into, compresses, terminal);
+    if (dataDir != null) return FolderBackup.write(dataDir, options(), into, terminal);
     try (ClusterAccess cluster = connect()) {
-      return Backup.write(
-          cluster, new Backup.Options(keyspaces, compresses, !hasNoCut, isStrict), into, terminal);
+      return Backup.write(cluster, options(), into, terminal);
     }
   }
 
-  /** Returns the name of the file. A backup with gaps never replaces another file. */
-  private String publish(Path part, boolean hasGaps) throws IOException {
+  /** A point of an archive and a stopped node are of one instant without a cut. */
+  private Backup.Options options() {
+    boolean cuts = !hasNoCut && archive == null && dataDir == null;
+    return new Backup.Options(keyspaces, without, compresses, cuts);
+  }
+
+  /** Returns the name of the file. A refused backup never replaces another file. */
+  private String publish(Path part, boolean isRefused) throws IOException {
     if (file.equals("-")) {
       Files.copy(part, surroundings.out());
       if (surroundings.out().checkError())
@@ -275,7 +294,7 @@ final class BackupCommand extends BackupFileCommand {
       return file;
     }
     Path target = destination();
-    for (int number = 1; hasGaps && Files.exists(target); number++)
+    for (int number = 1; isRefused && Files.exists(target); number++)
       target = Path.of(destination() + ".gaps-" + number);
     Files.move(part, target, StandardCopyOption.ATOMIC_MOVE);
     DurableFiles.syncFolder(part.getParent());

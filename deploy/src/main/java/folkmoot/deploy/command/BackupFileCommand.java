@@ -31,6 +31,12 @@ abstract class BackupFileCommand extends MootCommand {
       description = "How long to try when no node or target answers (60).")
   int patienceSeconds = 60;
 
+  @Option(names = "--strict", description = "Ends with 7 if the backup has gaps (the default).")
+  boolean isStrict;
+
+  @Option(names = "--allow-gaps", description = "Takes a backup with gaps for a whole one.")
+  boolean allowsGaps;
+
   BackupFileCommand(Dependencies dependencies) {
     super(dependencies);
   }
@@ -45,12 +51,16 @@ abstract class BackupFileCommand extends MootCommand {
     return Duration.ofSeconds(patienceSeconds);
   }
 
-  static void requireName(String name) {
+  final void requireOneViewOfGaps() {
+    if (isStrict && allowsGaps) throw Failure.usage("--strict, --allow-gaps: one or the other");
+  }
+
+  static void requireName(String option, String name) {
     if (name.equals(Keyspace.SERVICES)) return;
     Optional<InvalidSetting> wrong = KeyspaceRule.checkName(name);
     if (wrong.isPresent())
       throw Failure.usage(
-          "--keyspace '" + Terminal.plain(name) + "': the name " + wrong.get().reason());
+          option + " '" + Terminal.plain(name) + "': the name " + wrong.get().reason());
   }
 
   /** Returns a new file that only its owner can read. It is deleted also after Ctrl-C. */
@@ -107,7 +117,7 @@ abstract class BackupFileCommand extends MootCommand {
               + (entry.records() == 1 ? " record" : " records"));
     });
     manifest.leftOut().forEach(result.putArray("leftOut")::add);
-    manifest.gaps().forEach(result.putArray("gaps")::add);
+    manifest.allGaps().forEach(result.putArray("gaps")::add);
     warnings.forEach(result.putArray("warnings")::add);
     return result;
   }

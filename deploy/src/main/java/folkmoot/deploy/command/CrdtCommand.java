@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
       "  or_set           add JSON, remove JSON",
       "  flag             enable",
       "  lww_register     set JSON",
-      "  mv_register      set JSON",
+      "  mv_register      set JSON, add JSON",
       "  or_map           put FIELD JSON, remove FIELD",
       "  text             insert POSITION TEXT, delete POSITION LENGTH",
       "",

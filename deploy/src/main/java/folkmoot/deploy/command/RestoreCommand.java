@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import folkmoot.deploy.backup.BackupFile;
 import folkmoot.deploy.backup.ClusterAccess;
 import folkmoot.deploy.backup.Manifest;
-import folkmoot.deploy.backup.PauseChoice;
 import folkmoot.deploy.backup.Restore;
+import folkmoot.deploy.backup.TypeConflicts;
 import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Failure;
 import folkmoot.deploy.terminal.FileProblem;
@@ -16,9 +16,12 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -31,7 +34,7 @@ import picocli.CommandLine.Parameters;
       "It checks the whole file first, and never replaces a value. Repeat the command after an interruption."
     })
 final class RestoreCommand extends BackupFileCommand {
-  /** Tokens of the next generation must still have at most 18 digits. */
+  /** The tokens above this one must still have at most 18 digits. */
   private static final long HIGHEST_TOKEN = 900_000_000_000_000_000L;
 
   @Parameters(paramLabel = "FILE", description = "From moot backup; - for standard input.")
@@ -56,12 +59,12 @@ final class RestoreCommand extends BackupFileCommand {
       description = "Make new fencing tokens higher than this one, too.")
   long aboveToken;
 
-  @Option(names = "--paused", description = "Leave the keyspaces of entities paused.")
+  @Option(names = "--paused", description = "Leave entities and sagas paused (the default).")
   boolean isPaused;
 
   @Option(
       names = "--resume",
-      description = "Let entities run, even beside their original or if they were paused.")
+      description = "Let entities and sagas go on at once, and call other systems.")
   boolean resumes;
 
   @Option(names = "--keep-positions", description = "Give new events the positions of lost ones.")
@@ -75,6 +78,7 @@ final class RestoreCommand extends BackupFileCommand {
   ExitCode run(Terminal terminal) {
     if (aboveToken < 0 || aboveToken > HIGHEST_TOKEN)
       throw Failure.usage("--above-token " + aboveToken + ": from 0 to " + HIGHEST_TOKEN);
+    requireOneViewOfGaps();
     if (isPaused && resumes) throw Failure.usage("--paused, --resume: one or the other");
     try (BackupFile backup = open()) {
       restore(backup, terminal);
@@ -112,46 +116,80 @@ final class RestoreCommand extends BackupFileCommand {
     SortedMap<String, Manifest.Entry> chosen = chosen(byName(manifest));
     if (aboveToken > 0 && !chosen.containsKey(Keyspace.SERVICES))
       throw Failure.usage("--above-token is allowed only if _services is restored");
-    List<String> warnings = new ArrayList<>(manifest.warnings(chosen));
+    List<String> gaps = gaps(backup, chosen.values());
+    if (!gaps.isEmpty() && !allowsGaps)
+      throw Failure.of(
+              ExitCode.VIOLATION,
+              "the backup has gaps, and nothing was changed: take another one, choose keyspaces with --keyspace, or pass --allow-gaps")
+          .because(gaps.stream().map(Terminal::plain).toList());
+    List<String> warnings = new ArrayList<>(gaps);
+    warnings.addAll(manifest.notes());
     warn(warnings, terminal);
-    List<String> paused = List.of();
-    if (!checksOnly) {
-      try (ClusterAccess cluster = connect();
-          Restore restore =
-              new Restore(cluster, backup, chosen, pauseChoice(), temporaryFolder(), terminal)) {
-        warn(restore.warnings(), terminal);
-        int shown = restore.warnings().size();
-        if (!isDryRun) restore.run(aboveToken, keepsPositions);
-        warn(restore.warnings().stream().skip(shown).toList(), terminal);
-        warnings.addAll(restore.warnings());
-        paused = restore.paused();
-      }
-    }
+    Outcome outcome = checksOnly ? Outcome.NONE : load(backup, chosen, warnings, terminal);
     ObjectNode result = summary(manifest, chosen, warnings, terminal);
-    paused.forEach(result.putArray("paused")::add);
+    outcome.paused().forEach(result.putArray("paused")::add);
+    result.put("pausedSagas", outcome.pausedSagas());
     terminal.result(result.put("restored", !checksOnly && !isDryRun));
-    terminal.say("the backup of " + Terminal.plain(manifest.createdAt()) + " " + outcome(manifest));
-    if (!checksOnly && aboveToken == 0 && chosen.containsKey(Keyspace.SERVICES))
+    terminal.say(
+        "the backup of " + Terminal.plain(manifest.createdAt()) + " " + state(manifest, gaps));
+    if (outcome.mayRepeatTokens() && aboveToken == 0)
       terminal.say(
-          "fencing tokens can repeat if this file was restored before, or is older than a recovery:"
+          "below format 21, fencing tokens can repeat if this file was restored before, or is older than a recovery:"
               + " then pass the highest token that your resources have seen as --above-token");
-    String state = isDryRun ? " would be paused" : " is paused";
-    for (String name : paused)
-      terminal.say(Terminal.plain(name + state + " until `moot entity resume " + name + "`"));
+    outcome.howToResume(isDryRun).ifPresent(terminal::say);
   }
 
-  private PauseChoice pauseChoice() {
-    if (isPaused) return PauseChoice.PAUSED;
-    return resumes ? PauseChoice.RESUMED : PauseChoice.AUTOMATIC;
-  }
+  /** Says what a restore leaves to the operator. */
+  private record Outcome(List<String> paused, long pausedSagas, boolean mayRepeatTokens) {
+    static final Outcome NONE = new Outcome(List.of(), 0, false);
 
-  private String outcome(Manifest manifest) {
-    if (checksOnly) {
-      if (!manifest.gaps().isEmpty()) return "can be read, and has gaps";
-      if (manifest.lacksCopies()) return "can be read, and may lack writes";
-      return manifest.hasDoubts() ? "can be read, and is not of one instant" : "is whole";
+    Optional<String> howToResume(boolean isDryRun) {
+      List<String> commands = new ArrayList<>();
+      paused.forEach(name -> commands.add("moot entity resume " + Terminal.plain(name)));
+      if (pausedSagas > 0) commands.add("moot saga resume");
+      if (commands.isEmpty()) return Optional.empty();
+      return Optional.of(
+          "the restored work %s paused until you run `%s`"
+              .formatted(isDryRun ? "would be" : "is", String.join(" && ", commands)));
     }
-    return isDryRun ? "can be restored; nothing was changed" : "is restored and compared";
+  }
+
+  private List<String> gaps(BackupFile backup, Collection<Manifest.Entry> chosen) {
+    Manifest manifest = backup.manifest();
+    List<String> gaps =
+        new ArrayList<>(keyspaces.isEmpty() ? manifest.allGaps() : manifest.gapsOf(chosen));
+    chosen.forEach(keyspace -> TypeConflicts.of(backup, keyspace).ifPresent(gaps::add));
+    return gaps;
+  }
+
+  private Outcome load(
+      BackupFile backup,
+      SortedMap<String, Manifest.Entry> chosen,
+      List<String> warnings,
+      Terminal terminal) {
+    try (ClusterAccess cluster = connect();
+        Restore restore =
+            new Restore(cluster, backup, chosen, resumes, temporaryFolder(), terminal)) {
+      warn(restore.warnings(), terminal);
+      int shown = restore.warnings().size();
+      List<String> tooLarge = isDryRun ? List.of() : restore.run(aboveToken, keepsPositions);
+      warn(restore.warnings().stream().skip(shown).toList(), terminal);
+      warnings.addAll(restore.warnings());
+      Outcome outcome =
+          new Outcome(restore.paused(), restore.pausedSagas(), restore.mayRepeatTokens());
+      if (tooLarge.isEmpty()) return outcome;
+      throw Failure.of(
+              ExitCode.VIOLATION,
+              "these keys exceed the limits of the cluster and are incomplete; all others are restored")
+          .because(Stream.concat(tooLarge.stream(), outcome.howToResume(false).stream()).toList());
+    }
+  }
+
+  private String state(Manifest manifest, List<String> gaps) {
+    if (!checksOnly)
+      return isDryRun ? "can be restored; nothing was changed" : "is restored and compared";
+    if (!gaps.isEmpty()) return "can be read, and has gaps";
+    return manifest.notes().isEmpty() ? "is whole" : "can be read, and lacks what is named above";
   }
 
   private SortedMap<String, Manifest.Entry> chosen(SortedMap<String, Manifest.Entry> all) {
@@ -161,8 +199,8 @@ final class RestoreCommand extends BackupFileCommand {
       String[] names = word.split("=", 2);
       String from = names[0];
       String to = names[names.length - 1];
-      requireName(from);
-      requireName(to);
+      requireName("--keyspace", from);
+      requireName("--keyspace", to);
       if (!all.containsKey(from))
         throw Failure.usage(
             "--keyspace "

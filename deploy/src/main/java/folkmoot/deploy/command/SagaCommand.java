@@ -22,11 +22,13 @@ final class SagaCommand extends MootCommand {
         new SagaListCommand(dependencies),
         new SagaShowCommand(dependencies),
         new SagaResolveCommand(dependencies),
+        new SagaResumeCommand(dependencies),
         new SagaCancelCommand(dependencies));
   }
 
   @Override
   ExitCode run(Terminal terminal) {
-    throw Failure.usage("saga: start, list, show, resolve or cancel (see `moot saga --help`)");
+    throw Failure.usage(
+        "saga: start, list, show, resolve, resume or cancel (see `moot saga --help`)");
   }
 }

@@ -1,6 +1,8 @@
 package folkmoot.deploy.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import folkmoot.deploy.client.ClusterClient.Reply;
 import folkmoot.deploy.client.HttpAnswer;
 import folkmoot.deploy.client.KeyPath;
@@ -12,6 +14,7 @@ import folkmoot.deploy.terminal.Terminal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /** Reads and shows sagas for the parts of {@code moot saga}. */
 abstract class SagaSubcommand extends AskingCommand {
@@ -90,6 +93,34 @@ abstract class SagaSubcommand extends AskingCommand {
       case "stuck" -> ExitCode.VIOLATION;
       default -> ExitCode.UNKNOWN_OUTCOME;
     };
+  }
+
+  /** Resolves sagas by their ids, and skips those that are stuck no longer. */
+  static ExitCode resolveAll(
+      List<JsonNode> stuck, Function<String, Reply> resolve, Terminal terminal) {
+    ObjectNode result = object();
+    ArrayNode resolved = result.putArray("resolved");
+    for (JsonNode saga : stuck) {
+      String each = saga.path("id").asText();
+      try {
+        HttpAnswer answer = resolve.apply(each).answer();
+        answer.warnings().forEach(terminal::warn);
+        if (answer.ok()) resolved.add(each);
+        else if (!answer.json().path("code").asText().equals("saga_state"))
+          throw Failure.of(Verdict.of(answer, true), answer.error());
+      } catch (Failure failure) {
+        throw Failure.of(
+            failure.exitCode(),
+            progress(resolved, stuck) + "; at " + each + ": " + failure.getMessage());
+      }
+    }
+    terminal.say(progress(resolved, stuck));
+    terminal.result(result);
+    return ExitCode.OK;
+  }
+
+  private static String progress(ArrayNode resolved, List<JsonNode> stuck) {
+    return "resolved " + resolved.size() + " of " + stuck.size() + " stuck sagas";
   }
 
   static ExitCode show(Reply reply, boolean write, Terminal terminal) {

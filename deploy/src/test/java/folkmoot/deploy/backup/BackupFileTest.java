@@ -155,7 +155,7 @@ class BackupFileTest {
 
   @Test
   void aRightChecksumIsNotEnough() throws IOException {
-    assertRefused(backup(Manifest.FORMAT_WITH_POSITIONS + 1, VALUES.size()), "has format 4");
+    assertRefused(backup(Manifest.FORMAT_WITH_OFFSET + 1, VALUES.size()), "has format 5");
     assertRefused(backup(Manifest.FORMAT, 8), "7 records instead of 8");
   }
 }

@@ -42,7 +42,9 @@ class MissingWritesTest {
           or_map       | {"a":1}       | {"a":2}             | refused
           text         | "😀bc"        | "😀"                | op:insert,position:1,text:bc
           text         | "abc"         | "b"                 | refused
-          mv_register  | [1,2]         | [1]                 | ''
+          mv_register  | [1,2]         |                     | op:set,value:1 op:add,value:2
+          mv_register  | [1,2]         | [1]                 | op:add,value:2
+          mv_register  | [1,2]         | [1,3]               | refused
           lww_register | 1             | 2                   | refused
           """)
   void writes(String type, String wanted, String present, String expected) {

@@ -129,16 +129,44 @@ class ArchiveCommandTest {
     assertThat(moot(7, "backup FILE --archive TARGET --stored").get("gaps")).hasSize(1);
   }
 
+  @Test
+  void aBackupWithGapsNamesTheLastWholeOne() {
+    String whole = moot(0, "backup --to TARGET").get("createdAt").asText();
+    export = page("\"some keys\"");
+    moot(0, "backup --to TARGET --allow-gaps");
+    assertThat(moot(7, "backup FILE --archive TARGET --stored").toString())
+        .contains("--at " + whole);
+    assertThat(moot(0, "archive TARGET").get("latest").asText()).isEqualTo(whole);
+  }
+
+  @Test
+  void aBackupOfAnEndedForkIsNeitherChosenNorSpared() throws IOException {
+    Path own = oldFile(ID, "000000001" + LONG_AGO + ".zip");
+    Path doubtful = oldFile(ID, "000000002" + LONG_AGO + ".zip");
+    Path mark = oldFile(ID, doubtful.getFileName() + ".fork");
+    assertThat(moot(2, "backup FILE --archive TARGET --stored").toString()).contains("--at");
+
+    export = page("\"some keys\"");
+    moot(7, "backup --to TARGET --keep 7d");
+    assertThat(own).exists();
+    assertThat(List.of(doubtful, mark)).noneMatch(Files::exists);
+  }
+
   /** The second file is damaged, so nothing says whether its term has left out points. */
   @ParameterizedTest
   @CsvSource({"terms, 000000000002-000000000007-fork", "latest, 000000000002-000000000000"})
-  void noBackupExpiresInAFork(String folder, String file) throws IOException {
+  void noBackupExpiresOrIsChosenInAFork(String folder, String file) throws IOException {
     Path expired = oldFile(ID, "000000001" + LONG_AGO + ".zip");
     Files.createFile(Files.createDirectories(target.resolve(ID + "/" + folder)).resolve(file));
-    assertThat(moot(0, "backup --to TARGET --keep 7d").get("warnings").toString())
-        .contains("forked");
-    assertThat(moot(0, "backup FILE --archive TARGET --stored").get("warnings").toString())
-        .contains("forked");
+    JsonNode stored = moot(0, "backup --to TARGET --keep 7d");
+    assertThat(stored.get("warnings").toString()).contains("forked");
+    String time = stored.get("createdAt").asText();
+    assertThat(moot(2, "backup FILE --archive TARGET --stored").toString())
+        .contains("forked", "--at");
+    assertThat(output).isEmptyDirectory();
+    assertThat(moot(2, "archive TARGET --stored --max-age 2h").toString()).contains("forked");
+    assertThat(moot(0, "archive TARGET --stored").toString()).contains(time);
+    moot(0, "backup FILE --archive TARGET --stored --at " + time);
     assertThat(expired).exists();
   }
 
@@ -202,6 +230,11 @@ class ArchiveCommandTest {
     "2, backup --to TARGET --archive TARGET, only one",
     "2, backup --to TARGET --keep 0d, such as",
     "2, backup --to TARGET --keyspace shop, all keyspaces",
+    "2, backup FILE --strict --allow-gaps, one or the other",
+    "2, backup FILE --keyspace shop --without chain, one or the other",
+    "2, backup FILE --without _services, --keyspace",
+    "2, backup FILE --without a/b, --without 'a/b'",
+    "2, backup FILE --archive TARGET --stored --without shop, moot restore",
     "2, backup FILE --keep 7d, needs --to",
     "2, backup FILE --at 2027-03-01T09:30Z, need --archive",
     "2, backup FILE --archive TARGET --at 2027-03-01T09:30:00, a zone",

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedDeque;
@@ -18,6 +19,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs backup and restore against a node that answers by a script. */
 class BackupCommandTest {
@@ -28,11 +31,14 @@ class BackupCommandTest {
   private final StubNode node = new StubNode(asked -> answer(asked.path()));
   private Shell shell;
   private String file;
+  private volatile String groups = "[{}]";
 
   BackupCommandTest() throws IOException {}
 
   private Answer answer(String path) {
+    if (path.contains("/shop/cuts")) return error(507, "disk_full");
     if (path.contains("/shop/")) return pages.remove();
+    if (path.endsWith("/shop")) return new Answer(200, "{\"groups\":" + groups + "}");
     if (path.contains("/chain/")) return error(400, "not_offered");
     if (path.contains("/_services/")) return error(404, "keyspace_not_found");
     return new Answer(200, "{\"keyspaces\":[{\"name\":\"chain\"},{\"name\":\"shop\"}]}");
@@ -52,6 +58,25 @@ class BackupCommandTest {
             .formatted(cursor, key));
   }
 
+  /** Returns the only page of a partition. Single quotes stand for double ones. */
+  private static Answer onlyPage(String fields, String... records) {
+    String head = "{'group':'shop.2.0','cursor':null," + fields + "}\n";
+    return new Answer(200, (head + String.join("\n", records) + "\n").replace('\'', '"'));
+  }
+
+  private void script(String fault) {
+    int partitions = fault.equals("cut") ? 2 : 1;
+    groups = Collections.nCopies(partitions, "{}").toString();
+    String fields =
+        "'kind':'snapshot','settings':{'partitions':%d},'absent':[%s]"
+            .formatted(partitions, fault.equals("copy") ? "'node-3'" : "");
+    pages.addAll(Collections.nCopies(partitions, onlyPage(fields, "{'key':'a','value':1}")));
+  }
+
+  private int moot(String line) {
+    return shell.run(line.replace("FILE", file).split(" +", 0));
+  }
+
   @BeforeEach
   void cluster() throws IOException {
     shell = new Shell(home);
@@ -65,7 +90,7 @@ class BackupCommandTest {
   }
 
   @Test
-  void aLostExportBeginsAgainAndAPlugInIsNamed() throws IOException {
+  void aLostExportBeginsAgain() throws IOException {
     pages.addAll(
         List.of(
             page("an old key", "\"x\""),
@@ -75,9 +100,8 @@ class BackupCommandTest {
             error(410, "export_lost"),
             page("new", "null")));
 
-    assertThat(shell.run("backup", file)).as(shell.err()).isZero();
+    assertThat(moot("backup FILE --without chain")).as(shell.err()).isZero();
 
-    assertThat(shell.err()).contains("chain is left out");
     assertThat(Files.getPosixFilePermissions(Path.of(file)))
         .isEqualTo(PosixFilePermissions.fromString("rw-------"));
     try (ZipFile zip = new ZipFile(file)) {
@@ -90,6 +114,61 @@ class BackupCommandTest {
     assertThat(shell.json().get("records")).hasToString("{\"_services\":0,\"shop\":1}");
     for (String wrong : List.of("other", "shop=", "shop=_services", "shop,shop=copy"))
       assertThat(shell.run("restore", file, "--keyspace", wrong)).as(wrong).isEqualTo(2);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "copy, --without chain, shop was read without node-3, 7",
+    "cut, --without chain --retry-for 1, shop is not of one instant, 7",
+    "plug-in, '', chain is left out, 0",
+    "plug-in, --without chian, --without chain, 0"
+  })
+  void anIncompleteBackupFailsAndReplacesNothing(
+      String fault, String options, String gap, int codeForShop) throws IOException {
+    Files.writeString(Path.of(file), "old");
+    script(fault);
+
+    assertThat(moot("backup FILE " + options)).as(shell.err()).isEqualTo(7);
+
+    assertThat(shell.err()).contains(gap, file + ".gaps-1", "--allow-gaps");
+    assertThat(Path.of(file)).hasContent("old");
+    int requests = node.asked().size();
+    for (String mode : List.of("", "--check", "--dry-run", "--strict")) {
+      assertThat(moot("restore FILE.gaps-1 " + mode)).as(mode).isEqualTo(7);
+      assertThat(shell.err()).contains(gap, "--allow-gaps");
+    }
+    assertThat(node.asked()).hasSize(requests);
+    assertThat(moot("restore FILE.gaps-1 --check --keyspace _services")).isZero();
+    assertThat(moot("restore FILE.gaps-1 --check --keyspace shop=copy")).isEqualTo(codeForShop);
+    assertThat(moot("restore FILE.gaps-1 --check --allow-gaps")).isZero();
+
+    script(fault);
+    assertThat(moot("backup FILE --allow-gaps " + options)).isZero();
+    assertThat(moot("restore FILE --check")).as("the file still names its gaps").isEqualTo(7);
+  }
+
+  @Test
+  void whatTheUserLeavesOutIsNoGap() {
+    script("cut");
+    assertThat(moot("backup FILE --no-cut --without chain")).as(shell.err()).isZero();
+    assertThat(moot("restore FILE --check")).isZero();
+
+    assertThat(moot("backup FILE --without chain,shop --json")).as(shell.err()).isZero();
+    assertThat(shell.json().get("leftOut")).hasToString("[\"chain\",\"shop\"]");
+    assertThat(shell.json().get("records")).hasToString("{\"_services\":0}");
+  }
+
+  @Test
+  void aKeyWithTwoTypesIsAGapOfTheRestore() {
+    pages.add(
+        onlyPage(
+            "'kind':'crdt','settings':{'partitions':1}",
+            "{'key':'a','type':'flag','value':true}",
+            "{'key':'a','type':'g_counter','value':1}"));
+    assertThat(moot("backup FILE --keyspace shop")).as(shell.err()).isZero();
+
+    assertThat(moot("restore FILE --check")).isEqualTo(7);
+    assertThat(shell.err()).contains("several CRDT types", "\"a\"");
   }
 
   @Test

@@ -105,6 +105,9 @@ class EndForkTest {
     assertThat(ended.get("warnings").toString())
         .contains(doubtful.getFileName().toString())
         .doesNotContain("20200101");
+    assertThat(shell.run("backup", home + "/a.zip", "--archive", target.toString(), "--stored"))
+        .isEqualTo(2);
+    assertThat(shell.err()).contains("may be that of a copy", "--at");
     Folders.remove(backups);
     assertThat(archive(2, "--history 2").toString()).contains("not forked");
     assertThat(archive(0, "--check").get("periods")).isEqualTo(first);

@@ -156,9 +156,12 @@ class ArchiveIT {
 
   private void restoreIntoNewCluster(long rounds) {
     moot("archive --check --max-age 1d " + target);
-    Said written = moot("backup " + folder + "/last.zip --json --archive " + target);
+    String backup = "backup " + folder + "/last.zip --json --archive " + target;
+    Said lacking = GROUND.moot(backup.split(" ", -1));
+    assertThat(lacking.code()).as("%s", lacking).isEqualTo(7);
+    assertThat(lacking.err()).contains("replaying the log", "likes is left out");
+    Said written = moot(backup + " --without likes");
     assertThat(written.json().get("leftOut")).hasToString("[\"likes\"]");
-    assertThat(written.err()).contains("replaying the log", "likes is left out");
     Map<String, String> settings =
         Map.of(
             "folkmoot.gateway.default-timeout",
@@ -173,7 +176,7 @@ class ArchiveIT {
                 .start();
         FolkmootClient client = FolkmootClient.builder(url).timeout(Poll.PATIENCE).build()) {
       Poll.until("the new cluster", () -> Http.ready(node.httpPort()));
-      moot("restore " + folder + "/last.zip --url " + url);
+      moot("restore " + folder + "/last.zip --resume --url " + url);
       assertNoMoneyIsLostOrMade(client, rounds);
       // The second start resumes right after the first event with a new position.
       for (int start = 1; start <= 2; start++)

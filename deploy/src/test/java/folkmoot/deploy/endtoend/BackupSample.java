@@ -35,7 +35,7 @@ final class BackupSample {
       or_map map 'put','field':'a\\n','value':null 'put','field':'b','value':2
       or_map cleared 'put','field':'a','value':1 'remove','field':'a'
       lww_register last 'set','value':null
-      mv_register many 'set','value':[1]
+      mv_register many 'set','value':[1] 'add','value':2
       flag on 'enable'
       text erased 'insert','position':0,'text':'a' 'delete','position':0,'length':1
       text long 'insert','position':0,'text':'%s'

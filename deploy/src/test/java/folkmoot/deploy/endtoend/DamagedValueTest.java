@@ -71,7 +71,8 @@ class DamagedValueTest {
     assertBackupWithGap(earlier);
 
     await("DELETE", "/v1/keyspaces/files", "", "keyspace_not_found");
-    assertThat(moot(0, "restore", earlier + ".gaps-2", "--keyspace", "files").err())
+    moot(7, "restore", earlier + ".gaps-2", "--keyspace", "files");
+    assertThat(moot(0, "restore", earlier + ".gaps-2", "--keyspace", "files", "--allow-gaps").err())
         .contains("the key 'k3'");
     assertIntact("files", DAMAGED);
   }

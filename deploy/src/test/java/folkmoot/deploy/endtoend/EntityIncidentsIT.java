@@ -90,7 +90,7 @@ class EntityIncidentsIT {
     moot(0, "entity resume shop");
     String restore = backUp("shop");
 
-    assertThat(moot(0, restore + "=copy --dry-run")).contains("copy would be paused");
+    assertThat(moot(0, restore + "=copy --dry-run")).contains("would be paused", "resume copy");
     assertThat(moot(0, restore + "=copy")).contains("moot entity resume copy");
     moot(0, restore + "=running --resume");
     awaitText("entity get running plan ann", "'bills':1");
@@ -102,9 +102,9 @@ class EntityIncidentsIT {
     assertThat(moot(0, "entity get copy plan ann")).contains("\"bills\":0");
 
     drop("shop", "copy", "running");
-    assertThat(moot(0, restore + "=renamed"))
-        .contains("renamed goes on at once")
-        .doesNotContain("moot entity resume");
+    assertThat(moot(0, restore + "=renamed")).contains("moot entity resume renamed");
+    assertThat(moot(0, "entity show renamed plan bob")).contains("\"bills\":0", "is paused");
+    moot(0, "entity resume renamed");
     awaitText("entity get renamed plan bob", "'bills':1");
     drop("renamed");
   }
@@ -127,12 +127,7 @@ class EntityIncidentsIT {
 
   /** The key {@code paused} is written six times: to hold, to release and to finish a partition. */
   @ParameterizedTest
-  @CsvSource({
-    "1,' --paused',''",
-    "4,' --paused',''",
-    "6,' --paused',' --paused'",
-    "4,'',' --paused'"
-  })
+  @CsvSource({"1,'',''", "4,'',''", "6,' --paused',' --paused'", "4,' --resume',''"})
   void anInterruptedRestoreReleasesNoPartitionBeforeAllArePaused(
       int lostWrite, String first, String second) throws IOException {
     create("torn", "ann");
@@ -145,13 +140,13 @@ class EntityIncidentsIT {
           if (asked.body().contains("\"paused\"")) {
             if (writes.incrementAndGet() == lostWrite)
               return new StubNode.Answer(403, "{\"error\":\"The token has expired\"}");
-            if (!first.isEmpty() || writes.get() > lostWrite)
+            if (!first.contains("resume") || writes.get() > lostWrite)
               pausedAtWrites.add(pausedPartitions("torn").size());
           }
           return forward(asked);
         })) {
       moot(proxy.port(), 4, restore + first);
-      assertThat(moot(proxy.port(), 0, restore + second)).contains("torn is paused");
+      assertThat(moot(proxy.port(), 0, restore + second)).contains("moot entity resume torn");
     }
     assertThat(pausedAtWrites).containsOnly(2);
     assertThat(pausedPartitions("torn")).hasSize(2);
@@ -160,7 +155,7 @@ class EntityIncidentsIT {
   }
 
   @Test
-  void aBackupHasEventsConsumersErasuresAndWatermarksButNoPin() {
+  void aBackupHasEventsConsumersErasuresWatermarksAndPins() {
     create("books", IDS.toArray(String[]::new));
     call("PUT", "books/feeds/plan/report", "");
     for (String id : IDS)
@@ -179,11 +174,12 @@ class EntityIncidentsIT {
     moot(0, "entity pin books plan 3");
     String restore = backUp("books");
 
-    moot(0, restore + "=again");
+    moot(0, restore + "=again --resume");
     List<String> restored = records("again", "[cefhnwz]/(?!out)");
     assertThat(restored).isEqualTo(records("books", "[cefnwz]/(?!out)"));
     assertThat(restored.toString()).contains("\"e/v/", "\"c/", "\"f/", "\"n/", "\"w/", "\"z/");
-    assertThat(call("GET", "again/entity-types", "").findValue("pin")).isNull();
+    assertThat(call("GET", "again/entity-types", "").findValue("pin").get("version").asInt())
+        .isEqualTo(3);
     assertThat(moot(0, "entity show again plan b")).contains("erased");
     assertThat(moot(4, "entity ask again plan b Cancel")).contains("erased");
     assertThat(moot(0, "entity events again plan b")).hasLineCount(2).contains("erased");
@@ -196,33 +192,28 @@ class EntityIncidentsIT {
     moot(0, "entity consumers again plan --delete report");
     assertThat(moot(0, "entity consumers again plan")).hasLineCount(1);
 
-    moot(0, restore);
+    moot(0, restore + " --resume");
     assertThat(records("books", "h/")).hasSize(1);
     assertThat(pausedPartitions("books")).isEmpty();
     drop("books", "again");
   }
 
   @Test
-  void aBackupAndItsRestoreNameThePinsToSetAgain(@TempDir Path data) {
+  void theBackupOfAFolderHasThePins(@TempDir Path data) {
     String backup = "backup " + folder.resolve("pinned.zip");
-    String pin = "entity pin shop plan 2 --except 1";
     try (EmbeddedNode own =
         EmbeddedNode.builder(data).timeout(Poll.PATIENCE).entities(Subscriptions.CENTS).start()) {
       own.ready().join();
       moot(own.httpPort(), 0, "keyspace create shop --content entities --partitions 2");
-      moot(own.httpPort(), 0, "keyspace create unpinned");
       moot(own.httpPort(), 0, "entity ask shop plan ann Subscribe {'price':5}");
-      assertThat(moot(own.httpPort(), 0, backup)).doesNotContain("version pins");
-      moot(own.httpPort(), 0, pin);
-      assertThat(moot(own.httpPort(), 0, backup)).containsOnlyOnce(pin);
+      moot(own.httpPort(), 0, "entity pin shop plan 2 --except 1");
     }
-    assertThat(moot(0, backup + " --data-dir " + data)).containsOnlyOnce(pin);
-    String restore = "restore " + folder.resolve("pinned.zip") + " --check";
-    assertThat(moot(0, restore + " --json")).containsPattern("\"warnings\":.*" + pin);
-    assertThat(moot(0, restore + " --keyspace shop=copy"))
-        .contains(pin.replace("shop", "copy"))
-        .doesNotContain(pin);
-    assertThat(moot(0, restore + " --keyspace unpinned=shop")).doesNotContain("version pins");
+    moot(0, backup + " --data-dir " + data);
+
+    moot(0, "restore " + folder.resolve("pinned.zip") + " --keyspace shop=pinned");
+
+    assertThat(moot(0, "entity types pinned")).contains("2 except [1]");
+    drop("pinned");
   }
 
   @Test

@@ -143,10 +143,13 @@ class IdentitiesIT {
     nodes.subList(1, 3).forEach(InProcessNode::crash);
     start(founder);
 
+    long micros = System.currentTimeMillis() * 1000;
     Poll.untilAsserted(() -> moot(founder, "recover --lost node-2,node-3"));
 
     awaitWrites(founder);
     assertColumn("recovery", kept.outcomes(founder.port()));
+    assertThat(BackupSample.lock(founder.port(), "by-the-clock"))
+        .isBetween(micros - 60_000_000, 1L << 53);
   }
 
   @Test

@@ -40,7 +40,7 @@ class MissedSplitIT {
       assertThat(put.ok()).as(put.text()).isTrue();
     }
     moot("kill n3");
-    assertThat(savedKeys("before.zip", 0)).isEqualTo(KEYS);
+    assertThat(savedKeys("before.zip", false)).isEqualTo(KEYS);
 
     moot("keyspace alter shop --partitions 2");
     Poll.until("the split ends", () -> partitionsAt(1) == 2);
@@ -51,7 +51,7 @@ class MissedSplitIT {
 
     // It names a gap, since it cannot know that the missed entries have written nothing.
     SoftAssertions softly = new SoftAssertions();
-    softly.assertThat(savedKeys("after.zip", 7).size()).as("saved keys").isEqualTo(KEYS.size());
+    softly.assertThat(savedKeys("after.zip", true).size()).as("saved keys").isEqualTo(KEYS.size());
     moot("restart n3");
     Said preview = GROUND.moot("recover", "--lost", "node-1,node-2", "--preview");
     softly
@@ -88,11 +88,13 @@ class MissedSplitIT {
     return GROUND.moot("logs", "n3", "-n", "1000").out();
   }
 
-  private static List<String> savedKeys(String name, int exitCode) throws IOException {
+  private static List<String> savedKeys(String name, boolean isDamaged) throws IOException {
     Path file = GROUND.file(name);
     String data = GROUND.cluster().node("n3").data().toString();
     Said said = GROUND.launch("backup", file.toString(), "--data-dir", data, "--keyspace", "shop");
-    assertThat(said.code()).as("%s", said).isEqualTo(exitCode);
+    assertThat(said.code()).as("%s", said).isEqualTo(7);
+    assertThat(said.err()).contains("read without the other nodes");
+    assertThat(said.err().contains("is damaged")).as("%s", said).isEqualTo(isDamaged);
     String text = FilledNodes.text(file);
     return KEYS.stream().filter(key -> text.contains('"' + key + '"')).toList();
   }

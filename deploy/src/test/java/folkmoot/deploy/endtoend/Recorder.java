@@ -9,6 +9,7 @@ import folkmoot.deploy.endtoend.RecordedRequest.Answer;
 import folkmoot.deploy.endtoend.Recording.Exchange;
 import folkmoot.deploy.endtoend.Recording.StateHash;
 import folkmoot.deploy.endtoend.RequestScript.Line;
+import folkmoot.protocol.Format;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -115,8 +116,11 @@ final class Recorder {
       if (format >= Since.ENTITIES) clients.callWithTypedClient(code.loader());
       for (Exchange write : play("writes", "logged"))
         token = write.answer().headers().getOrDefault("x-session-token", token);
-      if (isAfterTheFirst)
-        requireSuccess(clients.moot("backup", kept.resolve(Recording.BACKUP).toString()));
+      String backup = kept.resolve(Recording.BACKUP).toString();
+      // The keyspace of the plug-in has no export.
+      if (format >= Format.SAFE_DEFAULTS.level())
+        requireSuccess(clients.moot("backup", backup, "--without", "chain"));
+      else if (isAfterTheFirst) requireSuccess(clients.moot("backup", backup));
     }
     openWork.interrupt(participant);
     nodes.stop();

@@ -3,8 +3,12 @@ package folkmoot.deploy.endtoend;
 import static folkmoot.node.Poll.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.LongNode;
+import com.typesafe.config.ConfigFactory;
 import folkmoot.client.NewEvent;
+import folkmoot.deploy.StubNode;
+import folkmoot.deploy.backup.BackupFile;
 import folkmoot.deploy.cluster.Installation;
 import folkmoot.deploy.command.Shell;
 import folkmoot.embedded.EmbeddedNode;
@@ -19,6 +23,7 @@ import java.net.URI;
 import java.net.URLConnection;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,7 +32,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A restore says what it sets in motion, and an application that has started is no obstacle. */
+/** A restore sets nothing in motion, and an application that has started is no obstacle. */
 @Tag("slow")
 @Tag("long")
 class RestoreEffectsTest {
@@ -53,8 +58,13 @@ class RestoreEffectsTest {
   @TempDir private Path folder;
 
   private EmbeddedNode start(String name, EntityType<?, ?, ?> type) {
+    return start(name, type, "");
+  }
+
+  private EmbeddedNode start(String name, EntityType<?, ?, ?> type, String settings) {
     EmbeddedNode node =
         EmbeddedNode.builder(folder.resolve(name))
+            .settings(ConfigFactory.parseString(settings))
             .timeout(PATIENCE)
             .entities(type)
             .activities(
@@ -124,29 +134,150 @@ class RestoreEffectsTest {
 
       assertThat(restore.err())
           .containsPattern("consumers of shop go back.*report")
-          .containsPattern("consumers of _services go back.*mailer")
-          .doesNotContain("goes on at once");
-      assertThat(restore.out()).contains("--above-token");
+          .containsPattern("consumers of _services go back.*mailer");
       Poll.until("the report has the next event", () -> amounts.contains(2L));
       assertThat(amounts).containsOnly(2L);
       assertThat(warningOfMailer(node, "")).get().asString().contains("the stream orders");
     }
   }
 
+  /** Single quotes in the body stand for double ones. */
+  private static JsonNode call(EmbeddedNode node, String method, String path, String body) {
+    return node.client().call(method, path, body.replace('\'', '"')).join();
+  }
+
+  private static String state(EmbeddedNode node, String saga) {
+    return call(node, "GET", "/v1/sagas/" + saga, "").get("state").asText();
+  }
+
+  /** Starts a saga that takes an item and then waits for the bank, and returns its id. */
+  private static String order(EmbeddedNode node, String compensationOfPayment) {
+    String add = "{'txn':{'keyspace':'default','then':[{'increment':{'key':'stock','by':%d}}]}}";
+    String steps =
+        """
+        {'name':'order','deadlineMs':3600000,'steps':[{'name':'take','action':%s,'compensation':%s},
+         {'name':'pay','retries':100,'action':{'call':{'participant':'bank','path':'/charges'}}%s},
+         {'name':'pack','action':%s,'compensation':%s}]}
+        """
+            .formatted(
+                add.formatted(-1),
+                add.formatted(1),
+                compensationOfPayment,
+                add.formatted(-1),
+                add.formatted(1));
+    String id = call(node, "POST", "/v1/sagas", steps).get("id").asText();
+    Poll.until(
+        "the saga waits for the bank",
+        () -> call(node, "GET", "/v1/sagas/" + id, "").get("step").asInt() == 1);
+    return id;
+  }
+
+  private static String bankAt(StubNode bank) {
+    return "folkmoot.participants.bank.url=\"http://127.0.0.1:" + bank.port() + '"';
+  }
+
   @Test
-  void aRestoreThatNeitherPausesNorResumesCountsWhatGoesOn() {
+  void nothingLeavesTheClusterUntilTheOperatorSaysSo() throws IOException {
     String file = folder.resolve("backup.zip").toString();
-    try (EmbeddedNode node = start("old", EUROS)) {
+    String refunded;
+    String internal;
+    try (StubNode bank = new StubNode(asked -> new StubNode.Answer(503, ""));
+        EmbeddedNode node = start("old", EUROS, bankAt(bank))) {
       node.client().keyspace("shop").entity(EUROS, "ann").ask(new Bill(0)).join();
+      refunded = order(node, ",'compensation':{'call':{'participant':'bank','path':'/refunds'}}");
+      internal = order(node, "");
       moot(node, 0, "backup", file);
     }
-    try (EmbeddedNode node = start("new", EUROS)) {
-      for (String choice : List.of("--paused", "--resume"))
-        assertThat(moot(node, 0, "restore", file, "--dry-run", choice).err())
-            .doesNotContain("goes on at once");
-      assertThat(moot(node, 0, "restore", file).err())
-          .contains("shop goes on at once", "open calls and activities: 1", "--paused");
+    try (StubNode bank = new StubNode(asked -> new StubNode.Answer(200, "{}"));
+        EmbeddedNode node = start("new", EUROS, bankAt(bank))) {
+      assertThat(moot(node, 0, "restore", file, "--dry-run", "--resume").out())
+          .doesNotContain("resume");
+
+      assertThat(moot(node, 0, "restore", file).out().lines().toList().getLast())
+          .endsWith("`moot entity resume shop && moot saga resume`");
+
+      assertThat(call(node, "GET", "/v1/keyspaces/shop/entity-pause", "").get("paused"))
+          .hasToString("true");
+      Poll.until("a saga without calls ends", () -> state(node, internal).equals("compensated"));
+      assertThat(state(node, refunded)).isEqualTo("stuck");
+      assertThat(bank.asked()).isEmpty();
+
+      assertThat(moot(node, 0, "saga", "resume").out()).contains("resolved 1 of 1");
+      Poll.until("the other saga ends", () -> state(node, refunded).equals("compensated"));
+      assertThat(bank.asked()).extracting(StubNode.Asked::path).containsExactly("/refunds");
+      assertThat(call(node, "GET", "/v1/keyspaces/default/keys/stock", "").get("value"))
+          .hasToString("0");
     }
+  }
+
+  @Test
+  void pinsAndConcurrentValuesComeBack() {
+    String file = folder.resolve("backup.zip").toString();
+    String moods = "/v1/keyspaces/moods/keys/ann";
+    try (EmbeddedNode node = start("old", CENTS)) {
+      moot(node, 0, "entity", "pin", "shop", "customer", "2");
+      moot(node, 0, "keyspace", "create", "moods", "--strategy=crdt");
+      call(node, "POST", moods + "/ops", "{'type':'mv_register','op':'set','value':1}");
+      call(node, "POST", moods + "/ops", "{'type':'mv_register','op':'add','value':2}");
+      moot(node, 0, "backup", file);
+    }
+    // The pinned code is not deployed yet.
+    try (EmbeddedNode node = start("new", EUROS)) {
+      moot(node, 0, "restore", file);
+      assertThat(call(node, "GET", moods, "").get("value")).hasToString("[1,2]");
+      assertThat(pinnedVersion(node)).isEqualTo(2);
+
+      moot(node, 0, "entity", "pin", "shop", "customer", "1");
+      assertThat(moot(node, 0, "restore", file).err()).contains("keeps its pin of customer");
+      assertThat(pinnedVersion(node)).isOne();
+    }
+  }
+
+  private static int pinnedVersion(EmbeddedNode node) {
+    return call(node, "GET", "/v1/keyspaces/shop/entity-types", "")
+        .at("/types/0/pin/version")
+        .asInt();
+  }
+
+  /** Takes, renews and releases a lock, and returns its token. */
+  private static long useLock(EmbeddedNode node) {
+    long token = BackupSample.lock(node.httpPort(), "report");
+    call(node, "POST", "/v1/locks/report/renew", "{'ttlMs':600000,'fencingToken':" + token + "}");
+    call(node, "DELETE", "/v1/locks/report?fencingToken=" + token, "");
+    return token;
+  }
+
+  @Test
+  void fencingTokensRiseOverRestoresOfOneFileAndOverAnUpgrade() throws IOException {
+    String first = folder.resolve("first.zip").toString();
+    String second = folder.resolve("second.zip").toString();
+    String pinned = "folkmoot.max-format=20";
+    List<Long> tokens = new ArrayList<>();
+    try (EmbeddedNode node = start("a", EUROS, pinned)) {
+      moot(node, 0, "backup", first);
+      tokens.add(useLock(node));
+      assertThat(moot(node, 0, "restore", first).out()).contains("--above-token");
+      tokens.add(BackupSample.lock(node.httpPort(), "held"));
+      assertThat(tokens.getLast() >>> 40).as("the generation that 1.1.0 reads").isOne();
+    }
+    try (EmbeddedNode node = start("a", EUROS)) {
+      Poll.until(
+          "the format rises",
+          () -> call(node, "GET", "/status", "").at("/format/inUse").asInt() > 20);
+      tokens.add(useLock(node));
+      call(node, "DELETE", "/v1/locks/held?fencingToken=" + tokens.get(1), "");
+      assertThat(moot(node, 0, "restore", first).out()).doesNotContain("--above-token");
+      tokens.add(useLock(node));
+    }
+    try (EmbeddedNode node = start("b", EUROS)) {
+      moot(node, 0, "restore", first);
+      tokens.add(useLock(node));
+      moot(node, 0, "backup", second);
+    }
+    try (BackupFile file = BackupFile.open(Path.of(second), second)) {
+      assertThat(file.manifest().format()).as("a format that 1.1.0 refuses").isEqualTo(4);
+    }
+    assertThat(tokens).isSorted().doesNotHaveDuplicates().allMatch(token -> token < 1L << 53);
   }
 
   @Test

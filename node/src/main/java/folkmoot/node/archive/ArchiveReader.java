@@ -101,12 +101,17 @@ public final class ArchiveReader {
    * @throws Histories.Ambiguous if another cluster seems to be running still
    */
   public List<PointName> endFork(Instant now) throws IOException {
-    Histories.History kept = histories.orElseThrow().choose(history);
-    List<PointName> foreign = histories.get().foreignTo(kept);
+    List<PointName> foreign = pointsOfStoppedCopies(now);
+    histories.orElseThrow().keepOnly(histories.get().choose(history));
+    return foreign;
+  }
+
+  /** Returns what {@link #endFork} would delete, and throws as it would. */
+  public List<PointName> pointsOfStoppedCopies(Instant now) throws IOException {
+    List<PointName> foreign = histories.orElseThrow().foreignTo(histories.get().choose(history));
     NavigableMap<Long, PointName> lastOfTerms = new TreeMap<>();
     foreign.forEach(point -> lastOfTerms.put(point.id().term(), point));
     for (PointName last : lastOfTerms.descendingMap().values()) requireStopped(last, now);
-    histories.get().keepOnly(kept);
     return foreign;
   }
 

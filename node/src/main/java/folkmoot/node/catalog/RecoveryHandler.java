@@ -3,6 +3,7 @@ package folkmoot.node.catalog;
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.KeyspaceCache;
 import folkmoot.gateway.client.StoreClient;
+import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.CatalogReply;
@@ -366,6 +367,10 @@ final class RecoveryHandler {
     if (verb.equals(LogStatus.TAKE_OVER)
         && !request.keepsPositions()
         && planner.hasPositions(group)) parameters.put(LogStatus.SKIP_POSITIONS, "true");
+    if (verb.equals(LogStatus.TAKE_OVER)
+        && Keyspace.nameOf(group).equals(Keyspace.SERVICES)
+        && store.keyspaces().has(Format.SAFE_DEFAULTS))
+      parameters.put(LogStatus.TOKEN_OFFSET, "true");
     store.submitAt(
         group,
         nodeId,

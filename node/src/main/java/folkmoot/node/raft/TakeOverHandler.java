@@ -6,7 +6,7 @@ import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ClientRequest;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.data.VersionRule;
-import folkmoot.protocol.lock.LockRule;
+import folkmoot.protocol.lock.TokenBase;
 import folkmoot.protocol.raft.Configuration;
 import folkmoot.protocol.raft.ConfigurationEntry;
 import folkmoot.protocol.raft.KeptHistory;
@@ -122,7 +122,7 @@ final class TakeOverHandler {
     long millis = replica.logMillis();
     long index = replica.log().lastIndex();
     List<LogEntry> entries = new ArrayList<>();
-    List<StoreCommand> fences = new ArrayList<>(fences(millis));
+    List<StoreCommand> fences = new ArrayList<>(fences(millis, index, allowed));
     if (allowed.contains(LogStatus.SKIP_POSITIONS))
       fences.add(new StoreCommand.SkipPositions(VersionRule.baseAt(millis)));
     for (StoreCommand fence : fences) {
@@ -138,12 +138,15 @@ final class TakeOverHandler {
    * The indices of lost entries are used again. Fencing tokens and versions must not be, and the
    * calls of those entries must not be applied again.
    */
-  private List<StoreCommand> fences(long millis) {
+  private List<StoreCommand> fences(long millis, long index, Set<String> allowed) {
     String keyspace = Keyspace.nameOf(replica.settings().group());
-    if (keyspace.equals(Keyspace.SERVICES))
-      return List.of(
-          new StoreCommand.Increment(LockRule.GENERATION, 1),
-          new StoreCommand.Rebase(VersionRule.ONLY_STAMPS));
+    if (keyspace.equals(Keyspace.SERVICES)) {
+      List<StoreCommand> fences = new ArrayList<>();
+      TokenBase.afterRecovery(millis, index, allowed.contains(LogStatus.TOKEN_OFFSET))
+          .forEach(raise -> fences.add(new StoreCommand.Transact(raise)));
+      fences.add(new StoreCommand.Rebase(VersionRule.ONLY_STAMPS));
+      return fences;
+    }
     if (keyspace.equals(Keyspace.SYSTEM)) return List.of();
     return List.of(new StoreCommand.Rebase(VersionRule.refusingStamps(VersionRule.baseAt(millis))));
   }

@@ -12,6 +12,7 @@ import folkmoot.protocol.data.Precondition;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.data.Transaction.Step;
 import folkmoot.protocol.lock.LockRule;
+import folkmoot.protocol.lock.TokenBase;
 import folkmoot.protocol.raft.LogEntry;
 import folkmoot.protocol.store.StoreCommandCodec;
 import java.util.List;
@@ -56,7 +57,7 @@ class DiskAdmissionTest {
             DELETE,
             new Operation.Conditional(Precondition.at(1), DELETE),
             transaction(new Step.Delete("a"), new Step.Get("a")),
-            new Operation.Transact(LockRule.STANDARD.release("lock", 1), MAJORITY),
+            new Operation.Transact(LockRule.STANDARD.release("lock", TokenBase.NONE, 1), MAJORITY),
             new Operation.OpenSession(MAJORITY));
     assertThat(deletes)
         .allMatch(group(FreeSpace.LOW)::admits)

@@ -2,9 +2,11 @@ package folkmoot.node.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import folkmoot.protocol.data.StepResult;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.data.Transaction.Step;
 import folkmoot.protocol.lock.LockRule;
+import folkmoot.protocol.lock.TokenBase;
 import folkmoot.protocol.once.Outcome;
 import folkmoot.protocol.once.Outcome.Kind;
 import folkmoot.protocol.store.HistoryPage;
@@ -14,6 +16,7 @@ import folkmoot.protocol.watch.Position;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The steps of transactions that the services need, through the codec and in each store. */
@@ -79,18 +82,43 @@ class ServiceStepsOfStoresTest extends BothStores {
     assertThat(text("a")).isEqualTo("1@1");
   }
 
+  /** The clock shows 1.8e15 microseconds, which is in generation 1637. */
   @ParameterizedTest
-  @EnumSource
-  void aNewGenerationEndsOldTokensAndRaisesNewOnes(Ground ground) {
-    open(ground);
+  @CsvSource({
+    "0, false, 1",
+    "7, false, 8",
+    "0, true, 1800000000000000",
+    "1636, true, 1800000000000000",
+    "1637, true, 1638",
+    "1799000000000000, true, 1800000000000000",
+    "1799000000000000, false, 1800000000000000",
+    "1799999999999999, true, 1800004294968295",
+    "900000000000000000, true, 900000004294968296"
+  })
+  void aRecoveryEndsOldTokensAndRaisesNewOnes(long before, boolean mayBeginOffset, long after) {
+    open(Ground.MEMORY);
     LockRule locks = LockRule.STANDARD;
-    long old =
-        LockRule.token(run(0, locks.acquire("x", json("{}"), 100)).told().orElseThrow().steps());
-    run(0, new Step.Increment(LockRule.GENERATION, 1));
-    assertThat(run(1, locks.renew("x", old, 100)).kind()).isEqualTo(Kind.OTHERWISE);
-    long next =
-        LockRule.token(run(100, locks.acquire("x", json("{}"), 100)).told().orElseThrow().steps());
-    assertThat(next).isEqualTo((1L << 40) + 4);
-    assertThat(run(101, locks.release("x", next)).kind()).isEqualTo(Kind.SUCCEEDED);
+    if (before > 0) run(0, new Step.Increment(LockRule.GENERATION, before));
+    List<StepResult> old = acquire("x");
+    long oldToken = LockRule.token(old);
+    assertThat(run(0, locks.renew("x", TokenBase.of(old), oldToken, 100)).kind())
+        .isEqualTo(Kind.SUCCEEDED);
+
+    for (Transaction raise : TokenBase.afterRecovery(1_800_000_000_000L, 1000, mayBeginOffset))
+      run(0, raise);
+
+    List<StepResult> next = acquire("y");
+    TokenBase base = TokenBase.of(next);
+    long token = LockRule.token(next);
+    assertThat(base.counter()).isEqualTo(after);
+    assertThat(token).isGreaterThan(oldToken + 1_000_000_000);
+    for (TokenBase known : List.of(base, TokenBase.of(old)))
+      assertThat(run(0, locks.renew("x", known, oldToken, 100)).kind()).isEqualTo(Kind.OTHERWISE);
+    assertThat(run(0, locks.release("y", base, token + 1)).kind()).isEqualTo(Kind.OTHERWISE);
+    assertThat(run(0, locks.release("y", base, token)).kind()).isEqualTo(Kind.SUCCEEDED);
+  }
+
+  private List<StepResult> acquire(String lock) {
+    return run(0, LockRule.STANDARD.acquire(lock, json("{}"), 100)).told().orElseThrow().steps();
   }
 }

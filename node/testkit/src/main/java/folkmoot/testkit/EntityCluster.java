@@ -391,15 +391,18 @@ public final class EntityCluster implements AutoCloseable {
   }
 
   /**
-   * Heals, starts all nodes, drops the keyspace with its pins, and restores the last backup. The
-   * clocks do not go back.
+   * Heals, starts all nodes, drops the keyspace, and restores the last backup with its pins, as
+   * {@code moot restore --resume} does. The clocks do not go back.
    */
   public void restore() {
     cluster.controls.restore(false);
     requireSound();
   }
 
-  /** Does the same as {@link #restore}, but leaves the entities paused. */
+  /**
+   * Does the same as {@link #restore}, but leaves the entities paused, as {@code moot restore}
+   * does.
+   */
   public void restorePaused() {
     cluster.controls.restore(true);
     requireSound();

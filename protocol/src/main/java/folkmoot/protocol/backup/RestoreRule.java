@@ -1,10 +1,12 @@
 package folkmoot.protocol.backup;
 
 import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.data.VersionRule;
 import folkmoot.protocol.lock.LockRule;
 import folkmoot.protocol.saga.Saga;
 import folkmoot.protocol.saga.SagaRule;
 import folkmoot.protocol.saga.SagaStep;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -12,14 +14,48 @@ import java.util.Map;
  * backup is unknown.
  */
 public final class RestoreRule {
+  /** The last error of a saga that a restore has paused. Stored sagas are found by this text. */
+  public static final String PAUSED = "a restore has paused it: `moot saga resume` lets it go on";
+
   private RestoreRule() {}
 
   /**
-   * Returns the first generation whose fencing tokens exceed this token, and all tokens of the
-   * generation of the backup.
+   * Returns a number above all fencing tokens that the cluster of a backup can have given until
+   * now, and those of earlier restores of this backup. That is the time in microseconds, unless the
+   * tokens were ahead of the clock. Then they stay so far ahead.
+   *
+   * @param aboveStored exceeds the tokens that were given before the backup
    */
-  public static long generationAfter(long ofBackup, long token) {
-    return Math.max(ofBackup, token >>> LockRule.VERSION_BITS) + 1;
+  public static long aboveLostTokens(long aboveStored, long backupMillis, long nowMillis) {
+    long ahead = aboveStored - VersionRule.baseAt(Math.min(backupMillis, nowMillis));
+    return VersionRule.baseAt(nowMillis) + Math.max(0, ahead);
+  }
+
+  /** Returns the first generation whose fencing tokens exceed this token. */
+  public static long generationAbove(long token) {
+    return (token >>> LockRule.VERSION_BITS) + 1;
+  }
+
+  /** Tells whether a restored saga would call a participant by itself. */
+  public static boolean callsParticipant(Saga saga, List<SagaStep> steps) {
+    return saga.state().isActive()
+        && steps.stream()
+            .limit(saga.step() + 1L)
+            .anyMatch(step -> step.compensation().orElse(null) instanceof SagaStep.Call);
+  }
+
+  /** Returns a restored saga that waits for an operator. A retry lets it go on. */
+  public static Saga paused(Saga saga) {
+    return new Saga(
+        saga.header(),
+        Saga.State.STUCK,
+        saga.step(),
+        0,
+        "",
+        PAUSED,
+        saga.cause(),
+        saga.notes(),
+        saga.warnings());
   }
 
   /** Any step of a running saga may have been executed since, so all are compensated. */

@@ -10,7 +10,8 @@ import java.util.List;
 
 /**
  * Makes the transactions of locks. A lock is the key {@code l/NAME} with a TTL. Its fencing token
- * is the generation times 2^40 plus the version of that key, which is an index of the log.
+ * follows from the version of that key, which is an index of the log, and from the {@link
+ * TokenBase}.
  */
 public interface LockRule {
   LockRule STANDARD = new LockRule() {};
@@ -42,26 +43,27 @@ public interface LockRule {
 
   /** Returns the fencing token from the results of a successful {@link #acquire}. */
   static long token(List<StepResult> results) {
-    return (Counters.decode(results.get(1).value()) << VERSION_BITS) + results.get(0).version();
+    return TokenBase.of(results).tokenOf(results.get(0).version());
   }
 
   /** Succeeds if this token still holds the lock. The token stays the same. */
-  default Transaction renew(String name, long token, long ttlMillis) {
+  default Transaction renew(String name, TokenBase base, long token, long ttlMillis) {
     return new Transaction(
-        isHeld(name, token), List.of(new Step.Extend(key(name), ttlMillis)), List.of(), 0);
+        isHeld(name, base, token), List.of(new Step.Extend(key(name), ttlMillis)), List.of(), 0);
   }
 
   /**
    * Succeeds if this token still holds the lock: a late release must not free the next holder's.
    */
-  default Transaction release(String name, long token) {
-    return new Transaction(isHeld(name, token), List.of(new Step.Delete(key(name))), List.of(), 0);
+  default Transaction release(String name, TokenBase base, long token) {
+    return new Transaction(
+        isHeld(name, base, token), List.of(new Step.Delete(key(name))), List.of(), 0);
   }
 
-  private static List<Comparison> isHeld(String name, long token) {
+  private static List<Comparison> isHeld(String name, TokenBase base, long token) {
     return List.of(
         Comparison.of(key(name), Relation.EXISTS),
-        Comparison.ofVersion(key(name), Relation.EQ, token & ((1L << VERSION_BITS) - 1)),
-        Counters.is(GENERATION, token >>> VERSION_BITS));
+        Comparison.ofVersion(key(name), Relation.EQ, base.versionOf(token)),
+        Counters.is(GENERATION, base.counter()));
   }
 }

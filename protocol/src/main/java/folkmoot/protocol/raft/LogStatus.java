@@ -43,6 +43,9 @@ public record LogStatus(
   /** With this parameter, the copy that takes over skips the positions of lost events. */
   public static final String SKIP_POSITIONS = "skipPositions";
 
+  /** With this parameter, the copy that takes over may store an offset of fencing tokens. */
+  public static final String TOKEN_OFFSET = "tokenOffset";
+
   LogPosition committed() {
     return new LogPosition(log.termAt(commitIndex), commitIndex);
   }

@@ -57,19 +57,21 @@ record ControlRoute(ControlRequest request) {
   }
 
   CompletionStage<HttpResponse> pin(String type, Body body) throws BadRequest {
-    request.query().allow();
+    boolean sets = request.info().method().equals("PUT");
+    if (sets) request.query().allow("force");
+    else request.query().allow();
+    boolean needsCode = !request.query().flag("force", false);
     Keyspace keyspace = request.keyspace;
     // Where members may lie, each node hosts for itself.
     EngineTypes types = request.shared().behind().keyspaces().types();
     if (types.of(keyspace).filter(EngineType::needsKeys).isPresent())
       throw BadRequest.notOfferedBy("A version pin", keyspace.settings().strategy(), List.of());
-    Optional<VersionPin> pin =
-        request.info().method().equals("PUT") ? Optional.of(pinOf(body)) : Optional.empty();
+    Optional<VersionPin> pin = sets ? Optional.of(pinOf(body)) : Optional.empty();
     Collection<OfferedCode> offered =
         request.shared().behind().entityTypes().get().getOrDefault(type, new TreeMap<>()).values();
-    if (offered.isEmpty() && !keyspace.pins().containsKey(type))
+    if (needsCode && offered.isEmpty() && !keyspace.pins().containsKey(type))
       throw new BadRequest(404, "No node has the entity type " + type, EntityRefusals.UNKNOWN_TYPE);
-    if (pin.isPresent()) requireCode(type, pin.get(), offered);
+    if (needsCode && pin.isPresent()) requireCode(type, pin.get(), offered);
     Duration timeout = request.left();
     return request
         .shared()

@@ -4,6 +4,7 @@ import folkmoot.gateway.Answer;
 import folkmoot.gateway.json.JsonWriter;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Body;
+import folkmoot.gateway.routes.common.Continuation;
 import folkmoot.gateway.routes.common.Idempotency;
 import folkmoot.gateway.routes.common.JsonFields;
 import folkmoot.gateway.routes.common.Names;
@@ -15,9 +16,12 @@ import folkmoot.gateway.services.ServiceClient;
 import folkmoot.protocol.ByteWriter;
 import folkmoot.protocol.access.AccessRole;
 import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.client.IdempotencyKey;
+import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.data.Counters;
 import folkmoot.protocol.lock.LockRule;
 import folkmoot.protocol.lock.QueueRule;
+import folkmoot.protocol.lock.TokenBase;
 import folkmoot.protocol.metrics.Counter;
 import folkmoot.protocol.metrics.Distribution;
 import folkmoot.protocol.metrics.Gauge;
@@ -150,10 +154,30 @@ public final class LockRoute {
     JsonFields fields = request.fields(text, INVALID, TOKEN, "ttlMs", "graceMs");
     long token = fields.number(TOKEN, 1, ServiceQuery.MAX_NUMBER);
     Lease lease = Lease.of(fields);
-    return request.write(
-        LockRule.STANDARD.renew(name, token, lease.storedMillis()),
-        Idempotency.of(request.info(), "renew", name, text),
-        ran -> ran.succeeded() ? request.answer(200, lease.granted(token)) : lost(request));
+    Optional<IdempotencyKey> key = Idempotency.of(request.info(), "renew", name, text);
+    return withBase(
+        request,
+        token,
+        base ->
+            request.write(
+                LockRule.STANDARD.renew(name, base, token, lease.storedMillis()),
+                key,
+                ran ->
+                    ran.succeeded() ? request.answer(200, lease.granted(token)) : lost(request)));
+  }
+
+  /** Reads the base of the tokens, unless this token says that it has none. */
+  private static CompletionStage<HttpResponse> withBase(
+      ServiceRequest request, long token, Continuation<TokenBase> then) throws BadRequest {
+    if (token < TokenBase.LEAST_OFFSET) return then.apply(TokenBase.NONE);
+    return request.read(
+        LockRule.GENERATION,
+        ReadLevel.STRONG,
+        stored ->
+            then.apply(
+                stored
+                    .map(found -> new TokenBase(Counters.decode(found.value()), found.version()))
+                    .orElse(TokenBase.NONE)));
   }
 
   private CompletionStage<HttpResponse> release(ServiceRequest request, String name)
@@ -161,13 +185,19 @@ public final class LockRoute {
     request.query().allow(TOKEN, "force");
     if (request.query().flag("force", false)) return force(request, name);
     long token = request.query().number(TOKEN, 1, ServiceQuery.MAX_NUMBER);
-    return request.write(
-        LockRule.STANDARD.release(name, token),
-        Idempotency.of(request.info(), "lock", name, Counters.encode(token)),
-        ran ->
-            ran.succeeded()
-                ? request.answer(200, new JsonWriter(20).field("success", true))
-                : lost(request));
+    Optional<IdempotencyKey> key =
+        Idempotency.of(request.info(), "lock", name, Counters.encode(token));
+    return withBase(
+        request,
+        token,
+        base ->
+            request.write(
+                LockRule.STANDARD.release(name, base, token),
+                key,
+                ran ->
+                    ran.succeeded()
+                        ? request.answer(200, new JsonWriter(20).field("success", true))
+                        : lost(request)));
   }
 
   private CompletionStage<HttpResponse> force(ServiceRequest request, String name)

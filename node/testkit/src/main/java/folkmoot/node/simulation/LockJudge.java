@@ -7,9 +7,11 @@ import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.data.Comparison;
 import folkmoot.protocol.data.Comparison.Relation;
 import folkmoot.protocol.data.Counters;
+import folkmoot.protocol.data.StepResult;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.data.Transaction.Step;
 import folkmoot.protocol.lock.LockRule;
+import folkmoot.protocol.lock.TokenBase;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -58,19 +60,21 @@ final class LockJudge implements Workload {
         new Request(Kind.ACQUIRE, 0, ttl),
         rule.acquire(NAME, "{}".getBytes(UTF_8), ttl),
         ran -> {
-          Optional<Long> token =
-              ran.filter(ClientReply.Ran::succeeded).map(done -> LockRule.token(done.results()));
-          world.within(300, () -> token.ifPresentOrElse(this::hold, this::acquire));
+          Optional<List<StepResult>> grant =
+              ran.filter(ClientReply.Ran::succeeded).map(ClientReply.Ran::results);
+          world.within(300, () -> grant.ifPresentOrElse(this::hold, this::acquire));
         });
   }
 
-  private void hold(long token) {
+  private void hold(List<StepResult> grant) {
     if (world.isHealed()) return;
-    Consumer<Optional<ClientReply.Ran>> goOn = ran -> world.within(400, () -> hold(token));
+    long token = LockRule.token(grant);
+    TokenBase base = TokenBase.of(grant);
+    Consumer<Optional<ClientReply.Ran>> goOn = ran -> world.within(400, () -> hold(grant));
     long ttl = 50 + world.chance().nextInt(800);
     byte[] fence = Counters.encode(token);
     switch (world.chance().nextInt(3)) {
-      case 0 -> ask(new Request(Kind.RENEW, token, ttl), rule.renew(NAME, token, ttl), goOn);
+      case 0 -> ask(new Request(Kind.RENEW, token, ttl), rule.renew(NAME, base, token, ttl), goOn);
       case 1 ->
           world.write(
               Keyspace.DEFAULT,
@@ -83,7 +87,7 @@ final class LockJudge implements Workload {
       default ->
           ask(
               new Request(Kind.RELEASE, token, 0),
-              rule.release(NAME, token),
+              rule.release(NAME, base, token),
               ran -> world.within(300, this::acquire));
     }
   }

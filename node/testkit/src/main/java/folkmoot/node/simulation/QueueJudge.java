@@ -9,6 +9,7 @@ import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.data.Transaction.Step;
 import folkmoot.protocol.lock.LockRule;
 import folkmoot.protocol.lock.QueueRule;
+import folkmoot.protocol.lock.TokenBase;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -112,6 +113,7 @@ final class QueueJudge implements Workload {
       return;
     }
     long token = LockRule.token(answer.get().results());
+    TokenBase base = TokenBase.of(answer.get().results());
     tokens.put(answer.get().version(), token);
     if (world.isHealed()) served.add(user);
     boolean forces = world.chance().nextInt(3) == 0;
@@ -121,7 +123,7 @@ final class QueueJudge implements Workload {
         () ->
             world.write(
                 Keyspace.SERVICES,
-                forces ? rule.force(NAME) : LockRule.STANDARD.release(NAME, token),
+                forces ? rule.force(NAME) : LockRule.STANDARD.release(NAME, base, token),
                 ran -> acquireLater(user)));
   }
 

@@ -6,6 +6,8 @@ import folkmoot.client.transport.Response;
 import folkmoot.entity.EntityEvent;
 import folkmoot.entity.EntityType;
 import folkmoot.gateway.client.EntityFeed;
+import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.catalog.VersionPin;
 import folkmoot.protocol.client.CatalogReply;
 import folkmoot.protocol.client.CatalogRequest;
 import folkmoot.protocol.entity.EventKeys;
@@ -35,6 +37,7 @@ public final class ScriptedControls {
   private final EntityNodes nodes;
   private final SortedMap<String, SimulatedConsumer> consumers = new TreeMap<>();
   private Optional<SimulatedBackup> backup = Optional.empty();
+  private Map<String, VersionPin> pinsOfBackup = Map.of();
   private Runnable rewindJudge = () -> {};
   boolean hasPaused;
 
@@ -80,6 +83,10 @@ public final class ScriptedControls {
     if (version.isPresent() && offered.stream().noneMatch(code -> code.serves(version.get())))
       throw new IllegalArgumentException(
           "no node can serve version " + version.get() + " of " + type);
+    setPin(type, version, except);
+  }
+
+  private void setPin(String type, Optional<Integer> version, Set<Integer> except) {
     Optional<CatalogReply> reply =
         await("a pin", told -> nodes.operator.pin(type, version, except, told));
     if (reply.orElse(null) instanceof CatalogReply.Refused refused)
@@ -166,6 +173,7 @@ public final class ScriptedControls {
     cluster.awaitCalls();
     catchUp();
     backup = Optional.of(SimulatedBackup.of(cluster));
+    pinsOfBackup = nodes.keyspace().map(Keyspace::pins).orElseGet(TreeMap::new);
     rewindJudge = nodes.judge.checkpoint(nodes.storedInAll(EntityJudge.WITNESSES));
   }
 
@@ -192,6 +200,7 @@ public final class ScriptedControls {
     cluster.watches.forEach(EntityWatch::connect);
     awaitUntil("a watch", () -> cluster.watches.stream().allMatch(EntityWatch::hasBegun));
     if (isPaused) suspend(true);
+    pinsOfBackup.forEach((type, pin) -> setPin(type, Optional.of(pin.version()), pin.except()));
     records.restoreInto(cluster);
     consumers.values().forEach(consumer -> consumer.createdNanos = Long.MAX_VALUE);
   }

@@ -245,6 +245,16 @@ class EntityRollbackTest {
   }
 
   @Test
+  void aRestoreSetsThePinsOfItsBackup() {
+    cluster.pin(Old.TYPE, 1);
+    cluster.upgrade("node-2", COMPATIBLE);
+    cluster.backup();
+    cluster.unpin(Old.TYPE);
+    cluster.restore();
+    assertThat(hostingVersions()).containsExactly(1);
+  }
+
+  @Test
   void aCanaryBuildsAnIndexThatThePinnedCodeHas() {
     cluster.upgrade("node-2", COMPATIBLE.index("all", order -> "yes"));
     cluster.run(Duration.ofSeconds(6));
