@@ -94,9 +94,7 @@ final class ServicesRestore {
     unfinished.computeIfPresent(
         steps.key().substring(SagaStore.STEPS.length()),
         (id, saga) ->
-            RestoreRule.callsParticipant(saga, SagaCodec.steps(steps.value()))
-                ? RestoreRule.paused(saga)
-                : saga);
+RestoreRule.paused(saga, SagaCodec.steps(steps.value())));
   }
 
   private void notePresent(BackupRecord record) {

@@ -67,7 +67,7 @@ final class SagaResolveCommand extends SagaSubcommand {
     if (step == null && how.equals("done"))
       throw Failure.usage(
           "--as done needs the --step that is done, so that a repetition skips no other one");
-    return id == null ? resolveAll(terminal) : show(resolve(id), true, terminal);
+    return id == null ? resolveAll(find("stuck", name, Integer.MAX_VALUE), this::resolve, terminal) : show(resolve(id), true, terminal);
   }
 
   private Reply resolve(String saga) {
@@ -75,31 +75,5 @@ final class SagaResolveCommand extends SagaSubcommand {
         object().put("as", how).put("note", note == null ? "moot saga resolve" : note);
     if (step != null) body.put("step", step);
     return client().write("POST", path(saga) + "/resolve", body.toString().getBytes(UTF_8));
-  }
-
-  private ExitCode resolveAll(Terminal terminal) {
-    ObjectNode result = object();
-    ArrayNode resolved = result.putArray("resolved");
-    List<JsonNode> stuck = find("stuck", name, Integer.MAX_VALUE);
-    for (JsonNode saga : stuck) {
-      String each = saga.path("id").asText();
-      try {
-        HttpAnswer answer = resolve(each).answer();
-        if (answer.ok()) resolved.add(each);
-        else if (!answer.json().path("code").asText().equals("saga_state"))
-          throw Failure.of(Verdict.of(answer, true), answer.error());
-      } catch (Failure failure) {
-        throw Failure.of(
-            failure.exitCode(),
-            progress(resolved, stuck) + "; at " + each + ": " + failure.getMessage());
-      }
-    }
-    terminal.say(progress(resolved, stuck));
-    terminal.result(result);
-    return ExitCode.OK;
-  }
-
-  private static String progress(ArrayNode resolved, List<JsonNode> stuck) {
-    return "resolved " + resolved.size() + " of " + stuck.size() + " stuck sagas";
   }
 }

@@ -104,7 +104,6 @@ abstract class SagaSubcommand extends AskingCommand {
       String each = saga.path("id").asText();
       try {
         HttpAnswer answer = resolve.apply(each).answer();
-        answer.warnings().forEach(terminal::warn);
         if (answer.ok()) resolved.add(each);
         else if (!answer.json().path("code").asText().equals("saga_state"))
           throw Failure.of(Verdict.of(answer, true), answer.error());

@@ -1,5 +1,7 @@
 package folkmoot.protocol.backup;
 
+import folkmoot.protocol.call.CallResult;
+import java.time.Duration;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.data.VersionRule;
 import folkmoot.protocol.lock.LockRule;
@@ -36,16 +38,20 @@ public final class RestoreRule {
     return (token >>> LockRule.VERSION_BITS) + 1;
   }
 
-  /** Tells whether a restored saga would call a participant by itself. */
-  public static boolean callsParticipant(Saga saga, List<SagaStep> steps) {
-    return saga.state().isActive()
-        && steps.stream()
-            .limit(saga.step() + 1L)
-            .anyMatch(step -> step.compensation().orElse(null) instanceof SagaStep.Call);
-  }
-
-  /** Returns a restored saga that waits for an operator. A retry lets it go on. */
-  public static Saga paused(Saga saga) {
+  /**
+   * Returns a restored saga as a stuck one if it would call a participant by itself. A retry lets
+   * it go on.
+   */
+  public static Saga paused(Saga saga, List<SagaStep> steps) {
+    if (!saga.state().isActive()) return saga;
+    SagaStep step = steps.get(saga.step());
+    // Here a retry would send the action itself, so the operator must decide on this saga alone.
+    if (SagaRule.STANDARD.isDecisive(saga, step)
+        && step.action() instanceof SagaStep.Call
+        && !saga.cause().equals(SagaRule.RECOVERED))
+      return SagaRule.STANDARD.decide(saga, step, new CallResult.Failed(CallResult.Cause.ERROR, "the cluster was restored", Duration.ZERO));
+    if (steps.subList(0, saga.step() + 1).stream()
+        .noneMatch(each -> each.compensation().orElse(null) instanceof SagaStep.Call)) return saga;
     return new Saga(
         saga.header(),
         Saga.State.STUCK,

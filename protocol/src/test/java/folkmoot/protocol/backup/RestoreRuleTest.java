@@ -1,5 +1,13 @@
 package folkmoot.protocol.backup;
 
+import folkmoot.protocol.saga.SagaStep;
+import folkmoot.protocol.once.Digest;
+import folkmoot.protocol.saga.Saga;
+import folkmoot.protocol.call.CallResult;
+import folkmoot.protocol.saga.SagaRule;
+import java.util.Optional;
+import java.util.List;
+import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.protocol.lock.TokenBase;
@@ -8,6 +16,32 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class RestoreRuleTest {
   private static final long BACKUP_MILLIS = 1_800_000_000_000L;
+
+  /** A step is a call with a compensation (c), or one without (-). */
+  @ParameterizedTest
+  @CsvSource({
+    "cc, running, paused",
+    "c-, running, paused",
+    "--, running, goes on",
+    "-c, cancelled at 0, goes on",
+    "-c, cancelled at 1, paused",
+    "c-, cancelled at 1, stuck",
+    "--, cancelled at 1, stuck"
+  })
+  void aSagaThatMayCallWaitsForTheOperator(String kinds, String before, String after) {
+    SagaStep.Call call = new SagaStep.Call("bank", "POST", "/", new byte[0]);
+    List<SagaStep> steps =
+        kinds.chars().mapToObj(kind -> new SagaStep("step", call, kind == 'c' ? Optional.of(call) : Optional.empty(), Duration.ofSeconds(1), 0)).toList();
+    Saga saga = Saga.begin(new Saga.Header("id", "order", Digest.of(), 2, 0, 1000));
+    if (before.endsWith("1"))
+      saga = SagaRule.STANDARD.after(saga, steps.getFirst(), new CallResult.Succeeded());
+    if (before.startsWith("cancelled")) saga = SagaRule.STANDARD.abort(saga, "cancelled");
+
+    Saga restored = RestoreRule.paused(RestoreRule.saga(saga), steps);
+
+    assertThat(restored.state().isActive()).isEqualTo(after.equals("goes on"));
+    assertThat(restored.lastError().equals(RestoreRule.PAUSED)).isEqualTo(after.equals("paused"));
+  }
 
   /** The backup has 500 entries, and is restored after 1 s and again after 2 s. */
   @ParameterizedTest

@@ -1,5 +1,6 @@
 package folkmoot.node.simulation;
 
+import folkmoot.protocol.lock.TokenBase;
 import folkmoot.protocol.call.CallResult;
 import folkmoot.protocol.data.Counters;
 import folkmoot.protocol.data.ExpiryRule;
@@ -126,9 +127,9 @@ final class ServiceMutants {
         "a renewal changes the version",
         new LockRule() {
           @Override
-          public Transaction renew(String name, long token, long ttlMillis) {
+          public Transaction renew(String name, TokenBase base, long token, long ttlMillis) {
             return new Transaction(
-                STANDARD.renew(name, token, ttlMillis).compare(),
+                STANDARD.renew(name, base, token, ttlMillis).compare(),
                 List.of(new Step.PutFor(LockRule.key(name), Counters.encode(0), ttlMillis)),
                 List.of(),
                 0);
@@ -138,8 +139,8 @@ final class ServiceMutants {
         "a release ignores the token",
         new LockRule() {
           @Override
-          public Transaction release(String name, long token) {
-            return unconditional(STANDARD.release(name, token));
+          public Transaction release(String name, TokenBase base, long token) {
+            return unconditional(STANDARD.release(name, base, token));
           }
         });
     all.put(
