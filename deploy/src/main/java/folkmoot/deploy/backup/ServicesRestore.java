@@ -93,8 +93,7 @@ final class ServicesRestore {
     if (!steps.key().startsWith(SagaStore.STEPS)) return;
     unfinished.computeIfPresent(
         steps.key().substring(SagaStore.STEPS.length()),
-        (id, saga) ->
-RestoreRule.paused(saga, SagaCodec.steps(steps.value())));
+        (id, saga) -> RestoreRule.paused(saga, SagaCodec.steps(steps.value())));
   }
 
   private void notePresent(BackupRecord record) {

@@ -2,12 +2,8 @@ package folkmoot.deploy.command;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import folkmoot.deploy.client.ClusterClient.Reply;
-import folkmoot.deploy.client.HttpAnswer;
-import folkmoot.deploy.client.Verdict;
 import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Failure;
 import folkmoot.deploy.terminal.Terminal;
@@ -67,7 +63,9 @@ final class SagaResolveCommand extends SagaSubcommand {
     if (step == null && how.equals("done"))
       throw Failure.usage(
           "--as done needs the --step that is done, so that a repetition skips no other one");
-    return id == null ? resolveAll(find("stuck", name, Integer.MAX_VALUE), this::resolve, terminal) : show(resolve(id), true, terminal);
+    return id == null
+        ? resolveAll(find("stuck", name, Integer.MAX_VALUE), this::resolve, terminal)
+        : show(resolve(id), true, terminal);
   }
 
   private Reply resolve(String saga) {

@@ -1,13 +1,13 @@
 package folkmoot.protocol.backup;
 
 import folkmoot.protocol.call.CallResult;
-import java.time.Duration;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.data.VersionRule;
 import folkmoot.protocol.lock.LockRule;
 import folkmoot.protocol.saga.Saga;
 import folkmoot.protocol.saga.SagaRule;
 import folkmoot.protocol.saga.SagaStep;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
@@ -49,7 +49,10 @@ public final class RestoreRule {
     if (SagaRule.STANDARD.isDecisive(saga, step)
         && step.action() instanceof SagaStep.Call
         && !saga.cause().equals(SagaRule.RECOVERED))
-      return SagaRule.STANDARD.decide(saga, step, new CallResult.Failed(CallResult.Cause.ERROR, "the cluster was restored", Duration.ZERO));
+      return SagaRule.STANDARD.decide(
+          saga,
+          step,
+          new CallResult.Failed(CallResult.Cause.ERROR, "the cluster was restored", Duration.ZERO));
     if (steps.subList(0, saga.step() + 1).stream()
         .noneMatch(each -> each.compensation().orElse(null) instanceof SagaStep.Call)) return saga;
     return new Saga(

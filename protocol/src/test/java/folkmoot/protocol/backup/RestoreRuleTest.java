@@ -1,16 +1,16 @@
 package folkmoot.protocol.backup;
 
-import folkmoot.protocol.saga.SagaStep;
-import folkmoot.protocol.once.Digest;
-import folkmoot.protocol.saga.Saga;
-import folkmoot.protocol.call.CallResult;
-import folkmoot.protocol.saga.SagaRule;
-import java.util.Optional;
-import java.util.List;
-import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import folkmoot.protocol.call.CallResult;
 import folkmoot.protocol.lock.TokenBase;
+import folkmoot.protocol.once.Digest;
+import folkmoot.protocol.saga.Saga;
+import folkmoot.protocol.saga.SagaRule;
+import folkmoot.protocol.saga.SagaStep;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -31,7 +31,16 @@ class RestoreRuleTest {
   void aSagaThatMayCallWaitsForTheOperator(String kinds, String before, String after) {
     SagaStep.Call call = new SagaStep.Call("bank", "POST", "/", new byte[0]);
     List<SagaStep> steps =
-        kinds.chars().mapToObj(kind -> new SagaStep("step", call, kind == 'c' ? Optional.of(call) : Optional.empty(), Duration.ofSeconds(1), 0)).toList();
+        kinds
+            .chars()
+            .mapToObj(kind ->
+                new SagaStep(
+                    "step",
+                    call,
+                    kind == 'c' ? Optional.of(call) : Optional.empty(),
+                    Duration.ofSeconds(1),
+                    0))
+            .toList();
     Saga saga = Saga.begin(new Saga.Header("id", "order", Digest.of(), 2, 0, 1000));
     if (before.endsWith("1"))
       saga = SagaRule.STANDARD.after(saga, steps.getFirst(), new CallResult.Succeeded());

@@ -1,6 +1,5 @@
 package folkmoot.node.simulation;
 
-import folkmoot.protocol.lock.TokenBase;
 import folkmoot.protocol.call.CallResult;
 import folkmoot.protocol.data.Counters;
 import folkmoot.protocol.data.ExpiryRule;
@@ -8,6 +7,7 @@ import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.data.Transaction.Step;
 import folkmoot.protocol.lock.LockRule;
+import folkmoot.protocol.lock.TokenBase;
 import folkmoot.protocol.saga.Attempts;
 import folkmoot.protocol.saga.Saga;
 import folkmoot.protocol.saga.SagaRule;
