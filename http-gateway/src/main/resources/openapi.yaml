@@ -443,7 +443,7 @@ paths:
       summary: Update a value that merges, in a keyspace of the strategy crdt.
       description: >-
         A key gets its type by its first update. By the type: `g_counter` increment; `pn_counter` increment, decrement; `bounded_counter`
-        increment, decrement, grant; `g_set` add; `or_set` add, remove; `flag` enable; `lww_register` and `mv_register` set; `or_map` put,
+        increment, decrement, grant; `g_set` add; `or_set` add, remove; `flag` enable; `lww_register` set; `mv_register` set, add; `or_map` put,
         remove; `text` insert, delete. Counters take `by`, and grant `to`, a node id; sets and registers take `value`; or_map `field`, and put
         `value`; text takes `position` with `text` or `length`, in Unicode code points. What an operation has no use for is refused.
         Values are kept in one form (RFC 8785, numbers exactly), so that equal values are equal. There is no Idempotency-Key - an update
@@ -2255,6 +2255,8 @@ paths:
       description: It needs the role admin. PBFT keyspaces have no pins.
       operationId: pinEntityType
       tags: [entities]
+      parameters:
+        - { name: force, in: query, schema: { type: boolean, default: false }, description: "Sets the pin even if no node has fitting code, as a restore does. The entities then wait for that code." }
       requestBody: { required: true, content: { application/json: { schema: { $ref: "#/components/schemas/VersionPin" } } } }
       responses:
         "200":

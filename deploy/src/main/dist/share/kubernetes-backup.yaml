@@ -31,7 +31,7 @@ spec:
             - name: backup
               image: folkmoot:latest
               imagePullPolicy: IfNotPresent
-              command: [moot, backup, --strict, --to, "s3://BUCKET/folkmoot", --keep, 7d]
+              command: [moot, backup, --to, "s3://BUCKET/folkmoot", --keep, 7d]
               securityContext:
                 allowPrivilegeEscalation: false
                 capabilities: { drop: [ALL] }

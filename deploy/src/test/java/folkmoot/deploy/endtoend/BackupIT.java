@@ -265,7 +265,7 @@ class BackupIT {
 
   @Test
   @Order(4)
-  void aMajorityMakesABackupAndAMinorityDoesNot() {
+  void aMajorityMakesABackupWithGapsAndAMinorityMakesNone() {
     String export = KEYSPACES + "default/export";
     String next =
         export
@@ -274,10 +274,9 @@ class BackupIT {
     assertThat(Http.get(port, next + "&timeout=30000").status()).isEqualTo(200);
     nodes.get(3).crash();
     assertThat(Http.get(port, next + "&timeout=2000").status()).isEqualTo(410);
-    assertThat(moot(0, "backup", file + ".3").err()).contains("carts was read without node-4");
-    assertThat(moot(0, "restore", file + ".3", "--check").out()).contains("may lack writes");
-    assertThat(moot(7, "backup", file + ".4", "--strict").err()).contains("without node-4");
-    assertThat(moot(0, "restore", file + ".4", "--check").out()).contains("has gaps");
+    // The later tests restore the whole file, which must stay.
+    assertThat(moot(7, "backup", file).err()).contains("carts was read without node-4");
+    assertThat(moot(7, "restore", file + ".gaps-1", "--check").err()).contains("without node-4");
 
     nodes.subList(1, 3).forEach(InProcessNode::crash);
     for (String keyspace : List.of("default", "ledger", "carts", "profiles"))
@@ -330,7 +329,7 @@ class BackupIT {
   @Order(7)
   void aKilledRestoreIntoFiveNodesIsRepeated() {
     newCluster(5);
-    String[] words = {"restore", file, "--above-token=" + highestToken};
+    String[] words = {"restore", file};
     LocalClusterExtension.Command killed = ground.start(Map.of(), withUrls(words));
     Poll.until("a counter is restored", () -> Http.get(port, KEYSPACES + "carts/keys/debt").ok());
     killed.process().destroyForcibly();
