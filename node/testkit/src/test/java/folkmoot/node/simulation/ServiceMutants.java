@@ -7,6 +7,7 @@ import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.data.Transaction.Step;
 import folkmoot.protocol.lock.LockRule;
+import folkmoot.protocol.lock.TokenBase;
 import folkmoot.protocol.saga.Attempts;
 import folkmoot.protocol.saga.Saga;
 import folkmoot.protocol.saga.SagaRule;
@@ -126,9 +127,9 @@ final class ServiceMutants {
         "a renewal changes the version",
         new LockRule() {
           @Override
-          public Transaction renew(String name, long token, long ttlMillis) {
+          public Transaction renew(String name, TokenBase base, long token, long ttlMillis) {
             return new Transaction(
-                STANDARD.renew(name, token, ttlMillis).compare(),
+                STANDARD.renew(name, base, token, ttlMillis).compare(),
                 List.of(new Step.PutFor(LockRule.key(name), Counters.encode(0), ttlMillis)),
                 List.of(),
                 0);
@@ -138,8 +139,8 @@ final class ServiceMutants {
         "a release ignores the token",
         new LockRule() {
           @Override
-          public Transaction release(String name, long token) {
-            return unconditional(STANDARD.release(name, token));
+          public Transaction release(String name, TokenBase base, long token) {
+            return unconditional(STANDARD.release(name, base, token));
           }
         });
     all.put(
