@@ -1,19 +1,9 @@
 package folkmoot.embedded;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-import folkmoot.client.transport.BundleCodec;
-import folkmoot.client.transport.Bundle;
-import folkmoot.node.Poll;
-import java.util.stream.Stream;
-import java.util.function.BiFunction;
-import java.util.concurrent.CompletableFuture;
-import java.util.LinkedHashSet;
-import java.util.LinkedHashMap;
-import java.net.http.HttpResponse;
-import java.math.BigDecimal;
 import static folkmoot.embedded.Nodes.failure;
 import static folkmoot.embedded.Nodes.within;
 import static folkmoot.node.Poll.PATIENCE;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.client.EventStream;
@@ -21,17 +11,27 @@ import folkmoot.client.KeyspaceClient;
 import folkmoot.client.NewEvent;
 import folkmoot.client.Txn;
 import folkmoot.client.WriteOptions;
+import folkmoot.client.transport.Bundle;
+import folkmoot.client.transport.BundleCodec;
 import folkmoot.entity.Activity;
 import folkmoot.entity.Effect;
 import folkmoot.entity.EntityType;
+import folkmoot.node.Poll;
+import java.math.BigDecimal;
+import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -110,8 +110,12 @@ class RepeatedCallsTest {
             assertThat(refusal.body())
                 .contains("too_many_idempotency_keys", "not_applied", "moot~");
           });
-      var increment = new Bundle.Item(Bundle.Verb.INCREMENT, "balance", Bundle.Item.NO_VALUE, Bundle.Item.ALWAYS, 1);
-      var bundle = BundleRequests.post(node, "default/bundles/writes", "another", BundleCodec.write(List.of(increment)));
+      var increment =
+          new Bundle.Item(
+              Bundle.Verb.INCREMENT, "balance", Bundle.Item.NO_VALUE, Bundle.Item.ALWAYS, 1);
+      var bundle =
+          BundleRequests.post(
+              node, "default/bundles/writes", "another", BundleCodec.write(List.of(increment)));
       assertThat(bundle.body()).asString(UTF_8).contains("too_many_idempotency_keys");
 
       assertThat(within(keys.increment("balance", 100, PAYMENT))).isEqualTo(100);
@@ -210,7 +214,9 @@ class RepeatedCallsTest {
         for (List<Object> values : firstEqualAndOther) {
           WriteOptions key = WriteOptions.idempotencyKey("call-" + ++calls);
           Object answer = within(write.apply(values.get(0), key));
-          assertThat(within(write.apply(values.get(1), key))).as("call %d", calls).isEqualTo(answer);
+          assertThat(within(write.apply(values.get(1), key)))
+              .as("call %d", calls)
+              .isEqualTo(answer);
           assertThat(failure(write.apply(values.get(2), key)).code())
               .isEqualTo("idempotency_key_reused");
         }

@@ -74,10 +74,12 @@ class KeyspaceRoutesTest {
   @ParameterizedTest
   @ValueSource(strings = {"raft", "pbft"})
   void aPutIsRepeatedAtEachNodeWithItsFieldsInAnotherOrder(String strategy) {
-    String put = "PUT " + http.create("once-" + strategy, "'strategy':'" + strategy + "'") + "/keys/a";
+    String put =
+        "PUT " + http.create("once-" + strategy, "'strategy':'" + strategy + "'") + "/keys/a";
     JsonNode first = http.send(200, put, "{'a':1,'b':2}", "Idempotency-Key", "once");
     for (int node = 0; node < 5; node++) {
-      JsonNode again = new JsonCalls(nodes, node).send(200, put, "{'b':2,'a':1}", "Idempotency-Key", "once");
+      JsonNode again =
+          new JsonCalls(nodes, node).send(200, put, "{'b':2,'a':1}", "Idempotency-Key", "once");
       assertThat(again.required("version")).isEqualTo(first.required("version"));
     }
   }

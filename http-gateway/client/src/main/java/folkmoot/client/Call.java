@@ -1,8 +1,8 @@
 package folkmoot.client;
 
-import folkmoot.client.transport.BodyDigest;
 import folkmoot.client.tracing.TraceContext;
 import folkmoot.client.tracing.Tracing;
+import folkmoot.client.transport.BodyDigest;
 import folkmoot.client.transport.Repeat;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -129,9 +129,14 @@ record Call(
     return bytes;
   }
 
-  /** A lock may wait. A very long path, or a header that no line takes, would spoil the other lines. */
+  /**
+   * A lock may wait. A very long path, or a header that no line takes, would spoil the other lines.
+   */
   boolean fitsInLine() {
-    return place.isPresent() && !headers.containsKey(BodyDigest.HEADER) && !path.startsWith("/v1/locks/") && path.length() < 8192;
+    return place.isPresent()
+        && !headers.containsKey(BodyDigest.HEADER)
+        && !path.startsWith("/v1/locks/")
+        && path.length() < 8192;
   }
 
   private static void requirePath(String path) {

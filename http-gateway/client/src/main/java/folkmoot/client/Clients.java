@@ -1,8 +1,8 @@
 package folkmoot.client;
 
-import folkmoot.client.transport.RetryRule;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import folkmoot.client.transport.Response;
+import folkmoot.client.transport.RetryRule;
 import folkmoot.client.transport.Transport;
 import folkmoot.entity.EntityEvent;
 import folkmoot.entity.EntityRef;

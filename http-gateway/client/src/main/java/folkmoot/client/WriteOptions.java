@@ -1,13 +1,14 @@
 package folkmoot.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import java.util.function.Supplier;
+
 import folkmoot.client.transport.BodyDigest;
 import folkmoot.client.transport.Bundle;
 import folkmoot.client.transport.RetryRule;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /** Adds conditions and more to a put or a delete. Join several with {@link #and}. */
 public final class WriteOptions {
@@ -41,7 +42,8 @@ public final class WriteOptions {
   }
 
   /**
-   * Names the write, so that a later call with the same key gets its answer and changes nothing. Its maps and sets may have another order. A key is 1 to 255 visible ASCII characters.
+   * Names the write, so that a later call with the same key gets its answer and changes nothing.
+   * Its maps and sets may have another order. A key is 1 to 255 visible ASCII characters.
    */
   public static WriteOptions idempotencyKey(String key) {
     return header(RetryRule.KEY_HEADER, key);

@@ -1,11 +1,10 @@
 package folkmoot.gateway.routes;
 
-import folkmoot.protocol.Format;
-import folkmoot.gateway.KeyspaceCache;
 import folkmoot.client.tracing.Tracing;
 import folkmoot.client.transport.Bundle;
 import folkmoot.client.transport.BundleCodec;
 import folkmoot.gateway.GatewaySettings;
+import folkmoot.gateway.KeyspaceCache;
 import folkmoot.gateway.json.JsonWriter;
 import folkmoot.gateway.routes.admin.KeyspaceRoute;
 import folkmoot.gateway.routes.backup.ImportRoute;
@@ -26,6 +25,7 @@ import folkmoot.gateway.routes.common.RouteDependencies;
 import folkmoot.gateway.routes.common.ServerSpans;
 import folkmoot.gateway.routes.common.Unanswered;
 import folkmoot.gateway.routes.services.LockRoute;
+import folkmoot.protocol.Format;
 import folkmoot.protocol.heap.HeapAccount;
 import folkmoot.protocol.heap.Share;
 import java.util.Optional;

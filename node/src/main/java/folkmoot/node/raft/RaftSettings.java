@@ -105,7 +105,9 @@ public record RaftSettings(
 
     /** As {@code reference.conf} has it. */
     public static final Memory DEFAULT =
-        new Memory(Keeping.ofKeys(100_000, 600_000, 32 << 20).withMostOfCallers(10_000_000), new Keeping(1024, 600_000));
+        new Memory(
+            Keeping.ofKeys(100_000, 600_000, 32 << 20).withMostOfCallers(10_000_000),
+            new Keeping(1024, 600_000));
 
     public Memory with(HistoryBounds other) {
       return new Memory(idempotencyKeys, sessions, other);

@@ -42,7 +42,8 @@ final class RaftTuning {
 
   private static Memory memory(Config folkmoot) {
     int keys = Setting.of(folkmoot, "raft.idempotency-keys").count(1, 1_000_000);
-    int ofCallers = Setting.of(folkmoot, "raft.idempotency-keys-of-callers").count(1, 1_000_000_000);
+    int ofCallers =
+        Setting.of(folkmoot, "raft.idempotency-keys-of-callers").count(1, 1_000_000_000);
     Duration keyLife =
         Setting.of(folkmoot, "raft.idempotency-key-lifetime")
             .duration(Duration.ofSeconds(1), Duration.ofDays(7));

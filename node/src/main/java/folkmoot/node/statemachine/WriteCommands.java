@@ -37,7 +37,9 @@ public record WriteCommands(
                     key.request(),
                     copies,
                     nodeId,
-                    key.lasting().orElse(false) ? idempotencyKeys : idempotencyKeys.withMostOfCallers(0),
+                    key.lasting().orElse(false)
+                        ? idempotencyKeys
+                        : idempotencyKeys.withMostOfCallers(0),
                     key.ageMillis(),
                     key.stamp(),
                     key.ofCaller().orElse(false)));

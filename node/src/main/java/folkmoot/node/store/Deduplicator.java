@@ -3,10 +3,8 @@ package folkmoot.node.store;
 import folkmoot.node.store.StateStore.Change;
 import folkmoot.node.store.StateStore.Versioned;
 import folkmoot.protocol.data.VersionRule;
-import folkmoot.protocol.hold.HoldCommand;
 import folkmoot.protocol.once.OnceRules;
 import folkmoot.protocol.once.Outcome;
-import folkmoot.protocol.store.Growth;
 import folkmoot.protocol.store.StateRules;
 import folkmoot.protocol.store.StoreCommand;
 import java.nio.ByteBuffer;
@@ -100,8 +98,7 @@ final class Deduplicator {
         once.keyed()
             // Even a lookup drops old keys, which the children of a sealed partition have.
             .filter(key -> split.appliesWrites())
-            .<Supplier<Outcome>>map(
-                _ -> () -> keys.apply(once, index, records, change))
+            .<Supplier<Outcome>>map(_ -> () -> keys.apply(once, index, records, change))
             .orElse(change);
     return once.turn().map(turn -> sessions.apply(turn, entry, logTime, keyed)).orElseGet(keyed);
   }
@@ -115,7 +112,6 @@ final class Deduplicator {
       new StreamPositions(records).postpone(skip.above());
     return Outcome.refused(Outcome.Kind.SPLITTING, entry.index());
   }
-
 
   /** Writes what the batch has changed. */
   void save(StateBatch into) {

@@ -1,23 +1,20 @@
 package folkmoot.node.store;
 
-import folkmoot.protocol.once.Keeping;
-import folkmoot.protocol.store.StoreCommand;
-import folkmoot.protocol.store.Growth;
-import folkmoot.protocol.hold.HoldCommand;
 import folkmoot.node.store.IdempotencyQueue.Kept;
 import folkmoot.node.store.StateStore.Versioned;
-import folkmoot.protocol.VarInt;
 import folkmoot.protocol.heap.HeapShares;
+import folkmoot.protocol.hold.HoldCommand;
 import folkmoot.protocol.hold.HoldRule;
 import folkmoot.protocol.once.Digest;
 import folkmoot.protocol.once.IdempotencyRule;
+import folkmoot.protocol.once.Keeping;
 import folkmoot.protocol.once.Keyed;
 import folkmoot.protocol.once.Outcome;
-import folkmoot.protocol.once.OutcomeCodec;
 import folkmoot.protocol.once.Stamps;
+import folkmoot.protocol.store.Growth;
+import folkmoot.protocol.store.StoreCommand;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -195,8 +192,7 @@ final class IdempotencyKeys {
   /**
    * Applies the change of an entry if its key is new, and says what it or the first one came to.
    */
-  Outcome apply(
-      StoreCommand.Once once, long index, StateBatch records, Supplier<Outcome> change) {
+  Outcome apply(StoreCommand.Once once, long index, StateBatch records, Supplier<Outcome> change) {
     return locked(() -> applyOnce(once, index, records, change));
   }
 
@@ -334,7 +330,8 @@ final class IdempotencyKeys {
   }
 
   /** Returns the bytes of the record. */
-  private int addTo(IdempotencyShare share, Keyed keyed, StoredKey key, long index, StateBatch records) {
+  private int addTo(
+      IdempotencyShare share, Keyed keyed, StoredKey key, long index, StateBatch records) {
     while (share.size() >= keyed.keeping().most()) forgetOldest(share, records);
     share.add(new Kept(index, key.untilMillis(), key.stamp(), keyed.name()));
     byte[] record = key.encode();
@@ -350,7 +347,9 @@ final class IdempotencyKeys {
   }
 
   private Optional<Kept> nextExpired(StateBatch records) {
-    return lasting.next(records).filter(key -> !rule.isRemembered(key.untilMillis(), records.logTime()));
+    return lasting
+        .next(records)
+        .filter(key -> !rule.isRemembered(key.untilMillis(), records.logTime()));
   }
 
   private void forgetExpiredLasting(StateBatch records) {

@@ -6,8 +6,8 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 
 /**
- * Lists the large answers of one kind of {@link IdempotencyKeys}, oldest first, and adds up their bytes.
- * The list is in records with consecutive numbers, so it takes no heap however long it is.
+ * Lists the large answers of one kind of {@link IdempotencyKeys}, oldest first, and adds up their
+ * bytes. The list is in records with consecutive numbers, so it takes no heap however long it is.
  *
  * <p>Each record has the index of the answer as its version, then the name of its key and its size.
  * One more record has the first number, the next number and the sum, while the list is not empty.

@@ -108,7 +108,6 @@ public abstract class RecordStateStore implements StateStore, StateBatch.Before 
 
   protected abstract IdempotencyRoom idempotencyRoom();
 
-
   /** Lets go of what the store holds; called once. */
   protected abstract void release();
 

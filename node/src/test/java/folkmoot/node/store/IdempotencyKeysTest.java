@@ -155,7 +155,11 @@ class IdempotencyKeysTest {
       for (long index = 1; index <= 200; index++) {
         Keeping keeping =
             new Keeping(
-                5 + random.nextInt(20), 5 + random.nextInt(40), 3000L * random.nextInt(4), false, 0);
+                5 + random.nextInt(20),
+                5 + random.nextInt(40),
+                3000L * random.nextInt(4),
+                false,
+                0);
         List<Change> batch =
             List.of(index == 1 ? putLargeValue() : read(index, index, random.nextInt(30), keeping));
         try (StateStore restarted = SortedMapStateStore.open(medium)) {

@@ -89,7 +89,8 @@ class LastingKeysTest {
     for (int key = 1; key < 10; key++) apply(key, LASTING);
 
     assertThat(apply(0, LASTING, new Digest(1, 9), 0, COUNT).told()).isEqualTo(first.told());
-    assertThat(apply(0, OF_FORMAT_20, new Digest(1, 9), 0, COUNT).kind()).isEqualTo(Kind.KEY_REUSED);
+    assertThat(apply(0, OF_FORMAT_20, new Digest(1, 9), 0, COUNT).kind())
+        .isEqualTo(Kind.KEY_REUSED);
     assertThat(apply(1, LASTING, new Digest(9, 2), 0, COUNT).first()).isPresent();
     assertThat(apply(1, LASTING, new Digest(9, 9), 0, COUNT).kind()).isEqualTo(Kind.KEY_REUSED);
   }
@@ -185,7 +186,8 @@ class LastingKeysTest {
             Optional.of(stamp).filter(given -> given > 0),
             /* isOfCaller= */ true);
     byte[] command =
-        StoreCommandCodec.encode(new StoreCommand.Once(Optional.empty(), Optional.of(keyed), change));
+        StoreCommandCodec.encode(
+            new StoreCommand.Once(Optional.empty(), Optional.of(keyed), change));
     return new Change(++index, 1, millis, Optional.of(StoreCommandCodec.decode(command)));
   }
 }

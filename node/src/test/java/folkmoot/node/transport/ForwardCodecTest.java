@@ -1,6 +1,5 @@
 package folkmoot.node.transport;
 
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
@@ -17,6 +16,7 @@ import folkmoot.protocol.token.Point;
 import folkmoot.protocol.token.SessionToken;
 import folkmoot.protocol.wire.WireMessage;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -76,8 +76,12 @@ class ForwardCodecTest {
     Operation put = new Operation.Put("k", new byte[] {'1'}, new WriteConcern.Majority());
     IdempotencyKey plain = new IdempotencyKey(new Digest(1, 2), new Digest(3, 4));
     for (IdempotencyKey key :
-        List.of(plain.chosenByCaller(), plain.forItsLifetime(), plain.stamped(Optional.of(5L)).forItsLifetime())) {
-      byte[] binary = codec.encode(new Forwarded.Request("a", 1, 2, 3, "", Mark.of(key), "g", put, 4));
+        List.of(
+            plain.chosenByCaller(),
+            plain.forItsLifetime(),
+            plain.stamped(Optional.of(5L)).forItsLifetime())) {
+      byte[] binary =
+          codec.encode(new Forwarded.Request("a", 1, 2, 3, "", Mark.of(key), "g", put, 4));
       assertThat(((Forwarded.Request) codec.decode(binary)).mark().key()).contains(key);
     }
   }

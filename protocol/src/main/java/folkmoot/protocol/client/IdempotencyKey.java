@@ -48,7 +48,9 @@ public record IdempotencyKey(
 
   @Internal
   public IdempotencyKey stamped(Optional<Long> time) {
-    return time.equals(stamp) ? this : new IdempotencyKey(name, request, ageMillis, time, ofCaller, lasting);
+    return time.equals(stamp)
+        ? this
+        : new IdempotencyKey(name, request, ageMillis, time, ofCaller, lasting);
   }
 
   @Internal
@@ -59,7 +61,8 @@ public record IdempotencyKey(
   /** Returns it as the key of a caller that lasts its whole lifetime. */
   @Internal
   public IdempotencyKey forItsLifetime() {
-    return new IdempotencyKey(name, request, ageMillis, stamp, Optional.of(true), Optional.of(true));
+    return new IdempotencyKey(
+        name, request, ageMillis, stamp, Optional.of(true), Optional.of(true));
   }
 
   /** Returns it with other digests, and with the same times and marks. */

@@ -13,7 +13,8 @@ import java.util.Locale;
  * @param mostOfCallers so many keys of callers last their whole time, and a further one is refused.
  *     An entry has it only for such a key, and from format 21 on; else it is 0
  */
-public record Keeping(int most, long millis, long answerBytes, boolean expiresGradually, int mostOfCallers) {
+public record Keeping(
+    int most, long millis, long answerBytes, boolean expiresGradually, int mostOfCallers) {
   /** So many writes are enough to delete a whole table of expired keys. */
   private static final int WRITES_OF_AN_EXPIRY = 4096;
 

@@ -48,7 +48,8 @@ public final class PbftLimits {
   public static final Keeping SESSIONS = new Keeping(1024, 3_600_000);
 
   /** How many idempotency keys are remembered, how long, and how many bytes of their answers. */
-  public static final Keeping IDEMPOTENCY_KEYS = Keeping.ofKeys(100_000, 600_000, 32 << 20).withMostOfCallers(10_000_000);
+  public static final Keeping IDEMPOTENCY_KEYS =
+      Keeping.ofKeys(100_000, 600_000, 32 << 20).withMostOfCallers(10_000_000);
 
   /** Members check old batches again, so the forms of earlier formats stay valid, too. */
   static final List<Keeping> SIGNED_IDEMPOTENCY_KEYS =

@@ -41,7 +41,7 @@ public record Lifetimes(long longerMillis) {
             keeping.millis() + longerMillis,
             keeping.answerBytes(),
             keeping.expiresGradually(),
- keeping.mostOfCallers()),
+            keeping.mostOfCallers()),
         keyed.ageMillis().map(age -> age + longerMillis),
         keyed.stamp(),
         keyed.isOfCaller());

@@ -492,7 +492,7 @@ public final class StoreCommandCodec {
             VarInt.get(from),
             (bears & HAS_ANSWER_BYTES) != 0 ? VarInt.get(from) : 0,
             (bears & EXPIRES_GRADUALLY) != 0,
- (bears & LASTS) != 0 ? VarInt.getInt(from) : 0),
+            (bears & LASTS) != 0 ? VarInt.getInt(from) : 0),
         (bears & HAS_AGE) != 0 ? Optional.of(VarInt.get(from)) : Optional.empty(),
         (bears & HAS_STAMP) != 0 ? Optional.of(from.getLong()) : Optional.empty(),
         (bears & OF_CALLER) != 0);

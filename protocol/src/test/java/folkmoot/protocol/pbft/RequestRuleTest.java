@@ -160,7 +160,8 @@ class RequestRuleTest {
   @Test
   void theKeysOfEarlierFormatsStayValid() {
     assertThat(objection(withKey(new Keeping(100_000, 600_000), TURN))).isEmpty();
-    assertThat(objection(withKey(new Keeping(100_000, 600_000, 32 << 20, false, 0), TURN))).isEmpty();
+    assertThat(objection(withKey(new Keeping(100_000, 600_000, 32 << 20, false, 0), TURN)))
+        .isEmpty();
     assertThat(objection(withKey(Keeping.ofKeys(100_000, 600_000, 32 << 20), TURN))).isEmpty();
     assertThat(objection(withKey(Keeping.ofKeys(100_000, 600_000, 1), TURN))).isPresent();
   }

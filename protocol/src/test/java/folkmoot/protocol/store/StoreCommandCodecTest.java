@@ -58,7 +58,7 @@ class StoreCommandCodecTest {
                     1 + number(random),
                     random.nextInt(2) * number(random),
                     random.nextBoolean(),
- random.nextInt(2) * random.nextInt(1_000_000_000)),
+                    random.nextInt(2) * random.nextInt(1_000_000_000)),
                 Optional.of(random.nextLong(1L << 40)).filter(age -> age % 2 == 0),
                 Optional.empty(),
                 false);

@@ -20,15 +20,34 @@ class BodyDigestTest {
   void otherContentHasAnotherDigest() {
     Stream<String> bodies =
         Stream.of(
-            "1", "1.0", "'1'", "null", "'null'", "[]", "{}", "[1,2]", "[2,1]", "[12]", "[[1],2]",
-            "[[1,2]]", "{'a':1,'b':2}", "{'a':2,'b':1}", "{'a':{'b':2}}", "{'a':{},'b':2}",
-            "[{'a':1},{'b':2}]", "[{'b':2},{'a':1}]", "'\\ud800'", "'\\ud801'", "'?'");
+            "1",
+            "1.0",
+            "'1'",
+            "null",
+            "'null'",
+            "[]",
+            "{}",
+            "[1,2]",
+            "[2,1]",
+            "[12]",
+            "[[1],2]",
+            "[[1,2]]",
+            "{'a':1,'b':2}",
+            "{'a':2,'b':1}",
+            "{'a':{'b':2}}",
+            "{'a':{},'b':2}",
+            "[{'a':1},{'b':2}]",
+            "[{'b':2},{'a':1}]",
+            "'\\ud800'",
+            "'\\ud801'",
+            "'?'");
     assertThat(bodies.map(body -> digest(body).orElseThrow())).doesNotHaveDuplicates();
   }
 
   @Test
   void whatIsNotOneJsonValueHasNone() {
-    for (String body : new String[] {"", " ", "1 2", "[1", "{'a':", "{'a'", "\0", "[".repeat(100_000)})
+    for (String body :
+        new String[] {"", " ", "1 2", "[1", "{'a':", "{'a'", "\0", "[".repeat(100_000)})
       assertThat(digest(body)).isEmpty();
   }
 

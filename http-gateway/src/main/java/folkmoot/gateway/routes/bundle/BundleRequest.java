@@ -91,12 +91,14 @@ record BundleRequest(
         kind == Bundle.Kind.READS
             ? Optional.empty()
             : Optional.of(
-                Idempotency.marked(Idempotency.ofBundle(
-                    request.idempotencyKey().orElse(""),
-                    bytes,
-                    ageMillis,
-                    timeout.toMillis(),
-                    Idempotency.stamp(request)), request)),
+                Idempotency.marked(
+                    Idempotency.ofBundle(
+                        request.idempotencyKey().orElse(""),
+                        bytes,
+                        ageMillis,
+                        timeout.toMillis(),
+                        Idempotency.stamp(request)),
+                    request)),
         ageMillis,
         request.headers().apply("x-call-traces").map(CallTraces::read).orElse(Map.of()),
         EntityRoute.callers(EntityRoute.typeVersions(request)));

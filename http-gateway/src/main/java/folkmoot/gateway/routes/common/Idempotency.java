@@ -1,7 +1,5 @@
 package folkmoot.gateway.routes.common;
 
-import java.util.function.UnaryOperator;
-import java.util.function.Function;
 import folkmoot.client.transport.BodyDigest;
 import folkmoot.client.transport.RetryRule;
 import folkmoot.gateway.json.JsonParts;
@@ -13,14 +11,16 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /**
- * What an {@code Idempotency-Key} stands for: method, route, key, the body, and the
- * conditions as they are written. How many copies are awaited, and for how long, is not part of it;
- * nor is which of the two paths to a key of {@code default} was taken, since both are one route.
- * Keyspaces and partitions are not either: the group that keeps the data remembers the key, and no
- * other knows of it.
+ * What an {@code Idempotency-Key} stands for: method, route, key, the body, and the conditions as
+ * they are written. How many copies are awaited, and for how long, is not part of it; nor is which
+ * of the two paths to a key of {@code default} was taken, since both are one route. Keyspaces and
+ * partitions are not either: the group that keeps the data remembers the key, and no other knows of
+ * it.
  */
 public final class Idempotency {
   /** Characters of the header, which are ASCII. */
@@ -136,8 +136,8 @@ public final class Idempotency {
   }
 
   /**
-   * Adds the marks, the stamp, and the age of a repetition. Its timeout stands for the delays that no node can
-   * see.
+   * Adds the marks, the stamp, and the age of a repetition. Its timeout stands for the delays that
+   * no node can see.
    */
   static Optional<IdempotencyKey> withTimes(
       Optional<IdempotencyKey> key, RequestInfo request, Duration timeout) throws BadRequest {

@@ -59,9 +59,8 @@ public record RequestInfo(
     BooleanSupplier isClosed,
     Deadline deadline,
     Optional<Keyspace> keyspace,
-        Optional<String> traceContext,
+    Optional<String> traceContext,
     boolean hasLastingKeys) {
-
 
   /** Stands for a header that comes twice. No header can have this value. */
   static final String TWICE = "\n";
@@ -144,7 +143,7 @@ public record RequestInfo(
         new Deadline(),
         Optional.empty(),
         Optional.empty(),
- hasLastingKeys);
+        hasLastingKeys);
   }
 
   /** Returns a POST of this process that no HTTP request stands behind. It may do everything. */
@@ -172,7 +171,7 @@ public record RequestInfo(
         new Deadline(),
         Optional.empty(),
         Optional.empty(),
- /* hasLastingKeys= */ false);
+        /* hasLastingKeys= */ false);
   }
 
   /** Returns the path from the first variable of its template on, still percent-encoded. */
@@ -225,7 +224,7 @@ public record RequestInfo(
         deadline,
         about,
         span,
- hasLastingKeys);
+        hasLastingKeys);
   }
 
   /** The same; refuses a method that does not merely read. */

@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.UnaryOperator;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
@@ -111,15 +112,16 @@ public final class LockRoute {
     Duration wait = Duration.ofMillis(fields.number("waitMs", 0, KeyPoller.MAX_WAIT_MILLIS, 0));
     request.allowWait(wait);
     // A repetition may have less time to wait, so waitMs is left out.
-    byte[] asked =
-        new ByteWriter()
-            .text(owner)
-            .block(data)
-            .number(lease.ttlMillis())
-            .number(lease.graceMillis())
-            .toBytes();
+    UnaryOperator<byte[]> asked =
+        json ->
+            new ByteWriter()
+                .text(owner)
+                .block(json)
+                .number(lease.ttlMillis())
+                .number(lease.graceMillis())
+                .toBytes();
     LockHolder wanted =
-        new LockHolder(owner, data, Idempotency.of(request.info(), "lock", name, asked));
+        new LockHolder(owner, data, Idempotency.of(request.info(), "lock", name, data, asked));
     return new LockRequest(request, name, wanted, lease, wait).start(poller, this::queue);
   }
 

@@ -501,7 +501,6 @@ final class RocksStateStore extends RecordStateStore {
     return stores.idempotencyRoom();
   }
 
-
   @Override
   public long contentHash() {
     checkOpen();

@@ -1,10 +1,8 @@
 package folkmoot.node.simulation;
 
-import folkmoot.protocol.hold.HoldCommand;
-import folkmoot.protocol.store.Growth;
 import folkmoot.node.simulation.machine.ViolationLog;
 import folkmoot.node.statemachine.StateMachine;
-import folkmoot.protocol.once.Digest;
+import folkmoot.protocol.hold.HoldCommand;
 import folkmoot.protocol.once.Keeping;
 import folkmoot.protocol.once.Keyed;
 import folkmoot.protocol.once.Outcome;
@@ -15,6 +13,7 @@ import folkmoot.protocol.raft.Voter;
 import folkmoot.protocol.split.SplitCommand;
 import folkmoot.protocol.split.SplitRules;
 import folkmoot.protocol.split.SplitStage;
+import folkmoot.protocol.store.Growth;
 import folkmoot.protocol.store.StoreCommand;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,8 +38,7 @@ final class Applications {
   }
 
   /** The latest entry that was applied with an idempotency key. */
-  private record Answered(
-      long index, long untilMillis, Outcome outcome, Keyed by) {}
+  private record Answered(long index, long untilMillis, Outcome outcome, Keyed by) {}
 
   private final ViolationLog log;
   private final List<LogEntry> committed;
@@ -211,8 +209,7 @@ final class Applications {
   private boolean judgeBound(StoreCommand.Once once, LogEntry entry, Outcome outcome) {
     Keyed keyed = once.keyed().orElseThrow();
     // A transaction across partitions is admitted with its hold.
-    boolean isDecision =
-        Growth.bare(once) instanceof StoreCommand.Holding(HoldCommand.Decide _);
+    boolean isDecision = Growth.bare(once) instanceof StoreCommand.Holding(HoldCommand.Decide _);
     boolean isFull =
         keyed.lasts()
             && !isDecision
@@ -319,8 +316,7 @@ final class Applications {
     }
     byName.put(
         keyed.name().toString(),
-        new Answered(
-            entry.index(), nowMillis + keyed.keeping().millis(), outcome, keyed));
+        new Answered(entry.index(), nowMillis + keyed.keeping().millis(), outcome, keyed));
   }
 
   private boolean mayBeRefused(Keyed keyed, Answered known, Outcome refusal) {
@@ -335,7 +331,9 @@ final class Applications {
     int byCallers = ofCallers.tailSet(known.index(), false).size();
     return known.by().isOfCaller()
         ? byCallers
-        : keyedEntries.tailMap(known.index(), false).size() - byCallers - lasting.tailSet(known.index(), false).size();
+        : keyedEntries.tailMap(known.index(), false).size()
+            - byCallers
+            - lasting.tailSet(known.index(), false).size();
   }
 
   private boolean isWithinAge(Keyed keyed, long millis) {

@@ -264,14 +264,16 @@ record Conditions(
   }
 
   /** Now and then so little and so short that it is forgotten while it is still asked for. */
-  private static RaftSettings.Memory drawMemory(Random chance, Random ofCallers, HistoryBounds history) {
+  private static RaftSettings.Memory drawMemory(
+      Random chance, Random ofCallers, HistoryBounds history) {
     int[] keysOfCallers = {2, 8, 1000, 1000};
     int[] keys = {3, 1000, 1000, 1000};
     int[] keyMillis = {300, 600_000, 600_000, 600_000};
     int[] sessions = {8, 1000, 1000};
     int[] sessionMillis = {1500, 600_000, 600_000};
     return new RaftSettings.Memory(
-        Keeping.ofKeys(keys[chance.nextInt(4)], keyMillis[chance.nextInt(4)], 0).withMostOfCallers(keysOfCallers[ofCallers.nextInt(4)]),
+        Keeping.ofKeys(keys[chance.nextInt(4)], keyMillis[chance.nextInt(4)], 0)
+            .withMostOfCallers(keysOfCallers[ofCallers.nextInt(4)]),
         new Keeping(sessions[chance.nextInt(3)], sessionMillis[chance.nextInt(3)]),
         history);
   }

@@ -1,6 +1,5 @@
 package folkmoot.node.simulation;
 
-import folkmoot.protocol.Format;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import folkmoot.client.transport.AttemptResult;
@@ -10,6 +9,7 @@ import folkmoot.client.transport.Repeat;
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.client.BundlePart;
 import folkmoot.gateway.client.RequestOptions;
+import folkmoot.protocol.Format;
 import folkmoot.protocol.checker.check.CounterOrder;
 import folkmoot.protocol.checker.check.CounterOrder.Access;
 import folkmoot.protocol.client.ClientReply;
@@ -355,7 +355,8 @@ final class CounterUser {
 
   /**
    * A third of the keys are those of callers. An attempt may lack the mark, as at a node of 1.1.0
-   * that does not know yet that the format has risen. Another third are lasting keys. The last call takes none of those, since it must not be refused.
+   * that does not know yet that the format has risen. Another third are lasting keys. The last call
+   * takes none of those, since it must not be refused.
    */
   private IdempotencyKey marked(IdempotencyKey key) {
     if (Math.abs(key.name().low() % 3) == 1 && !isLastCall) return lasting(key);
@@ -380,12 +381,17 @@ final class CounterUser {
         .map(name -> new IdempotencyKey(name, name, call.ageMillis(), call.stamp()));
   }
 
-  /** A call with an idempotency key gets its answer, unless its key or its stamp is too old, or its partition has too many keys. */
+  /**
+   * A call with an idempotency key gets its answer, unless its key or its stamp is too old, or its
+   * partition has too many keys.
+   */
   private void checkReason(SimulatedCall call, AttemptResult last) {
     world
         .log()
         .check(
-            call.key().isEmpty() || last.refusesStamp() || Set.of(Keyed.FORGOTTEN, Keyed.TOO_MANY).contains(last.code()),
+            call.key().isEmpty()
+                || last.refusesStamp()
+                || Set.of(Keyed.FORGOTTEN, Keyed.TOO_MANY).contains(last.code()),
             "transactions: %s is told %s",
             user,
             last);

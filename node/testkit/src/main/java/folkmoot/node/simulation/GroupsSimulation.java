@@ -526,7 +526,9 @@ public final class GroupsSimulation extends SimulationDriver {
     if (plan.has(SPLITS) && movesCopies()) drawn = drawn.withRetention(ENOUGH_LOG_BYTES);
     if (hasLateCalls()) {
       RaftSettings.Memory memory = drawn.memory();
-      Keeping threeKeys = Keeping.ofKeys(3, memory.idempotencyKeys().millis(), 0).withMostOfCallers(memory.idempotencyKeys().mostOfCallers());
+      Keeping threeKeys =
+          Keeping.ofKeys(3, memory.idempotencyKeys().millis(), 0)
+              .withMostOfCallers(memory.idempotencyKeys().mostOfCallers());
       drawn =
           drawn.with(
               drawn.snapshots(),

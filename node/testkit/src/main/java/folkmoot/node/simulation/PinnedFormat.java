@@ -32,7 +32,8 @@ final class PinnedFormat implements Workload {
 
   private static RaftSettings.Memory ofFirstRelease(RaftSettings.Memory memory) {
     return new RaftSettings.Memory(
-        new Keeping(memory.idempotencyKeys().most(), memory.idempotencyKeys().millis()).withMostOfCallers(memory.idempotencyKeys().mostOfCallers()),
+        new Keeping(memory.idempotencyKeys().most(), memory.idempotencyKeys().millis())
+            .withMostOfCallers(memory.idempotencyKeys().mostOfCallers()),
         memory.sessions(),
         new HistoryBounds(memory.history().events(), memory.history().bytes()));
   }

@@ -94,7 +94,9 @@ final class SimulatedCall {
     if (result.refusesStamp() || refusesKey) cluster.machines().count(result.code());
     long newStamp = stamps.map(all -> all.learn(partition, result)).orElse(CallStamps.NONE);
     state = cluster.retries.after(state, result, newStamp);
-    boolean isStuck = (result.refusesStamp() && elapsed().compareTo(PATIENCE_WITH_STAMP) > 0) || (refusesKey && elapsed().compareTo(PATIENCE_WITH_KEYS) > 0);
+    boolean isStuck =
+        (result.refusesStamp() && elapsed().compareTo(PATIENCE_WITH_STAMP) > 0)
+            || (refusesKey && elapsed().compareTo(PATIENCE_WITH_KEYS) > 0);
     if (state.next() == Next.AGAIN && isStuck) state = state.givenUp();
     wasLeftOpen |= result.status() == 504 || result.equals(AttemptResult.NO_ANSWER);
     cluster

@@ -1,6 +1,5 @@
 package folkmoot.node.simulation;
 
-import folkmoot.protocol.once.Digest;
 import static folkmoot.node.simulation.WorkloadKind.FULL_DISKS;
 import static folkmoot.node.simulation.WorkloadKind.MEMBERSHIP;
 import static folkmoot.node.simulation.WorkloadKind.REPAIRS;
@@ -13,6 +12,7 @@ import folkmoot.node.simulation.machine.SimulatedMachine;
 import folkmoot.node.store.DiskBudget;
 import folkmoot.protocol.archive.ArchiveRule;
 import folkmoot.protocol.client.Operation;
+import folkmoot.protocol.once.Digest;
 import folkmoot.protocol.once.Keyed;
 import folkmoot.protocol.split.SplitRule;
 import java.time.Duration;
@@ -218,28 +218,36 @@ class CombinedSimulationTest {
                 "combined: a lasting key is pushed out by others",
                 new SoundIdempotencyRule() {
                   @Override
-                  public boolean lasts(Keyed keyed) { return false; }
+                  public boolean lasts(Keyed keyed) {
+                    return false;
+                  }
                 }),
         with(WorkloadKind.CLOCK_JUMPS)
             .hunt(
                 "combined: lasting keys have no bound",
                 new SoundIdempotencyRule() {
                   @Override
-                  public boolean isFull(long keys, int most, boolean hasExpiredKeys) { return false; }
+                  public boolean isFull(long keys, int most, boolean hasExpiredKeys) {
+                    return false;
+                  }
                 }),
         with(WorkloadKind.CLOCK_JUMPS)
             .hunt(
                 "combined: lasting keys are refused below their bound",
                 new SoundIdempotencyRule() {
                   @Override
-                  public boolean isFull(long keys, int most, boolean hasExpiredKeys) { return keys >= most - 1; }
+                  public boolean isFull(long keys, int most, boolean hasExpiredKeys) {
+                    return keys >= most - 1;
+                  }
                 }),
         with(WorkloadKind.CLOCK_JUMPS)
             .hunt(
                 "combined: under a lasting key, a body in another order is another request",
                 new SoundIdempotencyRule() {
                   @Override
-                  public boolean areAlike(Digest known, Digest asked) { return known.equals(asked); }
+                  public boolean areAlike(Digest known, Digest asked) {
+                    return known.equals(asked);
+                  }
                 }));
   }
 
