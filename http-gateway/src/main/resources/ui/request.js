@@ -25,14 +25,15 @@ const creation = (name, strategy) => example('POST', '/v1/keyspaces', JSON.strin
 function examplesFor({ nodes, faultsEnabled }) {
   const hasPbft = nodes.length >= PBFT_NODES;
   const increment = '{"type":"pn_counter","op":"increment"}';
+  const key = '/v1/keyspaces/default/keys/name';
   const sibling = example('PUT', '/v1/keyspaces/carts/keys/ann', '["milk"]', 'X-Causal-Context:');
   const lie = example('POST', '/v1/faults', '{"kind":"byzantine","groups":[["n2"]],"mode":"equivocate"}');
   /** @type {[string, Example, boolean][]} */
   const all = [
-    ['write a key', example('PUT', '/key/name?w=majority', '"Alice"'), may('write', 'default')],
-    ['read it, strong', example('GET', '/key/name?consistency=strong'), may('read', 'default')],
-    ['read it, eventual', example('GET', '/key/name?consistency=eventual'), may('read', 'default')],
-    ['write it only if it is new', example('PUT', '/key/name', '"Bob"', 'If-None-Match: *'), may('write', 'default')],
+    ['write a key', example('PUT', `${key}?w=majority`, '"Alice"'), may('write', 'default')],
+    ['read it, strong', example('GET', key), may('read', 'default')],
+    ['read it, eventual', example('GET', `${key}?consistency=eventual`), may('read', 'default')],
+    ['write it only if it is new', example('PUT', key, '"Bob"', 'If-None-Match: *'), may('write', 'default')],
     ['create a CRDT keyspace', creation('stock', 'crdt'), may('admin', 'stock')],
     ['count in it', example('POST', '/v1/keyspaces/stock/keys/sold/ops', increment), may('write', 'stock')],
     ['create a quorum keyspace', creation('carts', 'multi_master'), may('admin', 'carts')],

@@ -55,9 +55,21 @@ public final class KeyspaceCache {
     return keepers;
   }
 
+  /** Tells whether a node is this one, or was heard of lately. */
+  @Internal
+  public boolean isHeard(String nodeId) {
+    return regionOf(nodeId).filter(region -> peerLocations.in(region).contains(nodeId)).isPresent();
+  }
+
   /** The region of a node, once it was heard of. */
   public Optional<String> regionOf(String nodeId) {
     return peerLocations.regionOf(nodeId);
+  }
+
+  /** Returns the {@code region/datacenter} of a node, or an empty text until it is heard of. */
+  @Internal
+  public String placeOf(String nodeId) {
+    return peerLocations.placeOf(nodeId);
   }
 
   /** Returns what a node has last said of its disk. */

@@ -28,6 +28,12 @@ public interface PeerLocations {
   /** The region of a node, once it was heard of. */
   Optional<String> regionOf(String nodeId);
 
+  /** Returns the {@code region/datacenter} of a node, or an empty text until it is heard of. */
+  @Internal
+  default String placeOf(String nodeId) {
+    return "";
+  }
+
   /** Returns what a node has last said of its disk. */
   @Internal
   default DiskUse diskOf(String nodeId) {

@@ -119,7 +119,7 @@ final class DiskReserve {
     if (operation instanceof Operation.Merge merge)
       return !(merge.update() instanceof Update.Remove || merge.update() instanceof Update.Delete);
     return !(operation instanceof Operation.OpenSession)
-        && Growth.addsData(WriteCommands.change((Operation.Write) operation));
+        && Growth.needsRoom(WriteCommands.change((Operation.Write) operation));
   }
 
   /** Only threads that may wait for the disk call it. */

@@ -306,7 +306,8 @@ class MetricsTest {
     Poll.until("answered", () -> now(leader, "folkmoot_gateway_in_flight") == 0);
     awaitAbove(leader, 1, "folkmoot_quorum_writes_total");
     awaitAbove(leader, 0, "folkmoot_quorum_conflicts_total", "operation", "merge");
-    assertThat(nodes.send("PUT", leader, stock, "3").statusCode()).isEqualTo(200);
+    assertThat(nodes.send("PUT", leader, stock, "3").statusCode()).isEqualTo(409);
+    assertThat(nodes.send("DELETE", leader, stock, "").statusCode()).isEqualTo(200);
     assertThat(now(leader, "folkmoot_quorum_writes_without_context_total")).isEqualTo(2);
     assertThat(now(leader, "folkmoot_quorum_siblings_replaced_unread_total")).isEqualTo(2);
     String delay = "{\"kind\":\"delay\",\"delayMs\":200,\"durationSeconds\":600}";

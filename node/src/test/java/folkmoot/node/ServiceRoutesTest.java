@@ -170,6 +170,7 @@ class ServiceRoutesTest {
     append("short", "added");
     send(200, "PUT /v1/consumers/far", "{'position':5000}");
     refused(409, "ahead_of_stream", "GET /v1/streams/short/subscribe?consumer=far", "");
+    send(200, "PUT /v1/consumers/far", "{'position':5000,'reset':true}");
     refused(409, "ahead_of_stream", "GET /v1/streams/subscribe?consumer=far", "");
     try (BufferedReader waiting = subscribe("short/subscribe?from=3", "")) {
       assertThat(waiting.lines().filter(line -> line.startsWith("data:")).findFirst())

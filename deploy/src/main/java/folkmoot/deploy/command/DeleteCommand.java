@@ -77,7 +77,7 @@ final class DeleteCommand extends WriteCommand {
     if (once.key != null)
       throw Failure.usage(
           "--key is for one key: to finish the deletion of a range, repeat the command without it");
-    String path = range.path(keyspace == null ? "default" : keyspace) + concern("&");
+    String path = range.path(keyspace) + concern("&");
     long deleted = 0;
     while (true) {
       Delivery delivery = deliver("DELETE", path, new byte[0]);

@@ -63,14 +63,15 @@ final class EntityParkedCommand extends EntityQueueCommand {
     if (handlesAll && spec.commandLine().getParseResult().hasMatchedOption("--limit"))
       throw Failure.usage("--limit is only for a list: use --type or --error");
     if ("".equals(error)) throw Failure.usage("--error: the text is empty");
-    // The route of parked commands takes no type, so it cannot warn of a misspelt one.
-    if (type != null && !type.isEmpty())
-      client()
-          .read(path("entities", type) + "?limit=1&consistency=eventual")
-          .answer()
-          .warnings()
-          .forEach(terminal::warn);
     return handlesAll ? handleAll(terminal) : super.run(terminal);
+  }
+
+  /** The route of parked commands takes no type, so the list of entities refuses a misspelt one. */
+  @Override
+  Optional<Reply> refusalOfEmptyList() {
+    if (type == null || type.isEmpty()) return Optional.empty();
+    return Optional.of(client().read(path("entities", type) + "?limit=1"))
+        .filter(reply -> !reply.answer().ok());
   }
 
   /** The list is complete before the first retry, so what fails again is not retried again. */

@@ -46,6 +46,11 @@ abstract class EntityQueueCommand extends EntitySubcommand {
     return true;
   }
 
+  /** Returns the refusal of what narrows the list, if nothing was found. */
+  Optional<Reply> refusalOfEmptyList() {
+    return Optional.empty();
+  }
+
   abstract Table table(List<JsonNode> items);
 
   /** Says what the answer to a retry means. */
@@ -79,7 +84,7 @@ abstract class EntityQueueCommand extends EntitySubcommand {
       for (JsonNode item : page.path(queue)) if (isWanted(item)) found.add(kept.apply(item));
       after = page.path("cursor").textValue();
     }
-    return Optional.empty();
+    return found.isEmpty() ? refusalOfEmptyList() : Optional.empty();
   }
 
   private ExitCode list(Terminal terminal) {

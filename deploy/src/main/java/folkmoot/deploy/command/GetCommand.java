@@ -2,6 +2,7 @@ package folkmoot.deploy.command;
 
 import folkmoot.deploy.client.ClusterClient;
 import folkmoot.deploy.client.ClusterClient.Reply;
+import folkmoot.deploy.client.HttpAnswer;
 import folkmoot.deploy.client.KeyPath;
 import folkmoot.deploy.client.Verdict;
 import folkmoot.deploy.terminal.ExitCode;
@@ -19,8 +20,9 @@ final class GetCommand extends KeyCommand {
       paramLabel = "LEVEL",
       description =
           "strong, sequential, causal, bounded_staleness, session, monotonic_reads,"
-              + " read_your_writes, consistent_prefix or eventual (eventual; strong with --keyspace);"
-              + " of quorum keyspaces one, two, three, quorum, all, local_quorum, each_quorum.")
+              + " read_your_writes, consistent_prefix or eventual (strong);"
+              + " of quorum keyspaces one, two, three, quorum, all, local_quorum, each_quorum"
+              + " (that of the keyspace).")
   String consistency;
 
   @Option(
@@ -55,7 +57,10 @@ final class GetCommand extends KeyCommand {
   }
 
   @Override
-  String inOwnWords(String error) {
+  String inOwnWords(HttpAnswer answer) {
+    String error = answer.error();
+    if (consistency == null && answer.status() >= 500)
+      return error + "; --consistency eventual reads what one node has, which may be old";
     boolean aboutLevel = consistency != null && error.contains("onsistency level");
     return aboutLevel ? "--consistency: " + error : error;
   }

@@ -31,7 +31,7 @@ abstract class KeyCommand extends MootCommand {
   String key;
 
   @Option(names = "--keyspace", paramLabel = "NAME", description = "Where the key is (default).")
-  String keyspace;
+  String keyspace = "default";
 
   @Option(
       names = "--node",
@@ -45,9 +45,8 @@ abstract class KeyCommand extends MootCommand {
     super(dependencies);
   }
 
-  /** Of the key; without a keyspace by the store's first contract. */
   final String path() {
-    return keyspace == null ? KeyPath.of(key) : KeyPath.ofKeyspace(keyspace, key);
+    return KeyPath.ofKeyspace(keyspace, key);
   }
 
   /** The nodes to ask, one after the other. */
@@ -82,12 +81,12 @@ abstract class KeyCommand extends MootCommand {
   }
 
   /** A node's sentence in the words of this command: it knows parameters, and not their options. */
-  String inOwnWords(String error) {
-    return error;
+  String inOwnWords(HttpAnswer answer) {
+    return answer.error();
   }
 
   private String explained(HttpAnswer answer, String outcome) {
-    String error = inOwnWords(answer.error());
+    String error = inOwnWords(answer);
     return switch (outcome) {
       case "unknown" -> error + ": it may be applied, or not";
       case "not_applied" -> error + ": nothing was applied";

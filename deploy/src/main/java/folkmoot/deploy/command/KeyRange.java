@@ -51,9 +51,11 @@ final class KeyRange {
             .filter(values::containsKey)
             .map(field ->
                 Terminal.plain(
-                    field.equals("value")
-                        ? oneLine(values.get(field))
-                        : JsonParts.string(values.get(field))))
+                    switch (field) {
+                      case "value" -> oneLine(values.get(field));
+                      case "siblings" -> "siblings: " + oneLine(values.get(field));
+                      default -> JsonParts.string(values.get(field));
+                    }))
             .collect(Collectors.joining("\t")));
   }
 

@@ -57,8 +57,10 @@ final class PutCommand extends WriteCommand {
   }
 
   @Override
-  String inOwnWords(String error) {
-    return error.replaceAll("\\bw(?=[ =])", "--w");
+  String inOwnWords(HttpAnswer answer) {
+    return answer.code().equals("unread_siblings")
+        ? answer.error() + " (`moot get --json` shows it, and --context sends it)"
+        : answer.error().replaceAll("\\bw(?=[ =])", "--w");
   }
 
   private static String sentence(HttpAnswer answer) {

@@ -2,6 +2,7 @@ package folkmoot.deploy.command;
 
 import folkmoot.deploy.client.ClusterClient;
 import folkmoot.deploy.client.ClusterClient.Reply;
+import folkmoot.deploy.client.KeyPath;
 import folkmoot.deploy.terminal.ExitCode;
 import folkmoot.deploy.terminal.Terminal;
 import folkmoot.gateway.json.JsonParts;
@@ -31,6 +32,12 @@ final class ScanCommand extends AskingCommand {
   @Option(names = "--limit", paramLabel = "N", description = "At most so many keys (all).")
   int limit = Integer.MAX_VALUE;
 
+  @Option(
+      names = "--consistency",
+      paramLabel = "LEVEL",
+      description = "The level, as for `moot get` (strong, or that of the keyspace).")
+  String consistency;
+
   ScanCommand(Dependencies dependencies) {
     super(dependencies);
   }
@@ -39,7 +46,10 @@ final class ScanCommand extends AskingCommand {
   ExitCode run(Terminal terminal) {
     requireBetween("--limit", limit, 1, Integer.MAX_VALUE);
     String path =
-        range.path(keyspace) + (reverse ? "&reverse=true" : "") + (keysOnly ? "&values=false" : "");
+        range.path(keyspace)
+            + (reverse ? "&reverse=true" : "")
+            + (keysOnly ? "&values=false" : "")
+            + (consistency == null ? "" : "&" + KeyPath.query("consistency", consistency));
     ClusterClient client = client();
     int count = 0;
     String cursor = "";
@@ -54,7 +64,7 @@ final class ScanCommand extends AskingCommand {
       reply.answer().warnings().forEach(terminal::warn);
       Map<String, byte[]> page = JsonParts.fields(reply.answer().body());
       for (byte[] item : JsonParts.items(page.get("items"))) {
-        KeyRange.print(item, terminal, "key", "value");
+        KeyRange.print(item, terminal, "key", "value", "siblings");
         count++;
       }
       cursor = page.get("cursor")[0] == 'n' ? "" : JsonParts.string(page.get("cursor"));

@@ -58,9 +58,6 @@ final class WatchCommand extends AskingCommand {
   @Option(names = "--limit", paramLabel = "N", description = "End after so many changes (never).")
   long limit = Long.MAX_VALUE;
 
-  @Option(names = "--deletions", description = "Also print those of a CRDT keyspace.")
-  boolean showsDeletions;
-
   private final Map<String, String> event = new HashMap<>();
   private long count;
   private long heardNanos = System.nanoTime();
@@ -108,7 +105,6 @@ final class WatchCommand extends AskingCommand {
     return KeyspaceCommand.path(keyspace)
         + "/watch?prefix="
         + KeyPath.segmentOf(range.prefix)
-        + (showsDeletions ? "&deletions=true" : "")
         + (after.isEmpty() ? "" : "&from=" + KeyPath.segmentOf(after));
   }
 

@@ -39,7 +39,7 @@ final class CommandTraining {
     HttpServer server =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     answer(server, "/status", STATUS);
-    answer(server, "/key/", ANSWER);
+    answer(server, "/v1/keyspaces/default/keys/", ANSWER);
     server.start();
     Path folder = Files.createTempDirectory("folkmoot-training");
     try {

@@ -31,6 +31,8 @@ class KeyCommandsTest {
       new Answer(503, "{\"error\":\"No leader\",\"outcome\":\"not_applied\"}");
   private static final Answer WRITTEN = new Answer(200, "{\"success\":true,\"version\":12}");
 
+  private static final String KEYS = "/v1/keyspaces/default/keys/";
+
   @TempDir Path home;
 
   private final StubNode first = new StubNode(asked -> WRITTEN);
@@ -59,7 +61,45 @@ class KeyCommandsTest {
     assertThat(shell.run("get", "a b/ü", "--consistency", "strong")).isZero();
     assertThat(shell.out()).isEqualTo("{\"n\":1.10,  \"big\":1e400}\n");
     assertThat(first.asked())
-        .containsExactly(new Asked("GET", "/key/a%20b%2F%C3%BC?consistency=strong", ""));
+        .containsExactly(new Asked("GET", KEYS + "a%20b%2F%C3%BC?consistency=strong", ""));
+  }
+
+  @Test
+  void getReadsAtTheLevelOfTheKeyspaceAndNamesTheWeakerOneIfThatFails() {
+    first.play(asked -> NOT_APPLIED);
+    assertThat(shell.run("get", "price", "--node", "node-1")).isEqualTo(5);
+    assertThat(first.asked()).containsOnly(new Asked("GET", KEYS + "price", ""));
+    assertThat(shell.err()).contains("No leader", "--consistency eventual");
+  }
+
+  @Test
+  void scanPrintsSiblingsAndPassesItsLevelOn() {
+    String items =
+        "{\"key\":\"a\",\"siblings\":[1,2],\"conflict\":true},{\"key\":\"b\",\"value\":[3]}";
+    first.play(asked -> new Answer(200, "{\"items\":[" + items + "],\"cursor\":null}"));
+    assertThat(shell.run("scan")).isZero();
+    assertThat(shell.out()).isEqualTo("a\tsiblings: [1,2]\nb\t[3]\n");
+    assertThat(shell.run("scan", "--consistency", "eventual")).isZero();
+    assertThat(first.asked().getLast().toString()).contains("consistency=eventual");
+  }
+
+  @Test
+  void anEmptyListOfParkedCommandsIsRefusedIfNobodyKnowsItsType() {
+    first.play(asked ->
+        asked.path().contains("/parked")
+            ? new Answer(200, "{\"parked\":[{\"id\":\"0-1\",\"type\":\"old\"}],\"cursor\":null}")
+            : new Answer(404, "{\"error\":\"No such type\",\"code\":\"entity_type_not_found\"}"));
+    assertThat(shell.run("entity", "parked", "shop", "--type", "old")).isZero();
+    assertThat(shell.run("entity", "parked", "shop", "--type", "olde")).isNotZero();
+    assertThat(shell.err()).contains("No such type");
+  }
+
+  @Test
+  void aPutThatMeetsSiblingsNamesTheOptionForTheContext() {
+    first.play(asked ->
+        new Answer(409, "{\"error\":\"send its X-Causal-Context\",\"code\":\"unread_siblings\"}"));
+    assertThat(shell.run("put", "a", "1")).isNotZero();
+    assertThat(shell.err()).contains("--context");
   }
 
   @ParameterizedTest
@@ -79,7 +119,7 @@ class KeyCommandsTest {
   @MethodSource("unusual")
   void anUnusualValueIsPutAndPrintedAsItStands(String value) {
     assertThat(shell.run("put", "a", value)).as(shell.err()).isZero();
-    assertThat(first.asked()).containsExactly(new Asked("PUT", "/key/a", value));
+    assertThat(first.asked()).containsExactly(new Asked("PUT", KEYS + "a", value));
     first.play(asked -> new Answer(200, "{\"key\":\"a\",\"value\":" + value + ",\"version\":3}"));
     assertThat(shell.run("get", "a")).isZero();
     assertThat(shell.out()).isEqualTo(value + "\n");
@@ -102,7 +142,7 @@ class KeyCommandsTest {
   void aValueFromStandardInputMayBeInUtf16() {
     byte[] text = "\ufeff\"ü\"\r\n".getBytes(StandardCharsets.UTF_16LE);
     assertThat(shell.input(text).run("put", "a", "-")).as(shell.err()).isZero();
-    assertThat(first.asked()).containsExactly(new Asked("PUT", "/key/a", "\"ü\"\r\n"));
+    assertThat(first.asked()).containsExactly(new Asked("PUT", KEYS + "a", "\"ü\"\r\n"));
     byte[] latin = "\"ü\"".getBytes(StandardCharsets.ISO_8859_1);
     assertThat(shell.input(latin).run("put", "a", "-")).isEqualTo(2);
     assertThat(shell.err()).contains("save it as UTF-8");
@@ -116,9 +156,9 @@ class KeyCommandsTest {
     assertThat(shell.input("[1]").run("put", "a", "-")).isZero();
     assertThat(first.asked())
         .containsExactly(
-            new Asked("PUT", "/key/a?w=all", "{\"x\": 1.0}"),
-            new Asked("PUT", "/key/a", "-5"),
-            new Asked("PUT", "/key/a", "[1]"));
+            new Asked("PUT", KEYS + "a?w=all", "{\"x\": 1.0}"),
+            new Asked("PUT", KEYS + "a", "-5"),
+            new Asked("PUT", KEYS + "a", "[1]"));
   }
 
   /** It would else be a second header of the request. */
@@ -273,7 +313,7 @@ class KeyCommandsTest {
     assertThat(shell.run("get", "ü".repeat(257))).isEqualTo(2);
     first.play(asked -> new Answer(200, "{\"key\":\"..\"}"));
     assertThat(shell.run("put", "..", "1")).isZero();
-    assertThat(first.asked()).containsExactly(new Asked("PUT", "/key/%2E%2E", "1"));
+    assertThat(first.asked()).containsExactly(new Asked("PUT", KEYS + "%2E%2E", "1"));
   }
 
   @ParameterizedTest

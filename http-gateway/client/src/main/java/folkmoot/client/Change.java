@@ -1,7 +1,7 @@
 package folkmoot.client;
 
 /**
- * Tells of one change. A watch of a CRDT keyspace has only values, without versions and ids.
+ * Tells of one change. A watch of a CRDT keyspace has no versions, and one id for all changes.
  *
  * @param value null unless the kind is {@code PUT}
  * @param id from which a later watch goes on

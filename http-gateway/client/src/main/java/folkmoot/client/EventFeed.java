@@ -45,13 +45,15 @@ final class EventFeed implements Pages<EventFeed.Event>, Cluster.Open {
   private Tracing.Span span = Tracing.Span.NONE;
   private Backoff backoff = new Backoff();
   private Runnable onInterruption = () -> {};
-  private Gaps gaps = Gaps.IGNORED;
-  private boolean awaitsFirstEvent;
   private LineBuffer lines;
   private int node;
   private boolean hasBegun;
   private volatile boolean isComplete;
   private String lastId = "";
+
+  /** The trims up to this version were before its start at the oldest event; 0 for none. */
+  private long since;
+
   private String id = "";
   private String type = "";
   private String data = "";
@@ -75,17 +77,6 @@ final class EventFeed implements Pages<EventFeed.Event>, Cluster.Open {
   /** Makes it resume after an event that its subscriber has seen before. */
   EventFeed after(String seenId) {
     lastId = seenId;
-    return this;
-  }
-
-  /**
-   * Makes it notice the events that were deleted before it has read them.
-   *
-   * @param isAtStart true if those before its first event do not count
-   */
-  EventFeed noticing(Gaps reaction, boolean isAtStart) {
-    gaps = reaction;
-    awaitsFirstEvent = isAtStart;
     return this;
   }
 
@@ -153,9 +144,9 @@ final class EventFeed implements Pages<EventFeed.Event>, Cluster.Open {
   private CompletableFuture<Transport.Feed> open() {
     Map<String, String> headers = new HashMap<>();
     span.context().ifPresent(context -> headers.putAll(context.headers()));
-    String target = path;
+    String target = since == 0 ? path : Text.withParameter(path, "since", Long.toString(since));
     if (!lastId.isEmpty()) headers.put("Last-Event-ID", lastId);
-    else if (from.isPresent()) target = Text.withParameter(path, "from", from.get());
+    else if (from.isPresent()) target = Text.withParameter(target, "from", from.get());
     if (!span.equals(Tracing.Span.NONE)) cluster.addressOf(node).forEach(opening.get().span()::set);
     // An agent that traces the HTTP client of the JDK replaces the traceparent by the thread's.
     Runnable leave = span.enter();
@@ -220,9 +211,11 @@ final class EventFeed implements Pages<EventFeed.Event>, Cluster.Open {
   private void dispatch(List<Event> events) {
     // A subscription that waits beyond the last event could not resume with the id of its progress.
     boolean isProgress = type.equals("progress");
-    if (isProgress && Fields.orNone(data).flag("ahead")) id = lastId;
-    if (isProgress && gaps != Gaps.IGNORED && !awaitsFirstEvent) noticeGap(Fields.orNone(data));
-    awaitsFirstEvent &= !wanted.contains(type);
+    if (isProgress) {
+      Fields progress = Fields.orNone(data);
+      if (progress.flag("ahead")) id = lastId;
+      if (progress.has("since")) since = progress.number("since");
+    }
     if (isProgress || wanted.contains(type)) lastId = id;
     if (!type.equals("end")) {
       hasBegun = true;
@@ -231,25 +224,9 @@ final class EventFeed implements Pages<EventFeed.Event>, Cluster.Open {
     if (wanted.contains(type)) events.add(new Event(type, id, data));
     isComplete |= type.equals("end") && Fields.orNone(data).text("reason").equals("complete");
     // The subscriber gets the events before it first.
-    if (type.equals("compacted"))
-      failure =
-          new FolkmootException(
-              410,
-              "compacted",
-              Fields.orNone(data).text("error"),
-              FolkmootException.Outcome.NOT_APPLIED,
-              null);
+    if (type.equals("compacted")) failure = FolkmootException.of(410, Fields.orNone(data));
     type = "";
     data = "";
-  }
-
-  /** The subscriber gets the events before the gap first. */
-  private void noticeGap(Fields progress) {
-    try {
-      if (progress.has("oldest")) gaps.onGap(path, progress.number("oldest"));
-    } catch (FolkmootException refused) {
-      failure = refused;
-    }
   }
 
   private void onSilence(Throwable cause) {

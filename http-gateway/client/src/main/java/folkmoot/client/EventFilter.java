@@ -1,7 +1,6 @@
 package folkmoot.client;
 
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -11,14 +10,11 @@ import java.util.TreeMap;
  */
 public final class EventFilter {
   /** All events of a keyspace with one partition. */
-  public static final EventFilter ALL = new EventFilter(Map.of(), false);
+  public static final EventFilter ALL = new EventFilter(Map.of());
 
   private final Map<String, String> parameters;
 
-  private final boolean refusesGaps;
-
-  private EventFilter(Map<String, String> parameters, boolean refusesGaps) {
-    this.refusesGaps = refusesGaps;
+  private EventFilter(Map<String, String> parameters) {
     this.parameters = parameters;
   }
 
@@ -28,7 +24,7 @@ public final class EventFilter {
     if (earlier != null && !earlier.equals(value))
       throw new IllegalArgumentException(
           "The filter has the " + name + " " + earlier + " already, and cannot also have " + value);
-    return new EventFilter(more, refusesGaps);
+    return new EventFilter(more);
   }
 
   /**
@@ -72,20 +68,17 @@ public final class EventFilter {
   }
 
   /**
-   * Lets a subscription fail with {@code compacted} if any event or change of its partition is
-   * deleted before the subscription has passed it, even one that this filter leaves out. That does
-   * not hold for one that begins at 0.
+   * Lets a subscription fail with {@code compacted} if an event that this filter keeps is trimmed
+   * before the subscription has got it, which is the default. For one that begins at 0, earlier
+   * trims do not count.
    */
   public EventFilter withoutGaps() {
-    return new EventFilter(parameters, true);
+    return with("gaps", "refuse");
   }
 
-  /** A node cannot tell what was in a gap, so that is no reason to warn a reader of a part. */
-  Gaps gaps() {
-    if (refusesGaps) return Gaps.REFUSED;
-    return Set.of("partition", "follow").containsAll(parameters.keySet())
-        ? Gaps.LOGGED
-        : Gaps.IGNORED;
+  /** Lets a subscription pass over trimmed events. */
+  public EventFilter withGaps() {
+    return with("gaps", "skip");
   }
 
   String addTo(String path) {

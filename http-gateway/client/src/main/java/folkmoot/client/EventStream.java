@@ -14,9 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
-import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
 /** Calls one stream of events. Its versions have no gaps, and usually begin at 1. */
@@ -37,14 +35,15 @@ public final class EventStream {
   private final Supplier<String> path;
   private final Optional<Call.Place> place;
 
-  private final Gaps gaps;
+  private final boolean skipsGaps;
 
   EventStream(Calls calls, Supplier<String> path, Optional<Call.Place> place) {
-    this(calls, path, place, Gaps.LOGGED);
+    this(calls, path, place, false);
   }
 
-  private EventStream(Calls calls, Supplier<String> path, Optional<Call.Place> place, Gaps gaps) {
-    this.gaps = gaps;
+  private EventStream(
+      Calls calls, Supplier<String> path, Optional<Call.Place> place, boolean skipsGaps) {
+    this.skipsGaps = skipsGaps;
     this.place = place;
     this.calls = calls;
     this.path = path;
@@ -52,19 +51,22 @@ public final class EventStream {
 
   /**
    * Returns this stream so that a read or a subscription fails with {@code compacted} if events
-   * that it wants are deleted. Otherwise the client logs that. One that begins at version 1 or
-   * lower begins at the oldest event.
+   * that it wants are deleted, which is the default. One that begins at version 1 or lower begins
+   * at the oldest event.
    */
   public EventStream withoutGaps() {
-    return new EventStream(calls, path, place, Gaps.REFUSED);
+    return new EventStream(calls, path, place, false);
   }
 
-  /** Returns the events of a page that was asked for from this version on. */
-  private List<Fields> checked(Fields page, long from) {
-    List<Fields> events = page.objects("events");
-    long oldest = events.isEmpty() ? page.number("version") + 1 : events.get(0).number("version");
-    if (from > 1 && oldest > from) gaps.onGap(path.get(), oldest);
-    return events;
+  /** Returns this stream so that a read or a subscription passes over deleted events. */
+  public EventStream withGaps() {
+    return new EventStream(calls, path, place, true);
+  }
+
+  private Call eventsFrom(long version, int limit) {
+    Call read =
+        events("GET", "").withParameter("from", Math.max(1, version)).withParameter("limit", limit);
+    return skipsGaps ? read.withParameter("gaps", "skip") : read;
   }
 
   private String pathInKeyspace(String feature) {
@@ -215,32 +217,24 @@ public final class EventStream {
   /** Returns stored events from a version on: at most so many, and fewer if they exceed 1 MiB. */
   public CompletableFuture<List<StoredEvent>> page(long from, int limit) {
     return calls.read(
-        () ->
-            events("GET", "")
-                .withParameter("from", Math.max(1, from))
-                .withParameter("limit", limit),
+        () -> eventsFrom(from, limit),
         page ->
-            checked(page, from).stream().map(event -> event(event, "", calls.values())).toList());
+            page.objects("events").stream()
+                .map(event -> event(event, "", calls.values()))
+                .toList());
   }
 
   /** Publishes the stored events from a version on, and completes. */
   public Flow.Publisher<StoredEvent> read(long from) {
-    LongFunction<Call> page =
-        first ->
-            events("GET", "")
-                .withParameter("from", Math.max(1, first))
-                .withParameter("limit", PAGE_EVENTS);
     return calls.publish(
-        () -> {
-          AtomicLong wanted = new AtomicLong(from);
-          return calls.pages(
-              () -> page.apply(from),
-              "events",
-              read -> {
-                checked(read, wanted.getAndSet(read.number("next")));
-                return Optional.of(read.number("next")).filter(next -> next > 0).map(page::apply);
-              });
-        },
+        () ->
+            calls.pages(
+                () -> eventsFrom(from, PAGE_EVENTS),
+                "events",
+                page ->
+                    Optional.of(page.number("next"))
+                        .filter(next -> next > 0)
+                        .map(next -> eventsFrom(next, PAGE_EVENTS))),
         event -> event(event, "", calls.values()));
   }
 
@@ -248,12 +242,10 @@ public final class EventStream {
   public Flow.Publisher<StoredEvent> subscribe(long from) {
     return calls.publish(
         () ->
-            calls
-                .feed(
-                    path.get() + "/subscribe",
-                    Optional.of(Long.toString(Math.max(1, from))),
-                    Set.of("event"))
-                .noticing(gaps, from <= 1),
+            calls.feed(
+                path.get() + "/subscribe" + (skipsGaps ? "?gaps=skip" : ""),
+                Optional.of(Long.toString(Math.max(1, from))),
+                Set.of("event")),
         event -> event(Fields.of(event.data()), event.id(), calls.values()));
   }
 

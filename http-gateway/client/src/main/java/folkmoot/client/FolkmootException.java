@@ -23,9 +23,10 @@ public final class FolkmootException extends RuntimeException {
   private final String reason;
   private final String key;
   private final String changeId;
+  private final long oldest;
 
   FolkmootException(int status, String code, String message, Outcome outcome, Throwable cause) {
-    this(status, code, message, outcome, cause, "", "", "");
+    this(status, code, message, outcome, cause, "", "", "", 0);
   }
 
   private FolkmootException(
@@ -36,7 +37,8 @@ public final class FolkmootException extends RuntimeException {
       Throwable cause,
       String reason,
       String key,
-      String changeId) {
+      String changeId,
+      long oldest) {
     super(message, cause);
     this.status = status;
     this.code = code;
@@ -44,6 +46,7 @@ public final class FolkmootException extends RuntimeException {
     this.reason = reason;
     this.key = key;
     this.changeId = changeId;
+    this.oldest = oldest;
   }
 
   /** The client itself refuses a call. */
@@ -82,31 +85,51 @@ public final class FolkmootException extends RuntimeException {
   }
 
   static FolkmootException of(Response response) {
-    Fields body = Fields.orNone(response.body());
+    return of(response.status(), Fields.orNone(response.body()));
+  }
+
+  static FolkmootException of(int status, Fields body) {
     String error = body.text("error");
     String detail = body.text("detail");
     return new FolkmootException(
-        response.status(),
-        body.has("code") ? body.text("code") : "http_" + response.status(),
-        (error.isEmpty() ? "The status is " + response.status() : error)
+        status,
+        body.has("code") ? body.text("code") : "http_" + status,
+        (error.isEmpty() ? "The status is " + status : error)
             + (detail.isEmpty() ? "" : ": " + detail),
         Outcome.NOT_APPLIED,
         null,
         body.text("reason"),
         "",
-        "");
+        "",
+        body.json("oldest").matches("[0-9]{1,18}") ? body.number("oldest") : 0);
   }
 
   FolkmootException withUnknownOutcome() {
     return new FolkmootException(
-        status, code, super.getMessage(), Outcome.UNKNOWN, getCause(), reason, key, changeId);
+        status,
+        code,
+        super.getMessage(),
+        Outcome.UNKNOWN,
+        getCause(),
+        reason,
+        key,
+        changeId,
+        oldest);
   }
 
   /** Names the value that could not be read. The id is empty unless a watch has met it. */
   FolkmootException at(String itsKey, String itsId) {
     String place = "Key \"" + itsKey + (itsId.isEmpty() ? "\": " : "\", change " + itsId + ": ");
     return new FolkmootException(
-        status, code, place + super.getMessage(), outcome, getCause(), reason, itsKey, itsId);
+        status,
+        code,
+        place + super.getMessage(),
+        outcome,
+        getCause(),
+        reason,
+        itsKey,
+        itsId,
+        oldest);
   }
 
   /** Returns the key, entity or stream whose value could not be read; else an empty text. */
@@ -121,6 +144,14 @@ public final class FolkmootException extends RuntimeException {
    */
   public String changeId() {
     return changeId;
+  }
+
+  /**
+   * Returns the version, position or number from which a read of events can go on after {@code
+   * compacted}; else 0. A read that takes the last event that it has, begins after one less.
+   */
+  public long oldest() {
+    return oldest;
   }
 
   /** Returns the HTTP status of the answer that has the {@link #code}; 0 if there was none. */

@@ -94,14 +94,15 @@ public final class KeyspaceClient {
 
   private static <T> CompletableFuture<Optional<Versioned<T>>> get(
       Calls calls, Supplier<Call> call, ValueType<T> type) {
-    return calls.find(
-        call,
-        found -> {
-          if (found.has("siblings"))
-            throw FolkmootException.refused(
-                "conflict", "The key has several values: read them with siblings()", null);
-          return calls.values().versioned(found, type);
-        });
+    return calls.find(call, found -> onlyValue(calls, found, type));
+  }
+
+  private static <T> Versioned<T> onlyValue(Calls calls, Fields item, ValueType<T> type) {
+    if (item.has("siblings"))
+      throw FolkmootException.refused(
+              "conflict", "It has several values: read them with siblings()", null)
+          .at(item.text("key"), "");
+    return calls.values().versioned(item, type);
   }
 
   /** Sets a key, and returns its version. */
@@ -216,19 +217,30 @@ public final class KeyspaceClient {
 
   /**
    * Publishes a range. Each page of 1000 keys is one state, so a key that is written meanwhile may
-   * be missing.
+   * be missing. It fails with {@code conflict} at a key that has {@link #siblings}.
    */
   public <T> Flow.Publisher<Versioned<T>> scan(Range range, Class<T> type) {
-    return scan(range, ValueType.of(type));
+    return scan(range, ValueType.of(type), call -> call);
   }
 
   public <T> Flow.Publisher<Versioned<T>> scan(Range range, TypeReference<T> type) {
-    return scan(range, ValueType.of(type));
+    return scan(range, ValueType.of(type), call -> call);
   }
 
-  private <T> Flow.Publisher<Versioned<T>> scan(Range range, ValueType<T> type) {
-    Supplier<Call> first = () -> range.addToScan(ofRange("GET")).withParameter("limit", PAGE_KEYS);
-    return calls.publish(() -> pages(first, "items"), item -> calls.values().versioned(item, type));
+  public <T> Flow.Publisher<Versioned<T>> scan(Range range, Class<T> type, Consistency level) {
+    return scan(range, ValueType.of(type), level::addTo);
+  }
+
+  public <T> Flow.Publisher<Versioned<T>> scan(
+      Range range, TypeReference<T> type, Consistency level) {
+    return scan(range, ValueType.of(type), level::addTo);
+  }
+
+  private <T> Flow.Publisher<Versioned<T>> scan(
+      Range range, ValueType<T> type, UnaryOperator<Call> level) {
+    Supplier<Call> first =
+        () -> level.apply(range.addToScan(ofRange("GET"))).withParameter("limit", PAGE_KEYS);
+    return calls.publish(() -> pages(first, "items"), item -> onlyValue(calls, item, type));
   }
 
   /**
@@ -266,7 +278,7 @@ public final class KeyspaceClient {
     return new PageRead(calls, first, limit, page -> page.objects("items"))
         .read(
             isMarked ? given.substring(DESCENDING.length()) : given,
-            item -> calls.values().versioned(item, type),
+            item -> onlyValue(calls, item, type),
             next -> range.isReverse() ? DESCENDING + next : next);
   }
 
@@ -314,19 +326,6 @@ public final class KeyspaceClient {
 
   public <T> Flow.Publisher<Change<T>> watch(String prefix, TypeReference<T> type, String afterId) {
     return watch(prefix, ValueType.of(type), Optional.of(afterId));
-  }
-
-  /**
-   * Does the same as {@link #watch(String, Class)}, and also reports the deletions of CRDT keys.
-   */
-  public <T> Flow.Publisher<Change<T>> watchWithDeletions(String prefix, Class<T> type) {
-    return calls.publish(
-        () ->
-            calls.feed(
-                path() + "/watch?deletions=true&prefix=" + Text.escaped(prefix),
-                Optional.empty(),
-                CHANGES),
-        event -> change(event, ValueType.of(type)));
   }
 
   private <T> Flow.Publisher<Change<T>> watch(
@@ -400,7 +399,7 @@ public final class KeyspaceClient {
    *
    * @param afterPosition that of the last event that the subscriber has, or 0. If the partition has
    *     had fewer events, or a restore or a recovery has lost that one, the publisher fails with
-   *     {@code ahead_of_stream}
+   *     {@code ahead_of_stream}. It fails with {@code compacted} if it misses a trimmed event
    */
   public Flow.Publisher<StoredEvent> events(EventFilter filter, long afterPosition) {
     return calls.publish(
@@ -408,8 +407,7 @@ public final class KeyspaceClient {
             calls
                 .feed(
                     filter.addTo(path() + "/streams/subscribe"), Optional.empty(), Set.of("event"))
-                .after(Long.toString(afterPosition))
-                .noticing(afterPosition == 0 ? Gaps.IGNORED : filter.gaps(), false),
+                .after(Long.toString(afterPosition)),
         event -> EventStream.event(Fields.of(event.data()), event.id(), calls.values()));
   }
 

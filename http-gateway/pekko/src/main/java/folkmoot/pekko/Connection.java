@@ -69,8 +69,9 @@ final class Connection {
     return opened;
   }
 
+  /** Its reads pass over deleted events, since Pekko deletes them on purpose. */
   CompletableFuture<EventStream> stream(String persistenceId) {
-    return open().thenApply(keyspace -> keyspace.client().stream(persistenceId));
+    return open().thenApply(keyspace -> keyspace.client().stream(persistenceId).withGaps());
   }
 
   /** Emits the names that the keyspace publishes. */

@@ -60,7 +60,7 @@ final class LiveStreams {
 
   /** Emits the events of a stream between two versions, without fillers. It can run once. */
   Source<StoredEvent, NotUsed> events(Connection.Opened keyspace, String id, long from, long to) {
-    Reader reader = new Reader(keyspace.client().stream(id), id, from, to);
+    Reader reader = new Reader(keyspace.client().stream(id).withGaps(), id, from, to);
     return signals(keyspace, id)
         .flatMapConcat(signal -> retried(() -> Stages.later(reader::catchUp)))
         .takeWhile(Optional::isPresent)

@@ -68,7 +68,7 @@ record SliceRange(KeyspaceClient keyspace, int min, int max) {
   }
 
   private EventFilter filter() {
-    return EventFilter.ALL.slices(min, max);
+    return EventFilter.ALL.slices(min, max).withGaps();
   }
 
   private SliceRange lower() {

@@ -252,6 +252,15 @@ public record EntityFeed(
     events(calls, StreamKeys.after(prefix, after, limit, PAGE_BYTES), limit, then);
   }
 
+  /** Reads the number of the last event that an entity has had, which is 0 without any. */
+  public void lastNumber(String id, LongConsumer then) {
+    EntityId entity = new EntityId(type, id);
+    calls(keyspace.groupOf(entity.toString()))
+        .read(
+            StreamKeys.version(EventKeys.stream(entity)),
+            last -> then.accept(Counters.decode(last.value())));
+  }
+
   private void events(PartitionCalls calls, ScanRange range, int limit, Consumer<Page> then) {
     Consumer<Scanned> onScanned =
         found -> {

@@ -16,6 +16,11 @@ public final class LostLeader {
         && served.role() != Role.PEER
         && served.role() != Role.LEADER
         && served.leaderId().isEmpty()
-        && given.stalenessMillis().orElse(Long.MAX_VALUE) > MOST_MILLIS;
+        && mayBeOld(given);
+  }
+
+  /** Tells whether the replica cannot prove that it was up to date within the last 3 s. */
+  public static boolean mayBeOld(ClientReply.Given given) {
+    return given.stalenessMillis().orElse(Long.MAX_VALUE) > MOST_MILLIS;
   }
 }

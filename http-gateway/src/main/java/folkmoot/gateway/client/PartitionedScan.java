@@ -63,8 +63,12 @@ final class PartitionedScan {
     this.groups = groups;
     this.budget = budget;
     this.caller = caller;
-    this.order = scan.range().reverse() ? BY_BYTES.reversed() : BY_BYTES;
+    this.order = orderOf(scan.range());
     this.ends = new TreeSet<>(order);
+  }
+
+  static Comparator<String> orderOf(ScanRange range) {
+    return range.reverse() ? BY_BYTES.reversed() : BY_BYTES;
   }
 
   /**

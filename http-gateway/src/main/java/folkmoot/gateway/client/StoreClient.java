@@ -3,6 +3,7 @@ package folkmoot.gateway.client;
 import folkmoot.gateway.Answer;
 import folkmoot.gateway.Gateway;
 import folkmoot.gateway.KeyspaceCache;
+import folkmoot.protocol.Internal;
 import folkmoot.protocol.catalog.Catalog;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientReply;
@@ -107,6 +108,36 @@ public record StoreClient(
       Operation.Scan scan,
       RequestOptions options,
       Consumer<Answer> answer) {
+    scan(
+        groups, scan, (group, share, onPage) -> submit(group.id(), share, options, onPage), answer);
+  }
+
+  /** Does the same in a quorum keyspace, as {@link QuorumScan} says. */
+  @Internal
+  public void scanReplicas(
+      Keyspace keyspace,
+      Operation.Scan scan,
+      QuorumScan.Level level,
+      RequestOptions options,
+      Consumer<Answer> answer) {
+    RequestOptions shared = options.forSeveralSteps();
+    scan(
+        GroupLookup.groups(keyspace, scan),
+        scan,
+        (group, share, onPage) ->
+            new QuorumScan(this, group, level, shared, onPage).start(share.range()),
+        answer);
+  }
+
+  private interface PageReader {
+    void read(Keyspace.Group group, Operation.Scan share, Consumer<Answer> onPage);
+  }
+
+  private void scan(
+      List<Keyspace.Group> groups,
+      Operation.Scan scan,
+      PageReader reader,
+      Consumer<Answer> answer) {
     String keyspace = Keyspace.nameOf(groups.get(0).id());
     Optional<Answer> refusal = fanOut.enterScan(keyspace, groups.size());
     if (refusal.isPresent()) {
@@ -119,7 +150,7 @@ public record StoreClient(
           fanOut.leave();
           merging.add(page);
         };
-    for (Keyspace.Group group : groups) submit(group.id(), merging.share(), options, onPage);
+    for (Keyspace.Group group : groups) reader.read(group, merging.share(), onPage);
   }
 
   /** A number of copies below a majority lets the leader answer before the commit. */

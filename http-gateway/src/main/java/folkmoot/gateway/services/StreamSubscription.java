@@ -3,16 +3,15 @@ package folkmoot.gateway.services;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
+import folkmoot.protocol.data.Counters;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.stream.SkippedRange;
 import folkmoot.protocol.stream.StreamEvent;
 import folkmoot.protocol.stream.StreamKeys;
 import folkmoot.protocol.stream.SubscriptionRule;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -34,13 +33,27 @@ public final class StreamSubscription {
   public record Close() implements Command {}
 
   /**
-   * The next events in order; none if none has come.
+   * Holds the next events in order, or none if none has come.
    *
    * @param isCaughtUp this node had no further event
    * @param skipped has the ranges before and between these events, unless an earlier batch has
    *     passed them
    */
-  public record Batch(List<StreamEvent> events, boolean isCaughtUp, List<SkippedRange> skipped) {}
+  public record Batch(EventPage page, boolean isCaughtUp, List<SkippedRange> skipped) {
+    public List<StreamEvent> events() {
+      return page.events();
+    }
+  }
+
+  /**
+   * Says where a subscription begins.
+   *
+   * @param after the last version that the subscriber has; of all streams, the last position
+   * @param index it reads only states that have this index
+   * @param follows false if it answers at once when there is no further event
+   * @param since the marks that were written up to this version are left out
+   */
+  public record Start(long after, long index, boolean follows, long since) {}
 
   private record Scanned(Optional<ClientReply> reply, Consumer<ClientReply.Page> then)
       implements Command {}
@@ -53,14 +66,13 @@ public final class StreamSubscription {
 
   private static final Duration PAUSE = Duration.ofMillis(200);
   private static final int PAGE_EVENTS = 256;
-  private static final int PAGE_BYTES = 64 << 10;
 
   private final ActorContext<Command> context;
   private final TimerScheduler<Command> timers;
   private final ServiceClient client;
   private final SubscriptionRule rule;
   private final Optional<String> stream;
-  private final String prefix;
+  private final Start start;
 
   private Optional<ActorRef<Batch>> subscriber = Optional.empty();
   private List<SkippedRange> skipped = List.of();
@@ -68,7 +80,6 @@ public final class StreamSubscription {
   private long index;
   private boolean isBusy;
   private boolean hasMore = true;
-  private final boolean follows;
 
   private StreamSubscription(
       ActorContext<Command> context,
@@ -76,45 +87,26 @@ public final class StreamSubscription {
       ServiceClient client,
       SubscriptionRule rule,
       Optional<String> stream,
-      long after,
-      OptionalLong endIndex) {
-    this.follows = endIndex.isEmpty();
-    this.index = endIndex.orElse(0);
+      Start start) {
+    this.start = start;
+    this.index = start.index();
     this.context = context;
     this.timers = timers;
     this.client = client;
     this.rule = rule;
     this.stream = stream;
-    this.delivered = after;
-    this.prefix = stream.map(StreamKeys::events).orElse(StreamKeys.POSITIONS);
+    this.delivered = start.after();
   }
 
   /**
    * @param stream empty for all streams
-   * @param after the last version that the subscriber has; of all streams, the last position
    */
   public static Behavior<Command> create(
-      ServiceClient client, SubscriptionRule rule, Optional<String> stream, long after) {
-    return create(client, rule, stream, after, OptionalLong.empty());
-  }
-
-  /**
-   * Creates one that may not wait for new events.
-   *
-   * @param endIndex if present, it reads a state that has this index, and answers at once when that
-   *     has no further event
-   */
-  public static Behavior<Command> create(
-      ServiceClient client,
-      SubscriptionRule rule,
-      Optional<String> stream,
-      long after,
-      OptionalLong endIndex) {
+      ServiceClient client, SubscriptionRule rule, Optional<String> stream, Start start) {
     return Behaviors.setup(context ->
         Behaviors.withTimers(timers ->
             Behaviors.receiveMessage(
-                new StreamSubscription(context, timers, client, rule, stream, after, endIndex)
-                    ::onMessage)));
+                new StreamSubscription(context, timers, client, rule, stream, start)::onMessage)));
   }
 
   private Behavior<Command> onMessage(Command command) {
@@ -131,20 +123,11 @@ public final class StreamSubscription {
         delivered = rule.scanAfter(delivered, woken.changes().events());
         isBusy = false;
       }
-      case Heartbeat _ -> deliver(List.of());
+      case Heartbeat _ -> deliver(EventPage.NONE);
     }
-    if (subscriber.isPresent() && !isBusy) read();
+    if (subscriber.isPresent() && !isBusy)
+      scan(EventPage.after(stream, delivered, PAGE_EVENTS), this::onPage);
     return Behaviors.same();
-  }
-
-  /** A scan of positions brings their events along. */
-  private void read() {
-    ScanRange next = StreamKeys.after(prefix, delivered, PAGE_EVENTS, PAGE_BYTES);
-    scan(
-        stream.isEmpty()
-            ? next.within(ScanRange.Bounds.NONE.with(ScanRange.Content.VALUES_AND_TARGETS))
-            : next,
-        this::onPage);
   }
 
   private void scan(ScanRange range, Consumer<ClientReply.Page> then) {
@@ -187,33 +170,41 @@ public final class StreamSubscription {
 
   private void take(ClientReply.Page page) {
     hasMore = page.more();
-    if (page.items().isEmpty() && !follows) {
-      deliver(List.of());
-    } else if (page.items().isEmpty()) {
-      isBusy = true;
-      context.spawnAnonymous(
-          ChangeSignal.create(
-              client,
-              prefix,
-              rule.watchAfter(page.index()),
-              context.messageAdapter(ChangeSignal.Changes.class, Woken::new)));
-    } else if (stream.isEmpty()) {
-      List<StreamEvent> events = new ArrayList<>();
-      for (ScanRange.Item item : page.items()) {
-        if (item.key().startsWith(prefix)) delivered = StreamKeys.numberOf(item.key());
-        else events.add(StreamEvent.of(item));
-      }
-      deliver(events);
-    } else {
-      List<StreamEvent> events = page.items().stream().map(StreamEvent::of).toList();
-      delivered = events.getLast().version();
-      deliver(events);
-    }
+    if (!page.items().isEmpty() || !start.follows())
+      deliver(EventPage.of(stream, page, start.since()));
+    else if (stream.isEmpty()) awaitChange(page.index());
+    else awaitUnlessTrimmed(StreamKeys.version(stream.get()), page.index());
   }
 
-  private void deliver(List<StreamEvent> events) {
+  /** If the version of the stream was further when a scan found no event, a trim has taken them. */
+  private void awaitUnlessTrimmed(String versionKey, long scanIndex) {
+    scan(
+        new ScanRange(versionKey, Optional.empty(), 1, 1),
+        page -> {
+          long last =
+              page.items().stream()
+                  .filter(item -> item.key().equals(versionKey) && item.version() <= scanIndex)
+                  .mapToLong(item -> Counters.decode(item.value()))
+                  .sum();
+          if (last > delivered) deliver(new EventPage(List.of(), List.of(), last));
+          else awaitChange(scanIndex);
+        });
+  }
+
+  private void awaitChange(long scanIndex) {
+    isBusy = true;
+    context.spawnAnonymous(
+        ChangeSignal.create(
+            client,
+            EventPage.prefix(stream),
+            rule.watchAfter(scanIndex),
+            context.messageAdapter(ChangeSignal.Changes.class, Woken::new)));
+  }
+
+  private void deliver(EventPage page) {
+    delivered = Math.max(delivered, page.end());
     timers.cancel(new Heartbeat());
-    subscriber.ifPresent(waiting -> waiting.tell(new Batch(events, !hasMore, skipped)));
+    subscriber.ifPresent(waiting -> waiting.tell(new Batch(page, !hasMore, skipped)));
     subscriber = Optional.empty();
   }
 }

@@ -179,7 +179,7 @@ final class WatchRegistry {
         types -> {
           if (isThere(watcher)) texts.listen(watcher.group(), key);
           boolean isDeleted =
-              types.isEmpty() && watcher.isPresent() && !key.equals(Deletions.NOTICE);
+              types.isEmpty() && watcher.wantsDeletions() && !key.equals(Deletions.NOTICE);
           then.accept(isDeleted ? MergedKey.DELETED : types);
         });
   }

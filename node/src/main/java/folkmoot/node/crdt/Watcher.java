@@ -75,9 +75,9 @@ final class Watcher implements PageReader.Keys {
     return begun.prefix();
   }
 
-  /** Tells whether it has been told all that was there at its beginning. */
-  boolean isPresent() {
-    return present;
+  /** Tells whether its client may have a key that is deleted now. */
+  boolean wantsDeletions() {
+    return present || begun.resumes();
   }
 
   int batchBytes() {

@@ -85,11 +85,19 @@ final class IndexBuilder {
   private boolean hasTakenOff;
   private boolean holdsPage;
 
-  /** The version of the finished list whose first page this code has checked; 0 for none. */
-  private long checkedList;
+  /**
+   * Says how far this host has compared the stored values of a list with those of its code.
+   *
+   * @param after the last record that was compared; empty before the first
+   */
+  private record Check(long listVersion, Optional<String> after, boolean isDone) {
+    static final Check NONE = new Check(0, Optional.empty(), false);
+  }
 
-  /** Says how the values of that page differ from those of this code. */
-  private Optional<String> difference = Optional.empty();
+  private Check check = Check.NONE;
+
+  /** The version of the list that this host has walked from its first record on; 0 for none. */
+  private long walkedList;
 
   /** It is not tried again until it changes, since it may have cost a thread. */
   private Optional<IndexRun.Failure> failure = Optional.empty();
@@ -154,6 +162,9 @@ final class IndexBuilder {
     isBusy = isActive();
     if (!isBusy) {
       node.unindexed().remove(subject);
+      // Another host may have other code.
+      check = Check.NONE;
+      walkedList = 0;
       return;
     }
     List<String> keys =
@@ -199,8 +210,11 @@ final class IndexBuilder {
     if (EntityKeys.isPaused(values.get(1).bytes()) || !(lists || walks)) {
       boolean isFinished =
           isOwn && !list.built().isEmpty() && !list.needsWalk(walk.pausedVersion());
-      if (isFinished && walk.listVersion() != checkedList) check(walk);
-      else restWith(difference.filter(any -> isFinished));
+      node.unindexed().remove(subject);
+      if (check.listVersion() != walk.listVersion())
+        check = new Check(walk.listVersion(), Optional.empty(), false);
+      if (isFinished && !check.isDone()) check(walk);
+      else rest();
     } else if (!isFresh) look(true);
     else if (!lists)
       scan(
@@ -213,23 +227,15 @@ final class IndexBuilder {
           () -> look(true));
   }
 
-  private void restWith(Optional<String> finding) {
-    if (finding.isPresent()) node.unindexed().put(subject, finding.get());
-    else node.unindexed().remove(subject);
-    rest();
-  }
-
-  /**
-   * The function of an index may have changed without the version. One page is a sample of that.
-   */
+  /** The function of an index may have changed without the version, so a new host compares all. */
   private void check(Walk walk) {
     readPage(
-        Optional.empty(),
+        check.after(),
         () -> check(walk),
         page -> {
           List<ScanRange.Item> records =
               page.items().stream().filter(this::isOfThisCodeOrOlder).toList();
-          run(walk, records, result -> onChecked(walk, result));
+          run(walk, records, result -> onChecked(walk, page, result));
         });
   }
 
@@ -239,18 +245,25 @@ final class IndexBuilder {
         .isPresent();
   }
 
-  private void onChecked(Walk walk, IndexRun.Result result) {
-    checkedList = walk.listVersion();
-    difference =
-        result.changes().isEmpty()
-            ? Optional.empty()
-            : Optional.of(
-                code.name()
-                    + " in "
-                    + Keyspace.nameOf(group)
-                    + " (its code gives other values than are stored: raise its version)");
-    difference.ifPresent(found -> context.getLog().warn("an index is out of date: {}", found));
-    restWith(difference);
+  private void onChecked(Walk walk, ClientReply.Page page, IndexRun.Result result) {
+    releasePage();
+    if (!result.changes().isEmpty()) {
+      context
+          .getLog()
+          .info(
+              "the indexes of {} in {} are built again, since its code gives other values",
+              code.name(),
+              group);
+      write(
+          IndexRule.replace(code.name(), walk.listVersion(), walk.list().unbuilt()),
+          () -> look(true));
+    } else if (page.more() && result.failure().isEmpty()) {
+      check = new Check(walk.listVersion(), Optional.of(page.items().getLast().key()), false);
+      after(BETWEEN_PAGES, () -> look(hasTakenOff));
+    } else {
+      check = new Check(walk.listVersion(), Optional.empty(), true);
+      rest();
+    }
   }
 
   private void run(Walk walk, List<ScanRange.Item> records, Consumer<IndexRun.Result> onRan) {
@@ -276,6 +289,7 @@ final class IndexBuilder {
   }
 
   private void scan(Walk walk, Optional<String> after) {
+    if (after.isEmpty()) walkedList = walk.listVersion();
     readPage(after, () -> scan(walk, after), page -> onPage(walk, page));
   }
 
@@ -367,7 +381,20 @@ final class IndexBuilder {
           IndexRule.replace(
                   code.name(), walk.listVersion(), walk.list().walked(walk.pausedVersion()))
               .then();
-      write(new Transaction(unchanged, end, List.of(), 0), () -> look(true));
+      node.store()
+          .write(
+              group,
+              new Transaction(unchanged, end, List.of(), 0),
+              then(reply -> {
+                if (hasSucceeded(reply)) onWalked(walk, reply.value().orElseThrow().version());
+                else again();
+              }));
     }
+  }
+
+  /** A function whose values are not stable would otherwise be walked again and again. */
+  private void onWalked(Walk walk, long newListVersion) {
+    check = new Check(newListVersion, Optional.empty(), walkedList == walk.listVersion());
+    look(true);
   }
 }

@@ -146,6 +146,15 @@ final class Admission {
           "invalid_value", "The object would have more than 4 MiB: remove some fields first");
   }
 
+  /** A put without a context replaces one value, but does not decide a conflict. */
+  static boolean removesUnreadSiblings(
+      KeyRequest asked, Partition.Changed changed, long wallMicros) {
+    return asked.value().isPresent()
+        && asked.context().isEmpty()
+        && changed.before().orElse(null) instanceof Siblings siblings
+        && siblings.at(wallMicros).distinct().size() > 1;
+  }
+
   /** Refuses a field that no put could carry: a backup splits an object only between fields. */
   static void requireRestorable(SortedMap<String, byte[]> fields) throws KeyRequest.Refused {
     for (Map.Entry<String, byte[]> field : fields.entrySet())

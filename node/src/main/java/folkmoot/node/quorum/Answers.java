@@ -29,9 +29,6 @@ import java.util.TreeMap;
 final class Answers {
   private static final String CONTEXT = "X-Causal-Context";
 
-  private static final String UNREAD_SIBLINGS =
-      "299 - \"A write without X-Causal-Context has removed the siblings of its key\"";
-
   private final Served served;
   private final ContextTokens contexts;
   private final ReplicaClock clock;
@@ -56,15 +53,7 @@ final class Answers {
 
   private ClientReply json(
       KeyRequest asked, int status, JsonWriter body, Optional<ReadContext> context) {
-    return json(asked, status, body, context, new TreeMap<>());
-  }
-
-  private ClientReply json(
-      KeyRequest asked,
-      int status,
-      JsonWriter body,
-      Optional<ReadContext> context,
-      SortedMap<String, String> headers) {
+    SortedMap<String, String> headers = new TreeMap<>();
     context.ifPresent(told -> headers.put(CONTEXT, contexts.seal(asked.key(), told)));
     headers.put("X-Effective-Consistency", asked.level().label());
     return new ClientReply.EngineAnswer(asked.id(), status, headers, body.toBytes(), served);
@@ -152,10 +141,9 @@ final class Answers {
    * A write that enough members have.
    *
    * @param after the state that it led to
-   * @param replaced how many values the key had before it
    */
   ClientReply written(
-      KeyRequest asked, int replaced, KeyState after, long timeMicros, Collection<String> copies) {
+      KeyRequest asked, KeyState after, long timeMicros, Collection<String> copies) {
     int versions = after.values().size();
     boolean isConflict = versions > (asked.value().isPresent() ? 1 : 0);
     JsonWriter body =
@@ -170,9 +158,7 @@ final class Answers {
         isConflict || hasUnreadFields(asked, after)
             ? Optional.empty()
             : Optional.of(context(after, timeMicros));
-    SortedMap<String, String> headers = new TreeMap<>();
-    if (replaced > 1 && asked.context().isEmpty()) headers.put("Warning", UNREAD_SIBLINGS);
-    return json(asked, 200, body, context, headers);
+    return json(asked, 200, body, context);
   }
 
   private static boolean hasUnreadFields(KeyRequest asked, KeyState after) {
@@ -189,6 +175,15 @@ final class Answers {
 
   ClientReply writeUnknown(KeyRequest asked, String reason, Collection<String> copies) {
     return new ClientReply.Unknown(asked.id(), reason, List.copyOf(copies), served);
+  }
+
+  ClientReply unreadSiblings(KeyRequest asked) {
+    return new ClientReply.Conflict(
+        asked.id(),
+        "unread_siblings",
+        "The key has several values, and this put would remove them unread: read the key, and send"
+            + " the X-Causal-Context of that answer",
+        served);
   }
 
   ClientReply noRoom(KeyRequest asked) {

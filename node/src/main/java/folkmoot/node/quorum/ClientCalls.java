@@ -220,6 +220,10 @@ final class ClientCalls {
   private void apply(KeyRequest asked, long wallMicros) throws KeyRequest.Refused {
     Partition.Coordinated write =
         partition.prepare(asked.longerBy(answers.doubtMillis()), wallMicros);
+    if (Admission.removesUnreadSiblings(asked, write.changed(), wallMicros)) {
+      asked.request().replyTo().tell(answers.unreadSiblings(asked));
+      return;
+    }
     Admission.requireRoom(asked, write.changed());
     // The gateway has counted the body, but not the fields and siblings that stay beside it.
     int bodyBytes = ((Operation.EngineCall) asked.request().operation()).body().length;

@@ -36,7 +36,7 @@ final class ConflictCounter {
             "writes_without_context", "Writes that clients of this node sent without a context.");
     unread =
         family.counter(
-            "siblings_replaced_unread", "Siblings that writes without a context have replaced.");
+            "siblings_replaced_unread", "Siblings that deletes without a context have removed.");
     atPuts = conflicts(family, "put");
     atDeletes = conflicts(family, "delete");
     betweenCopies = conflicts(family, "merge");

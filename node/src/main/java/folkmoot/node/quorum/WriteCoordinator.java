@@ -25,7 +25,6 @@ final class WriteCoordinator {
     private final KeyRequest request;
     private final ValueBudget.Share share;
     private final Dot dot;
-    private final int replaced;
     private final KeyState after;
     private final long timeMicros;
     private final List<Writer> copies = new ArrayList<>();
@@ -35,12 +34,6 @@ final class WriteCoordinator {
       this.share = share;
       this.request = request;
       this.dot = write.dot();
-      this.replaced =
-          write
-              .changed()
-              .before()
-              .map(state -> state.at(write.timeMicros()).values().size())
-              .orElse(0);
       this.after = write.changed().after().orElseThrow();
       this.timeMicros = write.timeMicros();
     }
@@ -152,9 +145,7 @@ final class WriteCoordinator {
   private void decide(Pending write) {
     if (write.isAnswered || !members.haveAnswered(write.request.level(), write.copies)) return;
     List<String> copies = members.names(write.copies).stream().distinct().sorted().toList();
-    answer(
-        write,
-        answers.written(write.request, write.replaced, write.after, write.timeMicros, copies));
+    answer(write, answers.written(write.request, write.after, write.timeMicros, copies));
   }
 
   private static void answer(Pending write, folkmoot.protocol.client.ClientReply reply) {

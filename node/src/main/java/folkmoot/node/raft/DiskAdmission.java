@@ -54,7 +54,7 @@ record DiskAdmission(FreeSpace room, boolean isCatalog, int catalogBytes) {
 
   private boolean admits(StoreCommand command) {
     return takesDeletes()
-        && (!Growth.addsData(command) || shortensCatalog(command) || namesPoint(command));
+        && (!Growth.needsRoom(command) || shortensCatalog(command) || namesPoint(command));
   }
 
   /** The archive stores no point without its name, which replaces an earlier one. */

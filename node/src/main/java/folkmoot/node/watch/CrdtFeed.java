@@ -26,10 +26,16 @@ public final class CrdtFeed {
    * A watch begins; answered by {@link Begun} once this node has heard all that it has, else by
    * {@link Unknown}.
    *
+   * @param resumes true if it begins with the deleted keys, too
    * @param batchBytes of the values that are told at once; the first may be larger
    */
   public record Begin(
-      long watch, String group, String prefix, int batchBytes, ActorRef<? super Answer> replyTo)
+      long watch,
+      String group,
+      String prefix,
+      boolean resumes,
+      int batchBytes,
+      ActorRef<? super Answer> replyTo)
       implements Request {}
 
   /**

@@ -53,7 +53,13 @@ final class CrdtWatch extends Watch<CrdtFeed.Answer> {
   @Override
   void askWhere() {
     feed.accept(
-        new Begin(number(), asked.group(), asked.prefix(), settings().batchBytes(), answers()));
+        new Begin(
+            number(),
+            asked.group(),
+            asked.prefix(),
+            asked.resumes(),
+            settings().batchBytes(),
+            answers()));
   }
 
   @Override

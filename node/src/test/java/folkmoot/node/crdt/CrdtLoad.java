@@ -100,7 +100,7 @@ final class CrdtLoad {
     return Behaviors.setup(context -> {
       peer.system.tell(
           new CrdtStore.Watch(
-              new CrdtFeed.Begin(number, Peers.GROUP, "", PULL_BYTES, context.getSelf())));
+              new CrdtFeed.Begin(number, Peers.GROUP, "", false, PULL_BYTES, context.getSelf())));
       return Behaviors.receive(CrdtFeed.Answer.class)
           .onAnyMessage(any -> {
             peer.system.tell(new CrdtStore.Watch(new CrdtFeed.Pull(number, true)));

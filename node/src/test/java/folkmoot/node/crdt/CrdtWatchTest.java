@@ -117,7 +117,7 @@ class CrdtWatchTest extends TwoPeers {
   @Test
   void of_a_group_that_is_not_here_nothing_is_told() {
     TestProbe<CrdtFeed.Answer> probe = TestProbe.create(a.system);
-    a.system.tell(new CrdtStore.Watch(new Begin(-1, "nowhere.1.0", "", KIB, probe.ref())));
+    a.system.tell(new CrdtStore.Watch(new Begin(-1, "nowhere.1.0", "", false, KIB, probe.ref())));
     probe.expectMessageClass(CrdtFeed.Unknown.class);
   }
 

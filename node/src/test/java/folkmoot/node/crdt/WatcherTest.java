@@ -25,7 +25,7 @@ class WatcherTest {
   private final HeapAccount share = CountedHeap.smallest().account(Share.CHANGED_KEYS);
   private final Watcher watcher =
       new Watcher(
-          new CrdtFeed.Begin(1, "g", "k", 1000, client.getRef()),
+          new CrdtFeed.Begin(1, "g", "k", false, 1000, client.getRef()),
           (from, most) ->
               there.tailSet(from).stream()
                   .filter(key -> key.startsWith("k"))

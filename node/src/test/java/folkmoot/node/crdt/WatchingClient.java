@@ -28,7 +28,7 @@ final class WatchingClient {
   WatchingClient(Peer at, String prefix, int batchBytes) {
     this.at = at;
     this.probe = TestProbe.create(at.system);
-    ask(new Begin(number, Peers.GROUP, prefix, batchBytes, probe.ref()));
+    ask(new Begin(number, Peers.GROUP, prefix, false, batchBytes, probe.ref()));
     probe.expectMessageClass(Begun.class);
   }
 

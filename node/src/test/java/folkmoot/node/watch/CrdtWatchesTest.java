@@ -87,7 +87,7 @@ class CrdtWatchesTest {
   private void ask(TestProbe<WatchReply> client) {
     watches.tell(
         new Watches.Asked(
-            new WatchRequest.OpenMerging("g", "k", Duration.ofSeconds(5), client.ref())));
+            new WatchRequest.OpenMerging("g", "k", false, Duration.ofSeconds(5), client.ref())));
   }
 
   private static Pulled text(int length) {

@@ -41,9 +41,11 @@ public sealed interface WatchRequest {
    *
    * @param group the one of the keyspace
    * @param prefix of the keys it is about
+   * @param resumes true if it begins with the deleted keys, too
    * @param patience how long this node may take to learn what it has
    */
-  record OpenMerging(String group, String prefix, Duration patience, ActorRef<WatchReply> replyTo)
+  record OpenMerging(
+      String group, String prefix, boolean resumes, Duration patience, ActorRef<WatchReply> replyTo)
       implements WatchRequest {}
 
   /** Closes the watch of a client that has stopped before it got the answer to its {@link Open}. */

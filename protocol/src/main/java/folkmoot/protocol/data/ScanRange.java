@@ -58,7 +58,7 @@ public record ScanRange(
    * Holds one of the keys. It is equal by content.
    *
    * @param expiresAtMillis in log time, if the scan has asked for it
-   * @param conflict is true if the key has siblings, of which this is the latest
+   * @param conflict is true if the key has siblings. A replica gives the latest as the value
    */
   public record Item(
       String key,

@@ -57,6 +57,11 @@ public record IndexList(
     return with(code, common);
   }
 
+  /** Returns the list whose entries are all in doubt, so that no index serves before a walk. */
+  public IndexList unbuilt() {
+    return new IndexList(code, names, new TreeSet<>(), false, restoreVersion);
+  }
+
   public boolean needsWalk(long pausedVersion) {
     return !isWalked || (!names.isEmpty() && pausedVersion != restoreVersion);
   }

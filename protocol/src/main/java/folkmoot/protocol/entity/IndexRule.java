@@ -24,6 +24,9 @@ import java.util.List;
  *       the two versions or the version has fallen ({@code IndexList}). The entries follow a
  *       migration and its rollback. Records of newer code get the values that the present code
  *       reads in them, if it can.
+ *   <li><b>Another function at the same version:</b> Each new host compares the values of all
+ *       records with those of its code. At the first difference, no index serves until it has
+ *       walked again.
  *   <li><b>A rollback of an index:</b> Older code takes the name off the list once no node that
  *       answers has the code of the list. The list stays, even without names. The type serves
  *       again.

@@ -4,6 +4,7 @@ import folkmoot.protocol.Internal;
 import folkmoot.protocol.data.Transaction.Step;
 import folkmoot.protocol.hold.HoldCommand;
 import folkmoot.protocol.load.LoadStep;
+import folkmoot.protocol.stream.TrimMarks;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -44,6 +45,16 @@ public final class Growth {
     return !(step instanceof Step.Delete
         || step instanceof Step.Get
         || step instanceof Step.Extend);
+  }
+
+  /**
+   * Tells whether a nearly full disk refuses the command. A trim frees more than its marks take.
+   */
+  @Internal
+  public static boolean needsRoom(StoreCommand command) {
+    return addsData(command)
+        && !(bare(command) instanceof StoreCommand.Transact transact
+            && TrimMarks.isTrim(transact.transaction()));
   }
 
   /** Tells whether the command adopts records that are not in the log. */

@@ -15,7 +15,7 @@ public final class StreamKeys {
   /** The position of the last event that was appended to any stream. */
   public static final String LAST_POSITION = "position";
 
-  /** Under this prefix each position has the key of its event. */
+  /** Under this prefix each position has the key of its event, or of its mark. */
   public static final String POSITIONS = "p/";
 
   /** Under this prefix are the keys that users keep at streams. */
@@ -23,6 +23,9 @@ public final class StreamKeys {
 
   /** Under this prefix the end of each {@link SkippedRange} has the last position before it. */
   public static final String SKIPPED = "skipped/";
+
+  /** Under this prefix are the {@link TrimMarks}. Their keys have the form of those of events. */
+  public static final String MARKS = "t/";
 
   public static final String EVENTS = "e/";
   private static final String CHANGES = "\2";
@@ -43,6 +46,15 @@ public final class StreamKeys {
 
   public static String event(String stream, long version) {
     return events(stream) + digits(version);
+  }
+
+  /** Returns the prefix of the marks of a stream. */
+  public static String marks(String stream) {
+    return MARKS + stream + '\1';
+  }
+
+  public static String mark(String stream, long version) {
+    return marks(stream) + digits(version);
   }
 
   public static String position(long position) {
@@ -76,19 +88,28 @@ public final class StreamKeys {
   }
 
   /**
-   * Returns the stream to which a key belongs: its version, one of its events, or a key of its
-   * users.
+   * Returns the stream to which a key belongs: its version, one of its events or marks, or a key of
+   * its users.
    */
   public static Optional<String> ownerOf(String key) {
     if (key.startsWith(version(""))) return Optional.of(key.substring(version("").length()));
     int end = key.indexOf('\1');
-    boolean hasOwner = end > 0 && (key.startsWith(KEYS) || key.startsWith(EVENTS));
+    boolean hasOwner =
+        end > 0 && (key.startsWith(KEYS) || key.startsWith(EVENTS) || key.startsWith(MARKS));
     return hasOwner ? Optional.of(key.substring(key.indexOf('/') + 1, end)) : Optional.empty();
   }
 
   public static boolean isEvent(String key, String stream) {
-    return key.startsWith(events(stream))
-        && NUMBER.matcher(key).region(events(stream).length(), key.length()).matches();
+    return hasNumberAfter(events(stream), key);
+  }
+
+  public static boolean isMark(String key, String stream) {
+    return hasNumberAfter(marks(stream), key);
+  }
+
+  private static boolean hasNumberAfter(String prefix, String key) {
+    return key.startsWith(prefix)
+        && NUMBER.matcher(key).region(prefix.length(), key.length()).matches();
   }
 
   /** Returns the key of the stream that a consumer follows. */
@@ -106,6 +127,7 @@ public final class StreamKeys {
     return Long.parseLong(key.substring(key.length() - DIGITS));
   }
 
+  /** Returns the stream in the key of an event or of a mark. */
   public static String streamOf(String eventKey) {
     return eventKey.substring(EVENTS.length(), eventKey.length() - DIGITS - 1);
   }

@@ -182,7 +182,7 @@ class RedactionTest {
       assertThat(shown).contains("entity ann").doesNotContain("bob", "cleo", "older");
     assertThat(firing(AlertType.ENTITY_INDEX_FAILED, all, NO_KEYSPACE))
         .isEqualTo(
-            "The alert entity_index_failed fires. An index cannot be finished, or is out of date: (hidden from this token).");
+            "The alert entity_index_failed fires. An index cannot be finished: (hidden from this token).");
   }
 
   @Test

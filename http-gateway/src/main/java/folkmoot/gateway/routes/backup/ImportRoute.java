@@ -11,6 +11,7 @@ import folkmoot.gateway.routes.common.CatalogAsker;
 import folkmoot.gateway.routes.common.Idempotency;
 import folkmoot.gateway.routes.common.Keys;
 import folkmoot.gateway.routes.common.ServiceQuery;
+import folkmoot.protocol.Format;
 import folkmoot.protocol.access.AccessRole;
 import folkmoot.protocol.backup.BackupRecord;
 import folkmoot.protocol.backup.ExportKind;
@@ -219,6 +220,11 @@ public record ImportRoute(PartitionRequest request) {
 
   private void check(BackupRecord record) throws BadRequest, InvalidJson {
     String key = Keys.require(record.key());
+    if (isOfTrim(record) && !request.shared().behind().keyspaces().has(Format.SAFE_DEFAULTS))
+      throw new BadRequest(
+          409,
+          "The mark of a trim needs format 21: upgrade all nodes, and remove MAX_FORMAT",
+          "not_all_updated");
     if (record.isMarker()) {
       if (record.expiresAt() == 0) throw invalid("a marker needs expiresAt");
       if (Counters.decode(record.value()) == 0)
@@ -240,6 +246,14 @@ public record ImportRoute(PartitionRequest request) {
     } else {
       checkOfKeys(key, record.value());
     }
+  }
+
+  /** The position of a mark comes before the mark itself, and has its key. */
+  private boolean isOfTrim(BackupRecord record) {
+    if (!request.hasPositions()) return false;
+    boolean isPosition = record.key().startsWith(StreamKeys.POSITIONS);
+    return (isPosition ? new String(record.value(), UTF_8) : record.key())
+        .startsWith(StreamKeys.MARKS);
   }
 
   private boolean isSkippedRange(BackupRecord record) {
@@ -287,7 +301,8 @@ public record ImportRoute(PartitionRequest request) {
       throw invalid("a stream belongs to another partition");
     if (key.equals(StreamKeys.version(stream)) || key.startsWith(StreamKeys.keysAt(stream))) {
       JsonReader.requireValue(record.value(), maxDepth);
-    } else if (!StreamKeys.isEvent(named, stream) || (isPosition && !key.matches("p/0[0-9]{18}"))) {
+    } else if (!(StreamKeys.isEvent(named, stream) || StreamKeys.isMark(named, stream))
+        || (isPosition && !key.matches("p/0[0-9]{18}"))) {
       throw invalid("a key names no event");
     } else if (!isPosition) {
       JsonReader.requireValue(

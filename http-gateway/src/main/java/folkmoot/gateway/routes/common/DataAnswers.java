@@ -14,7 +14,6 @@ import folkmoot.protocol.client.NodeStatus;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.client.Role;
 import folkmoot.protocol.data.Precondition;
-import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.entity.EntityRefusals;
 import folkmoot.protocol.heap.Share;
@@ -128,34 +127,25 @@ public final class DataAnswers {
     return responses.json(request, 200, body, served);
   }
 
-  public HttpResponse scan(RequestInfo request, ScanQuery asked, Answer answer) {
+  /** Answers a scan that was made at the level with this name. */
+  public HttpResponse scan(RequestInfo request, ScanQuery asked, String level, Answer answer) {
     if (answer instanceof Answer.Merged merged)
-      return withConflicts(merged.items(), merged(request, asked, merged));
+      return responses.json(
+          request, 200, ScanPage.written(asked, level, merged), headersOf(merged, level));
     if (!(reply(answer) instanceof ClientReply.Page page)) return failure(request, answer);
     JsonWriter body = ScanPage.written(asked, page);
-    return withConflicts(
-        page.items(),
-        responses.json(request, 200, body, served(request, answer, page.served(), page.given())));
-  }
-
-  private static HttpResponse withConflicts(List<ScanRange.Item> items, HttpResponse page) {
-    return items.stream().anyMatch(item -> item.conflict().orElse(false))
-        ? Warning.add(
-            page,
-            "A scan shows only the latest of the siblings of a key: read the keys with a conflict")
-        : page;
-  }
-
-  private HttpResponse merged(RequestInfo request, ScanQuery asked, Answer.Merged page) {
-    return responses.json(
-        request, 200, ScanPage.written(asked, page), headersOf(page, asked.level()));
+    return responses.json(request, 200, body, served(request, answer, page.served(), page.given()));
   }
 
   /** Returns the headers for a page of several partitions. */
   public List<HttpHeader> headersOf(Answer.Merged page, ReadLevel level) {
+    return headersOf(page, level.label());
+  }
+
+  private List<HttpHeader> headersOf(Answer.Merged page, String level) {
     List<HttpHeader> served = new ArrayList<>();
     served.add(header("X-Served-By", String.join(", ", page.nodes())));
-    served.add(header("X-Effective-Consistency", level.label()));
+    served.add(header("X-Effective-Consistency", level));
     page.stalenessMillis()
         .ifPresent(millis -> served.add(header("X-Staleness-Ms", Long.toString(millis))));
     if (page.isCutOff()) served.add(Warning.header(CutOff.WARNING));

@@ -19,10 +19,10 @@ final class ScanPage {
   }
 
   /** Of several groups, each of which has a log of its own: there is no index of all. */
-  static JsonWriter written(ScanQuery asked, Answer.Merged page) {
+  static JsonWriter written(ScanQuery asked, String level, Answer.Merged page) {
     return items(asked, page.items(), page.more())
         .field("index", null)
-        .field("consistency", asked.level().label())
+        .field("consistency", level)
         .field("servedBy", String.join(", ", page.nodes()));
   }
 
@@ -33,8 +33,10 @@ final class ScanPage {
       int size = item.key().length() + item.value().length + 50;
       bytes += size;
       JsonWriter written = new JsonWriter(size).field("key", item.key());
-      if (asked.range().content() != ScanRange.Content.KEYS) written.raw("value", item.value());
-      if (item.conflict().orElse(false)) written.field("conflict", true);
+      boolean hasSiblings = item.conflict().orElse(false);
+      if (asked.range().content() != ScanRange.Content.KEYS)
+        written.raw(hasSiblings ? "siblings" : "value", item.value());
+      if (hasSiblings) written.field("conflict", true);
       items.add(written.field("version", item.version()));
     }
     String last = more ? Cursors.written(page.getLast().key()) : null;

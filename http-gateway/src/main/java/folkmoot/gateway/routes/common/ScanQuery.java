@@ -38,11 +38,17 @@ public record ScanQuery(
    */
   public static ScanQuery of(Target target, GatewaySettings settings, ReadLevel defaultLevel)
       throws BadRequest {
+    String named = target.parameters().get("consistency");
+    return at(named == null ? defaultLevel : Levels.parse(named), target, settings);
+  }
+
+  /** Reads all parameters but the level, which the caller has taken from {@code consistency}. */
+  public static ScanQuery at(ReadLevel level, Target target, GatewaySettings settings)
+      throws BadRequest {
     GatewaySettings.Scans limits = settings.limits().scans();
     String prefix = RangeQuery.prefix(target);
     int limit = limits.defaultKeys();
     Optional<String> after = Optional.empty();
-    ReadLevel level = defaultLevel;
     Optional<Long> maxStaleness = Optional.empty();
     Optional<Long> maxLag = Optional.empty();
     Optional<String> region = Optional.empty();
@@ -51,10 +57,9 @@ public record ScanQuery(
       Parameters.requireKnown(parameter.getKey(), KNOWN);
       String value = parameter.getValue();
       switch (parameter.getKey()) {
-        case "prefix", "from", "to", "reverse", "values" -> {}
+        case "prefix", "from", "to", "reverse", "values", "consistency" -> {}
         case "limit" -> limit = limit(value, limits.maxKeys());
         case "cursor" -> after = Optional.of(Cursors.read(value));
-        case "consistency" -> level = Levels.parse(value);
         case "max_staleness" -> maxStaleness = Optional.of(Bounds.millis(value));
         case "max_lag" -> maxLag = Optional.of(Bounds.entries(value));
         case "region" -> region = Optional.of(Regions.parse(value));

@@ -1,6 +1,7 @@
 package folkmoot.gateway.routes.common;
 
 import folkmoot.gateway.Answer;
+import folkmoot.gateway.client.QuorumScan;
 import folkmoot.gateway.client.RangeDeletion;
 import folkmoot.gateway.client.RequestOptions;
 import folkmoot.gateway.client.StoreClient;
@@ -68,6 +69,14 @@ public record StoreCalls(
     return result;
   }
 
+  /** Scans a quorum keyspace. A success is always {@link Answer.Merged}. */
+  public CompletionStage<Answer> scanReplicas(
+      RequestInfo request, ScanQuery asked, QuorumScan.Level level) throws BadRequest {
+    RequestOptions options = options(request, asked.timeout()).withRegion(asked.region());
+    Keyspace keyspace = request.keyspace().orElseThrow();
+    return ask(answer -> store.scanReplicas(keyspace, asked.operation(), level, options, answer));
+  }
+
   /** Does an operation of an engine without a log, such as a CRDT update. */
   public CompletionStage<Answer> toEngine(
       RequestInfo request, Operation operation, Duration timeout) throws BadRequest {
@@ -115,7 +124,7 @@ public record StoreCalls(
   }
 
   /** Before the catalog is known, the node itself tells why it cannot serve. */
-  private CompletionStage<Answer> execute(
+  public CompletionStage<Answer> execute(
       RequestInfo request, Operation operation, RequestOptions options) {
     return request.keyspace().isEmpty()
         ? submit(Keyspace.DEFAULT, operation, options)

@@ -11,14 +11,19 @@ import org.apache.pekko.util.ByteString;
 import org.apache.pekko.util.ByteStringBuilder;
 
 /**
- * What a watcher of values that merge is told. There are no ids: whoever comes back is told all
- * that there is anew, so that it has missed nothing, and no browser sends one.
+ * Writes the events of a watch of CRDT keys. A client that comes back gets all keys again. All
+ * watches have one id, with which it also gets those that are deleted.
+ *
+ * @param hasId false while the client might come back at a node that refuses the id
  */
-record CrdtEvents(boolean showsDeletions) implements EventStream {
+record CrdtEvents(boolean showsDeletions, boolean hasId) implements EventStream {
+  static final String ID = "resume";
+
   /** So the client has its answer before anything is read for it. */
   @Override
   public ByteString begin(WatchId seen) {
-    return EventStream.RETRY.concat(progress(seen));
+    return EventStream.RETRY.concat(
+        EventStream.written(hasId ? ID : "", "progress", new JsonWriter(2)));
   }
 
   @Override

@@ -1,6 +1,9 @@
 package folkmoot.gateway.routes.data;
 
+import folkmoot.gateway.Answer;
 import folkmoot.gateway.GatewaySettings;
+import folkmoot.gateway.client.LostLeader;
+import folkmoot.gateway.client.RequestOptions;
 import folkmoot.gateway.json.InvalidJson;
 import folkmoot.gateway.json.JsonReader;
 import folkmoot.gateway.routes.common.BadRequest;
@@ -13,16 +16,20 @@ import folkmoot.gateway.routes.common.PercentDecoding;
 import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.Route;
 import folkmoot.gateway.routes.common.StoreCalls;
+import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.client.WriteConcern;
 import folkmoot.protocol.data.Precondition;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** Answers GET, HEAD, PUT and DELETE of one key. */
 public final class KeyRoute {
   private static final String ROUTE = "keys";
+  private static final String CUT_OFF =
+      "This node reaches no leader, so its value may be old: ask another node, or pass consistency=eventual";
 
   private final GatewaySettings settings;
   private final StoreCalls gateway;
@@ -38,7 +45,8 @@ public final class KeyRoute {
    * Serves one key.
    *
    * @param rawKey the path segment, still percent-encoded
-   * @param defaultLevel of a read that names none
+   * @param defaultLevel of a read that names none. As a default, {@code eventual} allows only a
+   *     recent value
    */
   public CompletionStage<HttpResponse> serve(
       RequestInfo request, Body body, String rawKey, ReadLevel defaultLevel) throws BadRequest {
@@ -65,15 +73,40 @@ public final class KeyRoute {
     Idempotency.requireNone(request);
     ReadLevel level = asked.level().orElse(defaultLevel);
     Precondition condition = request.conditions().parsed();
-    return gateway
-        .read(
+    CompletionStage<Answer> read =
+        gateway.read(
             request,
             new Operation.Read(stored, level, 0, asked.bound(level)),
             asked.region(),
-            asked.timeout())
-        .thenApply(answer ->
+            asked.timeout());
+    if (asked.level().isEmpty() && level == ReadLevel.EVENTUAL) {
+      RequestOptions options = gateway.options(request, asked.timeout());
+      read = read.thenCompose(local -> recent(request, stored, options, local));
+    }
+    return read.thenApply(answer ->
             asked.withWarning("GET", answers.read(request, key, level, condition, answer)))
         .thenApply(response -> gateway.regions().told(asked.region(), response));
+  }
+
+  /** Replaces the answer of a replica that may be far behind with that of a strong read. */
+  private CompletionStage<Answer> recent(
+      RequestInfo request, String key, RequestOptions options, Answer local) {
+    ClientReply.Served served;
+    switch (local.clientReply().orElse(null)) {
+      case ClientReply.Found found when LostLeader.mayBeOld(found.given()) ->
+          served = found.served();
+      case ClientReply.Absent absent when LostLeader.mayBeOld(absent.given()) ->
+          served = absent.served();
+      case null, default -> {
+        return CompletableFuture.completedFuture(local);
+      }
+    }
+    return gateway
+        .execute(request, new Operation.Read(key, ReadLevel.STRONG, 0), options)
+        .thenApply(strong ->
+            strong instanceof Answer.NoLeader || strong instanceof Answer.Timeout
+                ? new Answer.CannotServe(CUT_OFF, served)
+                : strong);
   }
 
   private CompletionStage<HttpResponse> put(

@@ -1,6 +1,7 @@
 package folkmoot.gateway.routes.data;
 
 import folkmoot.gateway.GatewaySettings;
+import folkmoot.gateway.client.QuorumScan;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.DataAnswers;
 import folkmoot.gateway.routes.common.Idempotency;
@@ -9,15 +10,19 @@ import folkmoot.gateway.routes.common.RangeQuery;
 import folkmoot.gateway.routes.common.RequestInfo;
 import folkmoot.gateway.routes.common.ScanQuery;
 import folkmoot.gateway.routes.common.StoreCalls;
+import folkmoot.gateway.routes.common.Target;
 import folkmoot.protocol.ByteWriter;
 import folkmoot.protocol.backup.ExportKind;
 import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.catalog.KeyspaceSettings;
 import folkmoot.protocol.client.IdempotencyKey;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.client.WriteConcern;
 import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.engine.EngineType;
+import folkmoot.protocol.engine.quorum.QuorumStrategy;
 import folkmoot.protocol.metrics.Counter;
+import folkmoot.protocol.quorum.Level;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -36,13 +41,38 @@ public record ScanRoute(
   public CompletionStage<HttpResponse> serve(RequestInfo request, ReadLevel defaultLevel)
       throws BadRequest {
     if (request.method().equals("DELETE")) return delete(request);
-    ScanQuery asked = ScanQuery.of(request.reading().target(), settings, defaultLevel);
+    Target target = request.reading().target();
     Idempotency.requireNone(request);
     request.conditions().requireNone();
+    if (request.keyspace().flatMap(gateway.store().keyspaces().types()::of).orElse(null)
+        instanceof QuorumStrategy strategy) return scanReplicas(request, strategy);
+    ScanQuery asked = ScanQuery.of(target, settings, defaultLevel);
     if (asked.range().bounds().isPresent()) requireRanges(request);
     return gateway
         .read(request, asked.operation(), asked.region(), asked.timeout())
-        .thenApply(answer -> answers.scan(request, asked, answer))
+        .thenApply(answer -> answers.scan(request, asked, asked.level().label(), answer))
+        .thenApply(response -> gateway.regions().told(asked.region(), response));
+  }
+
+  private CompletionStage<HttpResponse> scanReplicas(RequestInfo request, QuorumStrategy strategy)
+      throws BadRequest {
+    ScanQuery asked = ScanQuery.at(ReadLevel.EVENTUAL, request.target(), settings);
+    KeyspaceSettings keyspace = request.keyspace().orElseThrow().settings();
+    String named = request.target().parameters().get("consistency");
+    Level level;
+    try {
+      level = named == null ? QuorumStrategy.readLevel(keyspace) : Level.parse(named);
+    } catch (IllegalArgumentException unknown) {
+      throw BadRequest.notOfferedBy(
+          "Consistency level \"" + BadRequest.brief(named) + "\"",
+          strategy.strategy(),
+          Level.NAMES);
+    }
+    String shown = level.equals(new Level.Count(1)) ? ReadLevel.EVENTUAL.label() : level.label();
+    return gateway
+        .scanReplicas(
+            request, asked, new QuorumScan.Level(level.label(), QuorumStrategy.isEnough(level)))
+        .thenApply(answer -> answers.scan(request, asked, shown, answer))
         .thenApply(response -> gateway.regions().told(asked.region(), response));
   }
 

@@ -18,13 +18,11 @@ import java.util.TreeMap;
  * What a request to watch asks for.
  *
  * @param seen what its client has seen; empty if it only wants what comes
- * @param deletions true if a watch of CRDT keys reports them, as all others do
+ * @param deletions false if a watch of CRDT keys omits them
  */
 record WatchQuery(String prefix, Optional<WatchId> seen, Duration timeout, boolean deletions) {
   private static final List<String> KNOWN = List.of("prefix", "from", "timeout", "deletions");
-  private static final List<String> MERGING = List.of("prefix", "timeout", "deletions");
-  private static final String NO_LOG =
-      ", for which there would have to be a log (every watch begins with all that there is),";
+  private static final List<String> MERGING = List.of("prefix", "from", "timeout", "deletions");
   private static final String INVALID_FROM = "invalid_from";
 
   /**
@@ -59,25 +57,37 @@ record WatchQuery(String prefix, Optional<WatchId> seen, Duration timeout, boole
     return new WatchQuery(prefix, from, timeout, true);
   }
 
-  /** Of values that merge, of which nobody remembers who has seen what. */
+  /** Reads a watch of CRDT keys. They have no log, so {@link #seen} only says that it resumes. */
   static WatchQuery ofMerging(RequestInfo request, GatewaySettings settings) throws BadRequest {
     String prefix = "";
     Duration timeout = settings.waits().defaultTimeout();
-    boolean deletions = false;
+    boolean deletions = true;
+    Optional<WatchId> seen = Optional.empty();
     if (request.lastEventId().isPresent())
-      throw BadRequest.notOfferedBy("Header Last-Event-ID" + NO_LOG, "crdt", List.of());
+      seen = resumed("Last-Event-ID", request.lastEventId().get());
     for (Map.Entry<String, String> parameter : request.target().parameters().entrySet()) {
       String name = parameter.getKey();
-      if (name.equals("from"))
-        throw BadRequest.notOfferedBy("Parameter \"from\"" + NO_LOG, "crdt", MERGING);
       if (!MERGING.contains(name))
         throw BadRequest.unknown("parameter \"" + name + "\"", "unknown_parameter", MERGING);
       String value = parameter.getValue();
       if (name.equals("prefix")) prefix = value.isEmpty() ? value : Keys.requireIn("prefix", value);
+      else if (name.equals("from")) seen = resumed("from", value);
       else if (name.equals("deletions")) deletions = flag(value);
       else timeout = Parameters.timeout(value, settings.waits().maxTimeout());
     }
-    return new WatchQuery(prefix, Optional.empty(), timeout, deletions);
+    return new WatchQuery(prefix, seen, timeout, deletions);
+  }
+
+  private static Optional<WatchId> resumed(String name, String id) throws BadRequest {
+    if (id.equals(CrdtEvents.ID)) return Optional.of(WatchId.NOTHING);
+    throw BadRequest.notOfferedBy(
+        "A position in "
+            + name
+            + ", which needs a log (send the id "
+            + CrdtEvents.ID
+            + " or none),",
+        "crdt",
+        List.of());
   }
 
   private static boolean flag(String value) throws BadRequest {

@@ -20,6 +20,7 @@ import folkmoot.gateway.routes.common.RequestLog;
 import folkmoot.gateway.routes.common.Responses;
 import folkmoot.gateway.routes.common.StalledClientException;
 import folkmoot.gateway.routes.common.Unanswered;
+import folkmoot.protocol.Format;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.WatchReply;
 import folkmoot.protocol.client.WatchRequest;
@@ -160,14 +161,16 @@ public final class WatchRoute {
     String group = exchange.keyspace().orElseThrow().groups().get(0).id();
     exchange.mayForward();
     return ask(
-            to -> new WatchRequest.OpenMerging(group, query.prefix(), query.timeout(), to),
+            to ->
+                new WatchRequest.OpenMerging(
+                    group, query.prefix(), query.seen().isPresent(), query.timeout(), to),
             query.timeout())
         .thenApply(reply ->
             reply instanceof WatchReply.Opened opened
                 ? streamed(
                     exchange,
                     opened,
-                    new CrdtEvents(query.deletions()),
+                    new CrdtEvents(query.deletions(), keyspaces.has(Format.SAFE_DEFAULTS)),
                     "local",
                     new Told(CompletableFuture::completedFuture, Set.of()))
                 : refused(exchange, reply));

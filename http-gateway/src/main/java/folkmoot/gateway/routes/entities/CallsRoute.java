@@ -71,7 +71,11 @@ record CallsRoute(RouteDependencies shared) {
   }
 
   /** Some calls as JSON, and the cursor of the next ones. */
-  record Listed(List<JsonWriter> calls, Optional<String> cursor) {}
+  record Listed(List<JsonWriter> calls, Optional<String> cursor) {
+    boolean isEmpty() {
+      return calls.isEmpty() && cursor.isEmpty();
+    }
+  }
 
   CompletionStage<HttpResponse> list(RequestInfo info) throws BadRequest {
     ServiceQuery query = new ServiceQuery(info.target().parameters());
@@ -93,10 +97,11 @@ record CallsRoute(RouteDependencies shared) {
                         new JsonWriter(1024)
                             .objects("calls", listed.calls())
                             .field("cursor", listed.cursor().orElse(null)))
-                    .thenApply(response ->
-                        type.filter(any -> listed.calls().isEmpty())
-                            .map(name -> EntityRoute.warnedIfUnknown(shared, name, response))
-                            .orElse(response))));
+                    .thenCompose(response ->
+                        type.isPresent() && listed.isEmpty() && query.text("cursor").isEmpty()
+                            ? new UnknownType(shared, info, request.options())
+                                .refuseOr(type.get(), response)
+                            : CompletableFuture.completedFuture(response))));
   }
 
   private static String prefix(Optional<String> type) {

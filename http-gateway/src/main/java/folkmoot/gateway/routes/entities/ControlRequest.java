@@ -54,7 +54,11 @@ final class ControlRequest extends RouteRequest {
   }
 
   void succeedWith(Supplier<JsonWriter> body) {
-    response.complete(() -> answer(200, body.get()));
+    endWith(() -> answer(200, body.get()));
+  }
+
+  void endWith(Supplier<CompletionStage<HttpResponse>> last) {
+    response.complete(last);
   }
 
   void succeed() {

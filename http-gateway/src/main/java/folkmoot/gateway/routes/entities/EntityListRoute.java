@@ -1,5 +1,7 @@
 package folkmoot.gateway.routes.entities;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import folkmoot.gateway.GatewaySettings;
 import folkmoot.gateway.client.EntityQuery;
 import folkmoot.gateway.routes.common.BadRequest;
@@ -60,18 +62,19 @@ record EntityListRoute(RouteDependencies shared, RecordedSteps recorded) {
         .listing()
         .read(
             asked.query(), asked.level(), IndexRule.STANDARD, offeredCode(type), result::complete);
-    return result.thenApplyAsync(
+    return result.thenComposeAsync(
         found ->
             switch (found) {
               case EntityQuery.Failed failed ->
-                  shared.answers().failure(asked.request(), failed.answer());
-              case EntityQuery.Incomplete incomplete -> refusal(asked, incomplete);
+                  completedFuture(shared.answers().failure(asked.request(), failed.answer()));
+              case EntityQuery.Incomplete incomplete -> completedFuture(refusal(asked, incomplete));
               case EntityQuery.Page entities -> {
                 EntityQuery.Page page = asked.listing().withCursor(entities);
                 HttpResponse response = response(asked, steps, page);
-                yield page.entities().isEmpty()
-                    ? EntityRoute.warnedIfUnknown(shared, type, response)
-                    : response;
+                yield page.scan().items().isEmpty()
+                    ? new UnknownType(shared, asked.request(), asked.query().options())
+                        .refuseOr(type, response)
+                    : completedFuture(response);
               }
             },
         shared.submitter().responders());

@@ -21,7 +21,6 @@ import folkmoot.gateway.routes.common.Responses;
 import folkmoot.gateway.routes.common.Route;
 import folkmoot.gateway.routes.common.RouteDependencies;
 import folkmoot.gateway.routes.common.ServiceQuery;
-import folkmoot.gateway.routes.common.Warning;
 import folkmoot.gateway.routes.data.ErasedHistory;
 import folkmoot.gateway.routes.data.WatchRoute;
 import folkmoot.protocol.TextRule;
@@ -181,13 +180,6 @@ public final class EntityRoute {
                 shared.behind().entityTypes())
             : new JsonWriter(id.length() + 60).field("id", id).field("version", version);
     return new WatchRoute.Shown(kind, data.field("type", kind));
-  }
-
-  /** An empty list may be that of a misspelt type. */
-  static HttpResponse warnedIfUnknown(RouteDependencies shared, String type, HttpResponse empty) {
-    return shared.behind().entityTypes().get().containsKey(type)
-        ? empty
-        : Warning.add(empty, "No node that answers has the type " + type);
   }
 
   static String type(String type) throws BadRequest {

@@ -7,8 +7,10 @@ import folkmoot.gateway.json.JsonWriter;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Body;
 import folkmoot.gateway.routes.common.JsonFields;
+import folkmoot.gateway.routes.common.Responses;
 import folkmoot.gateway.routes.common.ServiceQuery;
 import folkmoot.protocol.catalog.Keyspace;
+import folkmoot.protocol.entity.StoredEvent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,8 +33,34 @@ record FeedRoute(ControlRequest request, EntityFeed feed) {
     request.query().allow("after", "limit");
     long after = request.query().number("after", 0, ServiceQuery.MAX_NUMBER, 0);
     int limit = limit();
-    return request.run(
-        () -> feed.events(id, after, limit, page -> request.succeedWith(() -> written(page))));
+    // The number is read first, so that an event which comes in between is not taken for a gap.
+    return request.run(() ->
+        feed.lastNumber(
+            id,
+            last ->
+                feed.events(
+                    id, after, limit, page -> request.endWith(() -> checked(page, after, last)))));
+  }
+
+  /** Refuses a page before which events have expired. Those before an erasure are no gap. */
+  private CompletionStage<HttpResponse> checked(EntityFeed.Page page, long after, long last) {
+    Optional<EntityFeed.Event> first = page.events().stream().findFirst();
+    long oldest = first.map(event -> event.entry().version()).orElse(last + 1);
+    boolean isErased =
+        first.filter(event -> event.content().kind() == StoredEvent.Kind.ERASED).isPresent();
+    if (after > 0 && oldest > after + 1 && !isErased) {
+      String error =
+          "The events before "
+              + oldest
+              + " have expired: go on after "
+              + (oldest - 1)
+              + ", or after 0";
+      return request.answer(410, Responses.error(error, "compacted").field("oldest", oldest));
+    }
+    CompletionStage<HttpResponse> response = request.answer(200, written(page));
+    if (last > 0 || first.isPresent()) return response;
+    UnknownType type = new UnknownType(request.shared(), request.info(), request.options());
+    return response.thenCompose(empty -> type.refuseOr(feed.type(), empty));
   }
 
   CompletionStage<HttpResponse> consumers() throws BadRequest {

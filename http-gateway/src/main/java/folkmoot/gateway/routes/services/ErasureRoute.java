@@ -13,8 +13,8 @@ import folkmoot.protocol.metrics.Counter;
 import folkmoot.protocol.stream.ErasureRule;
 import folkmoot.protocol.stream.StreamEvent;
 import folkmoot.protocol.stream.StreamKeys;
-import folkmoot.protocol.stream.StreamRule;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -61,7 +61,9 @@ record ErasureRoute(GatewaySettings.Scans scans, Counter erasures) {
               List.of(
                   StreamKeys.keysAt(stream),
                   StreamKeys.events(StreamKeys.changesOf(stream)),
-                  StreamKeys.events(stream)));
+                  StreamKeys.events(stream),
+                  // While the stream has events, a trim may leave further marks.
+                  StreamKeys.marks(stream)));
     }
 
     /** An error would hide what has been deleted, so the next request gets it. */
@@ -87,16 +89,17 @@ record ErasureRoute(GatewaySettings.Scans scans, Counter erasures) {
             List<ScanRange.Item> items = found.orElseThrow().items();
             if (!found.get().more()) prefixes.remove();
             if (items.isEmpty()) return deletePage(Optional.empty());
-            List<Step> steps =
-                isOfKeys
-                    ? items.stream().<Step>map(item -> new Step.Delete(item.key())).toList()
-                    : StreamRule.STANDARD
-                        .delete(items.stream().map(StreamEvent::of).toList())
-                        .then();
+            List<Step> steps = new ArrayList<>();
+            for (ScanRange.Item item : items) {
+              steps.add(new Step.Delete(item.key()));
+              if (!isOfKeys)
+                steps.add(
+                    new Step.Delete(StreamKeys.position(StreamEvent.positionOf(item.value()))));
+            }
             Optional<String> last =
                 Optional.of(items.getLast().key()).filter(key -> found.get().more());
             // The callback must not keep the page, which no share of the heap counts.
-            int count = items.size();
+            int count = items.getFirst().key().startsWith(StreamKeys.MARKS) ? 0 : items.size();
             return request.write(
                 ErasureRule.STANDARD.underMark(stream, steps),
                 Optional.empty(),

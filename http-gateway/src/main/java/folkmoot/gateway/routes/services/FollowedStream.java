@@ -1,13 +1,14 @@
 package folkmoot.gateway.routes.services;
 
+import folkmoot.gateway.Answer;
 import folkmoot.gateway.json.JsonParts;
 import folkmoot.gateway.json.JsonWriter;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Continuation;
-import folkmoot.gateway.routes.common.Warning;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.ReadLevel;
+import folkmoot.protocol.data.Comparison;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.data.Transaction.Step;
 import folkmoot.protocol.stream.StreamKeys;
@@ -24,46 +25,55 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
  *
  * @param stream that this subscription follows; empty for all
  */
-record FollowedStream(ServiceRequest request, String consumer, Optional<String> stream) {
-  /**
-   * Begins the subscription of a consumer with this position, and warns if that is of another
-   * stream.
-   */
-  CompletionStage<HttpResponse> check(long position, Continuation<Long> begin) throws BadRequest {
+record FollowedStream(
+    ServiceRequest request, String consumer, long position, Optional<String> stream) {
+  /** Begins the subscription, unless its consumer follows something else. */
+  CompletionStage<HttpResponse> check(Continuation<Long> begin) throws BadRequest {
     return request.read(
         StreamKeys.followed(consumer),
         ReadLevel.STRONG,
-        found -> {
-          Optional<byte[]> stored = found.map(ClientReply.Found::value);
-          if (stored.filter(value -> Arrays.equals(value, value())).isPresent())
-            return begin.apply(position);
-          if (stored.isEmpty() || position == 0) return remember(position, begin);
-          return begin
-              .apply(position)
-              .thenApply(response -> Warning.add(response, warning(stored.get())));
-        });
+        found -> found.isPresent() ? compare(found.get().value(), begin) : remember(begin));
   }
 
   private byte[] value() {
     return new JsonWriter(80).field("stream", stream.orElse(null)).toBytes();
   }
 
-  private String warning(byte[] stored) {
+  private CompletionStage<HttpResponse> compare(byte[] stored, Continuation<Long> begin)
+      throws BadRequest {
+    if (Arrays.equals(stored, value())) return begin.apply(position);
     byte[] name = JsonParts.fields(stored).get("stream");
-    return "The position of the consumer "
-        + consumer
-        + " counts the events of "
-        + (name[0] == '"' ? "the stream " + JsonParts.string(name) : "all streams")
-        + ", so this subscription skips events: give it a consumer of its own, or reset this one";
+    throw new BadRequest(
+        409,
+        "The position of the consumer "
+            + consumer
+            + " counts the events of "
+            + (name[0] == '"' ? "the stream " + JsonParts.string(name) : "all streams")
+            + ": give each subscription a name of its own, or reset this consumer",
+        "other_stream");
   }
 
-  /** A token that only reads commits no position either. */
-  private CompletionStage<HttpResponse> remember(long position, Continuation<Long> begin)
-      throws BadRequest {
+  /**
+   * A token that only reads commits no position either, nor does anyone while the disks are full.
+   */
+  private CompletionStage<HttpResponse> remember(Continuation<Long> begin) throws BadRequest {
     if (!request.info().clearance().mayWrite(Keyspace.SERVICES)) return begin.apply(position);
+    String key = StreamKeys.followed(consumer);
     Transaction put =
         new Transaction(
-            List.of(), List.of(new Step.Put(StreamKeys.followed(consumer), value())), List.of(), 0);
-    return request.tryWrite(put, any -> begin.apply(position));
+            List.of(Comparison.of(key, Comparison.Relation.ABSENT)),
+            List.of(new Step.Put(key, value())),
+            List.of(),
+            0);
+    return request.tryWrite(
+        put,
+        answer ->
+            switch (answer) {
+              case Answer.Replied(ClientReply.Ran ran, var _) ->
+                  ran.succeeded() ? begin.apply(position) : check(begin);
+              case Answer.CannotServe no when no.reason().equals(ClientReply.DiskFull.REASON) ->
+                  begin.apply(position);
+              default -> request.failure(answer);
+            });
   }
 }

@@ -39,6 +39,9 @@ import org.apache.pekko.util.ByteString;
  * body of the response: that of a HEAD request, or of a client that has left, may never be read.
  */
 final class ServiceEvents {
+  /** This reason says that the last batch has its own last event, so no {@code end} follows. */
+  static final String ALREADY_ENDED = "";
+
   private static final String LIMIT = "subscriptions";
   private static final Duration SILENCE = Duration.ofMinutes(2);
   private static final Duration MAJORITY_CHECK = Duration.ofSeconds(3);
@@ -169,6 +172,7 @@ final class ServiceEvents {
   }
 
   private static Source<ByteString, NotUsed> end(String reason) {
+    if (reason.equals(ALREADY_ENDED)) return Source.empty();
     return Source.single(
         EventStream.written("", "end", new JsonWriter(30).field("reason", reason)));
   }

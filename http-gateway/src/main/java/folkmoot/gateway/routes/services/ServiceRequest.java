@@ -161,10 +161,7 @@ final class ServiceRequest extends RouteRequest {
         shared
             .submitter()
             .write(
-                info.in(services),
-                write,
-                Parameters.awaiting(MAJORITY, timeout.dividedBy(4)),
-                Optional.empty())
+                info.in(services), write, Parameters.awaiting(MAJORITY, timeout), Optional.empty())
             .thenCompose(answer -> then.respond(answer, info, shared.responses())));
   }
 

@@ -2,14 +2,15 @@ package folkmoot.gateway.routes.services;
 
 import folkmoot.gateway.json.InvalidJson;
 import folkmoot.gateway.json.JsonReader;
+import folkmoot.gateway.json.JsonWriter;
 import folkmoot.gateway.routes.common.BadRequest;
 import folkmoot.gateway.routes.common.Names;
 import folkmoot.gateway.routes.common.ServiceQuery;
 import folkmoot.protocol.catalog.Keyspace;
 import folkmoot.protocol.split.AncestorRule;
 import folkmoot.protocol.stream.Slices;
-import folkmoot.protocol.stream.StreamEvent;
 import folkmoot.protocol.stream.StreamKeys;
+import java.util.Arrays;
 import java.util.Optional;
 
 /**
@@ -74,29 +75,52 @@ record StreamFilter(
         "The parameter slices must be MIN-MAX, with 0 <= MIN <= MAX <= 1023", "invalid_parameter");
   }
 
-  boolean wants(StreamEvent event) {
-    String id = StreamKeys.idOf(event.stream());
-    return StreamKeys.isOfChanges(event.stream()) == changes
+  boolean wantsStream(String stream) {
+    String id = StreamKeys.idOf(stream);
+    return StreamKeys.isOfChanges(stream) == changes
         && id.startsWith(prefix)
-        && slices.contains(id)
-        && (tag.isEmpty() || hasTag(event.data(), tag.get()));
+        && slices.contains(id);
   }
 
-  private static boolean hasTag(byte[] data, String tag) {
-    // The depth was checked when the event was appended.
-    JsonReader reader = new JsonReader(data, Integer.MAX_VALUE);
+  boolean wantsTags(byte[] data) {
+    if (tag.isEmpty()) return true;
+    JsonReader reader = reader(data);
     try {
-      if (!reader.skipIf('{') || reader.skipIf('}')) return false;
-      do {
-        boolean isTags = isText(reader, "tags");
-        reader.require(':');
-        if (isTags) return reader.skipIf('[') && hasText(reader, tag);
-        reader.skipValue();
-      } while (reader.skipIf(','));
-      return false;
+      return findTags(reader) && reader.skipIf('[') && hasText(reader, tag.get());
     } catch (InvalidJson noListOfTexts) {
       return false;
     }
+  }
+
+  /** Returns data that have the same tags as these, and nothing else. */
+  static byte[] tagsOf(byte[] data) {
+    JsonReader reader = reader(data);
+    JsonWriter tags = new JsonWriter(40);
+    try {
+      if (!findTags(reader)) return tags.toBytes();
+      int begin = reader.offset();
+      reader.skipValue();
+      return tags.raw("tags", Arrays.copyOfRange(data, begin, reader.offset())).toBytes();
+    } catch (InvalidJson noObject) {
+      return tags.toBytes();
+    }
+  }
+
+  /** The depth was checked when the event was appended. */
+  private static JsonReader reader(byte[] data) {
+    return new JsonReader(data, Integer.MAX_VALUE);
+  }
+
+  /** Returns true if the reader now stands before the value of the field "tags". */
+  private static boolean findTags(JsonReader reader) throws InvalidJson {
+    if (!reader.skipIf('{') || reader.skipIf('}')) return false;
+    do {
+      boolean isTags = isText(reader, "tags");
+      reader.require(':');
+      if (isTags) return true;
+      reader.skipValue();
+    } while (reader.skipIf(','));
+    return false;
   }
 
   private static boolean hasText(JsonReader list, String wanted) throws InvalidJson {

@@ -7,26 +7,19 @@ import folkmoot.gateway.routes.common.Body;
 import folkmoot.gateway.routes.common.Idempotency;
 import folkmoot.gateway.routes.common.ServiceQuery;
 import folkmoot.protocol.client.ClientReply;
-import folkmoot.protocol.client.IdempotencyKey;
 import folkmoot.protocol.client.Operation;
-import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.data.Counters;
 import folkmoot.protocol.data.ScanRange;
-import folkmoot.protocol.once.LateCallRule;
 import folkmoot.protocol.stream.ErasureRule;
 import folkmoot.protocol.stream.StreamEvent;
 import folkmoot.protocol.stream.StreamKeys;
-import folkmoot.protocol.stream.StreamRule;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** Appends, reads and trims the events of a stream. */
 final class StreamRoute {
-  private static final int MAX_EVENTS = Append.MAX_EVENTS;
-
   private final GatewaySettings.Limits limits;
 
   StreamRoute(GatewaySettings.Limits limits) {
@@ -37,11 +30,7 @@ final class StreamRoute {
       throws BadRequest {
     return switch (request.info().method()) {
       case "POST" -> append(request, stream, body);
-      case "DELETE" -> {
-        request.query().allow("before");
-        yield trim(
-            request, stream, request.query().number("before", 1, ServiceQuery.MAX_NUMBER), 0, 0);
-      }
+      case "DELETE" -> new StreamTrim(request, stream).serve();
       default -> read(request, stream);
     };
   }
@@ -82,7 +71,7 @@ final class StreamRoute {
   private CompletionStage<HttpResponse> read(ServiceRequest request, String stream)
       throws BadRequest {
     ServiceQuery query = request.query();
-    query.allow("from", "limit", "reverse", "consistency", "max_staleness", "max_lag");
+    query.allow("from", "limit", "reverse", "gaps", "consistency", "max_staleness", "max_lag");
     int limit = query.limit(limits.scans());
     if (!query.flag("reverse", false))
       return read(request, stream, range(stream, query.after(), limit));
@@ -98,6 +87,10 @@ final class StreamRoute {
   private static CompletionStage<HttpResponse> read(
       ServiceRequest request, String stream, ScanRange range) throws BadRequest {
     ServiceQuery query = request.query();
+    boolean refusesGap =
+        RefusedGaps.of(query, RefusedGaps.ANY) == RefusedGaps.ANY
+            && !range.reverse()
+            && query.after() > 0;
     return request.read(
         new Operation.Read(StreamKeys.version(stream), query.level(), 0, query.bound()),
         ClientReply.Found.class,
@@ -110,10 +103,14 @@ final class StreamRoute {
           return request.read(
               new Operation.Scan(range, query.level(), index, query.bound()),
               ClientReply.Page.class,
-              found ->
-                  request.answer(
-                      200,
-                      page(version, events(found), found.orElseThrow().more(), range.reverse())));
+              found -> {
+                List<StreamEvent> events = events(found);
+                long oldest = events.isEmpty() ? version + 1 : events.getFirst().version();
+                return refusesGap && oldest > query.after() + 1
+                    ? request.answer(410, RefusedGaps.refusal(oldest))
+                    : request.answer(
+                        200, page(version, events, found.orElseThrow().more(), range.reverse()));
+              });
         });
   }
 
@@ -127,49 +124,6 @@ final class StreamRoute {
                 events.stream().mapToLong(StreamEvent::version).reduce(version, Math::max))
             .objects("events", events.stream().map(StreamRoute::written).toList());
     return hasMore ? body.field("next", reverse ? last - 1 : last + 1) : body.field("next", null);
-  }
-
-  /** Deletes one page after the other, until all are gone or the time is over. */
-  private CompletionStage<HttpResponse> trim(
-      ServiceRequest request, String stream, long before, long after, long deleted)
-      throws BadRequest {
-    return request.read(
-        new Operation.Scan(range(stream, after, MAX_EVENTS), ReadLevel.STRONG),
-        ClientReply.Page.class,
-        found -> {
-          List<StreamEvent> old =
-              events(found).stream().filter(event -> event.version() < before).toList();
-          Optional<IdempotencyKey> key =
-              after == 0 && Idempotency.stamp(request.info()).isPresent()
-                  ? Idempotency.of(request.info(), "trim", stream, Counters.encode(before))
-                  : Optional.empty();
-          if (old.isEmpty() && !LateCallRule.STANDARD.writesEmptyPage(key.isPresent()))
-            return trimmed(request, deleted, false);
-          long last = old.isEmpty() ? after : old.getLast().version();
-          long sum = deleted + old.size();
-          // The callback must not keep the page, which no share of the heap counts.
-          boolean hasOld = !old.isEmpty();
-          boolean hasMore = hasOld && found.orElseThrow().more() && last + 1 < before;
-          return request.write(
-              StreamRule.STANDARD.delete(old),
-              key,
-              ran -> {
-                // A repetition has not deleted this page.
-                if (ran.firstLeader().isPresent()) return trimmed(request, 0, hasOld);
-                if (!hasMore || request.isOverdue()) return trimmed(request, sum, hasMore);
-                // The error of a later page would say that nothing was applied.
-                return trim(request, stream, before, last, sum)
-                    .thenCompose(rest ->
-                        rest.status().isSuccess()
-                            ? CompletableFuture.completedFuture(rest)
-                            : trimmed(request, sum, true));
-              });
-        });
-  }
-
-  private static CompletionStage<HttpResponse> trimmed(
-      ServiceRequest request, long deleted, boolean hasMore) {
-    return request.answer(200, new JsonWriter(40).field("deleted", deleted).field("more", hasMore));
   }
 
   private ScanRange range(String stream, long after, int limit) {

@@ -7,12 +7,15 @@ import folkmoot.gateway.routes.common.EventStream;
 import folkmoot.gateway.routes.common.Names;
 import folkmoot.gateway.routes.common.Responses;
 import folkmoot.gateway.routes.common.ServiceQuery;
+import folkmoot.gateway.services.EventPage;
 import folkmoot.gateway.services.LockWatch;
 import folkmoot.gateway.services.StreamSubscription;
+import folkmoot.protocol.Format;
 import folkmoot.protocol.client.ClientReply;
 import folkmoot.protocol.client.Operation;
 import folkmoot.protocol.client.ReadLevel;
 import folkmoot.protocol.data.Counters;
+import folkmoot.protocol.data.ScanRange;
 import folkmoot.protocol.metrics.Counter;
 import folkmoot.protocol.stream.SkippedRange;
 import folkmoot.protocol.stream.StreamKeys;
@@ -28,6 +31,9 @@ import org.apache.pekko.util.ByteString;
 
 /** Follows one stream, all streams, or a lock. */
 record SubscriptionRoute(ServiceEvents events, Counter sentEvents) {
+  /** So many positions are read before the answer, so that its status can tell of a trim. */
+  private static final int FIRST_POSITIONS = 32;
+
   CompletionStage<HttpResponse> watchLock(ServiceRequest request, String name) throws BadRequest {
     request.query().allow();
     return events.admit(
@@ -61,8 +67,10 @@ record SubscriptionRoute(ServiceEvents events, Counter sentEvents) {
    */
   CompletionStage<HttpResponse> serve(ServiceRequest request, Optional<String> stream)
       throws BadRequest {
-    if (request.streamsGroup().isPresent()) request.query().allow("from", "types", "follow");
-    else request.query().allow("from", "consumer", "types");
+    if (request.streamsGroup().isPresent())
+      request.query().allow("from", "types", "follow", "gaps");
+    else if (stream.isPresent()) request.query().allow("from", "consumer", "types", "gaps");
+    else request.query().allow("from", "consumer", "types", "gaps", "since");
     return serve(request, stream, StreamFilter.NONE, 0);
   }
 
@@ -71,7 +79,17 @@ record SubscriptionRoute(ServiceEvents events, Counter sentEvents) {
       ServiceRequest request, StreamFilter filter, long inherited) throws BadRequest {
     request
         .query()
-        .allow("from", "types", "follow", "partition", "prefix", "slices", "tag", "changes");
+        .allow(
+            "from",
+            "types",
+            "follow",
+            "partition",
+            "prefix",
+            "slices",
+            "tag",
+            "changes",
+            "gaps",
+            "since");
     return serve(request, Optional.empty(), filter, inherited);
   }
 
@@ -79,15 +97,22 @@ record SubscriptionRoute(ServiceEvents events, Counter sentEvents) {
       ServiceRequest request, Optional<String> stream, StreamFilter filter, long inherited)
       throws BadRequest {
     ServiceQuery query = request.query();
-    EventSelection selection =
-        new EventSelection(
-            stream, types(query), filter, inherited, query.flag("follow", true), sentEvents);
     Optional<String> consumer = consumer(query);
     Optional<String> lastId = request.info().lastEventId();
     if (lastId.isPresent() && !lastId.get().matches("[0-9]{1,18}"))
       throw BadRequest.bad(
           "Last-Event-ID must be the id of an event of this subscription", "invalid_last_event_id");
     long after = lastId.map(Long::parseLong).orElse(query.after());
+    boolean refusesAnyGap =
+        stream.isPresent() || ((after > 0 || consumer.isPresent()) && insistsWithoutMarks(request));
+    RefusedGaps refused =
+        RefusedGaps.of(query, refusesAnyGap ? RefusedGaps.ANY : RefusedGaps.TRIMS);
+    EventSelection selection =
+        new EventSelection(
+            new EventSelection.Wish(
+                stream, types(query), filter, query.flag("follow", true), refused),
+            inherited,
+            sentEvents);
     return events.admit(
         request,
         services ->
@@ -97,10 +122,14 @@ record SubscriptionRoute(ServiceEvents events, Counter sentEvents) {
                     StreamKeys.consumer(consumer.get()),
                     ReadLevel.STRONG,
                     found ->
-                        new FollowedStream(request, consumer.get(), stream)
-                            .check(
-                                number(found),
-                                position -> begin(request, selection, position, true))));
+                        new FollowedStream(request, consumer.get(), number(found), stream)
+                            .check(position -> begin(request, selection, position, true))));
+  }
+
+  /** Below format 21 a trim leaves no mark, so {@code gaps=refuse} must refuse each gap. */
+  private static boolean insistsWithoutMarks(ServiceRequest request) {
+    return request.query().text("gaps").isPresent()
+        && !request.shared().behind().keyspaces().has(Format.SAFE_DEFAULTS);
   }
 
   private static long number(Optional<ClientReply.Found> counter) {
@@ -116,10 +145,11 @@ record SubscriptionRoute(ServiceEvents events, Counter sentEvents) {
   private CompletionStage<HttpResponse> begin(
       ServiceRequest request, EventSelection selection, long after, boolean wasSeen)
       throws BadRequest {
-    String counter = selection.stream().map(StreamKeys::version).orElse(StreamKeys.LAST_POSITION);
+    String counter =
+        selection.wish().stream().map(StreamKeys::version).orElse(StreamKeys.LAST_POSITION);
     Continuation<Optional<ClientReply.Found>> withLatest =
         latest -> beginNearEnd(request, selection, after, wasSeen, latest);
-    if (!selection.follows()) return request.read(counter, ReadLevel.STRONG, withLatest);
+    if (!selection.wish().follows()) return request.read(counter, ReadLevel.STRONG, withLatest);
     return request.read(
         counter,
         ReadLevel.EVENTUAL,
@@ -138,7 +168,7 @@ record SubscriptionRoute(ServiceEvents events, Counter sentEvents) {
       throws BadRequest {
     long last = number(counter);
     if (after <= last) return beginWithin(request, selection, after, counter);
-    return wasSeen ? ahead(request, after, last) : respond(request, selection, after, counter);
+    return wasSeen ? ahead(request, after, last) : refuseGap(request, selection, after, counter);
   }
 
   /** Refuses the position of a lost event. The state that has the counter also has its ranges. */
@@ -148,19 +178,66 @@ record SubscriptionRoute(ServiceEvents events, Counter sentEvents) {
       long after,
       Optional<ClientReply.Found> counter)
       throws BadRequest {
-    if (selection.stream().isPresent() || number(counter) <= SkippedRange.MIN_LENGTH)
-      return respond(request, selection, after, counter);
+    if (selection.wish().stream().isPresent() || number(counter) <= SkippedRange.MIN_LENGTH)
+      return refuseGap(request, selection, after, counter);
     long index = counter.orElseThrow().seen().index();
     return request.read(
         new Operation.Scan(SkippedRange.after(after), ReadLevel.EVENTUAL).notBefore(index),
         ClientReply.Page.class,
-        page ->
-            page.orElseThrow().items().stream()
-                .map(SkippedRange::of)
-                .filter(range -> range.isLost(after))
-                .findFirst()
-                .map(range -> ahead(request, after, range.last()))
-                .orElseGet(() -> respond(request, selection, after, counter)));
+        page -> {
+          Optional<SkippedRange> lost =
+              page.orElseThrow().items().stream()
+                  .map(SkippedRange::of)
+                  .filter(range -> range.isLost(after))
+                  .findFirst();
+          return lost.isPresent()
+              ? ahead(request, after, lost.get().last())
+              : refuseGap(request, selection, after, counter);
+        });
+  }
+
+  /**
+   * Refuses a start behind a trim. A start at the oldest event instead notes which trims were
+   * before it.
+   */
+  private CompletionStage<HttpResponse> refuseGap(
+      ServiceRequest request,
+      EventSelection selection,
+      long after,
+      Optional<ClientReply.Found> counter)
+      throws BadRequest {
+    EventSelection.Wish wish = selection.wish();
+    long last = number(counter);
+    long index = counter.map(found -> found.seen().index()).orElse(0L);
+    long given = request.query().number("since", 0, ServiceQuery.MAX_NUMBER, 0);
+    Continuation<Long> begin =
+        since ->
+            respond(
+                request,
+                selection,
+                new StreamSubscription.Start(after, index, wish.follows(), since),
+                last);
+    boolean isAtOldest = after == 0 && given == 0;
+    if (after >= last
+        || wish.refused() == RefusedGaps.NONE
+        || (isAtOldest && wish.stream().isPresent())) return begin.apply(given);
+    ScanRange range =
+        isAtOldest
+            ? new ScanRange(StreamKeys.MARKS, Optional.empty(), 1, 1)
+            : EventPage.after(
+                wish.stream(), after, wish.stream().isPresent() ? 1 : FIRST_POSITIONS);
+    return request.read(
+        new Operation.Scan(range, ReadLevel.EVENTUAL).notBefore(index),
+        ClientReply.Page.class,
+        found -> {
+          ClientReply.Page page = found.orElseThrow();
+          if (isAtOldest) return begin.apply(page.items().isEmpty() ? 0 : page.index());
+          OptionalLong oldest =
+              selection.oldest(EventPage.of(wish.stream(), page, given), after, last);
+          return oldest.isPresent()
+              ? request.answer(410, RefusedGaps.refusal(oldest.getAsLong()))
+              : begin.apply(given);
+        });
   }
 
   private static CompletionStage<HttpResponse> ahead(
@@ -192,21 +269,14 @@ record SubscriptionRoute(ServiceEvents events, Counter sentEvents) {
   }
 
   private CompletionStage<HttpResponse> respond(
-      ServiceRequest request,
-      EventSelection selection,
-      long after,
-      Optional<ClientReply.Found> counter) {
-    OptionalLong endIndex =
-        selection.follows()
-            ? OptionalLong.empty()
-            : OptionalLong.of(counter.map(found -> found.seen().index()).orElse(0L));
+      ServiceRequest request, EventSelection selection, StreamSubscription.Start start, long last) {
     return events.respond(
         request,
-        selection.begin(after, number(counter)),
+        selection.begin(start.after(), last, start.since()),
         new ServiceEvents.Feed<StreamSubscription.Command, StreamSubscription.Batch>(
             client ->
                 StreamSubscription.create(
-                    client, SubscriptionRule.STANDARD, selection.stream(), after, endIndex),
+                    client, SubscriptionRule.STANDARD, selection.wish().stream(), start),
             StreamSubscription.Next::new,
             new StreamSubscription.Close(),
             selection::written,

@@ -1,5 +1,6 @@
 package folkmoot.gateway.routes.services;
 
+import java.util.List;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -19,10 +20,9 @@ class StreamFilterTest {
       })
   void whatComesBeforeATagDoesNotHideIt(String data) {
     byte[] json = data.replace('\'', '"').getBytes(UTF_8);
-    StreamEvent event = new StreamEvent("a", 1, 1, 0, "t", json, "", new byte[0]);
-    assertThat(new StreamFilter(0, "", Slices.ALL, Optional.of("red"), false).wants(event))
-        .isTrue();
-    assertThat(new StreamFilter(0, "", Slices.ALL, Optional.of("blue"), false).wants(event))
-        .isFalse();
+    for (byte[] tags : List.of(json, StreamFilter.tagsOf(json))) {
+      assertThat(new StreamFilter(0, "", Slices.ALL, Optional.of("red"), false).wantsTags(tags)).isTrue();
+      assertThat(new StreamFilter(0, "", Slices.ALL, Optional.of("blue"), false).wantsTags(tags)).isFalse();
+    }
   }
 }

@@ -174,7 +174,11 @@ final class StreamJudge implements Workload {
                   world
                       .system()
                       .spawn(
-                          StreamSubscription.create(inAnyMode(client), subscriptions, stream, last),
+                          StreamSubscription.create(
+                              inAnyMode(client),
+                              subscriptions,
+                              stream,
+                              new StreamSubscription.Start(last, 0, true, 0)),
                           "subscription-" + ++names));
       open.ifPresent(subscription ->
           subscription.tell(

@@ -251,7 +251,7 @@ public enum QuorumStrategy implements EngineType {
     return CALLS;
   }
 
-  /** Of a scan: it reads one copy of each partition. */
+  /** This is the level at which one replica is scanned. */
   @Override
   public List<ReadLevel> readLevels() {
     return List.of(ReadLevel.EVENTUAL);
@@ -324,7 +324,7 @@ public enum QuorumStrategy implements EngineType {
   /**
    * A node without a copy in its datacenter passes a request on to a member, which counts its own.
    */
-  private static Predicate<Reach> isEnough(Level level) {
+  public static Predicate<Reach> isEnough(Level level) {
     return reach -> {
       Stream<String> coordinators =
           reach.places().containsValue(reach.here())
