@@ -73,7 +73,8 @@ class QuorumScanTest {
       int limit = 1 + random.nextInt(8);
       List<Item> found = new ArrayList<>();
       for (boolean more = true; more; ) {
-        Optional<String> after = found.isEmpty() ? Optional.empty() : Optional.of(found.getLast().key());
+        Optional<String> after =
+            found.isEmpty() ? Optional.empty() : Optional.of(found.getLast().key());
         Answer.Merged page = (Answer.Merged) scan(range(after, limit, reverse), random);
         assertThat(page.items()).hasSizeBetween(page.more() ? 1 : 0, limit);
         found.addAll(page.items());
@@ -147,7 +148,9 @@ class QuorumScanTest {
   private Answer value(Gateway.Submit read) {
     Item item = acknowledged.get(((Operation.EngineCall) read.operation()).key());
     String json =
-        item == null ? "{}" : "{\"value\":" + item.version() + ",\"version\":" + item.version() + "}";
+        item == null
+            ? "{}"
+            : "{\"value\":" + item.version() + ",\"version\":" + item.version() + "}";
     return new Answer.Replied(
         new ClientReply.EngineAnswer(
             0, item == null ? 404 : 200, new TreeMap<>(), json.getBytes(UTF_8), served("n2")));

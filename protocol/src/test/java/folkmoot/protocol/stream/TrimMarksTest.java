@@ -18,8 +18,10 @@ class TrimMarksTest {
     List<ScanRange.Item> events =
         IntStream.rangeClosed(1, tags.size())
             .mapToObj(number -> {
-              byte[] event = StreamEvent.proposed("t".repeat(200), tags.get(number - 1).getBytes(UTF_8));
-              return new ScanRange.Item(StreamKeys.event("a", number), 7, StreamEvent.stored(number, 0, event));
+              byte[] event =
+                  StreamEvent.proposed("t".repeat(200), tags.get(number - 1).getBytes(UTF_8));
+              return new ScanRange.Item(
+                  StreamKeys.event("a", number), 7, StreamEvent.stored(number, 0, event));
             })
             .toList();
     return TrimMarks.trim(events, List.of(), data -> data);
@@ -34,7 +36,9 @@ class TrimMarksTest {
 
   @Test
   void theLastEventOfEachKindLeavesAMark() {
-    assertThat(marks(trim(List.of("1", "2", "1", "1")))).map(StreamEvent::position).containsExactly(4L, 2L);
+    assertThat(marks(trim(List.of("1", "2", "1", "1"))))
+        .map(StreamEvent::position)
+        .containsExactly(4L, 2L);
   }
 
   @Test
@@ -49,7 +53,9 @@ class TrimMarksTest {
     List<String> tags = IntStream.range(10, 50).mapToObj(tag -> ("" + tag).repeat(256)).toList();
     assertThat(Growth.needsRoom(new StoreCommand.Transact(trim(tags)))).isFalse();
     List<Step> steps = List.of(new Step.Delete("e/a"), new Step.Put("t/a", new byte[2000]));
-    assertThat(Growth.needsRoom(new StoreCommand.Transact(new Transaction(List.of(), steps, List.of(), 0))))
+    assertThat(
+            Growth.needsRoom(
+                new StoreCommand.Transact(new Transaction(List.of(), steps, List.of(), 0))))
         .isTrue();
   }
 }

@@ -42,7 +42,9 @@ class EventSelectionTest {
   }
 
   private String written(EventPage page, boolean isCaughtUp) {
-    return selection.written(new StreamSubscription.Batch(page, isCaughtUp, List.of())).utf8String();
+    return selection
+        .written(new StreamSubscription.Batch(page, isCaughtUp, List.of()))
+        .utf8String();
   }
 
   @Test

@@ -1,11 +1,10 @@
 package folkmoot.gateway.routes.services;
 
-import java.util.List;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import folkmoot.protocol.stream.Slices;
-import folkmoot.protocol.stream.StreamEvent;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,8 +20,10 @@ class StreamFilterTest {
   void whatComesBeforeATagDoesNotHideIt(String data) {
     byte[] json = data.replace('\'', '"').getBytes(UTF_8);
     for (byte[] tags : List.of(json, StreamFilter.tagsOf(json))) {
-      assertThat(new StreamFilter(0, "", Slices.ALL, Optional.of("red"), false).wantsTags(tags)).isTrue();
-      assertThat(new StreamFilter(0, "", Slices.ALL, Optional.of("blue"), false).wantsTags(tags)).isFalse();
+      assertThat(new StreamFilter(0, "", Slices.ALL, Optional.of("red"), false).wantsTags(tags))
+          .isTrue();
+      assertThat(new StreamFilter(0, "", Slices.ALL, Optional.of("blue"), false).wantsTags(tags))
+          .isFalse();
     }
   }
 }
