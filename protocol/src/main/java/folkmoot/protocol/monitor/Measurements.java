@@ -116,7 +116,7 @@ final class Measurements {
           ofEntities(
               NodeReport.Entities::unindexed,
               "No index of entities has failed.",
-              "An index cannot be finished:  ");
+              "An index cannot be finished: ");
       case ENTITY_PAUSED ->
           ofEntities(
               entities -> entities.paused().map(Measurements::texts),
