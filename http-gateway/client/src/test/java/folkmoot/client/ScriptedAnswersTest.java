@@ -164,6 +164,16 @@ class ScriptedAnswersTest {
   }
 
   @Test
+  void aSubscriptionFromTheOldestEventResumesPastEarlierTrims() {
+    play("id: 0\nevent: progress\ndata: {'since':17}\n\nid: 3\nevent: progress\ndata: {}\n\n");
+    play("event: compacted\ndata: {'error':'Gone','code':'compacted','oldest':10}\n\n");
+    assertThat(failure(Drain.of(keys.events(EventFilter.ALL, 0))))
+        .returns("compacted", FolkmootException::code)
+        .returns(10L, FolkmootException::oldest);
+    assertThat(asked.get(1)).endsWith("since=17 after 3");
+  }
+
+  @Test
   void aSubscriptionBeyondTheLastEventKeepsItsStart() {
     play("id: 8\nevent: progress\ndata: {'ahead':true}\n\nevent: progress\ndata: {}\n\n");
     assertThat(failure(Drain.of(keys.stream("a").subscribe(9))).code()).isEqualTo("end");

@@ -124,7 +124,7 @@ public final class FolkmootReadJournal
   private Source<EventEnvelope, NotUsed> byTag(EventFilter filter, String tag, Offset offset) {
     return envelopes(connection ->
         new PartitionQueries(connection, scope)
-            .byTag(filter.types(EventCodec.TAGGED), tag, offset));
+            .byTag(filter.types(EventCodec.TAGGED).withGaps(), tag, offset));
   }
 
   @Override
@@ -146,7 +146,7 @@ public final class FolkmootReadJournal
   private Source<EventEnvelope, NotUsed> bySlices(
       EventFilter filter, String entityType, Offset offset) {
     return envelopes(
-        connection -> new PartitionQueries(connection, scope).bySlices(filter, entityType, offset));
+        connection -> new PartitionQueries(connection, scope).bySlices(filter.withGaps(), entityType, offset));
   }
 
   @Override
