@@ -1,5 +1,6 @@
 package folkmoot.embedded;
 
+import java.net.http.HttpResponse;
 import static folkmoot.embedded.Nodes.failure;
 import static folkmoot.embedded.Nodes.within;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** New code that would give an old state another meaning raises an alert, or is refused. */
+/** New code that would give an old state another meaning is refused. */
 @Tag("slow")
 @Tag("long")
 class DoubtfulMigrationsTest {
@@ -70,14 +71,14 @@ class DoubtfulMigrationsTest {
   }
 
   @Test
-  void codeThatHasLostAStepIsNoticed() {
+  void codeThatHasLostAStepIsRefused() {
     deploy(EUROS);
-    for (String id : List.of("ann", "bob", "cid")) within(add(id, 5));
+    for (String id : List.of("ann", "bob")) within(add(id, 5));
     deploy(CENTS);
     assertThat(within(add("ann", 1))).isEqualTo(501);
     Poll.until("the partition has recorded the step", this::hasRecordedItsSteps);
 
-    deploy(EUROS.version(3).strict());
+    deploy(EUROS.version(3));
     assertThat(within(add("ann", 1))).isEqualTo(502);
     assertThat(failure(add("bob", 1))).hasMessageContaining("needs the migration to version 2");
     KeyspaceClient bank = node.client().keyspace("bank");
@@ -86,28 +87,40 @@ class DoubtfulMigrationsTest {
         List.of(
             bank.entity(deployed, "bob").state(), Publishers.list(bank.entities(deployed, "b"))))
       assertThat(failure(read)).hasMessageContaining("needs the migration to version 2");
-    deploy(EUROS.version(3).strict().withoutMigrationTo(2));
+    deploy(EUROS.version(3).withoutMigrationTo(2));
     assertThat(within(add("bob", 1))).isEqualTo(6);
-    deploy(EUROS.version(3));
-    assertThat(within(add("cid", 1))).isEqualTo(6);
-    Nodes.awaitAlert(node, "entity_migration", "account in bank", "migration to version 2");
   }
 
   @Test
-  void aStepThatForgetsAFieldIsNoticed() {
+  void aStateThatIsSetNamesItsVersionIfTheTypeHasAMigration() {
+    deploy(EUROS);
+    assertThat(setFiveEuros("ann", "").statusCode()).isEqualTo(200);
+    deploy(CENTS);
+    HttpResponse<String> unnamed = setFiveEuros("bob", "");
+    assertThat(unnamed.statusCode()).isEqualTo(400);
+    assertThat(unnamed.body()).contains("--state-version");
+    assertThat(setFiveEuros("bob", "?stateVersion=1").statusCode()).isEqualTo(200);
+    assertThat(within(add("bob", 1))).isEqualTo(501);
+  }
+
+  private HttpResponse<String> setFiveEuros(String id, String query) {
+    String path = "/v1/keyspaces/bank/entities/account/" + id + query;
+    return Nodes.send(node, "PUT", path, "{\"balance\":5}", "If-None-Match", "*");
+  }
+
+  @Test
+  void aStepThatForgetsAFieldIsRefused() {
     deploy(EUROS);
     within(add("ann", 500));
     EntityType<Add, Account, Long> forgetful =
         EUROS.migrateTo(
             2, (from, json) -> JsonNodeFactory.instance.objectNode().put("status", "open"));
 
-    deploy(forgetful.strict());
-    assertThat(failure(add("ann", 1))).hasMessageContaining("leaves out the field Account.balance");
     deploy(forgetful);
-    Nodes.awaitLogOfClient(
-        "Account.balance",
-        () -> within(node.client().keyspace("bank").entity(forgetful, "ann").state()));
-    assertThat(within(add("ann", 1))).isEqualTo(1);
-    Nodes.awaitAlert(node, "entity_migration", "Account.balance");
+    assertThat(failure(add("ann", 1))).hasMessageContaining("leaves out the field Account.balance");
+    assertThat(failure(node.client().keyspace("bank").entity(forgetful, "ann").state()))
+        .hasMessageContaining("Account.balance");
+    deploy(EUROS);
+    assertThat(within(add("ann", 1))).isEqualTo(501);
   }
 }

@@ -374,7 +374,7 @@ class EntityControlRoutesTest {
     String key = StreamKeys.event(EventKeys.stream(entity), number);
     byte[] event =
         new StoredEvent(
-                kind, new Digest(0, number), CodeVersion.of(1), "Noted", "{}".getBytes(UTF_8))
+                kind, new Digest(0, number), CodeVersion.of(1), "Noted", "{}".getBytes(UTF_8), "")
             .encode();
     assertThat(api.load(key, StreamEvent.stored(number, 0, StreamEvent.proposed("", event))))
         .startsWith("200");

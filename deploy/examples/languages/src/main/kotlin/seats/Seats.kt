@@ -1,6 +1,5 @@
 package seats
 
-import com.fasterxml.jackson.module.kotlin.KotlinFeature
 import com.fasterxml.jackson.module.kotlin.kotlinModule
 import folkmoot.entity.Effect
 import folkmoot.entity.EntityContext
@@ -23,7 +22,7 @@ data class Bought(val customer: Customer)
 
 val SEAT: EntityType<Command, Seat, Seat> =
     EntityType.of("seat", Command::class.java, Seat::class.java, Seat::class.java, Free, ::handle)
-        .modules(kotlinModule { enable(KotlinFeature.StrictNullChecks) })
+        .modules(kotlinModule())
         .internal(Expire::class.java)
         .events(Duration.ofDays(1))
 

@@ -1,9 +1,11 @@
 package seats
 
+import com.fasterxml.jackson.databind.JsonMappingException
 import com.fasterxml.jackson.module.kotlin.kotlinModule
 import folkmoot.client.FolkmootException
 import folkmoot.entity.Effect
 import folkmoot.entity.EntityType
+import folkmoot.entity.json.TypeJson
 import folkmoot.testkit.EntityCluster
 import org.junit.jupiter.api.Assertions.assertEquals
 import org.junit.jupiter.api.Assertions.assertTrue
@@ -28,6 +30,10 @@ data class Show(val prices: Map<String, Int> = mapOf("stalls" to 1)) {
         }
 }
 
+data class Names(val names: List<String>) {
+    var zIndex = 0
+}
+
 /** The `equals` of a data class ignores the properties in its body. */
 class KotlinValuesTest {
     private val show =
@@ -45,6 +51,33 @@ class KotlinValuesTest {
             }
             assertEquals("done", cluster.await(entity.ask(Change("lazy"))))
         }
+    }
+
+    @Test
+    fun aReplyHasThePropertiesOfItsConstructor() {
+        val point = Point(xPos = 7, eTag = "abc")
+        val type =
+            EntityType.of("point", Change::class.java, Point::class.java, Point::class.java, Point(0, null)) { _, _, _ ->
+                Effect.reply(point)
+            }.modules(kotlinModule())
+        EntityCluster.of(1).types(type).start().use { cluster ->
+            assertEquals(point, cluster.await(cluster.entity(type, "a").ask(Change(""))))
+        }
+    }
+
+    @Test
+    fun theNamesOfTheLastReleaseAreStillRead() {
+        val mapper = TypeJson.of(show).stored()
+        val stored = """{"xpos":7,"etag":"abc","url":"u","ypos":4}"""
+        assertEquals(Point(7, "abc", "u", 4), mapper.readValue(stored, Point::class.java))
+        assertEquals("""{"names":[],"zindex":0}""", mapper.writeValueAsString(Names(listOf())))
+    }
+
+    @Test
+    fun noRequestPutsNullAmongStringsButAStoredOneIsRead() {
+        val json = """{"names":[null],"zindex":1}"""
+        assertThrows<JsonMappingException> { TypeJson.of(show).readerOfClients().readValue(json, Names::class.java) }
+        assertEquals(1, TypeJson.of(show).stored().readValue(json, Names::class.java).names.size)
     }
 
     @Test

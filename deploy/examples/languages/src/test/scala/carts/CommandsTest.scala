@@ -42,6 +42,11 @@ object Shelf {
       @JsonDeserialize(keyAs = classOf[Integer], contentAs = classOf[java.lang.Long]) rows: Map[Int, Long],
       @JsonDeserialize(contentAs = classOf[java.lang.Long]) numbers: Seq[Long]
   )
+  final case class Box[T](value: T)
+  final case class Boxed(box: Box[Long])
+  final case class Labelled(box: Box[String])
+  final case class Listed(rows: java.util.List[Long])
+  final case class Buy(coupon: Option[String] = Some("WELCOME"), note: Option[String], count: Int = 1)
   final case class Paint(color: Color.Value)
   final case class Declared(@JsonScalaEnumeration(classOf[ColorType]) color: Color.Value)
 
@@ -58,7 +63,7 @@ class CommandsTest {
 
   private val mappers = TypeJson.of(SHELF)
 
-  private def read[C](command: Class[C], json: String): C = mappers.readerOfCommands.readValue(json, command)
+  private def read[C](command: Class[C], json: String): C = mappers.readerOfClients.readValue(json, command)
 
   private def refusal(command: Class[_], json: String): String =
     assertThrows(classOf[JsonMappingException], () => { read(command, json); () }, json).getOriginalMessage
@@ -84,6 +89,20 @@ class CommandsTest {
     assertTrue(refusal(classOf[Rows], """{"names":{"7":"x"}}""").contains("Rows.names"))
     assertTrue(refusal(classOf[Limit], """{"most":"abc"}""").contains("contentAs"))
     assertEquals(Stock(limit = Some(2)), read(classOf[Stock], """{"limit":2}"""))
+  }
+
+  @Test
+  def soIsThatOfAGenericClass(): Unit = {
+    assertTrue(refusal(classOf[Box[_]], """{"value":"abc"}""").contains("Box.value"))
+    assertTrue(refusal(classOf[Boxed], """{"box":{"value":"abc"}}""").contains("Boxed.box"))
+    assertTrue(refusal(classOf[Listed], """{"rows":["abc"]}""").contains("Listed.rows"))
+    assertEquals(Labelled(Box("abc")), read(classOf[Labelled], """{"box":{"value":"abc"}}"""))
+  }
+
+  @Test
+  def nullIsNoneAndOnlyAMissingFieldGetsItsDefault(): Unit = {
+    assertEquals(Buy(None, None), read(classOf[Buy], """{"coupon":null,"note":null}"""))
+    assertEquals(Buy(Some("WELCOME"), None), read(classOf[Buy], "{}"))
   }
 
   @Test

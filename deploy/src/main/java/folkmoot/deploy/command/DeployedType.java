@@ -19,10 +19,6 @@ record DeployedType(JsonNode json) {
         .orElse(0);
   }
 
-  /** Newer code hosts under a pin only if it is compatible, so no migration lies between them. */
-  int hostedVersion() {
-    return json.path("pin").path("version").asInt(newestVersion());
-  }
 
   /** Says why older code may still need the older states. */
   Optional<String> obstacleToMigration() {

@@ -32,27 +32,7 @@ final class EntityGetCommand extends EntitySubcommand {
   ExitCode run(Terminal terminal) {
     Reply reply =
         client().read(path("entities", type, id) + "?" + KeyPath.query("consistency", level));
-    if (reply.answer().ok()) warnIfNotMigrated(reply, terminal);
     return tellField(reply, false, "state", terminal);
   }
 
-  /** A node that cannot name the types must not hold up the state. */
-  private void warnIfNotMigrated(Reply state, Terminal terminal) {
-    int stored = state.answer().json().path("stateVersion").asInt(Integer.MAX_VALUE);
-    try {
-      JsonNode types =
-          ClusterClient.ask(state.node(), path("entity-types"), Duration.ofSeconds(3)).json();
-      int hosted = DeployedType.in(types, type).hostedVersion();
-      if (stored < hosted)
-        terminal.warn(
-            String.format(
-                Locale.ROOT,
-                "this state is of version %d, and is not migrated to version %d. To set it, add --state-version %1$d",
-                stored,
-                hosted));
-    } catch (IOException silent) {
-      terminal.warn(
-          "the node did not say whether this state of version " + stored + " is migrated");
-    }
-  }
 }

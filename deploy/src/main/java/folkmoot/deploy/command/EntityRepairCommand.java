@@ -21,13 +21,10 @@ abstract class EntityRepairCommand extends EntityWriteCommand {
     super(dependencies);
   }
 
-  /** Runs when the arguments are known to be valid. */
-  void beforeRepair(Terminal terminal) {}
 
   final ExitCode repair(
       String method, String query, byte[] state, String sentence, Terminal terminal) {
     if (version < 0) throw Failure.usage("--if-version " + version + ": 0 or more");
-    beforeRepair(terminal);
     Map<String, String> condition =
         version == 0 ? Map.of("If-None-Match", "*") : Map.of("If-Match", "\"" + version + "\"");
     return tell(

@@ -21,7 +21,7 @@ final class EntitySetCommand extends EntityRepairCommand {
   @Option(
       names = "--state-version",
       paramLabel = "N",
-      description = "The version of the type that the JSON is of (that of the host).")
+      description = "The version of the type that the JSON is of. A type with a migration needs it.")
   Integer stateVersion;
 
   EntitySetCommand(Dependencies dependencies) {
@@ -35,22 +35,5 @@ final class EntitySetCommand extends EntityRepairCommand {
     return repair("PUT", query, jsonOf(state), "the state is set", terminal);
   }
 
-  @Override
-  void beforeRepair(Terminal terminal) {
-    if (stateVersion != null || version == 0) return;
-    int stored = read(path("entities", type, id)).path("stateVersion").asInt(Integer.MAX_VALUE);
-    int hosted = DeployedType.in(read(path("entity-types")), type).hostedVersion();
-    if (stored < hosted)
-      terminal.complain(
-          String.format(
-              Locale.ROOT,
-              "the stored state is of version %d, but yours is taken as version %d and is not migrated. If it has the older form, set it again with --state-version %d",
-              stored,
-              hosted,
-              stored));
-  }
 
-  private JsonNode read(String target) {
-    return deliver("GET", target, new byte[0], Map.of()).answer().json();
-  }
 }

@@ -20,15 +20,10 @@ final class EntityValues {
 
   static String command(EntityType<?, ?, ?> type, Object command) {
     TypeJson mappers = TypeJson.of(type);
-    String json = new Values(mappers.stored()).write(command);
+    String json = new Values(mappers.stored()).unchecked(command);
     try {
-      mappers
-          .requireFaithful(
-              command,
-              json.getBytes(StandardCharsets.UTF_8),
-              SealedTypes.classOf(command),
-              type.isStrict())
-          .ifPresent(loss -> Log.warn("In a command of " + type + ", " + loss));
+      mappers.requireFaithful(
+          command, json.getBytes(StandardCharsets.UTF_8), SealedTypes.classOf(command));
       return json;
     } catch (IOException unfit) {
       throw invalid("The command of " + type + " does not survive JSON", unfit);
@@ -44,7 +39,7 @@ final class EntityValues {
     long version = answer.number("typeVersion");
     TypeJson mappers = TypeJson.of(type);
     String json = answer.json("reply");
-    if (version <= type.version()) return new Values(mappers.plain()).read(json, as);
+    if (version <= type.version()) return new Values(mappers.replies()).read(json, as);
     Values lenient = new Values(mappers.growing());
     R reply = lenient.read(json, as);
     Optional<String> missing = NewerReply.missingField(lenient, reply, json);
@@ -77,8 +72,7 @@ final class EntityValues {
       return TypeJson.state(
           type,
           stored,
-          found.json("state").getBytes(StandardCharsets.UTF_8),
-          doubt -> Log.warnRarely("In " + type + ", " + doubt));
+          found.json("state").getBytes(StandardCharsets.UTF_8));
     } catch (IOException unreadable) {
       throw invalid(unfit, unreadable);
     }
@@ -88,10 +82,11 @@ final class EntityValues {
   private static void checkSteps(EntityType<?, ?, ?> type, String versions, String unfit) {
     for (String step : versions.split("\\D+", -1)) {
       if (step.isEmpty() || !type.lacksMigrationTo(Integer.parseInt(step))) continue;
-      String doubt =
-          unfit + ": it needs the migration to version " + step + ", which earlier code had";
-      if (type.isStrict()) throw invalid(doubt);
-      Log.warnRarely(doubt);
+      throw invalid(
+          unfit
+              + ": it needs the migration to version "
+              + step
+              + ", which earlier code had. Add it, or declare withoutMigrationTo");
     }
   }
 

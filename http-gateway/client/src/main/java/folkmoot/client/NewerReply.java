@@ -14,7 +14,7 @@ final class NewerReply {
    */
   static Optional<String> missingField(Values values, Object read, String received) {
     return missingField(
-        values.read(values.write(read), JsonNode.class), values.read(received, JsonNode.class));
+        values.read(values.unchecked(read), JsonNode.class), values.read(received, JsonNode.class));
   }
 
   private static Optional<String> missingField(JsonNode read, JsonNode received) {

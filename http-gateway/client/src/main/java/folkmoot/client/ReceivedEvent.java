@@ -22,6 +22,7 @@ import java.util.Locale;
 /**
  * Holds an event of an entity as a node has sent it.
  *
+ * @param className the binary name of its class; empty if it was stored below format 21
  * @param compatibleWith the lowest version for which its writer has promised the same meaning
  * @param migratedVersion that of the last migration up to its own version, or 0 if no node knows it
  */
@@ -32,6 +33,7 @@ record ReceivedEvent(
     String id,
     Instant at,
     String name,
+    String className,
     int typeVersion,
     int compatibleWith,
     int migratedVersion,
@@ -50,6 +52,7 @@ record ReceivedEvent(
         event.text("id"),
         Instant.ofEpochMilli(event.number("at")),
         event.text("name"),
+        event.text("class"),
         (int) event.number("typeVersion"),
         (int) event.number(event.has("compatibleWith") ? "compatibleWith" : "typeVersion"),
         (int) event.number("migratedVersion"),
@@ -62,13 +65,18 @@ record ReceivedEvent(
     if (kind != Kind.EMITTED) throw unfit(wanted, "its kind is " + kind + ", so it has no body");
     if (isOfNewerCode()) requireNoMigration(wanted);
     Class<? extends T> member =
-        SealedTypes.named(wanted, name, type.aliases())
+        SealedTypes.exactly(wanted, className)
+            .or(() -> SealedTypes.named(wanted, name, type.aliases()))
             .orElseThrow(() -> unfit(wanted, "no member has this name, or two have"));
     if (SealedTypes.isLikeRecord(member)
         && !SealedTypes.simpleName(member).equals(name)
         && !member.equals(type.aliases().get(name)))
       throw unfit(
           wanted, "check name() first, or give the type an alias if the record was renamed");
+    if (isOfANamesake(member))
+      throw unfit(
+          wanted,
+          "it is a " + className + ". Read both through a sealed interface, or rename one. If they are the same event, give the type an alias");
     try {
       ObjectReader skipping = TypeJson.of(type).skippingReader(member);
       if (isOfNewerCode()) NewerJson.whole(type, skipping, member, body.getBytes(UTF_8));
@@ -80,6 +88,26 @@ record ReceivedEvent(
     } catch (IOException impossible) {
       throw new UncheckedIOException(impossible);
     }
+  }
+
+  /**
+   * Tells whether this program has the class of the event beside the wanted one of the same simple
+   * name. If it lacks that class, the record was moved, or the program has its own copy.
+   */
+  private boolean isOfANamesake(Class<?> wanted) {
+    if (className.isEmpty()
+        || className.equals(wanted.getName())
+        || !SealedTypes.simpleName(wanted).equals(name)
+        || wanted.equals(type.aliases().get(name))) return false;
+    String prefix = wanted.getPackageName().isEmpty() ? "" : wanted.getPackageName() + ".";
+    String copy = prefix + className.substring(className.lastIndexOf('.') + 1);
+    return exists(className, wanted) || (!copy.equals(wanted.getName()) && exists(copy, wanted));
+  }
+
+  /** It loads no class, since the name comes from stored data. */
+  private static boolean exists(String className, Class<?> beside) {
+    ClassLoader loader = beside.getClassLoader();
+    return loader != null && loader.getResource(className.replace('.', '/') + ".class") != null;
   }
 
   /** A separate service may rightly keep an older type, so such an event is read if it fits. */

@@ -1,5 +1,7 @@
 package folkmoot.client;
 
+import java.io.IOException;
+import folkmoot.entity.json.Losses;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JavaType;
@@ -13,11 +15,11 @@ import folkmoot.entity.json.ValueJson;
 import java.nio.charset.StandardCharsets;
 
 /** Maps the values of users with their mapper. The bodies around them are none of its business. */
-record Values(ObjectMapper mapper, ObjectReader exact) {
+record Values(ObjectMapper mapper, ObjectReader exact, Losses losses) {
   private static final Values PLAIN = new Values(new ObjectMapper());
 
   Values(ObjectMapper mapper) {
-    this(mapper, mapper.reader().without(DeserializationFeature.ACCEPT_FLOAT_AS_INT));
+    this(mapper, mapper.reader().without(DeserializationFeature.ACCEPT_FLOAT_AS_INT), ValueJson.lossesOf(mapper));
   }
 
   @SuppressWarnings("ReferenceEquality") // A mapper of the user decides by itself what it coerces.
@@ -27,7 +29,7 @@ record Values(ObjectMapper mapper, ObjectReader exact) {
 
   /** Writes a body of maps, lists and the results of {@link #raw}. */
   static String plain(Object body) {
-    return PLAIN.write(body);
+    return PLAIN.unchecked(body);
   }
 
   RawValue raw(Object value) {
@@ -38,12 +40,26 @@ record Values(ObjectMapper mapper, ObjectReader exact) {
     return new String(bytes(value), StandardCharsets.UTF_8);
   }
 
-  /** As bytes, Jackson escapes what UTF-8 does not have. */
+  /** Returns the JSON of a value, and refuses one that would not come back from it. */
   byte[] bytes(Object value) {
+    byte[] json = json(value);
     try {
-      byte[] json = mapper.writeValueAsBytes(value);
-      if (isDefault()) ValueJson.LOSSES.check(value, json, loss -> Log.warn("In a value, " + loss));
+      losses.refuse(value, json);
       return json;
+    } catch (IOException lossy) {
+      throw FolkmootException.refused(
+          "invalid_value", "The value does not survive JSON: " + lossy.getMessage(), lossy);
+    }
+  }
+
+  String unchecked(Object value) {
+    return new String(json(value), StandardCharsets.UTF_8);
+  }
+
+  /** As bytes, Jackson escapes what UTF-8 does not have. */
+  private byte[] json(Object value) {
+    try {
+      return mapper.writeValueAsBytes(value);
     } catch (JsonProcessingException unmapped) {
       throw FolkmootException.refused(
           "invalid_value",

@@ -1,5 +1,10 @@
 package folkmoot.client;
 
+import folkmoot.entity.json.ValueJson;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.time.LocalTime;
+import java.time.LocalDate;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
@@ -12,28 +17,33 @@ class DroppedZonesTest {
   record Visit(
       LocalDateTime from,
       List<LocalDateTime> breaks,
-      @JsonFormat(pattern = "dd.MM.yyyy HH:mm") LocalDateTime until) {}
+      @JsonFormat(pattern = "dd.MM.yyyy HH:mm'Z'") LocalDateTime until,
+      LocalDate day,
+      LocalTime hour) {}
 
-  private static List<String> warningsOf(String field, String time) {
+  private static Visit read(ObjectMapper mapper, String field, String time) {
     String json = "{\"" + field + "\":" + time.replace('\'', '"') + "}";
-    return Warnings.of(() ->
-        assertThat(new Values(TypeJson.DEFAULT.stored()).read(json, Visit.class).toString())
-            .contains("2026-03-01T10:00"));
+    return new Values(mapper).read(json, Visit.class);
   }
 
   @Test
-  void eachFieldThatDropsItsZoneIsLoggedOnce() {
-    assertThat(warningsOf("from", "'2026-03-01T10:00:00'")).isEmpty();
-    assertThat(warningsOf("from", "[2026,3,1,10,0]")).isEmpty();
-    assertThat(warningsOf("until", "'01.03.2026 10:00'")).isEmpty();
-    assertThat(warningsOf("from", "'2026-03-01T10:00:00Z'"))
-        .singleElement()
-        .asString()
-        .contains("Visit.from drops the Z");
-    assertThat(warningsOf("from", "'2026-03-01T10:00:01Z'")).isEmpty();
-    assertThat(warningsOf("breaks", "['2026-03-01T10:00:00Z','2026-03-01T11:00:00Z']"))
-        .singleElement()
-        .asString()
-        .contains("Visit.breaks");
+  void aTimeWithAZoneIsNoLocalDateTime() {
+    for (ObjectMapper mapper : List.of(TypeJson.DEFAULT.stored(), ValueJson.MAPPER)) {
+      LocalDateTime ten = LocalDateTime.of(2026, 3, 1, 10, 0);
+      assertThat(read(mapper, "from", "'2026-03-01T10:00:00'").from()).isEqualTo(ten);
+      assertThat(read(mapper, "from", "[2026,3,1,10,0]").from()).isEqualTo(ten);
+      assertThat(read(mapper, "until", "'01.03.2026 10:00Z'").until()).isEqualTo(ten);
+      assertThatThrownBy(() -> read(mapper, "from", "'2026-03-01T10:00:00Z'"))
+          .hasMessageContainingAll("at from", "use an Instant");
+      assertThatThrownBy(() -> read(mapper, "breaks", "['2026-03-01T10:00:00Z']"))
+          .hasMessageContaining("at breaks[0]");
+    }
+  }
+
+  @Test
+  void anAnswerLosesNeitherItsDayNorItsHour() {
+    for (String field : List.of("day", "hour"))
+      assertThatThrownBy(() -> read(TypeJson.DEFAULT.growing(), field, "'2026-03-01T10:00:00'"))
+          .hasMessageContaining("would lose");
   }
 }

@@ -1,5 +1,13 @@
 package folkmoot.client;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import folkmoot.entity.json.TypeJson;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -24,7 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The value of a key is written as ever, and the log names what it would lose. */
+/** The value of a key is written as a plain mapper does, or is refused if it would lose something. */
 @SuppressWarnings("UnusedVariable") // Only the comparison reads some fields.
 class PlainValuesTest {
   private static final Values KEYS = new Values(ValueJson.MAPPER);
@@ -49,6 +57,56 @@ class PlainValuesTest {
   }
 
   public static class Dog extends Animal {}
+
+  /** Its {@code equals} ignores what it would lose. */
+  public static final class Customer {
+    public String id = "a";
+    private long balance;
+
+    Customer() {}
+
+    Customer(long balance) {
+      this.balance = balance;
+    }
+
+    @Override
+    public boolean equals(Object other) {
+      return other instanceof Customer customer && customer.id.equals(id);
+    }
+
+    @Override
+    public int hashCode() {
+      return id.hashCode();
+    }
+  }
+
+  @JsonTypeInfo(use = JsonTypeInfo.Id.NAME)
+  record Tagged() {}
+
+  record Renamed(@JsonProperty(access = JsonProperty.Access.WRITE_ONLY) long cents) {}
+
+  record Account(String owner, long balance) {}
+
+  record Sparse(String owner, @JsonInclude(JsonInclude.Include.NON_DEFAULT) long balance) {}
+
+  public static class Bean {
+    public String owner;
+    public long balance;
+    public int retries = 3;
+    public Bean inner;
+
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+    public boolean closed;
+  }
+
+  public static class Coins {
+    public int count;
+  }
+
+  public static class Outer {
+    @JsonUnwrapped(prefix = "x")
+    public Coins coins = new Coins();
+  }
 
   record Zoo(List<Animal> animals) {}
 
@@ -88,37 +146,79 @@ class PlainValuesTest {
     Card card = new Card();
     card.pin = 5;
     return Stream.of(
-        Arguments.of(new Zoo(List.of(new Animal(), new Dog())), "Zoo.animals[] is a "),
+        Arguments.of(new Zoo(List.of(new Animal(), new Dog())), "Zoo.animals[1] is a "),
         Arguments.of(new Ranks(reversed), "Ranks.ranks comes back without its comparator"),
         Arguments.of(reversed, "TreeMap comes back without its comparator"),
         Arguments.of(Map.of("a", List.of(purse)), "Purse.coins is not written"),
         Arguments.of(new Page<>(List.of(card)), "Card.pin is not written"),
-        Arguments.of(new Visit(Map.of("a]hidden", exact)), "Visit.byToken[] does not come back"),
-        Arguments.of(new Parcel(new Letter()), "Parcel.content cannot be read again"));
+        Arguments.of(new Visit(Map.of("a]hidden", exact)), "Visit.byToken[a]hidden] is "),
+        Arguments.of(new Parcel(new Letter()), "Parcel.content cannot be read again"),
+        Arguments.of(new Customer(5), "Customer.balance is not written"),
+        Arguments.of(List.of(new Tagged()), "Tagged loses the name of its class"),
+        Arguments.of(Map.of(new Account("a", 1), 1), "cannot be read again"),
+        Arguments.of(new Renamed(5), "Renamed.cents is 5 and comes back as 0"),
+        Arguments.of(new Millis(Instant.ofEpochMilli(1_798_437_600_000L)), "Millis.at"),
+        Arguments.of(JsonNodeFactory.instance.arrayNode().add(Double.NaN), "JsonNode has NaN"));
   }
 
   @ParameterizedTest
   @MethodSource("lossy")
-  void aLossIsNamedOnceAndWithoutTheData(Object value, String words) {
-    assertThat(Warnings.of(() -> KEYS.write(value)))
-        .singleElement()
-        .asString()
-        .contains(words)
-        .doesNotContain("hidden", "1970");
-    assertThat(Warnings.of(() -> KEYS.write(value))).isEmpty();
+  void whatWouldBeLostIsRefused(Object value, String words) {
+    assertInvalid(() -> KEYS.write(value), words);
+  }
+
+  private static void assertInvalid(ThrowingCallable call, String words) {
+    assertThatThrownBy(call)
+        .hasMessageContaining(words)
+        .isInstanceOfSatisfying(
+            FolkmootException.class, unfit -> assertThat(unfit.code()).isEqualTo("invalid_value"));
   }
 
   @Test
-  void aLossIsFoundAlsoIfTheFirstValueOfItsClassHadNone() throws Exception {
+  void eachValueIsCheckedWithAnyMapper() throws Exception {
+    for (Values values : List.of(KEYS, new Values(new ObjectMapper()))) {
+      Wallet wallet = new Wallet();
+      for (int left = 2000; left > 0; left--) values.write(wallet);
+      assertThat(values.write(wallet)).isEqualTo(new ObjectMapper().writeValueAsString(wallet));
+      wallet.balance = 5;
+      assertInvalid(() -> values.write(List.of(wallet)), "Wallet.balance is not written");
+      assertInvalid(() -> values.write(wallet), "Wallet.balance is not written");
+    }
+  }
+
+  @JsonIgnoreProperties("balance")
+  interface WithoutBalance {}
+
+  @Test
+  void aMapperOfTheUserMayLeaveOutWhatItIsToldTo() {
     Wallet wallet = new Wallet();
-    assertThat(Warnings.of(() -> KEYS.write(wallet))).isEmpty();
     wallet.balance = 5;
-    assertThat(Warnings.of(() -> KEYS.write(wallet)).toString()).contains("Wallet.balance");
-    assertThat(KEYS.write(wallet)).isEqualTo(new ObjectMapper().writeValueAsString(wallet));
+    ObjectMapper mapper = new ObjectMapper().addMixIn(Wallet.class, WithoutBalance.class);
+
+    assertThat(new Values(mapper).write(wallet)).isEqualTo("{\"owner\":\"ann\"}");
   }
 
   @Test
-  void soundValuesGetNoWarning() {
+  void aMissingPrimitiveIsNotMadeUp() {
+    for (Class<?> type : List.of(Account.class, Bean.class))
+      assertInvalid(() -> KEYS.read("{\"owner\":\"ann\"}", type), "balance");
+    assertInvalid(() -> KEYS.read("{\"inner\":{\"balance\":0}}", Bean.class), "balance");
+    assertInvalid(() -> KEYS.read("{\"balance\":0,\"inner\":{}}", Bean.class), "inner.balance");
+    assertThatThrownBy(() -> TypeJson.DEFAULT.readerOfClients().readValue("{}", Bean.class))
+        .hasMessageContaining("balance is missing");
+  }
+
+  @Test
+  void aPrimitiveMayBeMissingIfItsClassSaysWhatThatMeans() throws Exception {
+    assertThat(KEYS.read("{\"owner\":\"ann\"}", Sparse.class)).isEqualTo(new Sparse("ann", 0));
+    String json = "{\"balance\":0}";
+    assertThat(KEYS.read(json, Bean.class).retries).isEqualTo(3);
+    assertThat(TypeJson.DEFAULT.readerOfClients().readValue(json, Bean.class).closed).isFalse();
+    assertThat(KEYS.read("{\"xcount\":2}", Outer.class).coins.count).isEqualTo(2);
+  }
+
+  @Test
+  void soundValuesAreWritten() {
     Stream<Object> generic =
         Stream.of(
             null,
@@ -130,20 +230,14 @@ class PlainValuesTest {
             new TreeMap<>(Map.of("a", 1)),
             new Page<>(List.of(new Animal())));
 
-    assertThat(
-            Warnings.of(
-                () -> Stream.concat(generic, FaithfulValuesTest.sound()).forEach(KEYS::write)))
-        .isEmpty();
+    assertThat(Stream.concat(generic, FaithfulValuesTest.sound()).map(KEYS::write)).isNotEmpty();
   }
 
   @Test
-  void fewOfManyValuesAreReadBack() {
-    Counted value = new Counted(1);
-    long began = System.nanoTime();
-    for (int left = 20_000; left > 0; left--) KEYS.bytes(value);
-    long millis = Duration.ofNanos(System.nanoTime() - began).toMillis();
+  void aRecordOfScalarsIsNotReadBack() {
+    KEYS.bytes(List.of(new Counted(1)));
 
-    assertThat((long) Counted.MADE.get()).isBetween(100L, 1010 + millis);
+    assertThat(Counted.MADE).hasValue(1);
   }
 
   @Test
@@ -157,7 +251,7 @@ class PlainValuesTest {
 
   @Test
   void millisecondsDoNotBecomeTheYear58960() {
-    String json = KEYS.write(new Millis(Instant.ofEpochMilli(1_798_437_600_000L)));
+    String json = KEYS.unchecked(new Millis(Instant.ofEpochMilli(1_798_437_600_000L)));
     Seconds never = new Seconds(Instant.MAX);
 
     assertThatThrownBy(() -> KEYS.read(json, Millis.class)).hasMessageContainingAll("at", "9999");

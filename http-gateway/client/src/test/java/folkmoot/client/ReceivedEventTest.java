@@ -32,6 +32,7 @@ class ReceivedEventTest {
             "id",
             Instant.EPOCH,
             name,
+            "",
             version,
             version,
             migrated,

@@ -36,7 +36,6 @@ class LostFieldsTest {
                 Void.class,
                 new Order(0, null, null, null),
                 (context, order, line) -> Effect.reply(null))
-            .strict()
             .migrateTo(
                 2,
                 (from, json) -> {
@@ -71,7 +70,6 @@ class LostFieldsTest {
                 Void.class,
                 new Tank(),
                 (_, _, _) -> Effect.reply(null))
-            .strict()
             .migrateTo(2, (_, json) -> ((ObjectNode) json).removeAll());
     assertThat(TypeJson.state(type, 1, "{\"limit\":1.23456794E9}".getBytes(UTF_8)).limit)
         .isEqualTo(1.234568e9f);

@@ -1,5 +1,6 @@
 package folkmoot.node.entity;
 
+import folkmoot.entity.json.SealedTypes;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import folkmoot.entity.EntityType;
@@ -16,7 +17,10 @@ import org.slf4j.LoggerFactory;
 
 /** Writes a value as JSON, and stops at a limit, so that a huge value costs little. */
 final class BoundedJson extends OutputStream {
-  private static final Logger LOG = LoggerFactory.getLogger(BoundedJson.class);
+  @FunctionalInterface
+  private interface Check {
+    void run() throws IOException;
+  }
 
   private final ByteArrayOutputStream bytes = new ByteArrayOutputStream(64);
   private final int mostBytes;
@@ -27,7 +31,7 @@ final class BoundedJson extends OutputStream {
   }
 
   /**
-   * Returns the JSON of a reply or of the body of a call.
+   * Returns the JSON of the body of a call.
    *
    * @param what begins the sentence of a refusal
    */
@@ -35,15 +39,21 @@ final class BoundedJson extends OutputStream {
     return write(TypeJson.of(type).plain().writer(), value, EntityLimits.MESSAGE_BYTES, what, type);
   }
 
-  /** Returns the JSON of a reply, and logs what that loses. */
-  static byte[] writeReply(Object reply, EntityType<?, ?, ?> type) {
-    byte[] json = write(reply, "The reply", type);
-    TypeJson.of(type)
-        .losses()
-        .check(
-            reply,
-            json,
-            loss -> LOG.warn("in a reply of the entity type {}, {}", type.name(), loss));
+  /**
+   * Returns the JSON of a reply, unless its caller would read another value from that.
+   *
+   * @param member the name of its class, if the replies are of a sealed type
+   */
+  static byte[] writeReply(Object reply, String member, EntityType<?, ?, ?> type) {
+    TypeJson mappers = TypeJson.of(type);
+    byte[] json =
+        write(mappers.replies().writer(), reply, EntityLimits.MESSAGE_BYTES, "The reply", type);
+    Class<?> as =
+        SealedTypes.named(type.replyClass(), member, type.aliases())
+            .orElseThrow(() ->
+                new LimitExceeded(
+                    "Two replies of " + type.name() + " have the name " + member + ": rename one"));
+    require(() -> mappers.requireFaithfulReply(reply, json, as), "The reply", type);
     return json;
   }
 
@@ -74,11 +84,13 @@ final class BoundedJson extends OutputStream {
     TypeJson mappers = TypeJson.of(type);
     byte[] json = write(mappers.writerFor(as), value, mostBytes, what, type);
 
+    require(() -> mappers.requireFaithful(value, json, as), what, type);
+    return json;
+  }
+
+  private static void require(Check check, String what, EntityType<?, ?, ?> type) {
     try {
-      mappers
-          .requireFaithful(value, json, as, type.isStrict())
-          .ifPresent(loss -> LOG.warn("in the entity type {}, {}", type.name(), loss));
-      return json;
+      check.run();
     } catch (UnfaithfulValue unfit) {
       LimitExceeded refusal =
           new LimitExceeded(

@@ -40,7 +40,7 @@ final class CallLog {
         cause);
   }
 
-  /** Tells the log and the alerts what committed commands have dropped, or have read in doubt. */
+  /** Tells the log and the alerts what committed commands have dropped. */
   void remark(String group, List<Turn.Taken> commands) {
     for (Turn.Taken taken : commands) {
       Message message = taken.input().message();
@@ -56,15 +56,12 @@ final class CallLog {
   }
 
   private void remark(String keyspace, Message message, Remark remark) {
-    boolean isMigration = remark.kind() == Remark.Kind.MIGRATION;
-    if (isMigration)
-      write("the state of the entity " + message.to() + " may be wrong", remark.text());
-    else if (remark.equals(Remark.TOO_LATE))
+    if (remark.equals(Remark.TOO_LATE))
       write(
           "the answer " + message.command() + " has missed the entity " + message.to(),
           remark.text());
     incidents.add(
-        isMigration ? AlertType.ENTITY_MIGRATION : AlertType.ENTITY_DROPPED,
+        AlertType.ENTITY_DROPPED,
         keyspace,
         message.to().type() + " in " + keyspace + " (" + inOneLine(remark.text()) + ")");
   }

@@ -272,13 +272,13 @@ final class CommandContext<C> implements EntityContext<C> {
     LimitExceeded.check(
         events.size() < EntityLimits.EVENTS,
         "A command emits at most " + EntityLimits.EVENTS + " events");
-    events.add(requests.emitted(event));
+    events.add(requests.emitted(event, invocation.options().namesEventClasses()));
   }
 
   /** Tells the consumers of a repair or an erasure, if the type has events. */
   void addEvent(StoredEvent.Kind kind, String name) {
     if (type.eventRetention().isPresent())
-      events.add(requests.event(kind, new Nonces.Body(name, Void.class, new byte[0])));
+      events.add(requests.event(kind, new Nonces.Body(name, Void.class, new byte[0]), ""));
   }
 
   @Override

@@ -100,9 +100,10 @@ public final class EntityCode<C, S, R> {
    * @param keyspaceOfNonces is present if the nonces follow from the command
    * @param client says how the command of a client is read
    * @param steps the migrations that the partition has recorded
+   * @param namesEventClasses true if the format lets an event have the name of its class
    */
   public record Options(
-      EntityRules rules, Optional<String> keyspaceOfNonces, ClientCode client, StepList steps) {}
+      EntityRules rules, Optional<String> keyspaceOfNonces, ClientCode client, StepList steps, boolean namesEventClasses) {}
 
   /** Tells how the code of a client relates to that of the host. */
   public enum ClientCode {
@@ -312,17 +313,15 @@ public final class EntityCode<C, S, R> {
           states.given(
               Repairs.Change.decode(invocation.message().body()).state(),
               Repairs.stateVersionOf(command),
-              stored);
+              stored,
+              invocation.options().steps());
       LimitExceeded.check(given.state() != null, "a state is never null");
       byte[] json = states.write(given.state(), given, invocation.options().rules().rollout());
       if (type.eventRetention().isPresent() && !states.isSame(stored, json))
         context.addEvent(StoredEvent.Kind.REPAIRED, "set");
-      int version = Repairs.stateVersionOf(command).orElse(type.version());
       return context
           .accepted(
-              given.code(), json, states.indexValues(given.state(), invocation.indexes()), done)
-          .remarking(states.missingStep(version, invocation.options().steps()))
-          .remarking(given.doubts());
+              given.code(), json, states.indexValues(given.state(), invocation.indexes()), done);
     } catch (JsonProcessingException | LimitExceeded | StackOverflowError unfit) {
       String error = brief("The state does not fit " + type + ": " + describe(unfit));
       return Effects.none(invocation.stored(), INVALID, new byte[0], error);
@@ -346,7 +345,7 @@ public final class EntityCode<C, S, R> {
     // A stored command may lack the fields that were added since.
     try {
       boolean isOfClient = message.version() == Message.FROM_CLIENT;
-      ObjectReader reader = isOfClient ? mappers.readerOfCommands() : mappers.stored().reader();
+      ObjectReader reader = isOfClient ? mappers.readerOfClients() : mappers.stored().reader();
       if (options.client() == ClientCode.OLDER)
         reader = reader.without(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES);
       boolean mayBeNewer =
@@ -367,15 +366,10 @@ public final class EntityCode<C, S, R> {
   private Effects handle(Invocation invocation, CommandContext<C> context, C command)
       throws IOException {
     StoredEntity stored = invocation.stored();
-    List<Remark> missing =
-        stored.hasState()
-            ? states.missingStep(stored.version(), invocation.options().steps())
-            : List.of();
+    if (stored.hasState()) states.requireSteps(stored.version(), invocation.options().steps());
     StateCodec.Read<S> before = states.read(stored);
     Effect<S, R> effect = type.handler().handle(context, before.state(), command);
-    return effectsOf(effect, invocation, context, before)
-        .remarking(missing)
-        .remarking(before.doubts());
+    return effectsOf(effect, invocation, context, before);
   }
 
   private Effects effectsOf(
@@ -419,9 +413,9 @@ public final class EntityCode<C, S, R> {
   }
 
   private Effects replied(Invocation invocation, Object reply, Function<byte[], Effects> effects) {
-    byte[] json = BoundedJson.writeReply(reply, type);
-    JsonWriter answer = new JsonWriter(json.length + 16).raw("reply", json);
     Optional<String> replyType = SealedTypes.nameOf(type.replyClass(), reply);
+    byte[] json = BoundedJson.writeReply(reply, replyType.orElse(""), type);
+    JsonWriter answer = new JsonWriter(json.length + 16).raw("reply", json);
     replyType.ifPresent(name -> answer.field("replyType", name));
     // By this, a client with older code knows that the reply may have more fields.
     if (type.version() > 1) answer.field("typeVersion", type.version());

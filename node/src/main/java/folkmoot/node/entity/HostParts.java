@@ -1,5 +1,6 @@
 package folkmoot.node.entity;
 
+import folkmoot.protocol.Format;
 import folkmoot.protocol.data.StepResult;
 import folkmoot.protocol.data.Transaction;
 import folkmoot.protocol.data.Transaction.Step;
@@ -78,7 +79,8 @@ record HostParts(
             keyspaceOfNonces,
             clientCode(input),
             node.steps()
-                .getOrDefault(new EntityNode.TypeInGroup(group, code.name()), StepList.NONE));
+                .getOrDefault(new EntityNode.TypeInGroup(group, code.name()), StepList.NONE),
+ node.has(Format.SAFE_DEFAULTS));
     EntityCode.Invocation invocation =
         new EntityCode.Invocation(
             stored,

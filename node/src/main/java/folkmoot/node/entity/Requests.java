@@ -81,14 +81,15 @@ record Requests<C>(EntityType<C, ?, ?> type, String id, Nonces nonces) {
         limitMillis);
   }
 
-  StoredEvent emitted(Object event) {
-    return event(StoredEvent.Kind.EMITTED, body(type, event, "An event"));
+  StoredEvent emitted(Object event, boolean namesClass) {
+    Nonces.Body body = body(type, event, "An event");
+    return event(StoredEvent.Kind.EMITTED, body, namesClass ? body.type().getName() : "");
   }
 
-  StoredEvent event(StoredEvent.Kind kind, Nonces.Body body) {
+  StoredEvent event(StoredEvent.Kind kind, Nonces.Body body, String className) {
     ToLongFunction<String> nonce = nonces.of("event", "", kind.name(), 0, body);
     Digest eventId = new Digest(nonce.applyAsLong("high"), nonce.applyAsLong("low"));
-    return new StoredEvent(kind, eventId, versionOf(type), body.name(), body.json());
+    return new StoredEvent(kind, eventId, versionOf(type), body.name(), body.json(), className);
   }
 
   private static Nonces.Body command(EntityType<?, ?, ?> target, Object command) {

@@ -1,5 +1,6 @@
 package folkmoot.node.entity;
 
+import java.util.Locale;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import folkmoot.entity.EntityType;
 import folkmoot.entity.json.EntityJson;
@@ -31,9 +32,8 @@ final class StateCodec<S> {
    *
    * @param code under which the next state is stored
    * @param newer has the unknown fields, if compatible newer code has written the state
-   * @param doubts about its migration
    */
-  record Read<S>(S state, CodeVersion code, Optional<NewerJson<S>> newer, List<Remark> doubts) {}
+  record Read<S>(S state, CodeVersion code, Optional<NewerJson<S>> newer) {}
 
   private final EntityType<?, S, ?> type;
 
@@ -63,13 +63,20 @@ final class StateCodec<S> {
   }
 
   /** Reads the state that an operator gives, and migrates it if that is of an older version. */
-  Read<S> given(byte[] json, Optional<Integer> named, StoredEntity stored) throws IOException {
+  Read<S> given(byte[] json, Optional<Integer> named, StoredEntity stored, StepList recorded) throws IOException {
     LimitExceeded.check(
         named.isPresent() || !isCompatibleNewer(stored),
         "the stored state is of version "
             + stored.version()
             + ", and would lose its newer fields: name the stateVersion of yours");
+    // Only its version tells 5 euros from 5 cents.
+    LimitExceeded.check(
+        named.isPresent()
+            || (type.lastMigratedVersion() == 1 && missingStep(1, recorded).isEmpty()),
+        "the type has a migration, so name the version of your JSON with stateVersion or --state-version"
+            + (stored.hasState() ? ". The stored state is of version " + stored.version() : ""));
     int version = named.orElse(type.version());
+    requireSteps(version, recorded);
     if (version == type.version())
       return own(TypeJson.of(type).readerOfClients().readValue(json, type.stateClass()));
     if (version < type.version()) return migrated(version, json);
@@ -86,42 +93,35 @@ final class StateCodec<S> {
   }
 
   private Read<S> own(S state) {
-    return new Read<>(state, Requests.versionOf(type), Optional.empty(), List.of());
+    return new Read<>(state, Requests.versionOf(type), Optional.empty());
   }
 
   private Read<S> migrated(int version, byte[] json) throws IOException {
-    List<Remark> doubts = new ArrayList<>();
-    S state =
-        TypeJson.state(
-            type, version, json, doubt -> doubts.add(new Remark(Remark.Kind.MIGRATION, doubt)));
-    return new Read<>(state, Requests.versionOf(type), Optional.empty(), doubts);
+    return own(TypeJson.state(type, version, json));
   }
 
-  /**
-   * Looks for a migration that earlier code had for the states of a version, and this code lacks.
-   *
-   * @throws LimitExceeded if there is one, and the type is strict
-   */
-  List<Remark> missingStep(int version, StepList recorded) {
-    Optional<String> doubt =
-        recorded.versions().stream()
-            .filter(step -> step > version && type.lacksMigrationTo(step))
-            .findFirst()
-            .map(step ->
-                "a state of version "
-                    + version
-                    + " needs the migration to version "
-                    + step
-                    + ", which earlier code had");
-    if (doubt.isPresent() && type.isStrict())
+  /** Refuses the states of a version if earlier code had a migration for them that this lacks. */
+  void requireSteps(int version, StepList recorded) {
+    Optional<Integer> missing = missingStep(version, recorded);
+    if (missing.isPresent())
       throw new LimitExceeded(
-          "In " + type + ", " + doubt.get() + ": add it, or declare withoutMigrationTo");
-    return doubt.map(text -> List.of(new Remark(Remark.Kind.MIGRATION, text))).orElse(List.of());
+          String.format(
+              Locale.ROOT,
+              "In %s, a state of version %d needs the migration to version %d, which earlier code had: add it, or declare withoutMigrationTo",
+              type,
+              version,
+              missing.get()));
+  }
+
+  private Optional<Integer> missingStep(int version, StepList recorded) {
+    return recorded.versions().stream()
+        .filter(step -> step > version && type.lacksMigrationTo(step))
+        .findFirst();
   }
 
   private Read<S> newer(CodeVersion code, byte[] json) throws IOException {
     NewerJson<S> newer = NewerJson.state(type, json);
-    return new Read<>(newer.value(), code, Optional.of(newer), List.of());
+    return new Read<>(newer.value(), code, Optional.of(newer));
   }
 
   /** Returns the JSON of the state that follows one which was read. */

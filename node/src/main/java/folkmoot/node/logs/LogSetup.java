@@ -23,7 +23,6 @@ public final class LogSetup {
    */
   public static void apply(LoggerContext context, String nodeId, LogFormat format) {
     context.putProperty(NODE_ID, nodeId);
-    SharedMappers.warnIn(context.getLogger("folkmoot.client")::warn);
     if (format == LogFormat.TEXT) return;
     Iterator<Appender<ILoggingEvent>> appenders =
         context.getLogger(Logger.ROOT_LOGGER_NAME).iteratorForAppenders();

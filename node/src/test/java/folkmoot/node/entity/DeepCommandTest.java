@@ -53,6 +53,6 @@ class DeepCommandTest {
                 EntityRules.STANDARD,
                 Optional.empty(),
                 EntityCode.ClientCode.SAME,
-                StepList.NONE)));
+                StepList.NONE, true)));
   }
 }

@@ -14,9 +14,11 @@ import java.util.HexFormat;
  * @param name the simple name of its record; otherwise {@code set}, {@code deleted} or {@code
  *     erased}
  * @param body JSON in UTF-8; no bytes unless it was emitted
+ * @param className the binary name of its record, which tells two of one simple name apart. It is
+ *     empty unless the event was emitted at format 21 or later
  */
 @SuppressWarnings("ArrayRecordComponent") // Nobody calls equals.
-public record StoredEvent(Kind kind, Digest id, CodeVersion code, String name, byte[] body) {
+public record StoredEvent(Kind kind, Digest id, CodeVersion code, String name, byte[] body, String className) {
   /** The position of a constant is stored. */
   public enum Kind {
     EMITTED,
@@ -30,14 +32,14 @@ public record StoredEvent(Kind kind, Digest id, CodeVersion code, String name, b
 
   @SuppressWarnings("EnumOrdinal") // The reader takes the constant by its position.
   public byte[] encode() {
-    return new ByteWriter()
+    ByteWriter bytes = new ByteWriter()
         .code(kind.ordinal())
         .bits(id.high())
         .bits(id.low())
         .number(code.encode())
         .text(name)
-        .block(body)
-        .toBytes();
+        .block(body);
+    return (className.isEmpty() ? bytes : bytes.text(className)).toBytes();
   }
 
   public static StoredEvent of(StreamEvent stored) {
@@ -49,6 +51,7 @@ public record StoredEvent(Kind kind, Digest id, CodeVersion code, String name, b
                 new Digest(from.bits(), from.bits()),
                 CodeVersion.read(from),
                 from.text(),
-                from.block()));
+                from.block(),
+ from.hasMore() ? from.text() : ""));
   }
 }

@@ -1,5 +1,6 @@
 package folkmoot.entity.json;
 
+import com.fasterxml.jackson.databind.node.NumericNode;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -36,9 +37,8 @@ import java.util.stream.Stream;
  *
  * @param path of the field, such as {@code .lines[2].price}; empty for the value itself
  * @param what ends a sentence about that field
- * @param withoutData the path and the sentence for a log, without keys, positions and values
  */
-record Difference(String path, String what, String withoutData) {
+record Difference(String path, String what) {
   private static final int SHOWN_CHARS = 40;
   private static final String NO_COMPARATOR = "comes back without its comparator";
   private static final String NO_DEFAULT = "comes back without its default value";
@@ -47,37 +47,24 @@ record Difference(String path, String what, String withoutData) {
           "kotlin.collections.MapWithDefaultImpl", "kotlin.collections.MutableMapWithDefaultImpl");
 
   static Optional<Difference> between(Object given, Object read) {
-    return Optional.ofNullable(new Search(false).compare(given, read));
-  }
-
-  /**
-   * Also finds what released programs may lose: a comparator, a default, the fields of a
-   * collection, or one that a generated {@code equals} ignores.
-   */
-  static Optional<Difference> evenIfTolerated(Object given, Object read) {
     return Optional.ofNullable(new Search(true).compare(given, read));
   }
 
-  /** Tells what a map or a collection loses if only its elements are written. */
+  /** Ignores the order of sets, which a mapper of the user reads as it likes. */
+  static Optional<Difference> exceptInOrder(Object given, Object read) {
+    return Optional.ofNullable(new Search(false).compare(given, read));
+  }
+
+  /** Tells what a container loses if only its elements are written. */
   static Optional<Difference> ofContainer(Object given) {
+    if (ScalaCollections.isOne(given) && ScalaCollections.hasDefault(given))
+      return Optional.of(here(NO_DEFAULT));
     return Optional.ofNullable(new Search(true).lostByContainer(given, List.of()));
   }
 
   static Difference unreadable(JsonMappingException failure) {
-    StringBuilder fields = new StringBuilder();
-    for (JsonMappingException.Reference step : failure.getPath())
-      fields.append(
-          step.getFieldName() == null || step.getFrom() instanceof Map
-              ? "[]"
-              : "." + step.getFieldName());
-    String what = "cannot be read again: " + failure.getOriginalMessage();
     return new Difference(
-        EntityJson.pathOf(failure),
-        what,
-        fields
-            + (failure instanceof InvalidDefinitionException
-                ? " " + what
-                : " cannot be read again"));
+        EntityJson.pathOf(failure), "cannot be read again: " + failure.getOriginalMessage());
   }
 
   static Difference notWritten(Field field) {
@@ -86,12 +73,9 @@ record Difference(String path, String what, String withoutData) {
   }
 
   static Difference here(String what) {
-    return new Difference("", what, " " + what);
+    return new Difference("", what);
   }
 
-  private static Difference showingData(String what) {
-    return new Difference("", what, " does not come back as it is");
-  }
 
   private static Difference ofClasses(Object given, Object read) {
     return here(
@@ -103,15 +87,15 @@ record Difference(String path, String what, String withoutData) {
         && read != null
         && given.getClass() != read.getClass()
         && shown(given).equals(shown(read))) return ofClasses(given, read);
-    return showingData("is " + shown(given) + " and comes back as " + shown(read));
+    return here("is " + shown(given) + " and comes back as " + shown(read));
   }
 
   private static Difference ofSizes(int given, int read) {
-    return showingData("has " + given + " elements and comes back with " + read);
+    return here("has " + given + " elements and comes back with " + read);
   }
 
   private Difference below(String step) {
-    return new Difference(step + path, what, (step.startsWith("[") ? "[]" : step) + withoutData);
+    return new Difference(step + path, what);
   }
 
   private static String shown(Object value) {
@@ -125,10 +109,10 @@ record Difference(String path, String what, String withoutData) {
     /** Objects other than records may refer to their parents. */
     private Set<Object> visited;
 
-    private final boolean isStrict;
+    private final boolean countsOrderOfSets;
 
-    Search(boolean isStrict) {
-      this.isStrict = isStrict;
+    Search(boolean countsOrderOfSets) {
+      this.countsOrderOfSets = countsOrderOfSets;
     }
 
     @SuppressWarnings("ReferenceEquality") // It is a short cut.
@@ -147,8 +131,8 @@ record Difference(String path, String what, String withoutData) {
         return tree.equals(Search::compareScalars, other) ? null : ofValues(given, read);
       if (given instanceof Optional<?> some && read instanceof Optional<?> other)
         return compare(some.orElse(null), other.orElse(null));
-      Difference tolerated = isStrict ? lostByContainer(given, read) : null;
-      if (tolerated != null) return tolerated;
+      Difference lost = lostByContainer(given, read);
+      if (lost != null) return lost;
       if (given instanceof Map<?, ?> map && read instanceof Map<?, ?> other)
         return maps(map, other);
       if (given instanceof Collection<?> items && read instanceof Collection<?> other)
@@ -223,35 +207,26 @@ record Difference(String path, String what, String withoutData) {
         if (found == null) continue;
         // The equals of Scala ignores the class of a number, and the order of a collection.
         if (ScalaProducts.isElement(given, field)) return found.below("." + field.getName());
-        if (isStrict && field.getType() == MathContext.class)
+        if (field.getType() == MathContext.class)
           return found.below("." + field.getName());
         // The equals that Kotlin and Scala generate ignores the fields in the body of a class.
-        if (isStrict && SealedTypes.isLikeRecord(given.getClass()) && !isLazy(field))
+        if (SealedTypes.isLikeRecord(given.getClass()) && !Shape.isLazy(field))
           return shape.isWritten(field) ? found.below("." + field.getName()) : notWritten(field);
         // A class may round a number that it writes, and its equals then says that this is the
         // same.
         if (found.path().isEmpty()
+            && !shape.isLeftOut(field)
             && Shape.valueOf(field, given) instanceof Comparable
             && !(given instanceof Record)
             && given.equals(read)) continue;
         if (shape.isWritten(field)) return found.below("." + field.getName());
-        // The class itself may say that the field does not count, as with a cached hash code.
-        if (!given.equals(read)) return notWritten(field);
+        // The class itself may say that a cache does not count. Its equals may also compare only
+        // an id, so it does not excuse other fields.
+        if (shape.isLeftOut(field) || !given.equals(read)) return notWritten(field);
       }
       return null;
     }
 
-    /**
-     * Tells whether a field holds a value that Kotlin or Scala computes again when it is needed.
-     */
-    private static boolean isLazy(Field field) {
-      String name = field.getName();
-      return field.getType().getName().equals("kotlin.Lazy")
-          || name.startsWith("bitmap$")
-          || name.contains("$lzy")
-          || Stream.of(field.getDeclaringClass().getDeclaredMethods())
-              .anyMatch(method -> method.getName().equals(name + "$lzycompute"));
-    }
 
     private Difference collections(Collection<?> given, Collection<?> read) {
       if ((given instanceof List && !(read instanceof List))
@@ -300,7 +275,7 @@ record Difference(String path, String what, String withoutData) {
         Object key = entry.getKey();
         Object readKey = others.next();
         Difference found = compare(key, readKey);
-        if (found != null) return showingData("has a key that " + found.what());
+        if (found != null) return here("has a key that " + found.what());
         found = compare(entry.getValue(), read.get(readKey));
         if (found != null) return found.below("[" + shown(key) + "]");
       }
@@ -312,10 +287,10 @@ record Difference(String path, String what, String withoutData) {
     }
 
     /** Pairs the elements of sets that have no order: by equals, or else by their JSON. */
-    private static Collection<?> inOrderOf(Collection<?> given, Collection<?> read) {
+    private Collection<?> inOrderOf(Collection<?> given, Collection<?> read) {
       if (!(given instanceof Set)
           || given.size() < 2
-          || given.spliterator().hasCharacteristics(Spliterator.ORDERED)) return read;
+          || (countsOrderOfSets && given.spliterator().hasCharacteristics(Spliterator.ORDERED))) return read;
       UnaryOperator<Object> identity = read.containsAll(given) ? item -> item : Search::json;
       Map<Object, List<Object>> alike = new HashMap<>();
       for (Object item : read)

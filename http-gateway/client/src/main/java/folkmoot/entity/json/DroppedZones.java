@@ -10,41 +10,34 @@ import java.io.IOException;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Warns once for each field whose {@code LocalDateTime} drops the Z of a time in UTC. */
+/** Refuses a time in UTC for a {@code LocalDateTime}, whose reader would drop the Z. */
 final class DroppedZones extends DelegatingDeserializer {
   private static final long serialVersionUID = 1;
 
-  /** Only classes give these names, so requests cannot make it grow. */
-  private static final Set<String> WARNED = ConcurrentHashMap.newKeySet();
-
-  private final String field;
-
-  DroppedZones(JsonDeserializer<?> plain, String field) {
+  DroppedZones(JsonDeserializer<?> plain) {
     super(plain);
-    this.field = field;
   }
 
   @Override
   protected JsonDeserializer<?> newDelegatingInstance(JsonDeserializer<?> plain) {
-    return new DroppedZones(plain, field);
+    return new DroppedZones(plain);
   }
 
+  /** A pattern may have a Z of its own, which is then also written. */
   @Override
   public JsonDeserializer<?> createContextual(DeserializationContext context, BeanProperty of)
       throws JsonMappingException {
-    JsonDeserializer<?> unnamed = super.createContextual(context, of);
-    if (of == null || of.getMember() == null) return unnamed;
-    String name = of.getMember().getDeclaringClass().getName() + "." + of.getName();
-    return new DroppedZones(unnamed.getDelegatee(), name);
+    JsonDeserializer<?> checked = super.createContextual(context, of);
+    boolean hasPattern = findFormatOverrides(context, of, handledType()).hasPattern();
+    return hasPattern ? checked.getDelegatee() : checked;
   }
 
   @Override
   public Object deserialize(JsonParser parser, DeserializationContext context) throws IOException {
-    boolean hasZone = parser.getValueAsString("").strip().endsWith("Z");
-    Object time = super.deserialize(parser, context);
-    if (hasZone && WARNED.add(field))
-      SharedMappers.log.accept(
-          "The LocalDateTime in " + field + " drops the Z of a time in UTC: use an Instant");
-    return time;
+    String text = parser.getValueAsString("");
+    return text.strip().endsWith("Z")
+        ? context.reportInputMismatch(
+            this, "%s has a zone, which a LocalDateTime would lose: use an Instant", text)
+        : super.deserialize(parser, context);
   }
 }

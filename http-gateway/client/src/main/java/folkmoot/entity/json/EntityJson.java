@@ -72,6 +72,7 @@ public final class EntityJson {
     keys.setKeyDeserializers(new RecordKeys());
     return new JsonMapper.Builder(new WholeTextMapper())
         .addModules(
+            new SimpleModule().setDeserializerModifier(new MissingPrimitives()),
             new Jdk8Module(),
             new JavaTimeModule(),
             new ExactNumbers(),

@@ -1,5 +1,7 @@
 package folkmoot.entity.json;
 
+import com.fasterxml.jackson.datatype.jsr310.deser.LocalDateTimeDeserializer;
+import java.time.LocalTime;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.DeserializationConfig;
@@ -38,7 +40,8 @@ final class PlausibleTimes extends BeanDeserializerModifier {
           ZonedDateTime.class,
           Duration.class,
           Date.class,
-          LocalDate.class);
+          LocalDate.class,
+          LocalTime.class);
 
   private static final long serialVersionUID = 1;
   private static final Pattern NUMBER = Pattern.compile("-?[0-9]+(\\.[0-9]*)?");
@@ -47,6 +50,7 @@ final class PlausibleTimes extends BeanDeserializerModifier {
   private static final Pattern OWN_SECONDS = Pattern.compile("-?[0-9]+\\.[0-9]{9}");
 
   private static final Pattern AFTER_MIDNIGHT = Pattern.compile("T[0:.]*[1-9]");
+  private static final Pattern WITH_DATE = Pattern.compile("-[0-9]{2}T");
   private static final long MAX_SECONDS = Instant.parse("9999-12-31T23:59:59Z").getEpochSecond();
 
   private static ContextAttributes checking(Class<?>... times) {
@@ -60,7 +64,8 @@ final class PlausibleTimes extends BeanDeserializerModifier {
   @Override
   public JsonDeserializer<?> modifyDeserializer(
       DeserializationConfig config, BeanDescription bean, JsonDeserializer<?> plain) {
-    if (bean.getBeanClass() == LocalDateTime.class) return new DroppedZones(plain, "a value");
+    // A module of the user may have another reader, which decides by itself.
+    if (plain.getClass() == LocalDateTimeDeserializer.class) return new DroppedZones(plain);
     return has(OF_COMMANDS.getAttribute(PlausibleTimes.class), bean.getBeanClass())
         ? new Checked(plain)
         : plain;
@@ -109,6 +114,8 @@ final class PlausibleTimes extends BeanDeserializerModifier {
       String fault = isNumber ? faultOf(text, value) : null;
       if (value instanceof LocalDate && AFTER_MIDNIGHT.matcher(text).find())
         fault = "has a time of day, which a LocalDate would lose";
+      if (value instanceof LocalTime && WITH_DATE.matcher(text).find())
+        fault = "has a date, which a LocalTime would lose";
       return fault == null ? value : context.reportInputMismatch(this, "%s %s", text, fault);
     }
   }

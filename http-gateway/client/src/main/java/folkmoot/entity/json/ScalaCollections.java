@@ -33,6 +33,20 @@ final class ScalaCollections {
         && trait("Iterable", value) != null;
   }
 
+  /** Tells whether a class is that of a collection, an option or a tuple. */
+  static boolean isContainer(Class<?> type) {
+    return type.getName().startsWith("scala.")
+        && (type.getName().startsWith("scala.Tuple")
+            || SUPERTYPES.get(type).containsKey("scala.Option")
+            || SUPERTYPES.get(type).containsKey("scala.collection.Iterable"));
+  }
+
+  static List<Object> contents(Object container) {
+    return trait("Iterable", container) == null
+        ? ScalaProducts.elements(container)
+        : elements(container);
+  }
+
   static boolean isSet(Class<?> type) {
     return type.getName().startsWith("scala.")
         && SUPERTYPES.get(type).containsKey("scala.collection.Set");

@@ -1,5 +1,6 @@
 package folkmoot.entity.json;
 
+import java.lang.reflect.TypeVariable;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.BeanDescription;
@@ -34,7 +35,7 @@ final class ScalaReaders extends BeanDeserializerModifier {
     if (type.getName().equals("scala.Enumeration$Value")) return new OfEnumeration(plain);
     if (plain.getClass().getSimpleName().equals("ScalaObjectDeserializer"))
       return new OfObject(type);
-    if (Shape.isOfTheJdk(type) || !SealedTypes.isLikeRecord(type) || type.isRecord()) return plain;
+    if (!SealedTypes.isCaseClass(type)) return plain;
     for (BeanPropertyDefinition property : bean.findProperties())
       if (property.couldDeserialize() && isErased(property))
         return new WithErasedField(plain, type.getSimpleName() + "." + property.getName());
@@ -45,7 +46,9 @@ final class ScalaReaders extends BeanDeserializerModifier {
   private static boolean isErased(BeanPropertyDefinition property) {
     JsonDeserialize declared = property.getMutator().getAnnotation(JsonDeserialize.class);
     JavaType type = property.getPrimaryType();
-    if (declared == null || !isOfScala(type)) return hasErasedPart(type);
+    // So it is in a Box[Long], where the field has the type of a parameter.
+    if (type.isJavaLangObject()) return declared == null && isOfAVariable(property);
+    if (declared == null) return hasErasedPart(type);
     if (declared.using() != JsonDeserializer.None.class
         || declared.converter() != Converter.None.class) return false;
     if (type.getContentType() == null) return hasErasedPart(type);
@@ -63,13 +66,15 @@ final class ScalaReaders extends BeanDeserializerModifier {
   }
 
   private static boolean hasErasedPart(JavaType type) {
-    return isOfScala(type)
-        && type.getBindings().getTypeParameters().stream()
+    return type.isArrayType()
+        ? hasErasedPart(type.getContentType())
+        : type.getBindings().getTypeParameters().stream()
             .anyMatch(part -> part.isJavaLangObject() || hasErasedPart(part));
   }
 
-  private static boolean isOfScala(JavaType type) {
-    return type.getRawClass().getName().startsWith("scala.");
+  private static boolean isOfAVariable(BeanPropertyDefinition property) {
+    return property.hasField()
+        && property.getField().getAnnotated().getGenericType() instanceof TypeVariable;
   }
 
   private static final class WithErasedField extends DelegatingDeserializer {

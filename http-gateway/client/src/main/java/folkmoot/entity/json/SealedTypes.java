@@ -58,11 +58,17 @@ public final class SealedTypes {
 
   /** Tells whether a class is a record, or what Kotlin and Scala have in its place. */
   public static boolean isLikeRecord(Class<?> type) {
-    return type.isRecord()
-        || Stream.of(type.getAnnotations())
-            .anyMatch(mark -> mark.annotationType().getName().equals("kotlin.Metadata"))
-        || Stream.of(type.getInterfaces())
-            .anyMatch(trait -> trait.getName().equals("scala.Product"));
+    return type.isRecord() || isOfKotlin(type) || isCaseClass(type);
+  }
+
+  static boolean isOfKotlin(Class<?> type) {
+    return Stream.of(type.getAnnotations())
+        .anyMatch(mark -> mark.annotationType().getName().equals("kotlin.Metadata"));
+  }
+
+  static boolean isCaseClass(Class<?> type) {
+    return Stream.of(type.getInterfaces())
+        .anyMatch(trait -> trait.getName().equals("scala.Product"));
   }
 
   private static boolean readsItself(Class<?> root) {
@@ -106,6 +112,14 @@ public final class SealedTypes {
   /** Returns the simple name of the class of a reply, if a reader needs it. */
   public static Optional<String> nameOf(Class<?> root, Object reply) {
     return reply == null || members(root).isEmpty() ? Optional.empty() : Optional.of(nameOf(reply));
+  }
+
+  /** Returns the member that has this binary name. */
+  public static <R> Optional<Class<? extends R>> exactly(Class<R> root, String binaryName) {
+    return members(root).stream()
+        .filter(member -> member.getName().equals(binaryName))
+        .findFirst()
+        .map(member -> member.asSubclass(root));
   }
 
   /** Returns the class to read. There is none if the family has no member of that name, or two. */

@@ -1,5 +1,10 @@
 package folkmoot.entity.json;
 
+import com.fasterxml.jackson.databind.introspect.AnnotatedConstructor;
+import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
+import com.fasterxml.jackson.databind.introspect.AnnotatedClass;
+import com.fasterxml.jackson.databind.annotation.JsonSerialize;
+import java.util.stream.Stream;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.databind.BeanDescription;
@@ -18,26 +23,33 @@ import java.util.regex.Pattern;
 /** Tells which fields make up a value of a class, and which of them Jackson writes. */
 final class Shape {
   private static final Pattern PREFIX = Pattern.compile("^((is|m)(?=\\p{Lu})|m?_)");
+  private static final Pattern HASH_CODE = Pattern.compile("(?i).*hash(code)?");
   private static final ObjectMapper DEFAULTS = new ObjectMapper();
   private static final ClassValue<Shape> ALL =
       new ClassValue<>() {
         @Override
         protected Shape computeValue(Class<?> type) {
-          return new Shape(type);
+          return new Shape(type, DEFAULTS);
         }
       };
 
   private final BeanDescription description;
   private final Set<String> written = new HashSet<>();
+  private final Set<String> converted = new HashSet<>();
   private final List<Field> fields = new ArrayList<>();
   private boolean hasHiddenContainer;
 
-  private Shape(Class<?> type) {
-    description = DEFAULTS.getSerializationConfig().introspect(DEFAULTS.constructType(type));
-    for (BeanPropertyDefinition property : description.findProperties())
-      if (property.couldSerialize()) written.add(property.getInternalName());
+  /** Sees a class as this mapper does. {@link #of} sees it as a plain one does, and is cached. */
+  Shape(Class<?> type, ObjectMapper mapper) {
+    description = mapper.getSerializationConfig().introspect(mapper.constructType(type));
+    for (BeanPropertyDefinition property : description.findProperties()) {
+      if (!property.couldSerialize()) continue;
+      written.add(property.getInternalName());
+      if (property.getAccessor().hasAnnotation(JsonSerialize.class))
+        converted.add(property.getInternalName());
+    }
     description.findJsonValueAccessor(); // It keeps its result, so other threads only read.
-    BeanDescription reader = DEFAULTS.getDeserializationConfig().introspect(description.getType());
+    BeanDescription reader = mapper.getDeserializationConfig().introspect(description.getType());
     reader.findProperties(); // Only this collects the names that are ignored.
     Set<String> ignored = new HashSet<>(reader.getIgnoredPropertyNames());
     JsonIgnoreProperties named = description.getClassAnnotations().get(JsonIgnoreProperties.class);
@@ -97,9 +109,49 @@ final class Shape {
     return isAmong(field, written);
   }
 
-  /** Returns false if a method may write fields that are no properties. */
-  boolean writesOnlyProperties() {
-    return description.findJsonValueAccessor() == null && description.findAnyGetter() == null;
+  /** Returns false also if the field has a serializer of its own. */
+  boolean isWrittenAsItIs(Field field) {
+    return isWritten(field) && !isAmong(field, converted);
+  }
+
+  /** Tells whether a class that is written as its properties has none for this part of its value. */
+  boolean isLeftOut(Field field) {
+    return !isWritten(field)
+        && !written.isEmpty()
+        && description.findJsonValueAccessor() == null
+        && description.findAnyGetter() == null
+        && !description.getClassAnnotations().has(JsonSerialize.class)
+        && !isLazy(field)
+        && !(field.getType() == int.class && HASH_CODE.matcher(field.getName()).matches());
+  }
+
+  /** Tells whether a field holds a value that Kotlin or Scala computes again when it is needed. */
+  static boolean isLazy(Field field) {
+    String name = field.getName();
+    return field.getType().getName().equals("kotlin.Lazy")
+        || name.startsWith("bitmap$")
+        || name.contains("$lzy")
+        || Stream.of(field.getDeclaringClass().getDeclaredMethods())
+            .anyMatch(method -> method.getName().equals(name + "$lzycompute"));
+  }
+
+  /** Tells whether a record has no annotation, and no getter besides those of its components. */
+  boolean isWrittenAsItsComponents() {
+    AnnotatedClass record = description.getClassInfo();
+    List<AnnotatedMember> members = new ArrayList<>(record.getConstructors());
+    members.addAll(record.getFactoryMethods());
+    record.fields().forEach(members::add);
+    record.memberMethods().forEach(members::add);
+    return !record.hasAnnotations()
+        && members.stream().allMatch(member -> member.getAllAnnotations() == null || member.getAllAnnotations().size() == 0)
+        && record.getConstructors().stream().allMatch(Shape::hasPlainParameters)
+        && description.findProperties().size() == record.getRawType().getRecordComponents().length
+        && description.findProperties().stream()
+            .allMatch(it -> it.hasGetter() && it.getGetter().getName().equals(it.getName()));
+  }
+
+  private static boolean hasPlainParameters(AnnotatedConstructor made) {
+    return Stream.of(made.getAnnotated().getParameterAnnotations()).allMatch(it -> it.length == 0);
   }
 
   /** The fields {@code isOpen}, {@code mOpen} and {@code _open} belong to the property open. */

@@ -5,15 +5,8 @@ import java.util.function.Consumer;
 
 /** Knows the mappers that all clients and nodes of a process share. */
 public final class SharedMappers {
-  static volatile Consumer<String> log =
-      line -> System.getLogger("folkmoot.client").log(System.Logger.Level.WARNING, line);
-
   private SharedMappers() {}
 
-  /** Gives their warnings to the log of a server, which does not have those of the JDK. */
-  public static void warnIn(Consumer<String> ofServer) {
-    log = ofServer;
-  }
 
   /**
    * Empties their caches, which hold each class that they have mapped, and so its class loader.

@@ -1,5 +1,7 @@
 package folkmoot.entity.json;
 
+import java.util.Locale;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -25,26 +27,34 @@ public final class TypeJson {
       Collections.synchronizedMap(new WeakHashMap<>());
 
   private final ObjectMapper stored;
+  private final ObjectMapper ofClients;
   private final ObjectMapper plain;
+  private final ObjectMapper replies;
   private final ObjectMapper growing;
   private final ObjectMapper allFields;
   private final Losses losses;
   private final SortedJson sorted;
 
   private TypeJson(List<Module> modules, Map<String, Class<?>> aliases) {
-    stored =
-        NumbersAsText.alsoOfModules(
-            EntityJson.strict().addModule(new SealedNames(aliases)).addModules(modules).build());
-    plain =
-        NumbersAsText.alsoOfModules(
-            EntityJson.strict()
-                .defaultAttributes(PlausibleTimes.OF_OTHERS)
-                .addModules(modules)
-                .build());
-    growing = plain.copy().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+    stored = build(naming(aliases), modules);
+    // What is stored must stay readable, even if it has a null that Kotlin does not allow.
+    List<Module> checked = modules.stream().map(KotlinNulls::checked).toList();
+    ofClients = checked.equals(modules) ? stored : build(naming(aliases), checked);
+    plain = build(EntityJson.strict(), modules);
+    replies = build(naming(aliases).defaultAttributes(PlausibleTimes.OF_COMMANDS), modules);
+    growing = replies.copy().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
     allFields = LostFields.writerOfAllFields(stored);
-    losses = new Losses(plain);
+    losses = new Losses(replies, false);
     sorted = modules.isEmpty() ? SortedJson.WITHOUT_MODULES : new SortedJson(plain);
+  }
+
+  private static JsonMapper.Builder naming(Map<String, Class<?>> aliases) {
+    return EntityJson.strict().addModule(new SealedNames(aliases));
+  }
+
+  private static ObjectMapper build(JsonMapper.Builder builder, List<Module> modules) {
+    if (!modules.isEmpty()) builder.addModules(new KotlinNames(), new ScalaDefaults());
+    return NumbersAsText.alsoOfModules(builder.addModules(modules).build());
   }
 
   public static TypeJson of(EntityType<?, ?, ?> type) {
@@ -56,7 +66,7 @@ public final class TypeJson {
   /** The weak keys do not help if a type is a constant of a class that its mappers have seen. */
   static void forgetClasses() {
     OWN.clear();
-    List.of(DEFAULT.stored, DEFAULT.plain, DEFAULT.growing, DEFAULT.allFields)
+    List.of(DEFAULT.stored, DEFAULT.plain, DEFAULT.replies, DEFAULT.growing, DEFAULT.allFields)
         .forEach(ObjectMapper::clearCaches);
   }
 
@@ -65,16 +75,15 @@ public final class TypeJson {
     return stored;
   }
 
-  /** Returns the reader of the commands of clients, which is stricter than that of stored ones. */
+  /**
+   * Returns the reader of the commands of clients, and of the states that operators set. It is
+   * stricter than that of stored ones, and needs the exact type of each field.
+   */
   public ObjectReader readerOfClients() {
-    return stored
+    return ofClients
         .reader(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
-        .with(PlausibleTimes.OF_COMMANDS);
-  }
-
-  /** Returns a reader like {@link #readerOfClients} that needs the exact type of each field. */
-  public ObjectReader readerOfCommands() {
-    return readerOfClients().withAttribute(ScalaReaders.NEEDS_TYPES, true);
+        .with(PlausibleTimes.OF_COMMANDS)
+        .withAttribute(ScalaReaders.NEEDS_TYPES, true);
   }
 
   /** Returns the order in which the commands of this type are compared with their retries. */
@@ -87,20 +96,21 @@ public final class TypeJson {
     return stored.readerFor(type).without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
   }
 
-  /** Returns the mapper of replies and of the bodies of calls, which other programs read. */
+  /** Returns the mapper of the bodies of calls, which adds no names of classes. */
   public ObjectMapper plain() {
     return plain;
   }
 
-  /** Returns a mapper like {@link #plain} that skips unknown fields. */
+  /** Returns the mapper of replies, which names the members of sealed types in their fields. */
+  public ObjectMapper replies() {
+    return replies;
+  }
+
+  /** Returns a mapper like {@link #replies} that skips unknown fields. */
   public ObjectMapper growing() {
     return growing;
   }
 
-  /** Returns the check of what {@link #plain} writes. */
-  public Losses losses() {
-    return losses;
-  }
 
   /** Returns the writer of a state or a command that will be read as this class. */
   public ObjectWriter writerFor(Class<?> type) {
@@ -111,24 +121,30 @@ public final class TypeJson {
    * Reads the JSON of a value again, and compares the two.
    *
    * @param type as which the value will be read
-   * @return a warning, if this is the first value to lose something tolerable in some field
    * @throws UnfaithfulValue if it does not come back as it is
    */
-  public Optional<String> requireFaithful(Object value, byte[] json, Class<?> type)
-      throws IOException {
-    return requireFaithful(value, json, type, false);
+  public void requireFaithful(Object value, byte[] json, Class<?> type) throws IOException {
+    readBack(stored, value, json, type);
   }
 
-  /** Does the same, and for a strict type refuses what others only get a warning for. */
-  public Optional<String> requireFaithful(
-      Object value, byte[] json, Class<?> type, boolean isStrict) throws IOException {
+  /**
+   * Does the same for a reply. One that is read as an {@code Object} or as a generic class is plain
+   * JSON to its caller, so only its parts must come back.
+   */
+  public void requireFaithfulReply(Object reply, byte[] json, Class<?> type) throws IOException {
+    if (reply == null
+        || type == reply.getClass()
+        || type == Object.class
+        || type == JsonNode.class
+        || type.getTypeParameters().length > 0) losses.refuse(reply, json);
+    else readBack(replies, reply, json, type);
+  }
+
+  private static void readBack(ObjectMapper mapper, Object value, byte[] json, Class<?> type)
+      throws IOException {
     try {
-      Object read = stored.readValue(json, type);
-      Optional<Difference> any = Difference.evenIfTolerated(value, read);
-      if (any.isEmpty()) return Optional.empty();
-      Optional<Difference> refused = isStrict ? any : Difference.between(value, read);
-      if (refused.isPresent()) throw new UnfaithfulValue(type, refused.get());
-      return losses.once(type, any.get());
+      Optional<Difference> found = Difference.between(value, mapper.readValue(json, type));
+      if (found.isPresent()) throw new UnfaithfulValue(type, found.get());
     } catch (JsonMappingException unreadable) {
       throw new UnfaithfulValue(type, Difference.unreadable(unreadable));
     } catch (StackOverflowError tooDeep) {
@@ -136,29 +152,21 @@ public final class TypeJson {
     }
   }
 
-  /** Reads a state that this version of the code or an older one has stored. */
+  /**
+   * Reads a state that this version of the code or an older one has stored. It refuses one whose
+   * migration loses a field.
+   */
   public static <S> S state(EntityType<?, S, ?> type, int storedVersion, byte[] json)
       throws IOException {
-    return state(type, storedVersion, json, doubt -> {});
-  }
-
-  /**
-   * Does the same, and tells if a migration has lost a field. A strict type refuses that state.
-   *
-   * @param onDoubt gets a clause that has no value of the state
-   */
-  public static <S> S state(
-      EntityType<?, S, ?> type, int storedVersion, byte[] json, Consumer<String> onDoubt)
-      throws IOException {
     try {
-      return migrated(type, storedVersion, json, onDoubt);
+      return migrated(type, storedVersion, json);
     } catch (StackOverflowError tooDeep) {
       throw new UnfaithfulValue(type.stateClass(), Difference.here(EntityJson.TOO_DEEP));
     }
   }
 
   private static <S> S migrated(
-      EntityType<?, S, ?> type, int storedVersion, byte[] json, Consumer<String> onDoubt)
+      EntityType<?, S, ?> type, int storedVersion, byte[] json)
       throws IOException {
     if (storedVersion < type.retiredBelow() && type.retiredBelow() > 1)
       throw new JsonMappingException(
@@ -183,17 +191,17 @@ public final class TypeJson {
       throw new JsonMappingException(null, "the migration has returned no state");
     // Read from a tree, each fraction in an Object would become a BigDecimal.
     S state = ofOlder.readValue(mapper.writeValueAsBytes(migrated));
-    Optional<String> doubt =
-        LostFields.first(
-                old, migrated, mapper.readTree(of(type).allFields.writeValueAsBytes(state)))
-            .map(path ->
-                "the migration from version "
-                    + storedVersion
-                    + " leaves out the field "
-                    + type.stateClass().getSimpleName()
-                    + path);
-    if (doubt.isPresent() && type.isStrict()) throw new JsonMappingException(null, doubt.get());
-    doubt.ifPresent(onDoubt);
+    JsonNode read = mapper.readTree(of(type).allFields.writeValueAsBytes(state));
+    Optional<String> lost = LostFields.first(old, migrated, read);
+    if (lost.isPresent())
+      throw new JsonMappingException(
+          null,
+          String.format(
+              Locale.ROOT,
+              "the migration from version %d leaves out the field %s%s: set it in the step",
+              storedVersion,
+              type.stateClass().getSimpleName(),
+              lost.get()));
     return state;
   }
 }

@@ -26,7 +26,7 @@ import java.util.List;
 public final class ValueJson {
   public static final ObjectMapper MAPPER = builder().build();
 
-  public static final Losses LOSSES = new Losses(MAPPER);
+  private static final Losses LOSSES = new Losses(MAPPER, false);
 
   static final ObjectMapper STRICT_MAPPER =
       EntityJson.withoutCoercions(builder())
@@ -62,9 +62,21 @@ public final class ValueJson {
     return builder;
   }
 
-  /** Tells whether a value writes scalars of the kinds that the JSON has from which it was read. */
+  /** Returns the check of what this mapper or one of the user writes. */
+  public static Losses lossesOf(ObjectMapper mapper) {
+    return mapper.equals(MAPPER) ? LOSSES : new Losses(mapper, true);
+  }
+
+  /**
+   * Tells whether a value writes scalars of the kinds that the JSON has from which it was read, and
+   * no 0 or false that the JSON lacks.
+   */
   public static boolean writesAlike(Object value, String json) throws JsonProcessingException {
     return areAlike(MAPPER.readTree(json), MAPPER.readTree(MAPPER.writeValueAsString(value)));
+  }
+
+  private static boolean isZero(JsonNode node) {
+    return (node.isNumber() || node.isBoolean()) && node.asDouble() == 0;
   }
 
   private static boolean areAlike(JsonNode given, JsonNode written) {
@@ -75,7 +87,9 @@ public final class ValueJson {
     }
     if (given.isObject())
       return given.properties().stream()
-          .allMatch(field -> areAlike(field.getValue(), written.path(field.getKey())));
+          .allMatch(field -> areAlike(field.getValue(), written.path(field.getKey())))
+          && written.properties().stream()
+              .noneMatch(field -> isZero(field.getValue()) && !given.has(field.getKey()));
     // Jackson takes digits for the position of a constant.
     if (given.isTextual() && given.asText().matches("\\d+") && written.isTextual())
       return !Character.isJavaIdentifierStart((written.asText() + " ").charAt(0));

@@ -90,6 +90,7 @@ public final class StateAnswer {
             .field("name", content.name())
             .field("typeVersion", version)
             .field("kind", content.kind().name().toLowerCase(Locale.ROOT));
+    if (!content.className().isEmpty()) json.field("class", content.className());
     if (version > 1) {
       // Events from before format 20 do not say it themselves.
       int oldest = content.code().compatibleWith();

@@ -1,5 +1,7 @@
 package folkmoot.testkit.example;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.JsonNode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -128,6 +130,66 @@ class EntityValuesTest {
     }
   }
 
+  record Receipt(Outcome outcome, Object extra) {}
+
+  @Test
+  void aReplyComesBackOrItsCommandFails() {
+    EntityType<Act, Long, Receipt> till =
+        EntityType.of(
+            "till",
+            Act.class,
+            Long.class,
+            Receipt.class,
+            0L,
+            (context, count, act) ->
+                Effect.persist(
+                    count + 1, new Receipt(new Added(1), act.isLast() ? null : new Sku("a"))));
+    try (EntityCluster cluster = EntityCluster.of(1).types(till).start()) {
+      var entity = cluster.entity(till, "t");
+      assertThat(cluster.await(entity.ask(new Act("add"))))
+          .isEqualTo(new Receipt(new Added(1), null));
+      assertFails(cluster, entity.ask(new Act("bad")), "handler_failed", "reply", "Receipt.extra");
+      assertThat(cluster.await(entity.state())).contains(1L);
+    }
+  }
+
+  sealed interface Failure {}
+
+  interface Payment {
+    record Failed(long cents) implements Failure {}
+  }
+
+  interface Refund {
+    record Failed(long cents) implements Failure {}
+  }
+
+  @Test
+  void twoEventsOfOneSimpleNameAreToldApart() {
+    EntityType<Act, Long, Void> order =
+        EntityType.<Act, Long, Void>of(
+                "order",
+                Act.class,
+                Long.class,
+                Void.class,
+                0L,
+                (context, state, act) -> {
+                  context.emit(new Payment.Failed(1));
+                  context.emit(new Refund.Failed(2));
+                  return Effect.reply(null);
+                })
+            .events(Duration.ofDays(1));
+    try (EntityCluster cluster = EntityCluster.of(1).types(order).start()) {
+      cluster.await(cluster.entity(order, "o").ask(new Act("fail")));
+      var events = cluster.events(order);
+      assertThatThrownBy(() -> events.get(1).as(Payment.Failed.class))
+          .hasMessageContaining("it is a " + Refund.Failed.class.getName());
+      assertThat(events.get(0).as(Payment.Failed.class)).isEqualTo(new Payment.Failed(1));
+      assertThat(events.get(1).as(Failure.class)).isEqualTo(new Refund.Failed(2));
+      assertThat(cluster.events(order.alias("Failed", Payment.Failed.class)).get(1).as(Payment.Failed.class))
+          .isEqualTo(new Payment.Failed(2));
+    }
+  }
+
   @Test
   void aQueryOfNewerCodeLeavesTheWayBackOpen() {
     try (EntityCluster cluster = EntityCluster.of(1).types(EUROS).start()) {
@@ -146,7 +208,7 @@ class EntityValuesTest {
 
   record Before(List<Amount> items, @JsonInclude(JsonInclude.Include.NON_NULL) String note) {}
 
-  record After(List<Object> items) {}
+  record After(List<JsonNode> items) {}
 
   @Test
   void olderCodeDoesNotMakeUpAFieldThatANewerReplyLacks() {
@@ -169,9 +231,9 @@ class EntityValuesTest {
                     Effect.reply(
                         new After(
                             List.of(
-                                act.what().equals("renamed")
+new ObjectMapper().valueToTree(act.what().equals("renamed")
                                     ? new Renamed(50)
-                                    : new Grown(0, "EUR")))))
+                                    : new Grown(0, "EUR"))))))
             .version(2);
     try (EntityCluster cluster = EntityCluster.of(1).types(after).start()) {
       var old = cluster.entity(before, "ann");
