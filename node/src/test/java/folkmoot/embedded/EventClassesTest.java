@@ -41,7 +41,7 @@ class EventClassesTest {
           Nodes.builder(folder, "folkmoot.max-format = " + format).entities(ORDER).start()) {
         within(node.ready());
         Poll.untilAsserted(() ->
-            assertThat(Nodes.send(node, "GET", "/v1/node", "").body())
+            assertThat(Nodes.send(node, "GET", "/status", "").body())
                 .contains("\"inUse\":" + format));
         within(node.client().ensureKeyspace("shop", Map.of("content", "entities")));
         var order = node.client().keyspace("shop").entity(ORDER, "a");

@@ -402,7 +402,7 @@ final class BankWorkload implements Workload {
               .getBytes(StandardCharsets.UTF_8);
       calls.ask(
           entity,
-          more == 0 ? Repairs.DELETE : Repairs.SET,
+          more == 0 ? Repairs.DELETE : Repairs.set(firstVersion),
           new Repairs.Change(List.of(version), false, state).encode(),
           Optional.empty(),
           result -> {
@@ -529,7 +529,7 @@ final class BankWorkload implements Workload {
         continue;
       Message asked = taken.input().message();
       if (asked.command().equals("Deposit")) paid += SimulatedBank.field(asked.body(), "amount");
-      if (asked.command().equals(Repairs.SET)) paid++;
+      if (asked.command().startsWith(Repairs.SET)) paid++;
     }
     nodes.judged = Backups.COPY;
     driver.goUntil(() -> indexJudge.areBuilt(indexes), Duration.ofMillis(500), 120);

@@ -75,7 +75,8 @@ final class SubscriptionJudge implements EntityObserver {
             run.options().rules(),
             Optional.of(EntityNodes.KEYSPACE),
             EntityCode.ClientCode.SAME,
-            StepList.NONE);
+            StepList.NONE,
+            run.options().namesEventClasses());
     var replay =
         new EntityCode.Invocation(
             run.stored(),
