@@ -156,7 +156,7 @@ class PlainValuesTest {
         Arguments.of(new Customer(5), "Customer.balance is not written"),
         Arguments.of(List.of(new Tagged()), "Tagged loses the name of its class"),
         Arguments.of(Map.of(new Account("a", 1), 1), "cannot be read again"),
-        Arguments.of(new Renamed(5), "Renamed.cents is 5 and comes back as 0"),
+        Arguments.of(new Renamed(5), "Renamed.cents is not written"),
         Arguments.of(new Millis(Instant.ofEpochMilli(1_798_437_600_000L)), "Millis.at"),
         Arguments.of(JsonNodeFactory.instance.arrayNode().add(Double.NaN), "JsonNode has NaN"));
   }

@@ -65,10 +65,14 @@ final class PlausibleTimes extends BeanDeserializerModifier {
   public JsonDeserializer<?> modifyDeserializer(
       DeserializationConfig config, BeanDescription bean, JsonDeserializer<?> plain) {
     // A module of the user may have another reader, which decides by itself.
-    if (plain.getClass() == LocalDateTimeDeserializer.class) return new DroppedZones(plain);
+    if (innermost(plain).getClass() == LocalDateTimeDeserializer.class) return new DroppedZones(plain);
     return has(OF_COMMANDS.getAttribute(PlausibleTimes.class), bean.getBeanClass())
         ? new Checked(plain)
         : plain;
+  }
+
+  private static JsonDeserializer<?> innermost(JsonDeserializer<?> reader) {
+    return reader.getDelegatee() == null ? reader : innermost(reader.getDelegatee());
   }
 
   /** Returns the end of a sentence about a number, or null if it gives a plausible time. */
